@@ -1,8 +1,8 @@
 //! The arguments of a resource as a value: what the module passes to the provider.
 
-use super::instances::{dynamic_elements, plan_instances};
+use super::instances::{plan_instances, visit_dynamic_elements};
 use crate::providers::Member;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::bodies::MAX_DEPTH;
@@ -14,44 +14,67 @@ use std::collections::BTreeMap;
 const META_ARGUMENTS: [&str; 7] =
     ["count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"];
 
-/// The conversion of blocks to objects.
-pub(super) struct Arguments<'a> {
+/// The conversion of a resource to an object, with a tuple for the nested blocks of each type.
+///
+/// ```hcl
+/// resource "aws_security_group" "web" { # { name = "web", ingress = [{ from_port = 443 }] }
+///   name = "web"
+///   ingress { from_port = 443 }
+/// }
+/// ```
+pub(super) struct ArgumentConverter<'a> {
     pub(super) typing: &'a Typing,
     /// Whether an object also has the attributes that are not written, as a reference sees it.
     pub(super) is_complete: bool,
     /// The attributes that a test gives to the resource, unless they are written.
     pub(super) mock: Option<&'a Type>,
-    /// Whether a report depends on the value, so that no order may be assumed.
+    /// Whether a diagnostic depends on the value, so that no order of a set may be assumed.
     pub(super) is_for_test: bool,
 }
 
-impl Arguments<'_> {
+impl ArgumentConverter<'_> {
     /// Returns an object for each instance of a resource, if its instances are known.
-    pub(super) fn of(
+    pub(super) fn resource_value(
         &self,
         resource: &Declaration,
         items: &[Node<'_>],
         evaluator: &mut Evaluator<'_>,
     ) -> Option<Type> {
-        let instances = plan_instances(evaluator, items, true)?;
-        let own: Vec<_> =
+        let instances = plan_instances(evaluator, items)?;
+        let arguments: Vec<_> =
             items.iter().copied().filter(|item| !META_ARGUMENTS.contains(&&*item.name())).collect();
         let schema = self.typing.schema(resource);
 
-        instances.collect(instances.contexts().into_iter().map(|instance| {
+        let values = instances.contexts().into_iter().map(|instance| {
             evaluator.context = instance;
-            let written = self.object(&own, schema, 0, evaluator);
-            let written = Type::object(
-                self.mock.into_iter().chain([&written]).filter_map(Type::fields).flatten().cloned(),
-            );
-            match schema {
-                _ if !self.is_complete => written,
-                Some(schema) => self.completed(&written, &schema.value()),
-                None => without_doubtful_values(&written),
-            }
-        }))
+            self.instance_value(&arguments, schema, evaluator)
+        });
+        instances.collect(values)
     }
 
+    /// Returns the object for the current instance of the evaluator.
+    fn instance_value(
+        &self,
+        arguments: &[Node<'_>],
+        schema: Option<&Member>,
+        evaluator: &mut Evaluator<'_>,
+    ) -> Type {
+        let written = self.object(arguments, schema, 0, evaluator);
+
+        let mocked_fields = self.mock.and_then(Type::fields).unwrap_or_default();
+        let written_fields = written.fields().unwrap_or_default();
+        let value = Type::object(mocked_fields.iter().chain(written_fields).cloned());
+        if !self.is_complete {
+            return value;
+        }
+
+        match schema {
+            Some(schema) => self.completed(&value, &schema.value()),
+            None => without_doubtful_values(&value),
+        }
+    }
+
+    /// Returns the object for the `items` of a block that is nested `depth` levels deep.
     fn object(
         &self,
         items: &[Node<'_>],
@@ -62,86 +85,146 @@ impl Arguments<'_> {
         if depth == MAX_DEPTH {
             return Type::UNKNOWN;
         }
-        let member = |name: &str| schema?.get(name).map(|member| &**member);
-        let nested = |block: Node<'_>, name: &str, evaluator: &mut Evaluator<'_>| {
-            let items: Vec<_> = block.items().iter().collect();
-            self.object(&items, member(name), depth + 1, evaluator)
-        };
+        let schema_of = |name: &str| schema?.get(name).map(|member| &**member);
 
         let mut fields = BTreeMap::new();
-        // The blocks of a type are `None` if a `dynamic` block produces an unknown number of them.
-        let mut blocks: BTreeMap<String, Option<Vec<Type>>> = BTreeMap::new();
-        let mut add_blocks = |name: &str, new: Option<Vec<Type>>| {
-            let all = blocks.entry(name.to_owned()).or_insert(Some(Vec::new()));
-            *all = all.take().zip(new).map(|(old, new)| [old, new].concat());
-        };
-
+        let mut blocks = BlocksByType::default();
         for &item in items {
             let name = item.name();
             if item.is("dynamic") {
                 for dynamic in item.dynamic_blocks() {
-                    let label = &dynamic.label.text;
-                    let mut generated = Vec::new();
-                    let is_complete = dynamic_elements(evaluator, &dynamic, |evaluator| {
-                        let contents = dynamic.generated();
-                        generated.extend(contents.map(|content| nested(content, label, evaluator)));
-                    });
-                    add_blocks(label, is_complete.then_some(generated));
+                    let block_type = &dynamic.label.text;
+                    let objects =
+                        self.generated_objects(&dynamic, schema_of(block_type), depth, evaluator);
+                    blocks.add(block_type, objects);
                 }
             } else if item.is_block() && !item.is_json() {
-                add_blocks(&name, Some(vec![nested(item, &name, evaluator)]));
+                let object = self.nested_object(item, schema_of(&name), depth, evaluator);
+                blocks.add(&name, Some(vec![object]));
             } else {
-                let value = evaluator.infer(item);
-                let declared = member(&name).filter(|member| member.body().is_none());
-                let converted =
-                    declared.and_then(|member| convert(&value, &member.constraint()).ok());
-                let value = converted.filter(Type::is_present).unwrap_or(value);
+                let value = converted_argument(evaluator.infer(item), schema_of(&name));
                 fields.insert(name.into_owned(), self.typing.without_secret(item, value));
             }
         }
 
-        fields.extend(
-            blocks.into_iter().map(|(name, all)| (name, all.map_or(Type::UNKNOWN, Type::tuple))),
-        );
+        fields.extend(blocks.into_tuples());
         Type::object(fields.into_iter().map(|(name, value)| Field::new(name, value)))
     }
 
-    /// Returns the `written` parts of a value with the `declared` type. The provider can fill in any other, and any `null`.
-    fn completed(&self, written: &Type, declared: &Type) -> Type {
-        let filled = match (declared.fields(), written.items()) {
-            _ if written.is_null() => return declared.clone(),
-            _ if !written.is_present() => written.clone(),
-            // A type that only allows one block has it as an object.
-            (Some(_), Some([])) => return declared.clone(),
-            (Some(_), Some([block])) => self.completed(block, declared),
-            (Some(fields), _) => Type::object(fields.iter().map(|field| {
-                let part = written.field(&field.name).map(|part| self.completed(part, &field.of));
-                field.with(part.unwrap_or_else(|| field.of.clone()))
-            })),
-            (None, Some(blocks)) if declared.element().fields().is_some() => {
-                Type::tuple(blocks.iter().map(|block| self.completed(block, &declared.element())))
+    fn nested_object(
+        &self,
+        block: Node<'_>,
+        schema: Option<&Member>,
+        outer_depth: usize,
+        evaluator: &mut Evaluator<'_>,
+    ) -> Type {
+        let items: Vec<_> = block.items().iter().collect();
+        self.object(&items, schema, outer_depth + 1, evaluator)
+    }
+
+    /// Returns an object for each block that a `dynamic` block produces, if all of its elements are known.
+    fn generated_objects(
+        &self,
+        dynamic: &Dynamic<'_>,
+        schema: Option<&Member>,
+        outer_depth: usize,
+        evaluator: &mut Evaluator<'_>,
+    ) -> Option<Vec<Type>> {
+        let mut objects = Vec::new();
+        let has_visited_all = visit_dynamic_elements(evaluator, dynamic, |evaluator| {
+            for content in dynamic.generated() {
+                objects.push(self.nested_object(content, schema, outer_depth, evaluator));
             }
-            _ => written.clone(),
-        };
+        });
+        has_visited_all.then_some(objects)
+    }
+
+    /// Returns the `written` parts of a value with the `declared` type. The provider can fill in any other part, and
+    /// any `null`.
+    fn completed(&self, written: &Type, declared: &Type) -> Type {
+        // A type that only allows one block has that block as an object.
+        let is_object = declared.fields().is_some();
+        let lacks_block = is_object && written.is_present() && matches!(written.items(), Some([]));
+        if written.is_null() || lacks_block {
+            return declared.clone();
+        }
+
+        let filled = self.with_completed_parts(written, declared);
 
         // The order of a set depends on what the provider adds, so an answer has its blocks in the written order.
         let is_set_of_blocks =
             declared.kind() == Some(Collection::Set) && declared.element().is_keyed();
         let keeps_order = is_set_of_blocks && (!self.is_for_test || filled.length() == Some(1));
-        let converted = if keeps_order || declared.fields().is_some() {
+        let converted = if keeps_order || is_object {
             filled
         } else {
             convert(&filled, declared).unwrap_or_else(|_| declared.clone())
         };
         converted.marked(written.marks() | (declared.marks() & Marks::SECRET))
     }
+
+    /// [Completes](Self::completed) the attributes of a block, or each block in a list.
+    fn with_completed_parts(&self, written: &Type, declared: &Type) -> Type {
+        if !written.is_present() {
+            return written.clone();
+        }
+
+        match (declared.fields(), written.items()) {
+            (Some(_), Some([only_block])) => self.completed(only_block, declared),
+            (Some(fields), _) => Type::object(fields.iter().map(|field| {
+                field.with(match written.field(&field.name) {
+                    Some(part) => self.completed(part, &field.of),
+                    None => field.of.clone(),
+                })
+            })),
+            (None, Some(blocks)) if declared.element().fields().is_some() => {
+                Type::tuple(blocks.iter().map(|block| self.completed(block, &declared.element())))
+            }
+            (None, _) => written.clone(),
+        }
+    }
 }
 
-/// Keeps the arguments that are the same for any schema: the strings that are no numbers or booleans.
-fn without_doubtful_values(written: &Type) -> Type {
-    let is_certain = |field: &&Field| {
-        field.of.text().is_some()
-            && [Type::NUMBER, Type::BOOL].iter().all(|other| convert(&field.of, other).is_err())
+/// The objects of the nested blocks of each type. They are `None` if a `dynamic` block produces an unknown number.
+#[derive(Default)]
+struct BlocksByType(BTreeMap<String, Option<Vec<Type>>>);
+
+impl BlocksByType {
+    fn add(&mut self, block_type: &str, new_objects: Option<Vec<Type>>) {
+        let entry = self.0.entry(block_type.to_owned()).or_insert(Some(Vec::new()));
+        match (entry.as_mut(), new_objects) {
+            (Some(objects), Some(new_objects)) => objects.extend(new_objects),
+            _ => *entry = None,
+        }
+    }
+
+    fn into_tuples(self) -> impl Iterator<Item = (String, Type)> {
+        self.0
+            .into_iter()
+            .map(|(block_type, objects)| (block_type, objects.map_or(Type::UNKNOWN, Type::tuple)))
+    }
+}
+
+/// Converts the value of an argument to its type in the schema. Keeps the value if that gives no known result.
+fn converted_argument(value: Type, schema: Option<&Member>) -> Type {
+    if let Some(member) = schema
+        && member.body().is_none()
+        && let Ok(converted) = convert(&value, &member.constraint())
+        && converted.is_present()
+    {
+        return converted;
+    }
+    value
+}
+
+/// Keeps the arguments that are the same for any schema: the strings that are not numbers or booleans.
+fn without_doubtful_values(object: &Type) -> Type {
+    let is_certain = |value: &Type| {
+        value.text().is_some()
+            && convert(value, &Type::NUMBER).is_err()
+            && convert(value, &Type::BOOL).is_err()
     };
-    Type::object(written.fields().unwrap_or_default().iter().filter(is_certain).cloned())
+
+    let fields = object.fields().unwrap_or_default();
+    Type::object(fields.iter().filter(|field| is_certain(&field.of)).cloned())
 }

@@ -14,8 +14,8 @@
 use super::ScenarioResults;
 use super::mocks::Mocks;
 use super::planner::{ANSWER_STEPS, Planner};
-use super::question::Console;
-use super::scenario::Layer;
+use super::question::ExpressionWalk;
+use super::scenario::InputLayer;
 use super::test_runs::scenario_of_run;
 use super::value_files::ValueReader;
 use crate::db::Files;
@@ -105,7 +105,7 @@ struct ModuleTests<'a> {
     typing: &'a Typing,
     sources: &'a Sources<'a>,
     /// The variable files that Terraform loads by itself.
-    automatic_files: Vec<Layer>,
+    automatic_files: Vec<InputLayer>,
     budget: Rc<StepBudget>,
     files: Files<'a>,
 }
@@ -218,7 +218,7 @@ impl Assertion<'_> {
 
     fn evaluate(&self, expression: &Expression) -> Inferred {
         let Planner { facts, values, .. } = self.planner;
-        let walk = &mut Console { callers: &[] };
+        let walk = &mut ExpressionWalk { callers: &[] };
 
         let (inferred, _) = Evaluator::run(facts, values, walk, None, |evaluator| {
             infer(evaluator, expression, self.tree.source(), &|span| self.tree.place(span))

@@ -1,11 +1,12 @@
-//! The calls of modules in a scenario. Each instance of a call is a scenario for the called module.
+//! The calls of modules in a scenario. Each instance of a call is a scenario for the child module.
 
 use super::MAX_EVALUATIONS;
-use super::focus::Visit;
-use super::instances::Instances;
+use super::declaration_values::ObservedValues;
+use super::focus::DeclarationVisit;
+use super::instances::BlockInstances;
 use super::planner::Planner;
-use super::scenario::{CallSite, Layer, Scenario, Unset};
-use super::values::{Observed, Purpose};
+use super::scenario::{CallSite, InputLayer, Scenario, UnsetVariables};
+use super::values::Purpose;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::guards::Guards;
@@ -19,11 +20,12 @@ use std::sync::Arc;
 
 /// A scenario for the module in a directory.
 #[derive(Clone)]
-pub(super) struct Call {
+pub(super) struct CallScenario {
     pub(super) directory: PathBuf,
     pub(super) scenario: Scenario,
 }
 
+/// Checks whether the `source` of a call is a local path.
 pub(super) fn is_local(call: &Declaration) -> bool {
     call.source().is_some_and(|source| source.local_path().is_some())
 }
@@ -31,27 +33,16 @@ pub(super) fn is_local(call: &Declaration) -> bool {
 impl Planner<'_> {
     /// Evaluates the arguments and the outputs of each instance of a call, and returns the values in the
     /// arguments.
-    pub(super) fn plan_call(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
-        let Visit { declaration: call, scenario, .. } = *visit;
+    pub(super) fn plan_call(
+        &mut self,
+        visit: &mut DeclarationVisit<'_>,
+    ) -> Option<Vec<ObservedValues>> {
+        let DeclarationVisit { declaration: call, scenario, .. } = *visit;
         let items = self.facts.sources.items(call);
         let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
 
         let Some(instances) = self.evaluate_repetition(visit, &items) else {
-            // The instances are not known. The arguments as inferred without a scenario still hold whenever
-            // the module is called, so the called module is evaluated with them.
-            if self.is_asked() {
-                visit.instance = Instances::Unknown(call.repetition).contexts().remove(0);
-                arguments =
-                    self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items));
-            }
-            let guards = Guards { typing: self.typing, sources: self.facts.sources };
-            assume_enabled(&items, &mut arguments, guards);
-            let without_environment =
-                Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
-            let runs =
-                Vec::from_iter(self.scenario_of_call(visit, &arguments, &without_environment));
-            self.values.of[call.id] = self.call_value(visit, None, &runs);
-            self.add_runs(call, runs);
+            self.plan_unknown_instances(visit, &items, arguments);
             return None;
         };
 
@@ -59,11 +50,11 @@ impl Planner<'_> {
         let mut runs = Vec::new();
         for instance in instances.contexts() {
             visit.instance = instance;
-            for new in self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items)) {
-                if let Some(old) = arguments.iter_mut().find(|old| old.variable == new.variable) {
-                    *old = new;
-                }
-            }
+
+            // Only the arguments in the focus are evaluated. The others keep their values.
+            let updates =
+                self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items));
+            update_arguments(&mut arguments, updates);
 
             runs.extend(self.scenario_of_call(visit, &arguments, scenario));
             self.check_custom(visit);
@@ -75,10 +66,35 @@ impl Planner<'_> {
         Some(observed)
     }
 
-    /// Returns the scenario that one instance of a call gives to the called module, if that module is known.
+    /// Evaluates a call whose instances are not known. Its `arguments` as inferred without a scenario still hold
+    /// whenever the module is called, so the child module is evaluated with them.
+    fn plan_unknown_instances(
+        &mut self,
+        visit: &mut DeclarationVisit<'_>,
+        items: &[Node<'_>],
+        mut arguments: Vec<Given>,
+    ) {
+        let DeclarationVisit { declaration: call, scenario, .. } = *visit;
+
+        if self.is_asked() {
+            visit.instance = BlockInstances::Unknown(call.repetition).contexts().remove(0);
+            arguments = self.evaluate(visit, |evaluator| check_arguments(evaluator, call, items));
+        }
+        let guards = Guards { typing: self.typing, sources: self.facts.sources };
+        assume_enabled(items, &mut arguments, guards);
+
+        let without_environment =
+            Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
+        let runs = Vec::from_iter(self.scenario_of_call(visit, &arguments, &without_environment));
+
+        self.values.of[call.id] = self.call_value(visit, None, &runs);
+        self.add_runs(call, runs);
+    }
+
+    /// Returns the scenario that one instance of a call gives to the child module, if that module is known.
     fn scenario_of_call(
         &self,
-        visit: &Visit<'_>,
+        visit: &DeclarationVisit<'_>,
         arguments: &[Given],
         outer: &Scenario,
     ) -> Option<Scenario> {
@@ -86,17 +102,13 @@ impl Planner<'_> {
         let called = self.facts.called[call.id].as_ref()?;
         let module = self.facts.module;
 
-        // The arguments of a call with overrides are in several files, and a layer has only one.
+        // The arguments of a call with overrides are in several files, and a layer has only one file.
         let (arguments, unset) = if call.overrides.is_empty() {
-            (arguments, Unset::Default)
+            (arguments, UnsetVariables::Default)
         } else {
-            (&[][..], Unset::Unknown)
+            (&[][..], UnsetVariables::Unknown)
         };
-        let depth = outer.callers.len();
-        let passed =
-            |given: &Given| Given { value: into_called(&given.value, depth), ..given.clone() };
 
-        let path = module.files[call.file].path.clone();
         let site = CallSite {
             caller: Arc::clone(&self.typing.interface),
             id: call.id,
@@ -108,17 +120,27 @@ impl Planner<'_> {
         } else {
             None
         };
-        let layer = Layer {
+
+        let depth = outer.callers.len();
+        let passed_values = arguments
+            .iter()
+            .map(|given| Given { value: into_called(&given.value, depth), ..given.clone() })
+            .collect();
+        let path = module.files[call.file].path.clone();
+        let layer = InputLayer {
             call: Some(site),
-            ..Layer::new(path, arguments.iter().map(passed).collect(), self.facts.files)
+            ..InputLayer::new(path, passed_values, self.facts.files)
         };
+
+        // Runs that only differ in a workspace which they do not use are one scenario.
+        let workspace = if called.graph.needs_workspace { outer.workspace.clone() } else { None };
+
         Some(Scenario {
             layers: vec![layer],
             unset,
             environment: outer.environment.clone(),
             declared: outer.declared.clone(),
-            // Runs that only differ in a workspace which they do not use are one scenario.
-            workspace: outer.workspace.clone().filter(|_| called.graph.needs_workspace),
+            workspace,
             callers: outer.callers.iter().chain([&module.directory]).cloned().collect(),
             is_test: outer.is_test,
             witness: outer.witness.clone(),
@@ -134,31 +156,59 @@ impl Planner<'_> {
         }
 
         let is_asked = self.is_asked();
-        let known = self.calls.entry(&called.module.directory).or_default();
+        let recorded = self.calls.entry(&called.module.directory).or_default();
+
+        // A user who asks needs each run, even if its inputs equal those of another run.
         if is_asked {
-            return known.all.extend(runs);
+            recorded.scenarios.extend(runs);
+            return;
         }
         for scenario in runs {
-            // Keep one scenario beyond the limit, so that the called module notices that there are too many.
-            known.add(scenario, MAX_EVALUATIONS + 1, self.facts.files);
+            // Keep one scenario beyond the limit, so that the child module notices that there are too many.
+            recorded.add(scenario, MAX_EVALUATIONS + 1, self.facts.files);
         }
     }
 }
 
-/// Refines the arguments by the condition under which a call has instances. With `count = var.on ? 1 : 0` and
-/// `enabled = var.on`, the module only runs if `enabled` is true.
-fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given], context: Guards<'_>) {
-    let guard = context.of_block(items);
-    for Given { value, value_span, .. } in arguments.iter_mut().filter(|_| !guard.is_empty()) {
-        let item = items.iter().find(|item| item.value_span() == *value_span);
-        let Some(tree) = item.and_then(|item| item.tree()) else { continue };
+/// Replaces each argument that has an update for the same variable.
+fn update_arguments(arguments: &mut [Given], updates: Vec<Given>) {
+    for update in updates {
+        let argument = arguments.iter_mut().find(|argument| argument.variable == update.variable);
+        if let Some(argument) = argument {
+            *argument = update;
+        }
+    }
+}
+
+/// Refines the arguments by the condition under which a call has instances.
+///
+/// ```hcl
+/// module "backup" {
+///   count   = var.on && var.bucket != "" ? 1 : 0
+///   enabled = var.on     # true, whenever the module runs
+///   bucket  = var.bucket # unknown, but it has passed a test
+/// }
+/// ```
+fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given], guards: Guards<'_>) {
+    let guard = guards.of_block(items);
+    if guard.is_empty() {
+        return;
+    }
+
+    for Given { value, value_span, .. } in arguments {
+        let Some(item) = items.iter().find(|item| item.value_span() == *value_span) else {
+            continue;
+        };
+        let Some(tree) = item.tree() else { continue };
         let argument = Fingerprint::of(tree.expression());
-        match guard.decided.iter().find(|(condition, _)| *condition == argument) {
-            Some((_, holds)) if matches!(value.shape(), Shape::Bool(None)) => {
-                *value = Type::bool(*holds).marked(value.marks());
-            }
+
+        if let Some(holds) = guard.value_of(&argument)
+            && matches!(value.shape(), Shape::Bool(None))
+        {
+            *value = Type::bool(holds).marked(value.marks());
+        } else if guard.tested.contains(&argument) {
             // No value can say "not empty", so the mark says that a test has been passed.
-            _ => *value = value.clone().marked(Marks::GUARD.when(guard.tested.contains(&argument))),
+            *value = value.clone().marked(Marks::GUARD);
         }
     }
 }

@@ -1,8 +1,9 @@
 //! Runs custom lints on each instance of a block, with the values of a scenario.
 
 use super::default_tags::DefaultTags;
-use super::focus::Visit;
+use super::focus::{DeclarationVisit, Focus};
 use super::planner::Planner;
+use super::scenario::Scenario;
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
@@ -36,8 +37,8 @@ impl<'m> CustomRun<'m> {
         let mut blocks = HashMap::default();
         for mut subject in typing.subjects(&check, sources) {
             if let Some(declaration) = subject.declaration {
-                subject.block.default_tags =
-                    shared_tags(&default_tags(declaration, &check, sources, files));
+                let possible_tags = default_tags(declaration, &check, sources, files);
+                subject.block.default_tags = shared_tags(&possible_tags);
                 blocks.insert(declaration.id, subject.block);
             }
         }
@@ -55,38 +56,51 @@ impl Typing {
     ) -> Vec<UnitDiagnostic> {
         let mut values = Recorded(|value: Node<'_>| self.types.get(value.file, value.value_span()));
 
-        let mut all = Vec::new();
+        let mut diagnostics = Vec::new();
         for Subject { mut block, declaration } in self.subjects(check, sources) {
-            let mut found: Vec<UnitDiagnostic> = Vec::new();
-            for tags in declaration.map_or(vec![Type::UNKNOWN], |resource| {
-                default_tags(resource, check, sources, files)
-            }) {
+            let possible_tags = match declaration {
+                Some(declaration) => default_tags(declaration, check, sources, files),
+                None => vec![Type::UNKNOWN],
+            };
+
+            // A mistake can show with several sets of tags, and is only reported once.
+            let block_start = diagnostics.len();
+            for tags in possible_tags {
                 block.default_tags = Some(tags);
-                check.check(&block, &mut values, &mut |new| {
-                    let place =
-                        |found: &UnitDiagnostic| (found.diagnostic.lint, found.diagnostic.span);
-                    if found.iter().all(|old| place(old) != place(&new)) {
-                        found.push(new);
+                check.check(&block, &mut values, &mut |diagnostic| {
+                    if !is_repeated(&diagnostic, &diagnostics[block_start..]) {
+                        diagnostics.push(diagnostic);
                     }
                 });
             }
-            all.append(&mut found);
         }
-        all
+        diagnostics
     }
 }
 
-/// Returns the tags that hold in each scenario. Which of `all` belongs to a scenario is not known, so they have to
-/// agree on their keys.
-fn shared_tags(all: &[Type]) -> Option<Type> {
-    let keys = all.first()?.names();
-    if !all.iter().all(|tags| tags.is_present() && tags.fields().is_some() && tags.names() == keys)
-    {
+/// Checks whether one of the `earlier` diagnostics has the same lint and the same span.
+fn is_repeated(new: &UnitDiagnostic, earlier: &[UnitDiagnostic]) -> bool {
+    earlier.iter().any(|UnitDiagnostic { diagnostic, .. }| {
+        diagnostic.lint == new.diagnostic.lint && diagnostic.span == new.diagnostic.span
+    })
+}
+
+/// Returns the tags that hold in each scenario. It is not known which of the `possible_tags` belong to a scenario, so
+/// they have to agree on their keys.
+fn shared_tags(possible_tags: &[Type]) -> Option<Type> {
+    let keys = possible_tags.first()?.names();
+    let have_same_keys = possible_tags
+        .iter()
+        .all(|tags| tags.is_present() && tags.fields().is_some() && tags.names() == keys);
+    if !have_same_keys {
         return Some(Type::UNKNOWN);
     }
 
-    let value = |key| common_type(all.iter().filter_map(move |tags| tags.field(key)));
-    Some(Type::object(keys.iter().map(|key| Field::new(*key, value(key)))))
+    let fields = keys.iter().map(|&key| {
+        let values = possible_tags.iter().filter_map(|tags| tags.field(key));
+        Field::new(key, common_type(values))
+    });
+    Some(Type::object(fields))
 }
 
 /// Returns the different default tags that a block can get. They are only searched if a lint needs them.
@@ -103,32 +117,64 @@ fn default_tags(
 }
 
 impl Planner<'_> {
-    /// Runs the custom lints for the current instance of a block.
-    pub(super) fn check_custom(&mut self, visit: &mut Visit<'_>) {
-        let declaration = visit.declaration;
-        let applies = |custom: &mut CustomRun<'_>| {
-            !visit.scenario.is_test && custom.blocks.contains_key(&declaration.id)
-        };
-        let Some(mut custom) = self.custom.take_if(applies) else { return };
+    /// Runs the custom lints for all `provider` blocks. They also apply to an unused block, whose references are not
+    /// recorded.
+    pub(super) fn check_custom_in_providers(&mut self, scenario: &Scenario) {
+        if self.custom.is_none() {
+            return;
+        }
 
-        let mut all = Vec::new();
+        for declaration in &self.facts.module.declarations {
+            if declaration.provider().is_some() {
+                self.check_custom(&mut DeclarationVisit::new(
+                    declaration,
+                    scenario,
+                    Focus::empty(scenario),
+                ));
+            }
+        }
+    }
+
+    /// Runs the custom lints for the current instance of a block.
+    pub(super) fn check_custom(&mut self, visit: &mut DeclarationVisit<'_>) {
+        if visit.scenario.is_test {
+            return;
+        }
+
+        // The lints are taken out of the planner, since the evaluation and the search for causes borrow all of it.
+        let declaration = visit.declaration;
+        let Some(mut custom) =
+            self.custom.take_if(|custom| custom.blocks.contains_key(&declaration.id))
+        else {
+            return;
+        };
+
+        let mut diagnostics = Vec::new();
         self.evaluate(visit, |evaluator| {
-            // A `provider` block is checked after all others, without a focus.
-            let has_focus = declaration.provider().is_none();
-            let cause = &Cell::new(None);
-            let mut values = InScenario { evaluator, has_focus, cause, known: HashMap::default() };
+            let affected_item = Cell::new(None);
+            let mut values = ScenarioLookup {
+                evaluator,
+                // A `provider` block is checked after all others, without a focus.
+                has_focus: declaration.provider().is_none(),
+                affected_item: &affected_item,
+                cache: HashMap::default(),
+            };
+
             let block = &custom.blocks[&declaration.id];
-            custom.check.check(block, &mut values, &mut |found| all.push((found, cause.get())));
+            custom.check.check(block, &mut values, &mut |diagnostic| {
+                diagnostics.push((diagnostic, affected_item.get()));
+            });
         });
 
-        // The inputs are searched from the item whose value the scenario has changed.
-        for (UnitDiagnostic { file, diagnostic }, cause) in all {
-            let causes =
-                || self.causes(visit, &visit.instance.keys(), file, cause.unwrap_or_default());
+        for (UnitDiagnostic { file, diagnostic }, affected_item) in diagnostics {
             let mut finding = Finding::new(file, diagnostic);
             if let Some(runs) = visit.runs() {
                 finding.diagnostic.set_failing_runs(runs.clone());
             }
+
+            // The inputs are searched from the item whose value the scenario has changed.
+            let span = affected_item.unwrap_or_default();
+            let causes = || self.causes(visit, &visit.instance.keys(), file, span);
             custom.reporter.report_with_causes(finding, Origin::Plan, causes);
         }
         self.custom = Some(custom);
@@ -136,25 +182,33 @@ impl Planner<'_> {
 }
 
 /// The values of one instance of a block in a scenario.
-struct InScenario<'c, 'm> {
+struct ScenarioLookup<'c, 'm> {
     evaluator: &'c mut Evaluator<'m>,
-    /// Whether the walk knows which items the scenario affects. Otherwise all of them are checked.
+    /// Whether the walk knows which items the scenario affects. Otherwise all items are checked.
     has_focus: bool,
     /// The span of the first affected item that the current condition reads. `may_have_new_values` sets it.
-    cause: &'c Cell<Option<Span>>,
-    /// The values so far, by their files and spans. Several lints often read the same one.
-    known: HashMap<(FileId, Span), Type>,
+    affected_item: &'c Cell<Option<Span>>,
+    /// The values so far, by their files and spans. Several lints often read the same value.
+    cache: HashMap<(FileId, Span), Type>,
 }
 
-impl<'m> Values<'m> for InScenario<'_, '_> {
+impl<'m> Values<'m> for ScenarioLookup<'_, '_> {
     fn value_of(&mut self, attribute: Node<'m>) -> Type {
-        let infer = || self.evaluator.infer_without_reporting(attribute);
-        self.known.entry((attribute.file, attribute.value_span())).or_insert_with(infer).clone()
+        self.cache
+            .entry((attribute.file, attribute.value_span()))
+            .or_insert_with(|| self.evaluator.infer_without_reporting(attribute))
+            .clone()
     }
 
     fn may_have_new_values(&mut self, items: &mut dyn Iterator<Item = Node<'m>>) -> bool {
-        let mut new = items.filter(|item| !self.has_focus || self.evaluator.needs(*item));
-        self.cause.set(new.next().map(Node::extent));
-        self.cause.get().is_some()
+        for item in items {
+            if !self.has_focus || self.evaluator.needs(item) {
+                self.affected_item.set(Some(item.extent()));
+                return true;
+            }
+        }
+
+        self.affected_item.set(None);
+        false
     }
 }

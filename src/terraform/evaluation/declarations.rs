@@ -2,26 +2,28 @@
 //! [calls](super::calls) have modules of their own.
 
 use super::MAX_EVALUATIONS;
-use super::arguments::Arguments;
-use super::focus::{Focus, Visit};
-use super::instances::{Instances, plan_body, plan_conditions, plan_instances};
+use super::arguments::ArgumentConverter;
+use super::declaration_values::ObservedValues;
+use super::focus::{DeclarationVisit, Focus};
+use super::instances::{
+    BlockInstances, plan_body, plan_conditions, plan_instances, plan_instances_if_affected,
+};
 use super::planner::Planner;
 use super::scenario::Scenario;
-use super::values::{Observed, Purpose};
+use super::values::Purpose;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::bodies::{OutputValue, output_value};
 use crate::terraform::typing::body_rules::check_body_rules;
-use crate::terraform::typing::cycles::Edge;
 use crate::terraform::typing::evaluator::Evaluator;
 use crate::types::{Marks, Type};
 
-/// The steps of the budget for an instance, besides those for its expressions.
+/// The steps of the budget for an instance, besides the steps for its expressions.
 const STEPS_PER_INSTANCE: usize = 8;
 
 impl Planner<'_> {
     /// Updates the value of a declaration, and returns the values in its instances if it has evaluated them.
-    pub(super) fn plan(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+    pub(super) fn plan(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
         match visit.declaration.symbol.kind {
             SymbolKind::Variable => {
                 self.plan_variable(visit);
@@ -41,23 +43,27 @@ impl Planner<'_> {
         }
     }
 
-    fn plan_provider(&mut self, visit: &mut Visit<'_>) {
+    fn plan_provider(&mut self, visit: &mut DeclarationVisit<'_>) {
         let items = self.facts.sources.items(visit.declaration);
-        let instances = self.evaluate(visit, |evaluator| plan_instances(evaluator, &items, true));
-        for instance in instances.iter().flat_map(Instances::contexts) {
+        let Some(instances) = self.evaluate(visit, |evaluator| plan_instances(evaluator, &items))
+        else {
+            return;
+        };
+
+        for instance in instances.contexts() {
             visit.instance = instance;
             self.evaluate(visit, |evaluator| plan_body(evaluator, &items));
         }
     }
 
-    fn plan_local(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+    fn plan_local(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
         let attribute = self.facts.sources.nodes(visit.declaration).last()?;
         let value = self.evaluate(visit, |evaluator| evaluator.infer(attribute));
         self.set_value(visit.declaration, value);
         Some(vec![visit.finish_instance()])
     }
 
-    fn plan_output(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+    fn plan_output(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
         let output = visit.declaration;
         let items = self.facts.sources.items(output);
 
@@ -81,38 +87,46 @@ impl Planner<'_> {
     /// the block has instances, and whether it has too many to evaluate.
     pub(super) fn evaluate_repetition(
         &mut self,
-        visit: &mut Visit<'_>,
+        visit: &mut DeclarationVisit<'_>,
         items: &[Node<'_>],
-    ) -> Option<Instances> {
+    ) -> Option<BlockInstances> {
         let block = &self.facts.module.declarations[visit.declaration.id];
         let is_known_without_scenario = self.typing.with_known_instances.contains(&block.id);
         let instances = self.evaluate(visit, |evaluator| {
-            plan_instances(evaluator, items, is_known_without_scenario)
+            if is_known_without_scenario {
+                plan_instances(evaluator, items)
+            } else {
+                plan_instances_if_affected(evaluator, items)
+            }
         });
 
-        let count = instances.as_ref().and_then(Instances::count);
-        self.states[block.id].has_instances = count
-            .map(|count| count > 0)
-            .or(self.is_guarded_by_caller(block, visit.scenario).then_some(true));
-        self.budget().spend(STEPS_PER_INSTANCE * count.unwrap_or(0).min(MAX_EVALUATIONS));
+        let count = instances.as_ref().and_then(BlockInstances::count);
+        self.states[block.id].has_instances = match count {
+            Some(count) => Some(count > 0),
+            None if self.is_guarded_by_caller(block, visit.scenario) => Some(true),
+            None => None,
+        };
+
+        let known_count = count.unwrap_or(0);
+        self.budget().spend(STEPS_PER_INSTANCE * known_count.min(MAX_EVALUATIONS));
         if self.budget().is_exhausted() {
             return None;
         }
-        if count > Some(MAX_EVALUATIONS) {
+        if known_count > MAX_EVALUATIONS {
             self.with_skipped_instances.insert(&block.symbol.address);
         }
 
-        match self.purpose {
-            // A fix also has to be right for a block whose instances are unknown, or that has none here.
-            Purpose::Proof if count.unwrap_or(0) == 0 => Some(Instances::Unknown(block.repetition)),
-            // The conditions of a witness say that the block is reached.
-            _ if instances.is_none()
-                && self.values.witness.as_ref().is_some_and(|decided| !decided.is_empty()) =>
-            {
-                Some(Instances::Unknown(block.repetition))
-            }
-            _ => instances,
+        // A fix also has to be right for a block whose instances are unknown, or that has none here.
+        if self.purpose == Purpose::Proof && known_count == 0 {
+            return Some(BlockInstances::Unknown(block.repetition));
         }
+
+        // The conditions of a witness say that the block is reached.
+        let is_reached = self.values.witness.as_ref().is_some_and(|decided| !decided.is_empty());
+        if instances.is_none() && is_reached {
+            return Some(BlockInstances::Unknown(block.repetition));
+        }
+        instances
     }
 
     /// Checks whether the repetition of a block uses an input that the call has tested in its own repetition.
@@ -125,14 +139,14 @@ impl Planner<'_> {
             value.as_ref().is_some_and(|value| value.marks().has(Marks::GUARD))
         };
         let references = self.typing.interface.graph.references(block.id);
-        let used = references.iter().filter(|edge| edge.is_in_repetition());
-        used.map(Edge::target).any(|id| {
+        references.iter().filter(|reference| reference.is_in_repetition()).any(|reference| {
+            let id = reference.target();
             is_guarded(&self.values.of[id]) && !is_guarded(&self.typing.declaration_values[id])
         })
     }
 
-    fn plan_resource(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
-        let Visit { declaration: resource, is_affected, .. } = *visit;
+    fn plan_resource(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
+        let DeclarationVisit { declaration: resource, is_affected, .. } = *visit;
 
         // Without any input, `each` can still be known, and a precondition can be false.
         let is_worth_evaluating = is_affected
@@ -146,21 +160,12 @@ impl Planner<'_> {
         let items = self.facts.sources.items(resource);
         let instances = self.evaluate_repetition(visit, &items)?;
 
-        let mut value = instances.keys();
-        if self.is_asked() {
-            let arguments = Arguments {
-                typing: self.typing,
-                is_complete: true,
-                mock: self.mocks.get(&resource.id),
-                is_for_test: visit.scenario.is_test,
-            };
-            let walk = &mut Focus::on_all(visit.scenario, visit.focus.has_secret, false);
-            (value, _) =
-                Evaluator::run(&self.facts, &self.values, walk, Some(resource), |evaluator| {
-                    arguments.of(resource, &items, evaluator)
-                });
-        }
-
+        // A lint only knows the instance keys of a resource.
+        let value = if self.is_asked() {
+            self.resource_with_arguments(visit, &items)
+        } else {
+            instances.keys()
+        };
         if self.purpose == Purpose::Outputs {
             self.values.of[resource.id] = value;
             return None;
@@ -181,5 +186,27 @@ impl Planner<'_> {
 
         self.values.of[resource.id] = value;
         Some(observed)
+    }
+
+    /// Returns the value of a resource with its written arguments, if its instances are known.
+    fn resource_with_arguments(
+        &self,
+        visit: &DeclarationVisit<'_>,
+        items: &[Node<'_>],
+    ) -> Option<Type> {
+        let resource = visit.declaration;
+        let converter = ArgumentConverter {
+            typing: self.typing,
+            is_complete: true,
+            mock: self.mocks.get(&resource.id),
+            is_for_test: visit.scenario.is_test,
+        };
+
+        let walk = &mut Focus::on_all(visit.scenario, visit.focus.has_secret);
+        let (value, _) =
+            Evaluator::run(&self.facts, &self.values, walk, Some(resource), |evaluator| {
+                converter.resource_value(resource, items, evaluator)
+            });
+        value
     }
 }

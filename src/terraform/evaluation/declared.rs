@@ -1,7 +1,7 @@
 //! Turns the [declared environments](crate::terraform::environments::declared) of a module into scenarios.
 
-use super::scenario::{Layer, Scenario, Unset, from_repository};
-use super::value_files::ValueReader;
+use super::scenario::{InputLayer, Scenario, UnsetVariables, from_repository};
+use super::value_files::{FileAssociation, ValueReader};
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{
@@ -24,66 +24,85 @@ impl ValueReader<'_> {
     pub(crate) fn declared_scenario(
         &mut self,
         environment: &Arc<Environment>,
-        automatic: &[Layer],
+        automatic: &[InputLayer],
     ) -> Scenario {
-        let layers = [automatic.to_vec(), self.read_sources(environment, true)].concat();
-        let needs_workspace = self.typing.interface.graph.needs_workspace;
+        let mut layers = automatic.to_vec();
+        layers.extend(self.read_sources(environment, FileAssociation::Known));
+
+        let workspace = if self.typing.interface.graph.needs_workspace {
+            environment.workspace.as_deref().map(Arc::from)
+        } else {
+            None
+        };
         Scenario {
             layers,
-            unset: Unset::RealDefault,
+            unset: UnsetVariables::RealDefault,
             declared: Some(Arc::clone(environment)),
-            workspace: environment.workspace.as_deref().filter(|_| needs_workspace).map(Arc::from),
+            workspace,
             ..Scenario::default()
         }
     }
 
-    /// Returns a layer for each source. Unless the environment `is_declared`, the check of a file does not know of it.
+    /// Returns a layer for each variable file and each inline value of an environment.
     pub(super) fn read_sources(
         &mut self,
         environment: &Environment,
-        is_declared: bool,
-    ) -> Vec<Layer> {
-        let read = |source: &ValueSource| match source {
-            ValueSource::File(path) => {
-                Some(Layer::new(path.clone(), self.read(path, is_declared), self.files))
+        association: FileAssociation,
+    ) -> Vec<InputLayer> {
+        let mut layers = Vec::new();
+        for source in &environment.sources {
+            match source {
+                ValueSource::File(path) => layers.push(self.read_layer(path, association)),
+                ValueSource::Unavailable { path, .. } => {
+                    layers.push(self.unknown_layer(path.clone()));
+                }
+                ValueSource::Variable(inline) => {
+                    layers.extend(self.read_inline(inline, environment));
+                }
             }
-            ValueSource::Unavailable { path, .. } => Some(self.unknown_layer(path.clone())),
-            ValueSource::Variable(inline) => self.read_inline(inline, environment),
-        };
-        environment.sources.iter().filter_map(read).collect()
+        }
+        layers
     }
 
-    /// Returns `None` if the module does not have the variable, which may be meant for other modules.
-    fn read_inline(&self, inline: &InlineVariable, environment: &Environment) -> Option<Layer> {
+    /// Returns the layer for a value such as `--var size=2`. Returns `None` if the module does not have the variable,
+    /// which may be meant for other modules.
+    fn read_inline(
+        &self,
+        inline: &InlineVariable,
+        environment: &Environment,
+    ) -> Option<InputLayer> {
         let interface = &self.typing.interface;
         let variable = interface.find(SymbolKind::Variable, &inline.name)?;
         let input = interface.input(variable)?;
 
         // Terraform parses the text of `-var` for every type that is not primitive, including `any`.
         let sources = Sources::new(&interface.module, self.files);
-        let has_type = has_type(variable, &sources);
-        let is_parsed = inline.is_expression || (has_type && !input.constraint.is_primitive());
-        let parsed = is_parsed.then(|| parse_value(&inline.text)).flatten();
-        let is_invalid_flag = is_parsed
-            && !inline.is_expression
-            && parsed.is_none()
-            && environment.location.is_none();
-        let unparsed =
-            if inline.is_expression { Type::UNKNOWN } else { Type::string(inline.text.as_str()) };
-        let value = parsed.unwrap_or(unparsed);
+        let expects_expression = has_type(variable, &sources) && !input.constraint.is_primitive();
+
+        let mut is_invalid_flag = false;
+        let value = if inline.is_expression {
+            parse_value(&inline.text).unwrap_or(Type::UNKNOWN)
+        } else if expects_expression && let Some(parsed) = parse_value(&inline.text) {
+            parsed
+        } else {
+            is_invalid_flag = expects_expression && environment.location.is_none();
+            Type::string(inline.text.as_str())
+        };
 
         let is_secret = environment.has_secret_variables || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
-        let given = Given::unknown(variable);
+
+        let unchecked = Given::unknown(variable);
         let written =
-            Written { name: inline.name.as_str().into(), span: given.value_span, syntax: None };
-        let mut given = given.with(input.check(&written, &value, &self.budget));
+            Written { name: inline.name.as_str().into(), span: unchecked.value_span, syntax: None };
+        let mut given = unchecked.with(input.check(&written, &value, &self.budget));
+
         if is_invalid_flag && given.rejection.is_none() {
             let expected = "an expression in `--var`, where a string needs quotes";
-            let invalid = invalid_value::expected(given.value_span, &inline.name, expected);
-            given.rejection = Some(input.rejection(invalid.into()));
+            let diagnostic = invalid_value::expected(given.value_span, &inline.name, expected);
+            given.rejection = Some(input.rejection(diagnostic.into()));
         }
-        Some(Layer::inline(given))
+        Some(InputLayer::inline(given))
     }
 }
 
@@ -96,8 +115,10 @@ pub(super) fn has_type(variable: DeclarationId, sources: &Sources<'_>) -> bool {
 pub(super) fn parse_value(text: &str) -> Option<Type> {
     ParsedFile::read_once(format!("value = (\n{text}\n)\n").into(), FileType::HCL, |file| {
         let attribute = file.valid_document()?.top_level().find("value")?;
-        let is_constant = non_constant(attribute.document(), "value", attribute.value()?).is_none();
-        is_constant.then(|| infer_constant(attribute).of)
+        if non_constant(attribute.document(), "value", attribute.value()?).is_some() {
+            return None;
+        }
+        Some(infer_constant(attribute).of)
     })
 }
 
@@ -119,11 +140,9 @@ pub(crate) fn add_declared_omissions(
             }
             _ => continue,
         };
+
         let path = from_repository(path, files).to_owned();
-        omissions.add(
-            OmissionKind::Values,
-            UncheckedEnvironment::UnavailableFile { path, cause },
-            None,
-        );
+        let reason = UncheckedEnvironment::UnavailableFile { path, cause };
+        omissions.add(OmissionKind::Values, reason, None);
     }
 }

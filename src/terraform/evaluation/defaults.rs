@@ -1,7 +1,7 @@
-//! The evaluation of a module as a call runs it that only sets the required variables.
+//! Evaluates a module as if its caller only set the required variables.
 
 use super::planner::Planner;
-use super::scenario::{Scenario, Unset};
+use super::scenario::{Scenario, UnsetVariables};
 use super::value_files::ValueReader;
 use super::{Purpose, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
@@ -17,7 +17,7 @@ use crate::terraform::typing::{Interface, Typing};
 /// `terraform.tfvars` always sets it. The required variables are unknown. Only the declarations that use a
 /// default of `null` are searched.
 ///
-/// Most of them are no mistakes, since many defaults are meant to be replaced.
+/// Most failures are not mistakes, since many defaults are meant to be replaced.
 pub(crate) fn failures_with_defaults(
     typing: &Typing,
     sources: &Sources<'_>,
@@ -26,14 +26,15 @@ pub(crate) fn failures_with_defaults(
     let order = users_of_null_defaults(typing);
     let mut planner = Planner::with_order(typing, sources, Purpose::Mistakes, order, files);
     let layers = ValueReader::new(typing, files).read_automatic(&Guess::of(sources.module, files));
-    planner.run(&Scenario { layers, unset: Unset::Default, ..Scenario::default() });
+    planner.run(&Scenario { layers, unset: UnsetVariables::Default, ..Scenario::default() });
 
     let mut results = ScenarioResults::default();
     planner.finish(&mut results);
 
-    let findings = results.findings.into_iter();
-    findings
-        .map(|found| UnitDiagnostic { file: found.file, diagnostic: found.diagnostic })
+    results
+        .findings
+        .into_iter()
+        .map(|finding| UnitDiagnostic { file: finding.file, diagnostic: finding.diagnostic })
         .collect()
 }
 

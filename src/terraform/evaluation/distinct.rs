@@ -10,50 +10,61 @@ use foldhash::fast::FixedState;
 use smallvec::SmallVec;
 use std::hash::{BuildHasher, Hash, Hasher};
 
-/// Number of levels of a value that are hashed, and of the parts at each level. Inputs can be large, and a hash
-/// only has to tell most of them apart.
+/// Number of levels of a value that are hashed. Inputs can be large, and a hash only has to tell most of them apart.
 const HASHED_LEVELS: usize = 3;
+
+/// Number of parts that are hashed at each level.
 const HASHED_PARTS: usize = 8;
 
+/// Scenarios with different inputs, in the order in which they were added.
 #[derive(Default)]
 pub(super) struct DistinctScenarios {
-    pub(super) all: Vec<Scenario>,
-    /// The positions in `all`, by the hashes of the inputs.
+    pub(super) scenarios: Vec<Scenario>,
+    /// The positions in `scenarios`, by the hashes of the inputs.
     positions: HashMap<u64, SmallVec<[usize; 1]>>,
 }
 
 impl DistinctScenarios {
-    /// Adds a scenario with new inputs. Returns `false` if it is left out because there are `limit` others.
-    ///
-    /// Of two with the same inputs, one is kept, so a report does not name the other. It is the first, unless the
-    /// second is changed: `--affected` only shows the warnings that name the change.
-    /// The kept scenario stands for the runs of both.
-    pub(super) fn add(&mut self, new: Scenario, limit: usize, files: Files<'_>) -> bool {
-        let positions = self.positions.entry(hash_of_inputs(&new)).or_default();
+    /// Adds a scenario, or merges it into the scenario with the same inputs. Returns `false` if it is left out because
+    /// there are `limit` others.
+    pub(super) fn add(&mut self, scenario: Scenario, limit: usize, files: Files<'_>) -> bool {
+        let positions = self.positions.entry(hash_of_inputs(&scenario)).or_default();
 
-        if let Some(&at) = positions.iter().find(|at| self.all[**at].has_same_inputs(&new)) {
-            let known = &mut self.all[at];
-            if let Some(runs) = &new.runs {
-                known.runs.get_or_insert_default().include(runs);
+        for &position in positions.iter() {
+            let earlier = &mut self.scenarios[position];
+            if earlier.has_same_inputs(&scenario) {
+                merge(earlier, scenario, files);
+                return true;
             }
-            if new.is_changed(files) && !known.is_changed(files) {
-                *known = Scenario { runs: known.runs.take(), ..new };
-            }
-            return true;
         }
 
-        if self.all.len() >= limit {
+        if self.scenarios.len() >= limit {
             return false;
         }
-        positions.push(self.all.len());
-        self.all.push(Scenario { runs: new.runs.as_ref().map(RunNames::superset), ..new });
+        positions.push(self.scenarios.len());
+
+        let runs = scenario.runs.as_ref().map(RunNames::superset);
+        self.scenarios.push(Scenario { runs, ..scenario });
         true
+    }
+}
+
+/// Merges two scenarios with the same inputs into one that stands for the runs of both.
+///
+/// A diagnostic only names the files of the scenario that is kept. That is the earlier scenario, unless only the later
+/// one is changed: `--affected` only shows the warnings that name the change.
+fn merge(earlier: &mut Scenario, later: Scenario, files: Files<'_>) {
+    if let Some(runs) = &later.runs {
+        earlier.runs.get_or_insert_default().include(runs);
+    }
+    if later.is_changed(files) && !earlier.is_changed(files) {
+        *earlier = Scenario { runs: earlier.runs.take(), ..later };
     }
 }
 
 fn hash_of_inputs(scenario: &Scenario) -> u64 {
     let mut hasher = FixedState::default().build_hasher();
-    for given in scenario.layers.iter().flat_map(|layer| layer.given.iter()) {
+    for given in scenario.given_values() {
         hash_value(&given.value, HASHED_LEVELS, &mut hasher);
     }
     hasher.finish()
@@ -63,7 +74,9 @@ fn hash_value(value: &Type, levels: usize, hasher: &mut impl Hasher) {
     let number = value.as_number().and_then(Number::as_index);
     (value.text(), number, value.as_bool()).hash(hasher);
 
-    for part in value.parts().take(if levels > 1 { HASHED_PARTS } else { 0 }) {
-        hash_value(part, levels - 1, hasher);
+    if levels > 1 {
+        for part in value.parts().take(HASHED_PARTS) {
+            hash_value(part, levels - 1, hasher);
+        }
     }
 }

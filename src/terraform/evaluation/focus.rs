@@ -1,7 +1,7 @@
 //! The parts of a declaration that are evaluated again in a scenario.
 
+use super::declaration_values::ObservedValues;
 use super::scenario::Scenario;
-use super::values::Observed;
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
@@ -23,7 +23,8 @@ pub(super) struct Focus {
     /// Whether a secret was evaluated in the declaration. Its inputs may then be secret even without a mark.
     pub(super) has_secret: bool,
     /// The values in the current instance, if a lint may ask for them.
-    pub(super) observed: Option<Observed>,
+    pub(super) observed: Option<ObservedValues>,
+    /// The data files and templates that were read, each with the declaration that reads it.
     pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
     /// Whether each item is evaluated in each instance.
     pub(super) needs_all: bool,
@@ -34,38 +35,41 @@ pub(super) struct Focus {
 }
 
 impl Focus {
-    pub(super) fn on(
-        mut references: Vec<(FileId, Span)>,
-        scenario: &Scenario,
-        is_observed: bool,
-    ) -> Self {
+    /// Returns the focus on the items that contain one of the `references`.
+    pub(super) fn on(mut references: Vec<(FileId, Span)>, scenario: &Scenario) -> Self {
         references.sort_unstable();
-        Self {
-            references,
-            observed: is_observed.then(Observed::default),
-            callers: Arc::clone(&scenario.callers),
-            ..Self::default()
-        }
+        Self { references, callers: Arc::clone(&scenario.callers), ..Self::default() }
     }
 
-    /// Returns the walk for a user who asks.
-    pub(super) fn on_all(scenario: &Scenario, has_secret: bool, is_observed: bool) -> Self {
-        Self { needs_all: true, has_secret, ..Self::on(Vec::new(), scenario, is_observed) }
+    /// Returns the focus for a declaration whose references do not matter.
+    pub(super) fn empty(scenario: &Scenario) -> Self {
+        Self::on(Vec::new(), scenario)
+    }
+
+    /// Returns the focus on all items of a declaration, whether the scenario affects them or not.
+    pub(super) fn on_all(scenario: &Scenario, has_secret: bool) -> Self {
+        Self { needs_all: true, has_secret, ..Self::empty(scenario) }
+    }
+
+    /// Makes the walk record the value of each expression, so that lints can ask for it.
+    pub(super) fn observe_values(&mut self) {
+        self.observed = Some(ObservedValues::default());
     }
 
     fn has_reference_in(&self, item: Node<'_>) -> bool {
         let extent = item.extent();
-        let is_before =
-            |(file, span): &(FileId, Span)| (*file, span.start) < (item.file, extent.start);
-        match self.references.get(self.references.partition_point(is_before)) {
-            Some((file, span)) => *file == item.file && extent.covers(*span),
-            None => false,
-        }
+        let first_after_start = self
+            .references
+            .partition_point(|(file, span)| (*file, span.start) < (item.file, extent.start));
+
+        self.references
+            .get(first_after_start)
+            .is_some_and(|(file, span)| *file == item.file && extent.covers(*span))
     }
 
     /// Takes the values in the instance that was just evaluated, and narrows the focus: for the next
     /// instance, only the items that use `each` or `count` are evaluated again.
-    pub(super) fn finish_instance(&mut self) -> Observed {
+    pub(super) fn finish_instance(&mut self) -> ObservedValues {
         self.references.clear();
         self.observed.as_mut().map(std::mem::take).unwrap_or_default()
     }
@@ -119,11 +123,11 @@ impl Walk for Focus {
 }
 
 /// The evaluation of one declaration in one scenario.
-pub(super) struct Visit<'a> {
+pub(super) struct DeclarationVisit<'a> {
     pub(super) declaration: &'a Declaration,
     pub(super) scenario: &'a Scenario,
     pub(super) focus: Focus,
-    /// Whether it refers to a refined declaration.
+    /// Whether the focus has any part of the declaration.
     pub(super) is_affected: bool,
     /// The context of the current instance.
     pub(super) instance: Context,
@@ -132,17 +136,16 @@ pub(super) struct Visit<'a> {
     runs: OnceCell<RunNames>,
 }
 
-impl<'a> Visit<'a> {
+impl<'a> DeclarationVisit<'a> {
     pub(super) fn new(declaration: &'a Declaration, scenario: &'a Scenario, focus: Focus) -> Self {
         let is_affected = focus.needs_all || !focus.references.is_empty();
-        let (instance, problems) = Default::default();
         Self {
             declaration,
             scenario,
             focus,
             is_affected,
-            instance,
-            problems,
+            instance: Context::default(),
+            problems: Problems::default(),
             runs: OnceCell::new(),
         }
     }
@@ -150,8 +153,8 @@ impl<'a> Visit<'a> {
     /// Returns the runs for which this evaluation holds. They grow with each later scenario that does not change
     /// the declaration.
     pub(super) fn runs(&self) -> Option<&RunNames> {
-        let of_scenario = self.scenario.runs.as_ref()?;
-        Some(self.runs.get_or_init(|| of_scenario.superset()))
+        let scenario_runs = self.scenario.runs.as_ref()?;
+        Some(self.runs.get_or_init(|| scenario_runs.superset()))
     }
 
     /// Returns the [runs](Self::runs), if anything refers to them.
@@ -160,7 +163,7 @@ impl<'a> Visit<'a> {
     }
 
     /// Returns the values in the current instance.
-    pub(super) fn finish_instance(&mut self) -> Observed {
+    pub(super) fn finish_instance(&mut self) -> ObservedValues {
         self.focus.finish_instance().with_keys(self.instance.keys())
     }
 }

@@ -16,7 +16,7 @@ use std::iter::repeat;
 use std::rc::Rc;
 
 /// The instances of a resource or a call.
-pub(super) enum Instances {
+pub(super) enum BlockInstances {
     /// The block is not repeated. It exists unless its `lifecycle` has `enabled = false`.
     Single { exists: bool },
     /// The value of `count`.
@@ -27,7 +27,7 @@ pub(super) enum Instances {
     Unknown(Option<Repetition>),
 }
 
-impl Instances {
+impl BlockInstances {
     pub(super) fn count(&self) -> Option<usize> {
         match self {
             Self::Single { exists } => Some(usize::from(*exists)),
@@ -40,7 +40,7 @@ impl Instances {
     /// Returns the context of each instance that is evaluated.
     pub(super) fn contexts(&self) -> Vec<Context> {
         let with_index = |index| Context { index: Some(index), ..Context::default() };
-        let with_each = |each| Context { each: Some(each), ..Context::default() };
+        let with_each = |element| Context { each: Some(element), ..Context::default() };
 
         match self {
             Self::Single { exists: false } => Vec::new(),
@@ -64,8 +64,8 @@ impl Instances {
             Self::Count(_) => Some(Type::tuple(values.take(count))),
             Self::ForEach(collection) => {
                 let mut fields = Vec::new();
-                for (each, value) in iterators(collection).zip(values) {
-                    fields.push(Field::new(each.field("key")?.as_str()?, value));
+                for (element, value) in iterators(collection).zip(values) {
+                    fields.push(Field::new(element.field("key")?.as_str()?, value));
                 }
                 Some(Type::object(fields).marked(collection.all_marks() & Marks::ORIGIN))
             }
@@ -85,11 +85,12 @@ impl Instances {
     }
 }
 
+/// Returns the value of `each`, or of the iterator of a `dynamic` block.
 fn iterator(key: Type, value: Type) -> Type {
     Type::object([Field::new("key", key), Field::new("value", value)])
 }
 
-/// Returns the objects with the `key` and the `value` of the first elements of a known collection.
+/// Returns the [`iterator`] for each element of a known collection, up to [`MAX_EVALUATIONS`].
 fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
     collection.parts().take(MAX_EVALUATIONS).enumerate().map(|(index, value)| {
         let key = match collection.fields() {
@@ -106,28 +107,51 @@ fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
 pub(super) fn plan_instances(
     evaluator: &mut Evaluator<'_>,
     items: &[Node<'_>],
-    is_known_without_scenario: bool,
-) -> Option<Instances> {
-    if let Some(repetition) = find(items, "count").or_else(|| find(items, "for_each")) {
-        // A value that is unknown without a scenario stays unknown if the scenario does not affect it.
-        if !is_known_without_scenario && !evaluator.needs(repetition) {
-            return None;
-        }
+) -> Option<BlockInstances> {
+    match find_repetition(items) {
+        Some(repetition) => plan_repetition(evaluator, repetition),
+        None => plan_single_instance(evaluator, items),
+    }
+}
 
-        if repetition.is("count") {
-            let count = check_count(evaluator, repetition);
-            return count.as_number()?.as_index().map(Instances::Count);
-        }
-        let collection = check_for_each(evaluator, repetition);
-        return collection.is_present().then_some(Instances::ForEach(collection));
+/// Like [`plan_instances`], for a block whose `count` or `for_each` is unknown without a scenario. That value stays
+/// unknown if the scenario does not affect it.
+pub(super) fn plan_instances_if_affected(
+    evaluator: &mut Evaluator<'_>,
+    items: &[Node<'_>],
+) -> Option<BlockInstances> {
+    match find_repetition(items) {
+        Some(repetition) if evaluator.needs(repetition) => plan_repetition(evaluator, repetition),
+        Some(_) => None,
+        None => plan_single_instance(evaluator, items),
+    }
+}
+
+fn find_repetition<'a>(items: &[Node<'a>]) -> Option<Node<'a>> {
+    find(items, "count").or_else(|| find(items, "for_each"))
+}
+
+fn plan_repetition(evaluator: &mut Evaluator<'_>, repetition: Node<'_>) -> Option<BlockInstances> {
+    if repetition.is("count") {
+        let count = check_count(evaluator, repetition);
+        return count.as_number()?.as_index().map(BlockInstances::Count);
     }
 
+    let collection = check_for_each(evaluator, repetition);
+    collection.is_present().then_some(BlockInstances::ForEach(collection))
+}
+
+/// Decides whether a block that is not repeated exists. OpenTofu can turn it off with `lifecycle { enabled = var.on }`.
+fn plan_single_instance(
+    evaluator: &mut Evaluator<'_>,
+    items: &[Node<'_>],
+) -> Option<BlockInstances> {
     let lifecycle = find(items, "lifecycle");
     let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) else {
-        return Some(Instances::Single { exists: true });
+        return Some(BlockInstances::Single { exists: true });
     };
     let exists = convert(&evaluator.infer(enabled), &Type::BOOL).ok()?.as_bool()?;
-    Some(Instances::Single { exists })
+    Some(BlockInstances::Single { exists })
 }
 
 /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
@@ -153,15 +177,19 @@ fn plan_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
 
     check_argument_or_enter(evaluator, item, |evaluator| {
         if item.is("dynamic") {
-            item.dynamic_blocks().for_each(|dynamic| plan_dynamic(evaluator, &dynamic));
+            for dynamic in item.dynamic_blocks() {
+                plan_dynamic(evaluator, &dynamic);
+            }
         } else {
-            item.items().iter().for_each(|inner| plan_item(evaluator, inner));
+            for nested_item in item.items().iter() {
+                plan_item(evaluator, nested_item);
+            }
         }
     });
 }
 
 fn plan_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
-    dynamic_elements(evaluator, dynamic, |evaluator| {
+    visit_dynamic_elements(evaluator, dynamic, |evaluator| {
         for item in dynamic.block.items().iter() {
             if !item.is("for_each") && !item.is("iterator") {
                 plan_item(evaluator, item);
@@ -170,8 +198,8 @@ fn plan_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
     });
 }
 
-/// Runs `visit` for each known element of a `dynamic` block. Returns whether these were all.
-pub(super) fn dynamic_elements(
+/// Runs `visit` for each known element of a `dynamic` block. Returns whether it has visited all elements.
+pub(super) fn visit_dynamic_elements(
     evaluator: &mut Evaluator<'_>,
     dynamic: &Dynamic<'_>,
     mut visit: impl FnMut(&mut Evaluator<'_>),

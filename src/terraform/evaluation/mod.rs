@@ -1,7 +1,7 @@
 //! Scenarios: the sets of inputs that the repository gives a module, and the mistakes that a plan with
 //! them would show.
 //!
-//! Types flow from called modules to their callers, and scenarios the other way. So the [`Typing`] of a
+//! Types flow from child modules to their callers, and scenarios the other way. So the [`Typing`] of a
 //! module never depends on its scenarios. The values of outputs come back because the caller evaluates them
 //! itself, with the arguments of each call.
 //!
@@ -18,6 +18,7 @@ mod assertions;
 mod calls;
 mod causes;
 mod custom;
+mod declaration_values;
 mod declarations;
 mod declared;
 pub(super) mod default_tags;
@@ -26,16 +27,17 @@ mod distinct;
 mod focus;
 mod instances;
 mod mocks;
-mod optional_inputs;
 mod outputs;
 mod places;
 pub(super) mod planner;
 pub(crate) mod question;
+mod reporting;
 pub(crate) mod request;
 pub(crate) mod runs;
 pub(super) mod scenario;
 pub(super) mod sources;
 mod test_runs;
+mod unit_values;
 mod units;
 mod unknown_input;
 mod unknowns;
@@ -45,11 +47,12 @@ mod variables;
 mod witnesses;
 
 pub(crate) use causes::Cause;
+pub(crate) use declaration_values::Evaluation;
 pub(crate) use declared::add_declared_omissions;
 pub(crate) use defaults::failures_with_defaults;
 pub(crate) use sources::evaluated_callers;
 pub(crate) use unknown_input::UnknownInputReason;
-pub(crate) use values::{AnswerValues, CauseSearch, Evaluation, Purpose, ScenarioValues};
+pub(crate) use values::{AnswerValues, CauseSearch, Purpose, ScenarioValues};
 
 use super::reporter::Finding;
 use super::typing::Typing;
@@ -60,7 +63,7 @@ use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::types::Type;
-use calls::Call;
+use calls::CallScenario;
 use foldhash::HashMap;
 use planner::Planner;
 use std::collections::BTreeSet;
@@ -82,24 +85,24 @@ pub(crate) struct ScenarioResults {
     pub(crate) omissions: Omissions,
     /// Whether a file of the module or with its inputs cannot be read, so that `calls` may lack values.
     lacks_inputs: bool,
-    /// The [`Typing::read_files`], and those that only a scenario reads.
+    /// The [`Typing::read_files`], and the files that only a scenario reads.
     pub(crate) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     checked_files: value_files::CheckedFiles,
-    /// The different scenarios that it gives to local modules.
-    calls: Vec<Call>,
-    /// One for each scenario, except for those that only consist of the defaults of a root module.
-    presence: Vec<Presence>,
+    /// The different scenarios that the module gives to its local child modules.
+    calls: Vec<CallScenario>,
+    /// An entry for each scenario, unless the scenario only consists of the defaults of a root module.
+    presence: Vec<InstancePresence>,
 }
 
 /// For each declaration by its id, whether it has instances in one scenario, if that is known.
-type Presence = Box<[Option<bool>]>;
+type InstancePresence = Box<[Option<bool>]>;
 
 /// The [`ScenarioResults`] of a module, which outlive its plans.
 struct CachedResults(Arc<ScenarioResults>);
 
 impl Derived for CachedResults {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let scenarios = Arc::clone(&files.get::<ScenarioValues>(directory).results);
+        let results = Arc::clone(&files.get::<ScenarioValues>(directory).results);
 
         // The syntax and the plans of a module are freed after its check. A caller that was not requested
         // is never checked, so free them here.
@@ -107,7 +110,7 @@ impl Derived for CachedResults {
         if !module.files.iter().any(|file| files.is_requested(&file.path)) {
             module.release(files);
         }
-        Self(scenarios)
+        Self(results)
     }
 }
 
@@ -124,21 +127,24 @@ impl ScenarioResults {
         needed: &Declaration,
         user: &Declaration,
     ) -> bool {
-        let provides = |presence: &[Option<bool>]| {
+        if self.presence.is_empty() {
+            return false;
+        }
+
+        self.presence.iter().all(|presence| {
             // A declaration that Terragrunt adds is not in the list.
             let has_instances =
                 |block: &Declaration| presence.get(block.id.index()).copied().flatten();
             has_instances(needed) == Some(true) || has_instances(user) == Some(false)
-        };
-        !self.presence.is_empty() && self.presence.iter().all(|presence| provides(presence))
+        })
     }
 
-    /// Returns the mistakes in a file of values in another directory, if it is checked against the module.
+    /// Returns the mistakes in a variable file in another directory, if it is checked against the module.
     pub(crate) fn mistakes_in(&self, path: &Path) -> Option<&[FullDiagnostic]> {
         self.checked_files.get(path).map(Vec::as_slice)
     }
 
-    /// Checks whether any file of values in another directory is checked against the module.
+    /// Checks whether any variable file in another directory is checked against the module.
     pub(crate) fn has_other_files(&self) -> bool {
         !self.checked_files.is_empty()
     }
@@ -157,16 +163,17 @@ pub(crate) fn values_in_scenarios(
     files: Files<'_>,
 ) -> Vec<(String, Type)> {
     let module = files.get::<Module>(directory);
-    let Some(declaration) = module.symbol(address).filter(|_| !module.is_excerpt) else {
+    if module.is_excerpt {
         return Vec::new();
-    };
+    }
+    let Some(declaration) = module.symbol(address) else { return Vec::new() };
 
     let typing = files.get::<Typing>(directory);
     let sources = Sources::new(&module, files);
     let mut planner = Planner::for_answer(&[declaration.id], &typing, &sources, files);
 
     let mut values = Vec::new();
-    for scenario in sources::scenarios_of(&typing, Purpose::Answer, files).scenarios.all {
+    for scenario in sources::scenarios_of(&typing, Purpose::Answer, files).deployed.scenarios {
         planner.run(&scenario);
         if let Some(value) = planner.refined_value(declaration.id) {
             values.push((scenario.name(files), value.clone()));
@@ -179,7 +186,7 @@ pub(crate) fn values_in_scenarios(
 #[derive(Default)]
 pub(crate) struct KnownInputs {
     values: HashMap<DeclarationId, Vec<Type>>,
-    /// The files that they come from. A file of values that is in no scenario is not among them.
+    /// The files that the values come from. A variable file that is in no scenario is not among them.
     pub(crate) paths: BTreeSet<PathBuf>,
 }
 
@@ -191,13 +198,13 @@ impl KnownInputs {
 
 /// Returns the inputs in all scenarios of a module, or `None` if some were left out. Searches the repository.
 pub(crate) fn known_inputs(typing: &Typing, files: Files<'_>) -> Option<KnownInputs> {
-    let found = sources::scenarios_of(typing, Purpose::Proof, files);
-    if !found.is_complete || found.omissions.iter().next().is_some() {
+    let scenarios = sources::scenarios_of(typing, Purpose::Proof, files);
+    if !scenarios.is_complete || scenarios.has_omissions() {
         return None;
     }
 
     let mut inputs = KnownInputs::default();
-    for layer in found.scenarios.all.iter().flat_map(|scenario| &scenario.layers) {
+    for layer in scenarios.deployed.scenarios.iter().flat_map(|scenario| &scenario.layers) {
         inputs.paths.insert(layer.path.clone());
         for given in layer.given.iter() {
             inputs.values.entry(given.variable).or_default().push(given.value.clone());

@@ -34,12 +34,13 @@ impl ReportedPlaces {
     }
 
     /// Adds the place of a finding that shows in `runs`, and returns whether the place is new. If the finding
-    /// overlaps an earlier one, the earlier one gets its runs.
+    /// overlaps an earlier place, its runs are added to that place.
     pub(super) fn insert(&mut self, finding: &mut Finding, runs: Option<&RunNames>) -> bool {
         let (file, Span { start, end }) = (finding.file, finding.diagnostic.span);
 
-        let last_before = self.0.range((file, 0)..(file, end)).next_back();
-        if let Some((_, earlier)) = last_before.filter(|(_, earlier)| earlier.end > start) {
+        if let Some((_, earlier)) = self.0.range((file, 0)..(file, end)).next_back()
+            && earlier.end > start
+        {
             if let (Some(earlier_runs), Some(runs)) = (&earlier.runs, runs) {
                 earlier_runs.include(runs);
             }

@@ -1,13 +1,13 @@
 //! Evaluates an expression that a user asks for, in each run of a module.
 
 use super::Purpose;
-use super::arguments::Arguments;
+use super::arguments::ArgumentConverter;
 use super::focus::Focus;
 use super::planner::Planner;
 use super::request::Request;
-use super::runs::{DeployedTyping, Run, Runs};
+use super::runs::{DeployedTyping, ModuleRuns, Run};
 use super::scenario::Scenario;
-use super::units::values_of_unit;
+use super::unit_values::values_of_unit;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
@@ -40,7 +40,7 @@ pub(crate) struct Subject {
 }
 
 impl Subject {
-    /// Returns the module in a directory, or that of the Terragrunt unit in it. Fails with the reason.
+    /// Returns the module in a directory, or the module that the Terragrunt unit in it runs. Fails with the reason.
     pub(crate) fn at(directory: &Path, files: Files<'_>) -> Result<Self, String> {
         let unit = orchestrator(files).deployment_in(directory, files);
         let directory = match &unit.modules[..] {
@@ -61,7 +61,7 @@ impl Subject {
         }
 
         let mut runs = if unit.configs.is_empty() {
-            files.get::<Runs>(directory).0.clone()
+            files.get::<ModuleRuns>(directory).0.clone()
         } else {
             vec![Run::of_unit(&unit, Purpose::Answer, files)]
         };
@@ -155,9 +155,13 @@ impl ExpressionFile {
         }
 
         // A line break in the expression can start another item, and a brace can start another block.
-        let blocks =
-            self.parsed.document().into_iter().flat_map(|document| document.top_level().iter());
-        let items: Vec<_> = blocks.flat_map(|block| block.items().iter()).collect();
+        let items: Vec<_> = self
+            .parsed
+            .document()
+            .into_iter()
+            .flat_map(|document| document.top_level().iter())
+            .flat_map(|block| block.items().iter())
+            .collect();
         if let [attribute] = items[..]
             && attribute.tree().is_some()
         {
@@ -200,7 +204,7 @@ fn unknown_name(reference: &Reference, module: &Module) -> Diagnostic {
 /// An expression whose names are all known, with the module that it is about.
 struct Question<'q> {
     file: &'q ExpressionFile,
-    /// The attribute in that file whose value is the expression.
+    /// The attribute in `file` whose value is the expression.
     attribute: Node<'q>,
     references: &'q [Reference],
     /// The values of a Terragrunt unit that the expression uses, by their addresses.
@@ -270,15 +274,16 @@ impl Question<'_> {
     /// and not a long list of unknown attributes.
     fn reduce_resources_to_arguments(&self, planner: &mut Planner<'_>, scenario: &Scenario) {
         let Planner { typing, facts, .. } = *planner;
-        let arguments = Arguments { typing, is_complete: false, mock: None, is_for_test: false };
+        let converter =
+            ArgumentConverter { typing, is_complete: false, mock: None, is_for_test: false };
 
         // The results are added last, since the arguments of one resource can read the attributes of another.
         let mut reduced = Vec::new();
         for resource in self.declarations().filter(|declaration| declaration.resource().is_some()) {
-            let walk = &mut Focus::on_all(scenario, planner.has_secret(resource), false);
+            let walk = &mut Focus::on_all(scenario, planner.has_secret(resource));
             let (value, _) =
                 Evaluator::run(&facts, &planner.values, walk, Some(resource), |evaluator| {
-                    arguments.of(resource, &facts.sources.items(resource), evaluator)
+                    converter.resource_value(resource, &facts.sources.items(resource), evaluator)
                 });
             if let Some(value) = value {
                 reduced.push((resource.symbol.address.to_string(), value));
@@ -289,7 +294,7 @@ impl Question<'_> {
 
     /// Evaluates the expression after a plan, and explains the parts of its value that are not known.
     fn evaluate(&self, planner: &Planner<'_>, scenario: &Scenario) -> Answer {
-        let walk = &mut Console { callers: &scenario.callers };
+        let walk = &mut ExpressionWalk { callers: &scenario.callers };
         let (value, problems) =
             Evaluator::run(&planner.facts, &planner.values, walk, None, |evaluator| {
                 evaluator.infer_from_outside(self.attribute)
@@ -323,8 +328,9 @@ impl Question<'_> {
 
     /// Returns what the Terragrunt unit of a run has assumed for its own values in the expression.
     fn assumptions_of_unit(&self, run: &Run) -> Vec<String> {
-        let addresses = self.references.iter().map(|reference| &*reference.symbol.address);
-        addresses
+        self.references
+            .iter()
+            .map(|reference| &*reference.symbol.address)
             .filter(|address| self.sources.module.symbol(address).is_none())
             .filter_map(|address| run.assumption_about(address))
             .collect()
@@ -332,19 +338,19 @@ impl Question<'_> {
 }
 
 /// The walk over a single expression, after the plan of a scenario.
-pub(super) struct Console<'s> {
+pub(super) struct ExpressionWalk<'s> {
     pub(super) callers: &'s [PathBuf],
 }
 
-impl Walk for Console<'_> {
+impl Walk for ExpressionWalk<'_> {
     fn observe(&mut self, _: FileId, _: Span, _: &Type) {}
 
     fn note(&mut self, _: Note<'_>) {}
 
     fn keeps(&self, problem: &Problem, _: Occasions) -> bool {
-        problem.certainty >= Certainty::Evaluated
-            && ![deprecated_attribute::NAME, deprecated_block::NAME]
-                .contains(&problem.diagnostic.lint)
+        let is_deprecation =
+            matches!(problem.diagnostic.lint, deprecated_attribute::NAME | deprecated_block::NAME);
+        problem.certainty >= Certainty::Evaluated && !is_deprecation
     }
 
     fn has_inputs(&self) -> bool {

@@ -11,17 +11,20 @@ use std::sync::Arc;
 const SECRET_FILES: [&str; 8] =
     ["credentials", "key", "password", "pem", "secret", "secrets", "tfstate", "token"];
 
-/// An option of the workspace.
+/// The arguments of `rf eval`, as an option of the workspace.
 pub(crate) struct Request {
+    /// The directory in which the user asks.
     pub(crate) directory: PathBuf,
+    /// The name of the selected environment.
     pub(crate) environment: Option<String>,
     /// The flags that apply on top of each environment.
     pub(crate) added: Option<Arc<Environment>>,
+    /// Whether `--show-files` is passed.
     pub(crate) shows_files: bool,
 }
 
 impl Request {
-    /// Returns an address in backticks, with the directory of its module unless the user asks in that.
+    /// Returns an address in backticks, with the directory of its module unless the user asks in that directory.
     pub(crate) fn qualified(address: &str, module: &Path, files: Files<'_>) -> String {
         match files.option::<Self>() {
             Some(request) if request.directory != module => {
@@ -31,19 +34,23 @@ impl Request {
         }
     }
 
-    /// Returns the marks of the content of a file. HCL stays hidden, since it can have the values of secret variables.
+    /// Returns the marks of the content of a file, which decide whether that content is shown.
     pub(crate) fn marks_of_file(path: &Path, files: Files<'_>) -> Marks {
-        let is_harmless = || {
-            let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-            !name.starts_with(".env")
-                && !name.split(['.', '-', '_']).any(|word| SECRET_FILES.contains(&word))
-                && !files.is_confidential(path)
-                && !files.may_contain(path, "PRIVATE KEY")
-                && FileType::recognize(path).is_none()
-                && all_users_of(path, files).is_empty()
-        };
-        let is_shown =
-            files.option::<Self>().is_some_and(|request| request.shows_files) && is_harmless();
-        if is_shown { Marks::DEFERRED } else { Marks::OF_FILE }
+        let shows_files = files.option::<Self>().is_some_and(|request| request.shows_files);
+        if shows_files && !may_have_secrets(path, files) { Marks::DEFERRED } else { Marks::OF_FILE }
     }
+}
+
+/// Checks whether a file stays hidden even with `--show-files`. HCL does, since it can have the values of secret
+/// variables.
+fn may_have_secrets(path: &Path, files: Files<'_>) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+    let has_secret_name = name.starts_with(".env")
+        || name.split(['.', '-', '_']).any(|word| SECRET_FILES.contains(&word));
+
+    has_secret_name
+        || files.is_confidential(path)
+        || files.may_contain(path, "PRIVATE KEY")
+        || FileType::recognize(path).is_some()
+        || !all_users_of(path, files).is_empty()
 }

@@ -5,15 +5,15 @@
 use super::Purpose;
 use super::planner::Planner;
 use super::request::Request;
-use super::scenario::{Scenario, from_repository};
+use super::scenario::{InputLayer, Scenario, from_repository};
 use super::sources::evaluated_callers;
 use super::units::scenario_of_unit;
-use super::value_files::ValueReader;
+use super::value_files::{FileAssociation, ValueReader};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, UnitValues, orchestrator};
-use crate::terraform::environments::declared::Flags;
+use crate::terraform::environments::declared::{Environments, Flags};
 use crate::terraform::environments::guess::Guess;
 use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
@@ -90,60 +90,74 @@ impl Run {
     /// Returns the environments of a root module. Other modules have none.
     pub(crate) fn of_root(typing: &Typing, files: Files<'_>) -> Vec<Self> {
         let module = &typing.interface.module;
-        let directory = &module.directory;
         let guess = Guess::of(module, files);
         let mut reader = ValueReader::new(typing, files);
         let automatic = reader.read_automatic(&guess);
 
-        let mut all = Vec::new();
         if let Some(declared) = reader.declared.clone() {
-            for environment in &declared.present {
-                let scenario = reader.declared_scenario(environment, &automatic);
-                let scenario = with_added_inputs(scenario, &mut reader);
-                all.push(Self::new(&environment.name, EnvironmentOrigin::Declared, Ok(scenario)));
-            }
-            for (name, missing) in &declared.absent {
-                let path = from_repository(missing, files).to_owned();
-                let reason = UnknownRunInputs::MissingFile { path };
-                all.push(Self::new(name, EnvironmentOrigin::Declared, Err(reason)));
-            }
-            return all;
+            return Self::of_declared(&declared, &automatic, &mut reader);
+        }
+        if !guess.is_plain_root(module, files) {
+            return Vec::new();
         }
 
-        if guess.is_plain_root(module, files) {
-            for scenario in reader.scenarios(&guess, &automatic) {
-                let path = scenario.environment.as_deref();
-                let file = path.and_then(|path| path.strip_prefix(directory).ok());
-                let name = file.map_or("default".into(), Path::to_string_lossy).into_owned();
-                let name = name.trim_end_matches(".json").trim_end_matches(".tfvars");
-                let scenario = with_added_inputs(scenario, &mut reader);
-                all.push(Self::new(name, EnvironmentOrigin::Guessed, Ok(scenario)));
-            }
+        let mut runs = Vec::new();
+        for scenario in reader.scenarios(&guess, &automatic) {
+            let name = guessed_name(&scenario, &module.directory);
+            let scenario = with_added_inputs(scenario, &mut reader);
+            runs.push(Self::new(&name, EnvironmentOrigin::Guessed, Ok(scenario)));
         }
-        all
+        runs
+    }
+
+    fn of_declared(
+        declared: &Environments,
+        automatic: &[InputLayer],
+        reader: &mut ValueReader<'_>,
+    ) -> Vec<Self> {
+        let mut runs = Vec::new();
+        for environment in &declared.present {
+            let scenario = reader.declared_scenario(environment, automatic);
+            let scenario = with_added_inputs(scenario, reader);
+            runs.push(Self::new(&environment.name, EnvironmentOrigin::Declared, Ok(scenario)));
+        }
+
+        for (name, missing_file) in &declared.absent {
+            let path = from_repository(missing_file, reader.files).to_owned();
+            let reason = UnknownRunInputs::MissingFile { path };
+            runs.push(Self::new(name, EnvironmentOrigin::Declared, Err(reason)));
+        }
+        runs
     }
 
     /// Returns the run of the module of a Terragrunt unit.
     pub(crate) fn of_unit(unit: &Deployment, purpose: Purpose, files: Files<'_>) -> Self {
-        let values = orchestrator(files).values_of(unit, purpose, files).map(Arc::new);
-        let scenario = || {
-            let values = values.clone()?;
-            let directory = unit.modules.first().unwrap_or(&unit.directory);
-            let typing = Arc::clone(&files.get::<DeployedTyping>(directory).0);
-            let mut reader = ValueReader::new(&typing, files);
-            let automatic = reader.read_automatic(&Guess::of(&typing.interface.module, files));
-            let scenario = Scenario {
-                environment: unit.configs.first().cloned(),
-                ..scenario_of_unit(&values, &automatic, &mut reader)
-            };
-            Ok(with_added_inputs(scenario, &mut reader))
-        };
         let name = unit.directory.file_name().unwrap_or_default().to_string_lossy();
-        let run = Self::new(&name, EnvironmentOrigin::Terragrunt, scenario());
-        Self { unit: values.ok(), ..run }
+        let values = match orchestrator(files).values_of(unit, purpose, files) {
+            Ok(values) => values,
+            Err(reason) => {
+                return Self::new(&name, EnvironmentOrigin::Terragrunt, Err(reason.into()));
+            }
+        };
+
+        let directory = unit.modules.first().unwrap_or(&unit.directory);
+        let typing = Arc::clone(&files.get::<DeployedTyping>(directory).0);
+        let mut reader = ValueReader::new(&typing, files);
+        let automatic = reader.read_automatic(&Guess::of(&typing.interface.module, files));
+
+        let scenario = Scenario {
+            environment: unit.configs.first().cloned(),
+            ..scenario_of_unit(&values, &automatic, &mut reader)
+        };
+        let scenario = with_added_inputs(scenario, &mut reader);
+
+        Self {
+            unit: Some(Arc::new(values)),
+            ..Self::new(&name, EnvironmentOrigin::Terragrunt, Ok(scenario))
+        }
     }
 
-    /// Checks whether `name` is that of its environment, or the path of its root module or unit.
+    /// Checks whether `name` is the name of its environment, or the path of its root module or unit.
     pub(crate) fn is_selected_by(&self, name: &str) -> bool {
         let root = self.caller.as_ref().map(|caller| caller.root.as_str());
         self.environment == name || root == Some(name.trim_end_matches('/'))
@@ -163,10 +177,21 @@ impl Run {
     }
 }
 
+/// Returns the name of a guessed environment of the module in `directory`, such as `env/prod` for `env/prod.tfvars`.
+fn guessed_name(scenario: &Scenario, directory: &Path) -> String {
+    if let Some(path) = &scenario.environment
+        && let Ok(relative_path) = path.strip_prefix(directory)
+    {
+        let name = relative_path.to_string_lossy();
+        return name.trim_end_matches(".json").trim_end_matches(".tfvars").to_owned();
+    }
+    "default".to_owned()
+}
+
 /// Adds the flags of `rf eval` to the scenario of a root module.
 fn with_added_inputs(mut scenario: Scenario, reader: &mut ValueReader<'_>) -> Scenario {
     if let Some(Request { added: Some(added), .. }) = reader.files.option() {
-        scenario.layers.extend(reader.read_sources(added, false));
+        scenario.layers.extend(reader.read_sources(added, FileAssociation::AdHoc));
         scenario.workspace = added.workspace.as_deref().map(Arc::from).or(scenario.workspace);
     }
     scenario
@@ -177,31 +202,33 @@ pub(super) struct DeployedTyping(pub(super) Arc<Typing>);
 
 impl Derived for DeployedTyping {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let own = files.get::<Module>(directory);
-        Self(Typing::of(&with_added_files(&own, files).map_or(own, Arc::new), files))
+        let module = files.get::<Module>(directory);
+        let deployed = match with_added_files(&module, files) {
+            Some(extended) => Arc::new(extended),
+            None => module,
+        };
+        Self(Typing::of(&deployed, files))
     }
 }
 
 /// The runs of a module: as a root module, in Terragrunt units, and in each run of its callers. The search stops
 /// after [`MAX_RUNS`] in the selected environment.
-pub(crate) struct Runs(pub(crate) Vec<Run>);
+pub(crate) struct ModuleRuns(pub(crate) Vec<Run>);
 
-impl Derived for Runs {
+impl Derived for ModuleRuns {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let typing = files.get::<Typing>(directory);
         let mut runs = Run::of_root(&typing, files);
 
         // The command line replaces all other environments.
         if runs.is_empty() || files.option::<Flags>().is_none() {
-            let units = orchestrator(files).deployments_of(directory, files);
-            for unit in units
-                .iter()
-                .filter(|unit| unit.modules.first().is_some_and(|module| module == directory))
-            {
-                runs.push(Run {
-                    caller: Some(CallChain::starting_at(&unit.directory, files)),
-                    ..Run::of_unit(unit, Purpose::Answer, files)
-                });
+            for unit in &orchestrator(files).deployments_of(directory, files) {
+                if unit.modules.first().is_some_and(|module| module == directory) {
+                    runs.push(Run {
+                        caller: Some(CallChain::starting_at(&unit.directory, files)),
+                        ..Run::of_unit(unit, Purpose::Answer, files)
+                    });
+                }
             }
         }
 
@@ -215,7 +242,7 @@ impl Derived for Runs {
 /// Adds a run for each instance of each call from `caller` to `module`.
 fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>) {
     let selected = files.option::<Request>().and_then(|request| request.environment.as_ref());
-    let is_selected = |run: &&Run| selected.is_none_or(|name| run.is_selected_by(name));
+    let is_selected = |run: &Run| selected.is_none_or(|name| run.is_selected_by(name));
 
     let typing = Arc::clone(&files.get::<DeployedTyping>(caller).0);
     let sources = Sources::new(&typing.interface.module, files);
@@ -223,30 +250,40 @@ fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>
     let is_to_module = |call: &&Declaration| {
         typing.interface.called(call).is_some_and(|called| called.directory() == module)
     };
-    let all_calls = sources.module.symbols(SymbolKind::Module);
-    let calls: Vec<_> = all_calls.filter(is_to_module).map(|call| call.id).collect();
+    let calls: Vec<_> = sources
+        .module
+        .symbols(SymbolKind::Module)
+        .filter(is_to_module)
+        .map(|call| call.id)
+        .collect();
 
-    for outer in &files.get::<Runs>(caller).0 {
-        if runs.iter().filter(is_selected).count() > MAX_RUNS {
+    for outer in &files.get::<ModuleRuns>(caller).0 {
+        if runs.iter().filter(|run| is_selected(run)).count() > MAX_RUNS {
             return;
         }
 
         let chain = outer.caller.clone().unwrap_or_else(|| CallChain::starting_at(caller, files));
-        // A run that is not selected only has to keep its name.
         let unevaluated = Run { caller: Some(chain.clone()), unit: None, ..outer.clone() };
-        let (Ok(scenario), true) = (&outer.scenario, is_selected(&&unevaluated)) else {
-            runs.push(unevaluated);
-            continue;
+        let scenario = match &outer.scenario {
+            Ok(scenario) if is_selected(&unevaluated) => scenario,
+            // A run that is not selected, or whose inputs are not known, only has to keep its name.
+            _ => {
+                runs.push(unevaluated);
+                continue;
+            }
         };
 
         let mut planner = Planner::for_answer(&calls, &typing, &sources, files);
         planner.run(scenario);
         let notes = planner.assumptions(outer, scenario);
-        for called in planner.calls.swap_remove(module).unwrap_or_default().all {
-            let Some(site) = called.call_site() else { continue };
-            let caller = Some(chain.with_call(site.address()));
-            let run = Run::new(&outer.environment, outer.origin, Ok(called));
-            runs.push(Run { caller, notes: notes.clone(), ..run });
+
+        for child_scenario in planner.calls.swap_remove(module).unwrap_or_default().scenarios {
+            let Some(site) = child_scenario.call_site() else { continue };
+            runs.push(Run {
+                caller: Some(chain.with_call(site.address())),
+                notes: notes.clone(),
+                ..Run::new(&outer.environment, outer.origin, Ok(child_scenario))
+            });
         }
     }
 }

@@ -16,12 +16,12 @@ use std::sync::Arc;
 /// The values of the variables of a module in one run.
 #[derive(Clone, Default)]
 pub(crate) struct Scenario {
-    /// A value in a later layer replaces that in an earlier one.
-    pub(crate) layers: Vec<Layer>,
-    pub(crate) unset: Unset,
-    /// The file of values or the Terragrunt unit with which the root module is run.
+    /// A value in a later layer replaces a value in an earlier layer.
+    pub(crate) layers: Vec<InputLayer>,
+    pub(crate) unset: UnsetVariables,
+    /// The variable file or the Terragrunt unit with which the root module is run.
     pub(crate) environment: Option<PathBuf>,
-    /// The environment of the root module, if it is declared instead.
+    /// The environment of the root module, if it is declared. `environment` is then `None`.
     pub(super) declared: Option<Arc<declared::Environment>>,
     pub(crate) workspace: Option<Arc<str>>,
     /// The directories of the modules whose calls lead to this run, starting with the outermost.
@@ -36,12 +36,12 @@ pub(crate) struct Scenario {
 
 /// The values that one file gives.
 #[derive(Clone)]
-pub(crate) struct Layer {
+pub(crate) struct InputLayer {
     /// Empty for an [inline](Self::inline) value.
     pub(crate) path: PathBuf,
     /// The call, if the values are its arguments.
     pub(super) call: Option<CallSite>,
-    /// Sorted by their variables. Many scenarios share them.
+    /// The values, sorted by their variables. Many scenarios share them.
     pub(super) given: Arc<[Given]>,
 }
 
@@ -54,7 +54,7 @@ pub(super) struct CallSite {
     /// The key of the instance of the call, if it has one.
     pub(super) keys: Vec<Type>,
     /// The inputs of the caller.
-    pub(super) layers: Arc<[Layer]>,
+    pub(super) layers: Arc<[InputLayer]>,
 }
 
 impl CallSite {
@@ -64,44 +64,56 @@ impl CallSite {
 
     /// Returns the address of the instance, such as `module.db["eu"]`.
     pub(super) fn address(&self) -> String {
-        let keys = self.keys.iter().map(|key| format!("[{}]", key.written()));
-        std::iter::once(self.block().symbol.address.to_string()).chain(keys).collect()
+        let mut address = self.block().symbol.address.to_string();
+        address.extend(self.keys.iter().map(|key| format!("[{}]", key.written())));
+        address
     }
 
     /// Returns the first input of the caller that an argument is computed from, with its variable and its layer.
-    pub(super) fn input_behind(&self, argument: &Given) -> Option<(&Declaration, &Given, &Layer)> {
+    pub(super) fn input_behind(
+        &self,
+        argument: &Given,
+    ) -> Option<(&Declaration, &Given, &InputLayer)> {
         let block = self.block();
         let mut variables = self.caller.variables_at(block, block.file, argument.value_span);
+
+        // An argument such as `each.value` gets its inputs through `for_each`.
         if variables.is_empty() && !self.keys.is_empty() {
             variables = self.caller.variables_in_repetition(block);
         }
 
-        variables.into_iter().find_map(|variable| {
-            let (given, layer) = find_given(&self.layers, variable.id)?;
-            (!given.value.is_unknown()).then_some((variable, given, layer))
-        })
+        for variable in variables {
+            if let Some((given, layer)) = find_given(&self.layers, variable.id)
+                && !given.value.is_unknown()
+            {
+                return Some((variable, given, layer));
+            }
+        }
+        None
     }
 }
 
-fn find_given(layers: &[Layer], variable: DeclarationId) -> Option<(&Given, &Layer)> {
+/// Returns the value of a variable in the last of the `layers` that sets it, with that layer.
+fn find_given(layers: &[InputLayer], variable: DeclarationId) -> Option<(&Given, &InputLayer)> {
     layers.iter().rev().find_map(|layer| Some((layer.value_for(variable)?, layer)))
 }
 
-impl Layer {
+impl InputLayer {
     /// Returns the layer for the values in the file at `path`.
-    pub(super) fn new(path: PathBuf, mut given: Vec<Given>, files: Files<'_>) -> Self {
+    pub(super) fn new(path: PathBuf, mut values: Vec<Given>, files: Files<'_>) -> Self {
         // A variable of another module that loads the file can make a value secret.
         let shared_secrets = secrets_in_shared_file(&path, files);
         let is_confidential = files.is_confidential(&path);
-        for given in &mut given {
-            if is_confidential || shared_secrets.iter().any(|span| span.overlaps(given.value_span))
-            {
+        for given in &mut values {
+            let is_secret = is_confidential
+                || shared_secrets.iter().any(|secret| secret.overlaps(given.value_span));
+            if is_secret {
                 given.value = given.value.hidden();
             }
         }
 
-        sort::by_key(&mut given, |given| given.variable);
-        Self { path, call: None, given: given.into() }
+        sort::by_key(&mut values, |given| given.variable);
+        Self { path, call: None, given: values.into() }
     }
 
     /// Returns the layer for a `--var`, or for an entry of `variables` in the configuration.
@@ -121,26 +133,30 @@ impl Layer {
 
 /// The value of a variable that no layer sets.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum Unset {
+pub(crate) enum UnsetVariables {
     /// Something that is not known may set it.
     #[default]
     Unknown,
     /// Its default, unless that is meant to be replaced: it is `null`, empty or a placeholder such as
     /// `"CHANGE_ME"`, or a script passes the variable. This applies to root modules.
     RealDefault,
-    /// Its default, whatever that is. This applies to called modules.
+    /// Its default, whatever that is. This applies to child modules.
     Default,
 }
 
 impl Scenario {
     /// Returns the value that a variable is given, with its layer.
-    pub(crate) fn given(&self, variable: DeclarationId) -> Option<(&Given, &Layer)> {
+    pub(crate) fn given(&self, variable: DeclarationId) -> Option<(&Given, &InputLayer)> {
         find_given(&self.layers, variable)
     }
 
+    /// Returns the values in all layers, including the values that a later layer replaces.
+    pub(super) fn given_values(&self) -> impl Iterator<Item = &Given> {
+        self.layers.iter().flat_map(|layer| layer.given.iter())
+    }
+
     pub(super) fn has_sensitive_input(&self) -> bool {
-        let mut given = self.layers.iter().flat_map(|layer| layer.given.iter());
-        given.any(|given| given.value.marks().has(Marks::SENSITIVE))
+        self.given_values().any(|given| given.value.marks().has(Marks::SENSITIVE))
     }
 
     /// Returns the call that gives the inputs.
@@ -158,11 +174,14 @@ impl Scenario {
         self.call_sites().any(|call| call.block().repetition.is_some())
     }
 
-    /// Returns the files with its inputs, and with those of its callers.
+    /// Returns the files with the inputs of the module and of its callers.
     pub(super) fn input_files(&self) -> impl Iterator<Item = &PathBuf> {
-        let of_callers = self.call_sites().flat_map(|call| call.layers.iter());
-        let layers = self.layers.iter().chain(of_callers);
-        layers.filter(|layer| !layer.is_inline()).map(|layer| &layer.path)
+        let caller_layers = self.call_sites().flat_map(|call| call.layers.iter());
+        self.layers
+            .iter()
+            .chain(caller_layers)
+            .filter(|layer| !layer.is_inline())
+            .map(|layer| &layer.path)
     }
 
     /// Checks whether the change that `--affected` is given may alter its inputs.
@@ -170,28 +189,33 @@ impl Scenario {
         self.input_files().any(|path| files.engine().has_changed_inputs(path, files))
     }
 
-    /// Checks whether both have the same values, wherever these are written.
+    /// Checks whether two scenarios have the same values, wherever the values are written.
     pub(super) fn has_same_inputs(&self, other: &Self) -> bool {
-        let [own, others] = [self, other].map(|scenario| {
-            let all = scenario.layers.iter().flat_map(|layer| layer.given.iter());
-            all.map(|given| (given.variable, &given.value, &given.rejection))
+        let [values, other_values] = [self, other].map(|scenario| {
+            scenario.given_values().map(|given| (given.variable, &given.value, &given.rejection))
         });
-        self.unset == other.unset && self.workspace == other.workspace && own.eq(others)
+        self.unset == other.unset && self.workspace == other.workspace && values.eq(other_values)
     }
 
-    /// Returns the declared name of its environment, or the path of its file of values or Terragrunt unit. A root
+    /// Returns the declared name of its environment, or the path of its variable file or Terragrunt unit. A root
     /// module that has none of these is an environment of the modules that it calls.
     pub(super) fn environment_name(&self, files: Files<'_>) -> Option<String> {
         if let Some(declared) = &self.declared {
             // The command line has no name, but usually a file.
-            let last_file = declared.sources.iter().rev().find_map(|source| source.path());
-            let file = last_file.filter(|_| declared.location.is_none());
-            return Some(file.map_or(declared.name.clone(), |path| {
-                from_repository(path, files).display().to_string()
-            }));
+            if declared.location.is_none()
+                && let Some(path) = declared.sources.iter().rev().find_map(|source| source.path())
+            {
+                return Some(from_repository(path, files).display().to_string());
+            }
+            return Some(declared.name.clone());
         }
-        let path = from_repository(self.environment.as_ref().or(self.callers.first())?, files);
-        (!path.as_os_str().is_empty()).then(|| path.display().to_string())
+
+        let path = self.environment.as_ref().or(self.callers.first())?;
+        let relative_path = from_repository(path, files);
+        if relative_path.as_os_str().is_empty() {
+            return None;
+        }
+        Some(relative_path.display().to_string())
     }
 
     /// Returns the name of this run of the root module in `directory`. Baselines store it, so it must not change.
@@ -199,13 +223,13 @@ impl Scenario {
         let root = from_repository(directory, files).display().to_string();
         let root = if root.is_empty() { ".".to_owned() } else { root };
 
-        let name = match (&self.declared, self.environment_name(files)) {
+        let is_configured =
+            self.declared.as_ref().is_some_and(|declared| declared.location.is_some());
+        let name = match self.environment_name(files) {
             // Many root modules can have an environment that is called `prod`.
-            (Some(declared), Some(name)) if declared.location.is_some() => {
-                format!("{root} ({name})")
-            }
-            (_, Some(path)) => path,
-            (_, None) => root,
+            Some(name) if is_configured => format!("{root} ({name})"),
+            Some(path) => path,
+            None => root,
         };
         name.replace(MAIN_SEPARATOR, "/")
     }
@@ -216,17 +240,17 @@ impl Scenario {
             Some(declared) => Some(format!("environment `{}`", declared.name)),
             None => self.environment.as_ref().map(|path| quoted_path(path, files)),
         };
-        let Some(last) = self.layers.last().filter(|last| !last.is_inline()) else {
+        let Some(last_layer) = self.layers.last().filter(|layer| !layer.is_inline()) else {
             return environment.unwrap_or_else(|| "the defaults".to_owned());
         };
 
-        let file = quoted_path(&last.path, files);
-        match (&last.call, environment) {
-            (Some(call), Some(environment)) => {
-                format!("`{}` in {file} with {environment}", call.block().symbol.address)
-            }
-            (Some(call), None) => format!("`{}` in {file}", call.block().symbol.address),
-            (None, environment) => environment.unwrap_or(file),
+        let file = quoted_path(&last_layer.path, files);
+        let Some(call) = &last_layer.call else { return environment.unwrap_or(file) };
+
+        let address = &call.block().symbol.address;
+        match environment {
+            Some(environment) => format!("`{address}` in {file} with {environment}"),
+            None => format!("`{address}` in {file}"),
         }
     }
 }

@@ -1,9 +1,9 @@
-//! Where the scenarios of a module come from: its callers, Terragrunt units, files of values, and tests.
+//! Where the scenarios of a module come from: its callers, Terragrunt units, variable files, and tests.
 
 use super::declared::add_declared_omissions;
 use super::distinct::DistinctScenarios;
-use super::runs::Runs;
-use super::scenario::{Layer, Scenario, Unset};
+use super::runs::ModuleRuns;
+use super::scenario::{InputLayer, Scenario, UnsetVariables};
 use super::test_runs::test_scenarios;
 use super::units::scenario_of_unit;
 use super::value_files::{CheckedFiles, ValueReader};
@@ -20,39 +20,60 @@ use crate::terraform::typing::Typing;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Returns the modules whose calls give scenarios to `module`. Searches the repository.
-pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
-    if !takes_inputs(module, files) {
-        return Vec::new();
-    }
-
-    // A caller is skipped if an override file gives its call a different `source`. It is also skipped if its
-    // calls may form a cycle, since the scenarios of each module in the cycle would wait for the others.
-    let is_evaluated = |caller: &&PathBuf| {
-        runs(caller, &module.directory, files) && has_finite_calls(caller, files)
-    };
-    let directories = callers(&module.directory, files);
-    directories.iter().take(MAX_EVALUATIONS).filter(is_evaluated).cloned().collect()
-}
-
 /// The scenarios of a module, without duplicates, and at most [`MAX_EVALUATIONS`] of them.
 #[derive(Default)]
-pub(super) struct FoundScenarios {
-    /// There is at least one.
-    pub(super) scenarios: DistinctScenarios,
-    /// Those that come from tests. They have a limit of their own, so that they do not displace the others.
+pub(super) struct ModuleScenarios {
+    /// The scenarios that do not come from tests. There is at least one.
+    pub(super) deployed: DistinctScenarios,
+    /// The scenarios that come from tests. They have a limit of their own, so that they do not displace the others.
     pub(super) tests: DistinctScenarios,
-    /// Whether the list is complete. It is `false` if a limit has left out a scenario.
+    /// `false` if a limit has left out a scenario.
     pub(super) is_complete: bool,
     pub(super) omissions: Omissions,
     pub(super) checked_files: CheckedFiles,
     /// See [`ValueReader::shared`].
-    pub(super) shared: Vec<Layer>,
+    pub(super) shared: Vec<InputLayer>,
     /// The directory of the module, if its scenarios get the names of their [runs](Scenario::runs).
     named_root: Option<PathBuf>,
 }
 
-impl FoundScenarios {
+/// Returns the scenarios of a module. Searches the repository.
+pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> ModuleScenarios {
+    let module = &*typing.interface.module;
+    let mut scenarios = ModuleScenarios {
+        is_complete: true,
+        named_root: (purpose == Purpose::Mistakes).then(|| module.directory.clone()),
+        ..ModuleScenarios::default()
+    };
+
+    // A caller in another repository may leave all variables at their defaults.
+    if purpose == Purpose::Proof || !module.has_variables() {
+        scenarios.add(&Scenario::default(), files);
+    }
+
+    if purpose == Purpose::Answer {
+        for run in &files.get::<ModuleRuns>(&module.directory).0 {
+            if let Ok(scenario) = &run.scenario {
+                scenarios.add(scenario, files);
+            }
+        }
+    } else if takes_inputs(module, files) {
+        scenarios.add_root_runs(typing, purpose, files);
+        scenarios.add_calls(module, purpose, files);
+    }
+
+    if scenarios.deployed.scenarios.is_empty() {
+        scenarios.add(&Scenario::default(), files);
+    }
+    scenarios
+}
+
+impl ModuleScenarios {
+    /// Checks whether any inputs could not be read.
+    pub(super) fn has_omissions(&self) -> bool {
+        self.omissions.iter().next().is_some()
+    }
+
     fn add(&mut self, scenario: &Scenario, files: Files<'_>) {
         let mut scenario = scenario.clone();
         if let Some(directory) = &self.named_root
@@ -61,14 +82,62 @@ impl FoundScenarios {
             scenario.runs = Some(RunNames::of_root(&scenario.name_in_baseline(directory, files)));
         }
 
-        let list = if scenario.is_test { &mut self.tests } else { &mut self.scenarios };
+        let list = if scenario.is_test { &mut self.tests } else { &mut self.deployed };
         self.is_complete &= list.add(scenario, MAX_EVALUATIONS, files);
+    }
+
+    /// Adds the scenarios in which the module is run as a root: by its environments, its units and its tests.
+    fn add_root_runs(&mut self, typing: &Typing, purpose: Purpose, files: Files<'_>) {
+        let module = &typing.interface.module;
+        let guess = Guess::of(module, files);
+        let mut reader = ValueReader::new(typing, files);
+        let automatic = reader.read_automatic(&guess);
+
+        let mut units = orchestrator(files).deployments_of(&module.directory, files);
+        units.retain(|unit| unit.modules.contains(&module.directory));
+
+        match reader.declared.clone() {
+            Some(declared) => self.add_declared(&declared, &automatic, &mut reader),
+            None => self.omissions.extend(&guess.omissions),
+        }
+
+        // The command line replaces all other environments, and a declaration or a unit replaces the guess. But a fix has
+        // to be right for all of them.
+        let is_proof = purpose == Purpose::Proof;
+        let has_flags = reader.declared.is_some() && files.option::<Flags>().is_some();
+        if is_proof
+            && has_flags
+            && let Some(configured) = declared::Environments::configured(&module.directory, files)
+        {
+            self.add_declared(&configured, &automatic, &mut reader);
+        }
+        if is_proof || (units.is_empty() && reader.declared.is_none()) {
+            self.add_guessed(&guess, &automatic, &mut reader);
+        }
+        if is_proof || !has_flags {
+            for unit in &units {
+                if !unit.configs.first().is_some_and(|path| is_left_out(path, purpose, files)) {
+                    self.add_unit(unit, &automatic, &mut reader);
+                }
+            }
+        }
+
+        if !is_proof {
+            for test in test_scenarios(typing, &automatic, files) {
+                self.add(&test, files);
+            }
+        }
+
+        // Without steps, the validations of the remaining inputs were not evaluated.
+        self.is_complete &= !reader.budget.is_exhausted();
+        self.checked_files = reader.checked_files;
+        self.shared = reader.shared;
     }
 
     fn add_declared(
         &mut self,
         declared: &declared::Environments,
-        automatic: &[Layer],
+        automatic: &[InputLayer],
         reader: &mut ValueReader<'_>,
     ) {
         add_declared_omissions(declared, &mut self.omissions, reader.files);
@@ -80,8 +149,14 @@ impl FoundScenarios {
     }
 
     /// Adds the environments that are guessed, if the module is a root.
-    fn add_guessed(&mut self, guess: &Guess, automatic: &[Layer], reader: &mut ValueReader<'_>) {
-        let (module, files) = (&reader.typing.interface.module, reader.files);
+    fn add_guessed(
+        &mut self,
+        guess: &Guess,
+        automatic: &[InputLayer],
+        reader: &mut ValueReader<'_>,
+    ) {
+        let files = reader.files;
+        let module = &reader.typing.interface.module;
         if !guess.is_root(module, files) {
             return;
         }
@@ -95,69 +170,34 @@ impl FoundScenarios {
         }
     }
 
-    fn add_unit(&mut self, unit: &Deployment, automatic: &[Layer], reader: &mut ValueReader<'_>) {
-        let (module, files) = (&reader.typing.interface.module, reader.files);
+    fn add_unit(
+        &mut self,
+        unit: &Deployment,
+        automatic: &[InputLayer],
+        reader: &mut ValueReader<'_>,
+    ) {
+        let files = reader.files;
+        let module = &reader.typing.interface.module;
         let environment = unit.configs.first().cloned();
+
         let scenario = match orchestrator(files).values_of(unit, Purpose::Mistakes, files) {
             Ok(values) => scenario_of_unit(&values, automatic, reader),
             Err(reason) => {
                 self.omissions.add(OmissionKind::Values, reason, None);
-                return self.add(&Scenario { environment, ..Scenario::default() }, files);
+                self.add(&Scenario { environment, ..Scenario::default() }, files);
+                return;
             }
         };
 
         let is_unset = |variable: &Declaration| scenario.given(variable.id).is_none();
-        if scenario.unset == Unset::Unknown && module.symbols(SymbolKind::Variable).any(is_unset) {
-            let name = files.shown(&unit.directory).display().to_string();
-            let names = (!name.is_empty()).then_some(name);
-            self.omissions.add(OmissionKind::Values, UncheckedInputs::UnknownKeys, names);
+        if scenario.unset == UnsetVariables::Unknown
+            && module.symbols(SymbolKind::Variable).any(is_unset)
+        {
+            let directory = files.shown(&unit.directory).display().to_string();
+            let unit_name = if directory.is_empty() { None } else { Some(directory) };
+            self.omissions.add(OmissionKind::Values, UncheckedInputs::UnknownKeys, unit_name);
         }
         self.add(&Scenario { environment, ..scenario }, files);
-    }
-
-    /// Adds the scenarios in which the module is run as a root: by its environments, its units and its tests.
-    fn add_own(&mut self, typing: &Typing, purpose: Purpose, files: Files<'_>) {
-        let module = &typing.interface.module;
-        let guess = Guess::of(module, files);
-        let mut reader = ValueReader::new(typing, files);
-        let automatic = reader.read_automatic(&guess);
-        let mut units = orchestrator(files).deployments_of(&module.directory, files);
-        units.retain(|unit| unit.modules.contains(&module.directory));
-
-        // The command line replaces all other environments, and a declaration or a unit replaces the guess. But a fix has
-        // to be right for all of them.
-        let needs_all = purpose == Purpose::Proof;
-        let has_flags = reader.declared.is_some() && files.option::<Flags>().is_some();
-        match reader.declared.clone() {
-            Some(declared) => self.add_declared(&declared, &automatic, &mut reader),
-            None => self.omissions.extend(&guess.omissions),
-        }
-        if needs_all
-            && has_flags
-            && let Some(configured) = declared::Environments::configured(&module.directory, files)
-        {
-            self.add_declared(&configured, &automatic, &mut reader);
-        }
-        if needs_all || (units.is_empty() && reader.declared.is_none()) {
-            self.add_guessed(&guess, &automatic, &mut reader);
-        }
-        if needs_all || !has_flags {
-            for unit in &units {
-                if !unit.configs.first().is_some_and(|path| is_left_out(path, purpose, files)) {
-                    self.add_unit(unit, &automatic, &mut reader);
-                }
-            }
-        }
-        if !needs_all {
-            for test in test_scenarios(typing, &automatic, files) {
-                self.add(&test, files);
-            }
-        }
-
-        // Without steps, the validations of the remaining inputs were not evaluated.
-        self.is_complete &= !reader.budget.is_exhausted();
-        self.checked_files = reader.checked_files;
-        self.shared = reader.shared;
     }
 
     /// Adds the scenarios that `module` blocks pass to `module`. This evaluates the calling modules.
@@ -169,7 +209,7 @@ impl FoundScenarios {
                 continue;
             }
 
-            let caller_scenarios = match purpose {
+            let caller_results = match purpose {
                 Purpose::Mistakes | Purpose::Outputs | Purpose::Answer => {
                     ScenarioResults::of(&caller, files)
                 }
@@ -178,22 +218,42 @@ impl FoundScenarios {
                 Purpose::Proof => {
                     let for_proof = files.get::<ProofScenarios>(&caller);
                     self.is_complete &= for_proof.is_exhaustive;
-                    Arc::clone(&for_proof.scenarios)
+                    Arc::clone(&for_proof.results)
                 }
             };
-            if caller_scenarios.lacks_inputs {
+            if caller_results.lacks_inputs {
                 self.omissions.add(OmissionKind::Values, UncheckedInputs::IncompleteCaller, None);
             }
 
-            let calls = caller_scenarios.calls.iter();
-            for call in calls.filter(|call| is_same_path(&call.directory, &module.directory)) {
-                let arguments = call.scenario.layers.last();
-                if !arguments.is_some_and(|layer| is_left_out(&layer.path, purpose, files)) {
-                    self.add(&call.scenario, files);
+            for call in &caller_results.calls {
+                if !is_same_path(&call.directory, &module.directory) {
+                    continue;
                 }
+                if let Some(arguments) = call.scenario.layers.last()
+                    && is_left_out(&arguments.path, purpose, files)
+                {
+                    continue;
+                }
+                self.add(&call.scenario, files);
             }
         }
     }
+}
+
+/// Returns the modules whose calls give scenarios to `module`. Searches the repository.
+pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
+    if !takes_inputs(module, files) {
+        return Vec::new();
+    }
+
+    // A caller is skipped if an override file gives its call a different `source`. It is also skipped if its
+    // calls may form a cycle, since the scenarios of each module in the cycle would wait for the others.
+    callers(&module.directory, files)
+        .iter()
+        .take(MAX_EVALUATIONS)
+        .filter(|caller| runs(caller, &module.directory, files) && has_finite_calls(caller, files))
+        .cloned()
+        .collect()
 }
 
 /// Checks whether the inputs that the caller or the unit at `path` gives are not evaluated. Users exclude code that is
@@ -204,7 +264,7 @@ fn is_left_out(path: &Path, purpose: Purpose, files: Files<'_>) -> bool {
 
 /// The result of evaluating a caller with [`Purpose::Proof`].
 struct ProofScenarios {
-    scenarios: Arc<ScenarioResults>,
+    results: Arc<ScenarioResults>,
     is_exhaustive: bool,
 }
 
@@ -215,35 +275,8 @@ impl Derived for ProofScenarios {
         // The evaluation has loaded the syntax trees of the caller again. Its own check, which normally frees
         // them, is already over.
         files.get::<Module>(directory).release(files);
-        Self { scenarios: values.results, is_exhaustive: values.is_exhaustive }
+        Self { results: values.results, is_exhaustive: values.is_exhaustive }
     }
-}
-
-/// Returns the scenarios of a module. Searches the repository.
-pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> FoundScenarios {
-    let module = &*typing.interface.module;
-    let mut found = FoundScenarios {
-        is_complete: true,
-        named_root: (purpose == Purpose::Mistakes).then(|| module.directory.clone()),
-        ..FoundScenarios::default()
-    };
-
-    // A caller in another repository may leave all variables at their defaults.
-    if purpose == Purpose::Proof || !module.has_variables() {
-        found.add(&Scenario::default(), files);
-    }
-    if purpose == Purpose::Answer {
-        let runs = files.get::<Runs>(&module.directory);
-        runs.0.iter().flat_map(|run| &run.scenario).for_each(|scenario| found.add(scenario, files));
-    } else if takes_inputs(module, files) {
-        found.add_own(typing, purpose, files);
-        found.add_calls(module, purpose, files);
-    }
-
-    if found.scenarios.all.is_empty() {
-        found.add(&Scenario::default(), files);
-    }
-    found
 }
 
 /// Checks whether a directory has nothing but variables, which other modules have through symlinks.

@@ -2,11 +2,11 @@
 
 use super::Purpose;
 use super::UnknownInputReason;
-use super::focus::Visit;
-use super::outputs::needed_declarations;
+use super::focus::DeclarationVisit;
+use super::outputs::{ResourceParts, needed_declarations};
 use super::planner::Planner;
 use super::runs::Run;
-use super::scenario::{Scenario, Unset, from_repository};
+use super::scenario::{Scenario, UnsetVariables, from_repository};
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::ValueSource;
@@ -15,19 +15,20 @@ use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, Sources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::facts::Facts;
-use crate::types::{Cause, Type};
+use crate::types::{self, Cause, Type};
 use std::cell::LazyCell;
 use std::path::PathBuf;
 
 impl<'m> Planner<'m> {
-    /// Returns a planner for the `wanted` declarations and those that they need.
+    /// Returns a planner for the `wanted` declarations and the declarations that they need.
     pub(super) fn for_answer(
         wanted: &[DeclarationId],
         typing: &'m Typing,
         sources: &'m Sources<'m>,
         files: Files<'m>,
     ) -> Self {
-        let order = needed_declarations(&typing.interface, &wanted.iter().copied().collect(), true);
+        let wanted = wanted.iter().copied().collect();
+        let order = needed_declarations(&typing.interface, &wanted, ResourceParts::Arguments);
         Self::with_order(typing, sources, Purpose::Answer, order, files)
     }
 
@@ -36,6 +37,7 @@ impl<'m> Planner<'m> {
         self.values.causes.is_some()
     }
 
+    /// Checks whether a secret is written anywhere in a declaration.
     pub(super) fn has_secret(&self, declaration: &Declaration) -> bool {
         self.facts.sources.nodes(declaration).any(|node| {
             self.typing.secrets[node.file].iter().any(|secret| secret.overlaps(node.extent()))
@@ -49,7 +51,7 @@ impl<'m> Planner<'m> {
         scenario: &Scenario,
     ) -> Option<UnknownInputReason> {
         let Some((given, layer)) = scenario.given(variable.id) else {
-            if scenario.unset == Unset::Unknown {
+            if scenario.unset == UnsetVariables::Unknown {
                 return Some(UnknownInputReason::UnknownKeys);
             }
             return match self.typing.given.defaults.get(&variable.id) {
@@ -61,6 +63,8 @@ impl<'m> Planner<'m> {
         if given.value.is_present() || given.value.is_null() {
             return None;
         }
+
+        // A value without a name only stands for whatever its file may set.
         if layer.is_inline() || !given.name_span.is_empty() {
             return Some(UnknownInputReason::UnusableValue);
         }
@@ -72,84 +76,117 @@ impl<'m> Planner<'m> {
         Some(UnknownInputReason::UnreadableFile { path })
     }
 
-    /// Gives a cause to a variable that is not known, and to a block whose instances are not.
-    pub(super) fn explain(&mut self, visit: &mut Visit<'_>) {
+    /// Gives a cause to a variable whose value is not known, and to a block whose instances are not known.
+    pub(super) fn explain(&mut self, visit: &mut DeclarationVisit<'_>) {
         let Some(causes) = self.values.causes.clone() else { return };
-        let Visit { declaration, scenario, .. } = *visit;
+        let declaration = visit.declaration;
         let value = self.values.of[declaration.id].clone().unwrap_or(Type::UNKNOWN);
-        let name = self.facts.name_of(declaration);
 
         if declaration.variable().is_some() {
-            let given = scenario.given(declaration.id).map(|(given, _)| given);
-            let value = match given {
-                Some(_) if !visit.problems.findings.is_empty() => value.due_to(causes.add(
-                    Cause::Failure(format!("the type or a validation of {name} rejects its value")),
-                )),
-                Some(given) => value.due_to(given.value.first_cause()),
-                None => value,
-            };
-            self.values.of[declaration.id] = Some(causes.explain(value, &|| {
-                let reason = self.why_variable_is_unknown(declaration, scenario);
-                format!("{name} is unknown: {reason}")
-            }));
-        } else if let Some(repetition) = declaration.repetition.filter(|_| !value.is_present())
+            self.values.of[declaration.id] = Some(self.explain_variable(visit, value, &causes));
+        } else if !value.is_present()
+            && let Some(repetition) = declaration.repetition
             && let Some(attribute) = self.facts.sources.argument(declaration, repetition.argument())
         {
+            let name = self.facts.name_of(declaration);
             let instances =
                 self.evaluate(visit, |evaluator| evaluator.infer_without_reporting(attribute));
+
+            let value = value.due_to(instances.first_cause());
             let reason = || format!("the instances of {name} are invalid, or too many");
-            self.values.of[declaration.id] =
-                Some(causes.explain(value.due_to(instances.first_cause()), &reason));
+            self.values.of[declaration.id] = Some(causes.explain(value, &reason));
         }
     }
 
-    fn why_variable_is_unknown(&self, variable: &Declaration, scenario: &Scenario) -> String {
-        match (scenario.given(variable.id), scenario.call_site()) {
-            (_, Some(call)) => {
-                format!("the argument of `{}` is not known", call.block().symbol.address)
+    /// Returns the `value` of a variable with a cause for its unknown parts.
+    fn explain_variable(
+        &self,
+        visit: &DeclarationVisit<'_>,
+        value: Type,
+        causes: &types::Causes,
+    ) -> Type {
+        let DeclarationVisit { declaration: variable, scenario, .. } = *visit;
+        let name = self.facts.name_of(variable);
+
+        let is_rejected = !visit.problems.findings.is_empty();
+        let value = match scenario.given(variable.id) {
+            Some(_) if is_rejected => {
+                let message = format!("the type or a validation of {name} rejects its value");
+                value.due_to(causes.add(Cause::Failure(message)))
             }
-            (Some((_, layer)), _) if layer.path.extension() == Some("hcl".as_ref()) => {
-                "Terragrunt passes a `null` or another type, which `rf` does not convert".to_owned()
-            }
-            _ if scenario.layers.is_empty() && scenario.unset == Unset::Unknown => {
-                "no known run sets it".to_owned()
-            }
-            _ => match self.why_unknown(variable, scenario) {
-                Some(reason) => format!("{reason}; pass `--var`"),
-                None => "a part of it is a placeholder or invalid; pass `--var`".to_owned(),
-            },
+            Some((given, _)) => value.due_to(given.value.first_cause()),
+            None => value,
+        };
+
+        causes.explain(value, &|| {
+            let reason = self.describe_unknown_variable(variable, scenario);
+            format!("{name} is unknown: {reason}")
+        })
+    }
+
+    fn describe_unknown_variable(&self, variable: &Declaration, scenario: &Scenario) -> String {
+        if let Some(call) = scenario.call_site() {
+            return format!("the argument of `{}` is not known", call.block().symbol.address);
+        }
+        if let Some((_, layer)) = scenario.given(variable.id)
+            && layer.path.extension() == Some("hcl".as_ref())
+        {
+            return "Terragrunt passes a `null` or another type, which `rf` does not convert"
+                .to_owned();
+        }
+        if scenario.layers.is_empty() && scenario.unset == UnsetVariables::Unknown {
+            return "no known run sets it".to_owned();
+        }
+
+        match self.why_unknown(variable, scenario) {
+            Some(reason) => format!("{reason}; pass `--var`"),
+            None => "a part of it is a placeholder or invalid; pass `--var`".to_owned(),
         }
     }
 
     /// Returns a note for each evaluated input of a root module that the real run may set differently.
     pub(super) fn assumptions(&self, run: &Run, scenario: &Scenario) -> Vec<String> {
         let Facts { module, files, .. } = self.facts;
-        let mut notes = run.notes.clone();
         let is_guessed = run.origin == EnvironmentOrigin::Guessed && scenario.callers.is_empty();
-        let stray = LazyCell::new(|| stray_files(module, files));
+        let stray_paths = LazyCell::new(|| stray_files(module, files));
 
-        let evaluated = self.order.vertices.iter().map(|id| &module.declarations[*id]);
-        for variable in evaluated.filter(|found| found.variable().is_some()) {
-            let name = self.facts.name_of(variable);
-            notes.extend(run.assumption_about(&variable.symbol.address));
-            if !is_guessed || scenario.given(variable.id).is_some() {
+        let mut notes = run.notes.clone();
+        for &id in &self.order.vertices {
+            let declaration = &module.declarations[id];
+            if declaration.variable().is_none() {
                 continue;
             }
 
-            let default = self.typing.given.defaults.get(&variable.id);
-            let is_empty = default.is_some_and(|default| default.is_empty);
-            let sets_it = |path: &&PathBuf| {
-                ValueSource::File((*path).clone()).may_set(variable.symbol.name(), files)
-            };
-            if let Some(path) = stray.iter().find(sets_it) {
-                notes.push(format!(
-                    "`{}` sets {name}, but is in no environment; pass `--var-file`",
-                    files.shown_name(path)
-                ));
-            } else if is_empty && self.refined_value(variable.id).is_some() {
-                notes.push(format!("{name} has its empty default, which CI may replace"));
+            notes.extend(run.assumption_about(&declaration.symbol.address));
+            if is_guessed && scenario.given(id).is_none() {
+                notes.extend(self.note_on_unset_variable(declaration, &stray_paths));
             }
         }
         notes
+    }
+
+    /// Returns a note if the real run may set a variable that a guessed environment does not set.
+    fn note_on_unset_variable(
+        &self,
+        variable: &Declaration,
+        stray_paths: &[PathBuf],
+    ) -> Option<String> {
+        let files = self.facts.files;
+        let name = self.facts.name_of(variable);
+
+        for path in stray_paths {
+            if ValueSource::File(path.clone()).may_set(variable.symbol.name(), files) {
+                let path = files.shown_name(path);
+                return Some(format!(
+                    "`{path}` sets {name}, but is in no environment; pass `--var-file`"
+                ));
+            }
+        }
+
+        let default = self.typing.given.defaults.get(&variable.id)?;
+        if default.is_empty && self.refined_value(variable.id).is_some() {
+            return Some(format!("{name} has its empty default, which CI may replace"));
+        }
+        None
     }
 }

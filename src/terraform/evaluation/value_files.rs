@@ -1,12 +1,12 @@
 //! Turns the files of the [`Guess`] of a module into scenarios.
 
-use super::scenario::{Layer, Scenario, Unset};
+use super::scenario::{InputLayer, Scenario, UnsetVariables};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::invalid_value;
 use crate::path::is_same_path;
 use crate::source::is_outside;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Document, Node};
 use crate::terraform::environments::declared;
 use crate::terraform::environments::guess::{Guess, GuessedEnvironment};
 use crate::terraform::environments::value_files::is_loaded_automatically;
@@ -19,9 +19,19 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The files of values in other directories that were checked against a module, with the mistakes in them.
+/// The variable files in other directories that were checked against a module, with the mistakes in them.
 pub(super) type CheckedFiles = BTreeMap<PathBuf, Vec<FullDiagnostic>>;
 
+/// Whether the check of a variable file knows that the file is for a module.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FileAssociation {
+    /// An environment of the module declares the file, or is guessed from it.
+    Known,
+    /// Only a flag of `rf eval` or an argument of Terragrunt names the file. Its mistakes are reported at the variables.
+    AdHoc,
+}
+
+/// Reads the inputs of one module, and checks them against its variables.
 pub(crate) struct ValueReader<'a> {
     pub(super) typing: &'a Typing,
     pub(super) files: Files<'a>,
@@ -29,33 +39,26 @@ pub(crate) struct ValueReader<'a> {
     pub(super) budget: Rc<StepBudget>,
     pub(super) checked_files: CheckedFiles,
     /// The files that only some unknown runs use. They are in no scenario.
-    pub(super) shared: Vec<Layer>,
+    pub(super) shared: Vec<InputLayer>,
     /// The environments of the module, unless they are guessed.
     pub(crate) declared: Option<Arc<declared::Environments>>,
 }
 
 impl<'a> ValueReader<'a> {
     pub(crate) fn new(typing: &'a Typing, files: Files<'a>) -> Self {
-        let budget = Rc::new(StepBudget::with_steps(typing.steps_left));
-        let declared = declared::Environments::of(&typing.interface.module, files);
         Self {
             typing,
             files,
-            budget,
+            budget: Rc::new(StepBudget::with_steps(typing.steps_left)),
             checked_files: CheckedFiles::new(),
             shared: Vec::new(),
-            declared,
+            declared: declared::Environments::of(&typing.interface.module, files),
         }
     }
 
-    fn read_all(&mut self, paths: &[PathBuf]) -> Vec<Layer> {
-        let read = |path: &PathBuf| Layer::new(path.clone(), self.read(path, true), self.files);
-        paths.iter().map(read).collect()
-    }
-
-    /// Reads the files that Terraform loads by itself, including those that a build still has to generate.
-    pub(crate) fn read_automatic(&mut self, environments: &Guess) -> Vec<Layer> {
-        let mut layers = self.read_all(&environments.automatic);
+    /// Reads the files that Terraform loads by itself, including the files that a build still has to generate.
+    pub(crate) fn read_automatic(&mut self, guess: &Guess) -> Vec<InputLayer> {
+        let mut layers = self.read_layers(&guess.automatic);
 
         let directory = self.typing.interface.directory();
         for file in missing_generated_files(directory, self.files).into_iter().flatten() {
@@ -66,69 +69,65 @@ impl<'a> ValueReader<'a> {
         layers
     }
 
-    /// Returns the layer for a file that may set any variable.
-    pub(super) fn unknown_layer(&self, path: PathBuf) -> Layer {
-        Layer::new(path, self.unknown_values(), self.files)
-    }
-
-    fn unknown_values(&self) -> Vec<Given> {
-        let variables = self.typing.interface.module.symbols(SymbolKind::Variable);
-        variables.map(|any| Given::unknown(any.id)).collect()
-    }
-
-    /// Returns the values of a file that has a block. The first variable reports that.
-    fn rejected_values(&self, block: Node<'_>) -> Vec<Given> {
-        let mut all = self.unknown_values();
-        if let Some(first) = all.first_mut()
-            && let Some(input) = self.typing.interface.input(first.variable)
-        {
-            first.name_span = block.name_span();
-            let expected = "only assignments in the file of values, found a block";
-            let invalid = invalid_value::expected(first.name_span, &input.name, expected);
-            first.rejection = Some(input.rejection(invalid.into()));
-        }
-        all
-    }
-
-    /// Returns a scenario for each environment. Without any, there is one with only the `automatic` files.
-    pub(crate) fn scenarios(&mut self, environments: &Guess, automatic: &[Layer]) -> Vec<Scenario> {
+    /// Returns a scenario for each guessed environment. Without any, the only scenario has just the `automatic` files.
+    pub(crate) fn scenarios(&mut self, guess: &Guess, automatic: &[InputLayer]) -> Vec<Scenario> {
         let base = Scenario {
             layers: automatic.to_vec(),
-            unset: Unset::RealDefault,
+            unset: UnsetVariables::RealDefault,
             ..Scenario::default()
         };
-        if environments.selected.is_empty() {
+        if guess.selected.is_empty() {
             return vec![base];
         }
 
-        self.shared = self.read_all(&environments.shared);
+        self.shared = self.read_layers(&guess.shared);
 
         let mut scenarios = Vec::new();
-        for environment in &environments.selected {
-            let GuessedEnvironment { path, is_sample, is_doubtful, .. } = environment;
-            let mut given =
-                if *is_doubtful { self.unknown_values() } else { self.read(path, true) };
-            if *is_sample {
-                self.checked_files.insert(path.clone(), Vec::new());
-                given = self.without_sample_values(&given);
-            }
-            given.extend(environments.set_elsewhere(environment).into_iter().map(Given::unknown));
-
-            let mut scenario = Scenario { environment: Some(path.clone()), ..base.clone() };
-            scenario.layers.push(Layer::new(path.clone(), given, self.files));
+        for environment in &guess.selected {
+            let mut scenario =
+                Scenario { environment: Some(environment.path.clone()), ..base.clone() };
+            scenario.layers.push(self.read_guessed(environment, guess));
             scenarios.push(scenario);
         }
         scenarios
     }
 
-    /// Returns the checked values in a file. Unless it `is_known` to be for the module, its mistakes are reported at the
-    /// variables.
-    pub(super) fn read(&mut self, path: &Path, is_known: bool) -> Vec<Given> {
-        let Self { typing, files, .. } = *self;
-        let module = &typing.interface.module;
+    /// Returns the layer for the file of a guessed environment. A variable that another file may set is unknown.
+    fn read_guessed(&mut self, environment: &GuessedEnvironment, guess: &Guess) -> InputLayer {
+        let path = &environment.path;
+        let mut values = if environment.is_doubtful {
+            self.unknown_values()
+        } else {
+            self.read(path, FileAssociation::Known)
+        };
 
+        // The values of a sample are not the real ones, so their mistakes are not reported.
+        if environment.is_sample {
+            self.checked_files.insert(path.clone(), Vec::new());
+            values = self.without_sample_values(&values);
+        }
+
+        values.extend(guess.set_elsewhere(environment).into_iter().map(Given::unknown));
+        InputLayer::new(path.clone(), values, self.files)
+    }
+
+    fn read_layers(&mut self, paths: &[PathBuf]) -> Vec<InputLayer> {
+        paths.iter().map(|path| self.read_layer(path, FileAssociation::Known)).collect()
+    }
+
+    pub(super) fn read_layer(&mut self, path: &Path, association: FileAssociation) -> InputLayer {
+        InputLayer::new(path.to_owned(), self.read(path, association), self.files)
+    }
+
+    /// Returns the layer for a file that may set any variable.
+    pub(super) fn unknown_layer(&self, path: PathBuf) -> InputLayer {
+        InputLayer::new(path, self.unknown_values(), self.files)
+    }
+
+    /// Returns the checked values in a file.
+    fn read(&mut self, path: &Path, association: FileAssociation) -> Vec<Given> {
         // A file that cannot be read may set any variable.
-        let file = files.get::<ParsedFile>(path);
+        let file = self.files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else {
             return self.unknown_values();
         };
@@ -140,32 +139,52 @@ impl<'a> ValueReader<'a> {
             return self.rejected_values(block);
         }
 
-        let own = module.file_ids().find(|id| is_same_path(&module.files[*id].path, path));
-        if let Some(checked_with_module) = own.and_then(|id| typing.given.files.get(&id)) {
-            return checked_with_module.clone();
+        // A file of the module itself has been checked with the module.
+        let module = &self.typing.interface.module;
+        if let Some(id) = module.file_ids().find(|id| is_same_path(&module.files[*id].path, path))
+            && let Some(values) = self.typing.given.files.get(&id)
+        {
+            return values.clone();
         }
 
-        // A search skips hidden and ignored files, so their mistakes are reported at the variables.
+        self.check(path, document, association)
+    }
+
+    /// Checks the values in a file that was not checked with the module, and keeps its mistakes.
+    fn check(
+        &mut self,
+        path: &Path,
+        document: Document<'_>,
+        association: FileAssociation,
+    ) -> Vec<Given> {
+        let Self { typing, files, .. } = *self;
+        let module = &typing.interface.module;
+        let is_known = association == FileAssociation::Known;
+
+        // A guess only finds files in the repository.
         let may_be_outside = self.declared.is_some() || !is_known;
         let is_confidential = files.is_confidential(path)
             || (may_be_outside && is_outside(path, &files.repository(&module.directory)));
+
+        // A search skips hidden and ignored files, so their mistakes are reported at the variables.
         let is_shown = is_known
             && (!is_confidential || files.is_requested(path))
             && parent(path) != module.directory
             && self.is_checked_in_place(path);
 
-        let placement = if is_shown { Placement::OwnDirectory } else { Placement::Nowhere };
-
         let file = ValueFile {
             path,
             is_confidential,
-            placement,
+            placement: if is_shown { Placement::OwnDirectory } else { Placement::Nowhere },
             interface: &typing.interface,
             budget: &self.budget,
             files,
         };
         let checked = file.check(document.top_level().iter());
-        self.checked_files.extend(is_known.then(|| (path.to_owned(), checked.warnings)));
+
+        if is_known {
+            self.checked_files.insert(path.to_owned(), checked.warnings);
+        }
         checked.given
     }
 
@@ -176,18 +195,46 @@ impl<'a> ValueReader<'a> {
         }
 
         let directory = self.typing.interface.directory();
-        let below = path.strip_prefix(self.files.repository(directory)).unwrap_or(path);
+        let relative_path = path.strip_prefix(self.files.repository(directory)).unwrap_or(path);
+        let is_hidden = relative_path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
+
         Role::of_file(path) == Role::Values
-            && !below.iter().any(|name| name.as_encoded_bytes().starts_with(b"."))
+            && !is_hidden
             && declared::users_of(path, self.files).contains(directory)
     }
 
-    /// Makes the values of a sample unknown. One that only repeats its default does not ask for a change.
+    /// Returns an unknown value for each variable of the module.
+    fn unknown_values(&self) -> Vec<Given> {
+        let module = &self.typing.interface.module;
+        module.symbols(SymbolKind::Variable).map(|variable| Given::unknown(variable.id)).collect()
+    }
+
+    /// Returns the values of a file that has a block. The mistake is reported at the first variable.
+    fn rejected_values(&self, block: Node<'_>) -> Vec<Given> {
+        let mut values = self.unknown_values();
+        if let Some(first) = values.first_mut()
+            && let Some(input) = self.typing.interface.input(first.variable)
+        {
+            first.name_span = block.name_span();
+            let expected = "only assignments in the file of values, found a block";
+            let diagnostic = invalid_value::expected(first.name_span, &input.name, expected);
+            first.rejection = Some(input.rejection(diagnostic.into()));
+        }
+        values
+    }
+
+    /// Makes the values of a sample unknown. A value that only repeats its default does not ask for a change, and is
+    /// left out.
     fn without_sample_values(&self, sample: &[Given]) -> Vec<Given> {
         let defaults = &self.typing.given.defaults;
-        let differs = |given: &&Given| {
-            defaults.get(&given.variable).is_none_or(|default| default.value != given.value)
+        let repeats_default = |given: &Given| {
+            defaults.get(&given.variable).is_some_and(|default| default.value == given.value)
         };
-        sample.iter().filter(differs).map(|given| Given::unknown(given.variable)).collect()
+
+        sample
+            .iter()
+            .filter(|given| !repeats_default(given))
+            .map(|given| Given::unknown(given.variable))
+            .collect()
     }
 }

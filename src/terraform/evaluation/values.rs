@@ -1,29 +1,29 @@
 //! The values that the expressions of a module have in each of its scenarios.
 
-use super::causes::{Cause, Causes};
+use super::causes::{Cause, CauseFinder};
 use super::custom::CustomRun;
+use super::declaration_values::Evaluation;
 use super::planner::Planner;
-use super::runs::{Run, Runs};
+use super::runs::ModuleRuns;
 use super::scenario::Scenario;
-use super::{ScenarioResults, sources};
-use super::{assertions, witnesses};
+use super::sources::{ModuleScenarios, scenarios_of};
+use super::{ScenarioResults, assertions, witnesses};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
 use crate::lint_files::custom::CustomCheck;
-use crate::sort;
 use crate::span::Span;
 use crate::terraform::guards::Guards;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
-use crate::types::{StepBudget, Type, common_type};
+use crate::types::StepBudget;
 use foldhash::HashMap;
 use std::path::Path;
 use std::rc::Rc;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 /// The reason for which scenarios are evaluated. It decides what happens where the inputs are not known.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -35,7 +35,8 @@ pub(crate) enum Purpose {
     Proof,
     /// A caller needs the values of outputs. They are as for [`Self::Mistakes`], but nothing is reported.
     Outputs,
-    /// A user asks. All code is evaluated, also with assumptions that a lint must not make, and nothing is reported.
+    /// A user asks for a value, with `rf eval` or in an editor. All code is evaluated, also with assumptions that a
+    /// lint must not make, and nothing is reported.
     Answer,
 }
 
@@ -44,110 +45,28 @@ pub(crate) enum Purpose {
 pub(crate) struct ScenarioValues {
     pub(super) results: Arc<ScenarioResults>,
     scenarios: Vec<PlannedScenario>,
-    /// By the id of the declaration, in the order of the scenarios.
+    /// The evaluations of each declaration, in the order of the scenarios.
     evaluations: HashMap<DeclarationId, Vec<Evaluation>>,
     /// Whether all inputs and all instances were evaluated.
     pub(crate) is_exhaustive: bool,
 }
 
-/// The parts of a module that [`ScenarioValues::causes`] searches.
+/// The module, the scenario and the instance in which [`ScenarioValues::causes`] searches.
 pub(crate) struct CauseSearch<'a> {
+    pub(crate) scenario: ScenarioId,
+    /// The index of the instance, if it is known.
+    pub(crate) instance: Option<usize>,
     pub(crate) typing: &'a Typing,
     pub(crate) sources: &'a Sources<'a>,
     pub(crate) budget: &'a StepBudget,
     pub(crate) files: Files<'a>,
 }
 
+/// A scenario that has been evaluated.
 struct PlannedScenario {
     inputs: Scenario,
     /// For each declaration, whether it is [refined](super#terms).
     is_refined: Box<[bool]>,
-}
-
-/// The values in a declaration in one scenario. They also hold in the following scenarios, until the
-/// declaration is evaluated again.
-pub(crate) struct Evaluation {
-    /// The index of the scenario.
-    pub(crate) scenario: ScenarioId,
-    /// The values in each instance. `None` if the types without a scenario apply.
-    pub(super) instances: Option<Vec<Observed>>,
-    /// Whether a secret was evaluated in the declaration.
-    pub(super) has_secret: bool,
-}
-
-/// The values of the expressions that were evaluated in one instance.
-#[derive(Default)]
-pub(super) struct Observed {
-    /// The key of the instance, if it has one.
-    keys: Vec<Type>,
-    values: Vec<((FileId, Span), Type)>,
-    /// The positions in `values`, sorted by file and span. It is lazy, since few instances are searched.
-    sorted: OnceLock<Vec<usize>>,
-}
-
-impl Observed {
-    pub(super) fn with_keys(self, keys: Vec<Type>) -> Self {
-        Self { keys, ..self }
-    }
-
-    pub(super) fn record(&mut self, file: FileId, span: Span, value: &Type) {
-        // Even one reference has several values, so a small list would have to grow again and again.
-        if self.values.is_empty() {
-            self.values.reserve(16);
-        }
-
-        // A traversal is observed twice in a row: after its last step, and as an expression.
-        let is_same = |(place, earlier): &(_, Type)| *place == (file, span) && earlier == value;
-        if !self.values.last().is_some_and(is_same) {
-            self.values.push(((file, span), value.clone()));
-        }
-    }
-
-    /// Returns the values of an expression. It has several in a loop or in a `dynamic` block.
-    fn get(&self, file: FileId, span: Span) -> impl Iterator<Item = &Type> {
-        let place_at = |position: &usize| self.values[*position].0;
-        let sorted = self.sorted.get_or_init(|| {
-            let mut positions: Vec<usize> = (0..self.values.len()).collect();
-            sort::by_key(&mut positions, place_at);
-            positions
-        });
-
-        let start = sorted.partition_point(|position| place_at(position) < (file, span));
-        let found = sorted[start..].iter().take_while(move |at| place_at(at) == (file, span));
-        found.map(|position| &self.values[*position].1)
-    }
-}
-
-impl Evaluation {
-    /// Returns the number of instances that were evaluated, or `None` if the declaration was skipped.
-    pub(crate) fn instance_count(&self) -> Option<usize> {
-        self.instances.as_ref().map(Vec::len)
-    }
-
-    /// Returns the different values of an expression in one instance. There are none if it has the same
-    /// value as without a scenario.
-    pub(crate) fn values_at(&self, instance: usize, file: FileId, span: Span) -> Vec<&Type> {
-        let instances = self.instances.as_deref().unwrap_or_default();
-
-        // An expression that does not depend on the instance key is only evaluated for the first instance.
-        for observed in [instances.get(instance), instances.first()].into_iter().flatten() {
-            let mut values: Vec<&Type> = observed.get(file, span).collect();
-            values.dedup();
-            if !values.is_empty() {
-                return values;
-            }
-        }
-        Vec::new()
-    }
-
-    /// Like [`Self::values_at`], but returns what several values have in common.
-    pub(crate) fn value_at(&self, instance: usize, file: FileId, span: Span) -> Option<Type> {
-        match self.values_at(instance, file, span)[..] {
-            [] => None,
-            [only] => Some(only.clone()),
-            ref several => Some(common_type(several.iter().copied())),
-        }
-    }
 }
 
 impl Derived for ScenarioValues {
@@ -170,18 +89,22 @@ impl Derived for AnswerValues {
 }
 
 impl ScenarioValues {
+    /// Evaluates the module in a directory in all of its scenarios.
     pub(crate) fn new(directory: &Path, purpose: Purpose, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
+
         // Terraform 0.11 has different types, so its modules are not searched for mistakes. A fix still has
         // to be right with the types of current versions.
-        let is_legacy = purpose != Purpose::Proof && is_untyped(&module, files);
-        if module.is_excerpt || module.configuration().next().is_none() || is_legacy {
+        if purpose != Purpose::Proof && is_untyped(&module, files) {
+            return Self::default();
+        }
+        if module.is_excerpt || module.configuration().next().is_none() {
             return Self::default();
         }
 
         let typing = files.get::<Typing>(directory);
-        let found = sources::scenarios_of(&typing, purpose, files);
-        if purpose == Purpose::Proof && !found.is_complete {
+        let scenarios = scenarios_of(&typing, purpose, files);
+        if purpose == Purpose::Proof && !scenarios.is_complete {
             return Self::default();
         }
 
@@ -195,63 +118,75 @@ impl ScenarioValues {
             let check = CustomCheck::new(&passes.custom, language, || budget);
             planner.custom = check.map(|check| CustomRun::new(check, &typing, &sources, files));
         }
+        Self::evaluate(planner, scenarios)
+    }
 
-        let lacks_inputs = found.omissions.iter().next().is_some()
-            || module.files.iter().any(|file| file.is_broken());
+    /// Runs a planner in each scenario. A search for mistakes then goes on with witnesses and with the assertions of
+    /// tests.
+    fn evaluate(mut planner: Planner<'_>, scenarios: ModuleScenarios) -> Self {
+        let Planner { typing, purpose, facts, .. } = planner;
+        let has_broken_file = facts.module.files.iter().any(|file| file.is_broken());
         let mut results = ScenarioResults {
-            lacks_inputs,
-            omissions: found.omissions,
-            checked_files: found.checked_files,
+            lacks_inputs: has_broken_file || scenarios.has_omissions(),
+            omissions: scenarios.omissions,
+            checked_files: scenarios.checked_files,
             ..ScenarioResults::default()
         };
-        let mut scenarios = Vec::new();
-        let mut known_values = Vec::new();
-        for inputs in found.scenarios.all {
-            planner.run(&inputs);
-            known_values.push(planner.variable_values());
 
-            if !inputs.layers.is_empty() || inputs.workspace.is_some() {
+        let mut evaluated = Vec::new();
+        let mut covered_inputs = Vec::new();
+        for inputs in scenarios.deployed.scenarios {
+            planner.run(&inputs);
+
+            covered_inputs.push(planner.variable_values());
+            let has_only_defaults = inputs.layers.is_empty() && inputs.workspace.is_none();
+            if !has_only_defaults {
                 results.presence.push(planner.presence());
             }
-            scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
+            evaluated.push(PlannedScenario { inputs, is_refined: planner.refinements() });
+
             if planner.budget().is_exhausted() {
                 break;
             }
         }
 
-        for layer in found.shared {
+        for layer in scenarios.shared {
             planner.report_rejections(layer);
         }
 
         // Tests come last, since the values of a declaration are not recorded for them.
-        for inputs in &found.tests.all {
+        for inputs in &scenarios.tests.scenarios {
             planner.run(inputs);
         }
 
         // If inference has already used up the budget, it has recorded an omission itself.
-        let is_cut_short = !found.is_complete || planner.budget().is_exhausted();
+        let is_cut_short = !scenarios.is_complete || planner.budget().is_exhausted();
         if is_cut_short && typing.is_complete() {
             results.omissions.add(OmissionKind::Values, UncheckedInputs::TooManyScenarios, None);
         }
 
         let is_exhaustive = !is_cut_short && !planner.has_skipped_instances();
         let evaluations = planner.finish(&mut results);
+
         if purpose == Purpose::Mistakes && !is_cut_short {
-            let guards = Guards { typing: &typing, sources: &sources };
-            let has_repeated_call =
-                scenarios.iter().any(|scenario| scenario.inputs.has_repeated_call());
-            witnesses::check(guards, &known_values, has_repeated_call, &mut results, files);
-            assertions::check(&typing, &sources, &mut results, files);
+            let guards = Guards { typing, sources: facts.sources };
+            let inputs = evaluated.iter().map(|scenario| &scenario.inputs);
+            witnesses::check(guards, inputs, &covered_inputs, &mut results, facts.files);
+            assertions::check(typing, facts.sources, &mut results, facts.files);
         }
-        Self { results: Arc::new(results), scenarios, evaluations, is_exhaustive }
+        Self { results: Arc::new(results), scenarios: evaluated, evaluations, is_exhaustive }
     }
 
     /// Returns the evaluations of a declaration in the scenarios that change its values.
     pub(crate) fn evaluations(&self, declaration: &Declaration) -> &[Evaluation] {
-        self.evaluations.get(&declaration.id).map_or(&[], Vec::as_slice)
+        self.evaluations_by_id(declaration.id)
     }
 
-    /// Returns the evaluation of a declaration that holds in the scenario with an index.
+    fn evaluations_by_id(&self, declaration: DeclarationId) -> &[Evaluation] {
+        self.evaluations.get(&declaration).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the evaluation of a declaration that holds in a scenario.
     pub(crate) fn evaluation_in(
         &self,
         declaration: &Declaration,
@@ -268,65 +203,81 @@ impl ScenarioValues {
         declaration: DeclarationId,
         scenario: ScenarioId,
     ) -> RunNames {
-        let evaluations = self.evaluations.get(&declaration).map_or(&[][..], Vec::as_slice);
+        // The values hold until the next evaluation.
+        let evaluations = self.evaluations_by_id(declaration);
         let next = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
-        let end = evaluations.get(next).map_or(self.scenarios.len(), |next| next.scenario.index());
+        let end = match evaluations.get(next) {
+            Some(next_evaluation) => next_evaluation.scenario.index(),
+            None => self.scenarios.len(),
+        };
 
-        let all = RunNames::default();
+        let run_names = RunNames::default();
         for planned in &self.scenarios[scenario.index()..end] {
             if let Some(runs) = &planned.inputs.runs {
-                all.include(runs);
+                run_names.include(runs);
             }
         }
-        all
+        run_names
     }
 
-    /// Returns the name of each scenario. With an `environment`, only of those that have its inputs.
+    /// Returns the name of each scenario. With an `environment`, only returns the scenarios that have its inputs.
     pub(crate) fn names(
         &self,
         directory: &Path,
         environment: Option<&str>,
         files: Files<'_>,
     ) -> Vec<(ScenarioId, String)> {
-        let all = || ScenarioId::enumerate(&self.scenarios);
         let Some(environment) = environment else {
-            return all().map(|(id, scenario)| (id, scenario.inputs.name(files))).collect();
+            return ScenarioId::enumerate(&self.scenarios)
+                .map(|(id, scenario)| (id, scenario.inputs.name(files)))
+                .collect();
         };
 
-        let with_inputs_of = |run: &Run| {
-            let inputs = run.scenario.as_ref().ok()?;
-            let (id, _) = all().find(|(_, scenario)| scenario.inputs.has_same_inputs(inputs))?;
-            Some((id, format!("`{}`", run.label())))
-        };
-        let runs = files.get::<Runs>(directory);
-        let selected = runs.0.iter().filter(|run| run.is_selected_by(environment));
-        selected.filter_map(with_inputs_of).collect()
+        let mut names = Vec::new();
+        for run in &files.get::<ModuleRuns>(directory).0 {
+            if run.is_selected_by(environment)
+                && let Ok(inputs) = &run.scenario
+                && let Some(id) = self.scenario_with_inputs(inputs)
+            {
+                names.push((id, format!("`{}`", run.label())));
+            }
+        }
+        names
+    }
+
+    fn scenario_with_inputs(&self, inputs: &Scenario) -> Option<ScenarioId> {
+        self.scenarios
+            .iter()
+            .position(|scenario| scenario.inputs.has_same_inputs(inputs))
+            .map(ScenarioId::new)
     }
 
     /// Returns the inputs from which an instance in a scenario computes the expression at a span.
     pub(crate) fn causes(
         &self,
         search: &CauseSearch<'_>,
-        (scenario, instance): (ScenarioId, usize),
         declaration: &Declaration,
-        (file, span): (FileId, Span),
+        file: FileId,
+        span: Span,
     ) -> Cause {
-        let CauseSearch { typing, sources, budget, files } = *search;
-        let PlannedScenario { inputs, is_refined } = &self.scenarios[scenario];
-        let evaluation = self.evaluation_in(declaration, scenario);
-        let observed =
-            evaluation.and_then(|evaluation| evaluation.instances.as_ref()?.get(instance));
-        let causes = Causes {
-            keys: observed.map_or(&[], |observed| &observed.keys),
-            sources,
-            graph: &typing.interface.graph,
-            budget,
-            files,
+        let PlannedScenario { inputs, is_refined } = &self.scenarios[search.scenario];
+        let evaluation = self.evaluation_in(declaration, search.scenario);
+
+        let keys = match (evaluation, search.instance) {
+            (Some(evaluation), Some(instance)) => evaluation.keys_of(instance),
+            _ => &[],
+        };
+        let finder = CauseFinder {
+            sources: search.sources,
+            graph: &search.typing.interface.graph,
+            budget: search.budget,
+            files: search.files,
             scenario: inputs,
             // A declaration that Terragrunt adds is not in the list.
             is_refined: &|id| is_refined.get(id.index()) == Some(&true),
             has_secret: evaluation.is_some_and(|evaluation| evaluation.has_secret),
+            keys,
         };
-        causes.of(declaration, file, span)
+        finder.find(declaration, file, span)
     }
 }

@@ -1,23 +1,25 @@
 //! The values of variables in a scenario: what a layer gives them, or their defaults.
 
 use super::UnknownInputReason;
-use super::focus::Visit;
+use super::focus::DeclarationVisit;
 use super::instances::plan_conditions;
 use super::planner::Planner;
-use super::scenario::{Scenario, Unset};
+use super::scenario::{Scenario, UnsetVariables};
 use super::values::Purpose;
+use super::witnesses::VariableValues;
 use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::purpose::is_placeholder;
 use crate::terraform::reporter::Finding;
 use crate::terraform::scripts::Scripts;
+use crate::terraform::typing::Interface;
 use crate::terraform::typing::input::Input;
 use crate::terraform::typing::inputs::Given;
 use crate::terraform::typing::variables::DefaultValue;
 use crate::types::{Marks, Type};
 
 /// The value of a variable in a scenario.
-struct Assignment {
+struct VariableValue {
     value: Type,
     /// Whether the `validation` blocks need not be evaluated for this value, usually because they were
     /// already evaluated where the value is written.
@@ -26,13 +28,14 @@ struct Assignment {
 
 impl Planner<'_> {
     /// Gives a variable its value in a scenario, and checks its validations.
-    pub(super) fn plan_variable(&mut self, visit: &mut Visit<'_>) {
-        let Visit { declaration: variable, scenario, .. } = *visit;
+    pub(super) fn plan_variable(&mut self, visit: &mut DeclarationVisit<'_>) {
+        let DeclarationVisit { declaration: variable, scenario, .. } = *visit;
         let given = scenario.given(variable.id).map(|(given, _)| given);
         if let Some(rejection) = given.and_then(|given| given.rejection.as_deref()) {
             visit.focus.has_secret = self.typing.interface.is_secret(variable.id);
             let finding = Finding::new(rejection.file, rejection.diagnostic.clone());
-            return visit.problems.findings.push(finding);
+            visit.problems.findings.push(finding);
+            return;
         }
 
         // A validation that refers to other values can fail because of them.
@@ -42,11 +45,11 @@ impl Planner<'_> {
             needs_validation |= !assignment.is_validated;
             self.set_value(variable, assignment.value);
         }
-        let has_validations = || {
-            let input = self.typing.interface.input(variable.id);
-            input.is_some_and(|input| !input.validations.is_empty())
-        };
-        if needs_validation && has_validations() && self.purpose != Purpose::Outputs {
+
+        if needs_validation
+            && self.purpose != Purpose::Outputs
+            && has_validations(variable.id, &self.typing.interface)
+        {
             let items = self.facts.sources.items(variable);
             self.evaluate(visit, |evaluator| plan_conditions(evaluator, items, "validation"));
         }
@@ -58,13 +61,17 @@ impl Planner<'_> {
     }
 
     /// Returns the primitive constants that variables have in the latest scenario.
-    pub(super) fn variable_values(&self) -> Vec<(DeclarationId, Type)> {
-        let ids = self.facts.module.symbols(SymbolKind::Variable).map(|variable| variable.id);
-        ids.filter_map(|id| {
-            let value = self.refined_value(id)?;
-            (value.is_primitive() && value.is_constant()).then(|| (id, value.clone()))
-        })
-        .collect()
+    pub(super) fn variable_values(&self) -> VariableValues {
+        let mut values = Vec::new();
+        for variable in self.facts.module.symbols(SymbolKind::Variable) {
+            if let Some(value) = self.refined_value(variable.id)
+                && value.is_primitive()
+                && value.is_constant()
+            {
+                values.push((variable.id, value.clone()));
+            }
+        }
+        values
     }
 
     /// Returns the value of a variable, if anything is known of it.
@@ -73,7 +80,7 @@ impl Planner<'_> {
         variable: &Declaration,
         given: Option<&Given>,
         scenario: &Scenario,
-    ) -> Option<Assignment> {
+    ) -> Option<VariableValue> {
         let interface = &self.typing.interface;
         // Of two variables with one name, callers only set the first.
         if interface.find(SymbolKind::Variable, variable.symbol.name()) != Some(variable.id) {
@@ -81,20 +88,19 @@ impl Planner<'_> {
         }
         let declared = interface.input(variable.id)?;
 
-        let Some(Given { value, .. }) =
-            given.filter(|given| !declared.selects_default(&given.value))
-        else {
-            return self.unset_value(variable, declared, scenario);
+        let value = match given {
+            Some(given) if !declared.selects_default(&given.value) => &given.value,
+            _ => return self.unset_value(variable, declared, scenario),
         };
 
         // An unknown value that may be `null` would lose the fact that a variable with `nullable = false` never is.
-        // So that keeps its declared type, unless the value has marks to pass on, such as `sensitive`.
-        let says_less =
+        // So the variable keeps its declared type, unless the value has marks to pass on, such as `sensitive`.
+        let is_less_precise =
             !declared.is_nullable && !value.is_never_null() && value.marks() == Marks::NONE;
-        if says_less || *value == Type::UNKNOWN {
+        if is_less_precise || *value == Type::UNKNOWN {
             return None;
         }
-        Some(Assignment { value: value.clone(), is_validated: true })
+        Some(VariableValue { value: value.clone(), is_validated: true })
     }
 
     /// Returns the value of a variable that no layer sets.
@@ -103,17 +109,19 @@ impl Planner<'_> {
         variable: &Declaration,
         declared: &Input,
         scenario: &Scenario,
-    ) -> Option<Assignment> {
+    ) -> Option<VariableValue> {
         if self.purpose == Purpose::Proof {
             return self.unset_value_for_proof(variable, declared);
         }
 
         let default = self.typing.given.defaults.get(&variable.id)?;
         let applies = match scenario.unset {
-            Unset::RealDefault if scenario.is_test && default.is_empty => false,
-            Unset::Unknown => false,
-            Unset::RealDefault => self.doubt_about_default(default, &declared.name).is_none(),
-            Unset::Default => true,
+            UnsetVariables::Unknown => false,
+            UnsetVariables::RealDefault if scenario.is_test && default.is_empty => false,
+            UnsetVariables::RealDefault => {
+                self.doubt_about_default(default, &declared.name).is_none()
+            }
+            UnsetVariables::Default => true,
         };
         if !applies {
             return None;
@@ -121,7 +129,7 @@ impl Planner<'_> {
 
         // The check of the declaration lets an empty default fail its validations, since that is a way to
         // require a value. In this scenario the default is really used, so a failure counts.
-        Some(Assignment { value: default.value.clone(), is_validated: !default.is_empty })
+        Some(VariableValue { value: default.value.clone(), is_validated: !default.is_empty })
     }
 
     /// Returns the value that [`Purpose::Proof`] assumes for a variable that no layer sets: its default, or
@@ -130,13 +138,13 @@ impl Planner<'_> {
         &self,
         variable: &Declaration,
         declared: &Input,
-    ) -> Option<Assignment> {
+    ) -> Option<VariableValue> {
         let value = if declared.has_default {
             self.typing.given.defaults.get(&variable.id)?.value.clone()
         } else {
             self.typing.declaration_values[variable.id].clone()?.not_null()
         };
-        Some(Assignment { value, is_validated: true })
+        Some(VariableValue { value, is_validated: true })
     }
 
     /// Returns the reason why a root module may not be run with the default of a variable that no file sets.
@@ -146,14 +154,19 @@ impl Planner<'_> {
         variable: &str,
     ) -> Option<UnknownInputReason> {
         // Defaults such as `""` and `"CHANGE_ME"` are meant to be replaced.
-        if (default.is_empty && !self.is_asked())
-            || default.value.as_str().is_some_and(is_placeholder)
-        {
+        let is_blank = default.is_empty && !self.is_asked();
+        if is_blank || default.value.as_str().is_some_and(is_placeholder) {
             return Some(UnknownInputReason::PlaceholderDefault);
         }
 
-        let search = || Scripts::around(&self.facts.module.directory, self.facts.files);
-        let scripts = self.scripts.get_or_init(search);
+        let scripts = self
+            .scripts
+            .get_or_init(|| Scripts::around(&self.facts.module.directory, self.facts.files));
         scripts.passes(variable).then_some(UnknownInputReason::PassedByScript)
     }
+}
+
+/// Checks whether a variable has any `validation` block.
+pub(super) fn has_validations(variable: DeclarationId, interface: &Interface) -> bool {
+    interface.input(variable).is_some_and(|input| !input.validations.is_empty())
 }

@@ -117,6 +117,12 @@ impl Guard {
         self.operands.iter().map(|operand| operand.requirement(typing))
     }
 
+    /// Returns the value that a condition has under this guard, if the guard decides it.
+    pub(crate) fn value_of(&self, condition: &Fingerprint) -> Option<bool> {
+        let (_, holds) = self.decided.iter().find(|(decided, _)| decided == condition)?;
+        Some(*holds)
+    }
+
     /// Checks whether the guard can never hold, as `a && !a`.
     pub(crate) fn is_contradictory(&self) -> bool {
         self.operands.iter().any(|operand| self.denies(operand))

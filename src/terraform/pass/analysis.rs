@@ -30,7 +30,7 @@ pub(crate) struct Analysis<'a> {
     /// The values from which [`Self::possible_values_at`] proves that a fix is right.
     values_for_proof: OnceCell<ScenarioValues>,
     pub(super) policies: OnceCell<Policies>,
-    /// The blocks of the declarations and of their overrides, by the index of their file and their start.
+    /// The blocks of the declarations and of their overrides, by their files and starts.
     blocks: OnceCell<BTreeMap<(FileId, u32), IndexedBlock>>,
     /// The module that the files belong to, if the directory only has values.
     owner: OnceCell<Option<PathBuf>>,
@@ -75,51 +75,48 @@ impl<'a> Analysis<'a> {
         self.typing.get().map(Arc::as_ref)
     }
 
-    /// For a file of values in a directory without a module, returns the module that it was checked against.
+    /// For a variable file in a directory without a module, returns the module that it was checked against.
     pub(crate) fn module_of_values(&self, file: &ModuleFile) -> Option<&Path> {
         if file.values.is_empty() {
             return None;
         }
 
-        let find_owner = || {
+        let owner = self.owner.get_or_init(|| {
             let is_module = self.module.configuration().next().is_some();
             if is_module { None } else { nearest_module(&file.path, self.files) }
-        };
-        let owner = self.owner.get_or_init(find_owner).as_deref()?;
-        ScenarioResults::of(owner, self.files).mistakes_in(&file.path).and(Some(owner))
+        });
+        let owner = owner.as_deref()?;
+
+        let was_checked = ScenarioResults::of(owner, self.files).mistakes_in(&file.path).is_some();
+        was_checked.then_some(owner)
     }
 
-    /// Returns the mistakes in a file of values that the modules in other directories find.
+    /// Returns the mistakes in a variable file that the modules in other directories find.
     pub(crate) fn mistakes_in_values(&self, file: &ModuleFile) -> Vec<FullDiagnostic> {
         let mut modules = Arc::unwrap_or_clone(users_of(&file.path, self.files));
         modules.extend(self.module_of_values(file).map(Path::to_owned));
 
-        let results = modules.iter().map(|module| ScenarioResults::of(module, self.files));
-        results
-            .flat_map(|found| found.mistakes_in(&file.path).unwrap_or_default().to_vec())
-            .collect()
+        let mut mistakes = Vec::new();
+        for module in &modules {
+            let results = ScenarioResults::of(module, self.files);
+            mistakes.extend_from_slice(results.mistakes_in(&file.path).unwrap_or_default());
+        }
+        mistakes
     }
 
     pub(super) fn scenario_values(&self) -> &ScenarioValues {
         self.scenario_values.get_or_init(|| self.files.get(&self.module.directory))
     }
 
-    /// Returns the declaration whose block, or one that overrides it, contains a span.
+    /// Returns the declaration that contains a span, in its own block or in a block that overrides it.
     pub(super) fn declaration_at(&self, file: FileId, span: Span) -> Option<&'a Declaration> {
-        let blocks = self.blocks.get_or_init(|| {
-            let mut blocks = BTreeMap::new();
-            for declaration in &self.module.declarations {
-                let overrides = declaration.overrides.iter().map(|other| (other.file, other.span));
-                for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
-                    let block = IndexedBlock { end: span.end, declaration: declaration.id };
-                    blocks.insert((file, span.start), block);
-                }
-            }
-            blocks
-        });
+        let blocks = self.blocks.get_or_init(|| index_blocks(self.module));
 
         let (_, block) = blocks.range((file, 0)..=(file, span.start)).next_back()?;
-        (span.end <= block.end).then(|| &self.module.declarations[block.declaration])
+        if span.end > block.end {
+            return None;
+        }
+        Some(&self.module.declarations[block.declaration])
     }
 
     /// See [`ModuleContext::possible_values_at`](super::ModuleContext::possible_values_at).
@@ -133,8 +130,10 @@ impl<'a> Analysis<'a> {
             return Some(vec![for_all_inputs]);
         }
 
-        let evaluate = || ScenarioValues::new(&self.module.directory, Purpose::Proof, self.files);
-        let proof = self.values_for_proof.get_or_init(evaluate);
+        let proof = self.values_for_proof.get_or_init(|| {
+            ScenarioValues::new(&self.module.directory, Purpose::Proof, self.files)
+        });
+
         // An input or an instance that was not evaluated could give the expression any other value.
         if !proof.is_exhaustive {
             return None;
@@ -142,11 +141,13 @@ impl<'a> Analysis<'a> {
 
         let evaluations = proof.evaluations(self.declaration_at(file, span)?);
         let mut values = Vec::new();
+
         // A declaration is only evaluated in the scenarios that change it. In the scenarios before its first
         // evaluation, it has the value that holds for all inputs.
         if evaluations.first().is_none_or(|first| first.scenario.index() > 0) {
             values.push(for_all_inputs.clone());
         }
+
         for evaluation in evaluations {
             for instance in 0..evaluation.instance_count().unwrap_or(1) {
                 match &evaluation.values_at(instance, file, span)[..] {
@@ -161,19 +162,31 @@ impl<'a> Analysis<'a> {
 
     /// Returns the inputs from which a scenario computes the expression at a span, for a mistake in an instance.
     pub(super) fn causes(&self, instance: InstanceId, file: FileId, span: Span) -> Cause {
-        let Some((scenario, declaration)) = instance.scenario.zip(self.declaration_at(file, span))
-        else {
-            return Cause::default();
-        };
-        // It is not known which instance of another declaration is meant.
-        let index =
-            if declaration.id == instance.declaration { instance.index } else { usize::MAX };
+        let Some(scenario) = instance.scenario else { return Cause::default() };
+        let Some(declaration) = self.declaration_at(file, span) else { return Cause::default() };
+
         let search = CauseSearch {
+            scenario,
+            // It is not known which instance of another declaration is meant.
+            instance: (declaration.id == instance.declaration).then_some(instance.index),
             typing: self.typing(),
             sources: self.sources,
             budget: &self.budget,
             files: self.files,
         };
-        self.scenario_values().causes(&search, (scenario, index), declaration, (file, span))
+        self.scenario_values().causes(&search, declaration, file, span)
     }
+}
+
+/// Computes [`Analysis::blocks`].
+fn index_blocks(module: &Module) -> BTreeMap<(FileId, u32), IndexedBlock> {
+    let mut blocks = BTreeMap::new();
+    for declaration in &module.declarations {
+        let overrides = declaration.overrides.iter().map(|block| (block.file, block.span));
+        for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
+            let block = IndexedBlock { end: span.end, declaration: declaration.id };
+            blocks.insert((file, span.start), block);
+        }
+    }
+    blocks
 }

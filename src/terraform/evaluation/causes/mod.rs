@@ -22,6 +22,7 @@ const MAX_CAUSES: usize = 2;
 /// The inputs that cause a mistake in one scenario.
 #[derive(Default)]
 pub(crate) struct Cause {
+    /// The notes that point at the inputs.
     pub(crate) places: Vec<Related>,
     /// The name of the environment, if it gives one of the inputs.
     pub(crate) environment: Option<String>,
@@ -30,7 +31,7 @@ pub(crate) struct Cause {
 }
 
 /// The search for the causes of mistakes in one instance of a block.
-pub(super) struct Causes<'a> {
+pub(super) struct CauseFinder<'a> {
     pub(super) sources: &'a Sources<'a>,
     pub(super) graph: &'a Graph,
     pub(super) budget: &'a StepBudget,
@@ -45,34 +46,41 @@ pub(super) struct Causes<'a> {
     pub(super) keys: &'a [Type],
 }
 
-impl Causes<'_> {
+impl CauseFinder<'_> {
     /// Returns the inputs from which the expression at `span` in `file` is computed.
-    pub(super) fn of(&self, declaration: &Declaration, file: FileId, span: Span) -> Cause {
+    pub(super) fn find(&self, declaration: &Declaration, file: FileId, span: Span) -> Cause {
         // Each mistake needs a search of the references, of which one block can have thousands.
         if self.budget.is_exhausted() {
             return Cause::default();
         }
 
-        let behind = self.declarations_behind(declaration, file, span);
-        let variables = self.variables_to_show(&behind);
-        let call = behind.iter().find(|found| found.symbol.kind == SymbolKind::Module);
+        let dependencies = self.declarations_behind(declaration, file, span);
+        let variables = self.variables_to_show(&dependencies);
         let uses_workspace = !self.graph.workspace_uses(declaration.id).is_empty();
 
         let mut places = self.notes_on_values(&variables, declaration, file, span);
-        places.extend(call.map(|call| self.note_on_call(call, file)));
-        places.extend(self.note_on_environment().filter(|_| uses_workspace || !behind.is_empty()));
+        if let Some(call) =
+            dependencies.iter().find(|dependency| dependency.symbol.kind == SymbolKind::Module)
+        {
+            places.push(self.note_on_call(call, file));
+        }
+        if uses_workspace || !dependencies.is_empty() {
+            places.extend(self.note_on_environment());
+        }
 
         let depends_on_environment = uses_workspace
             || variables.iter().any(|variable| self.scenario.given(variable.id).is_some())
-            || (self.scenario.declared.is_some() && !behind.is_empty());
+            || (self.scenario.declared.is_some() && !dependencies.is_empty());
         let environment =
-            self.scenario.environment_name(self.files).filter(|_| depends_on_environment);
+            if depends_on_environment { self.scenario.environment_name(self.files) } else { None };
+
         Cause { places, environment, input_files: self.scenario.input_files().cloned().collect() }
     }
 
-    fn variables_to_show<'d>(&self, behind: &[&'d Declaration]) -> Vec<&'d Declaration> {
-        let mut variables = behind.to_vec();
-        variables.retain(|found| found.symbol.kind == SymbolKind::Variable);
+    /// Returns the variables among the `dependencies` of a mistake that explain it best.
+    fn variables_to_show<'d>(&self, dependencies: &[&'d Declaration]) -> Vec<&'d Declaration> {
+        let mut variables = dependencies.to_vec();
+        variables.retain(|dependency| dependency.symbol.kind == SymbolKind::Variable);
 
         // A value that is written for this scenario explains more than a default.
         sort::by_key(&mut variables, |variable| self.scenario.given(variable.id).is_none());

@@ -1,21 +1,21 @@
 //! The notes that point at the places where the causes of a mistake are written.
 
-use super::Causes;
-use super::entries::Steps;
+use super::CauseFinder;
+use super::entries::EntrySteps;
 use crate::analysis::WithoutValues;
 use crate::db::ParsedFile;
 use crate::diagnostic::{Location, Related, RelatedFile};
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::evaluation::scenario::{Layer, quoted_path};
+use crate::terraform::evaluation::scenario::{InputLayer, quoted_path};
 use crate::terraform::model::{Declaration, Role, SymbolKind};
 use crate::terraform::typing::inputs::Given;
 use crate::types::Type;
 use std::path::Path;
 use std::sync::Arc;
 
-impl Causes<'_> {
+impl CauseFinder<'_> {
     /// Returns the places where the `variables` behind the expression at a span are set, or else the entry of a local
     /// value from which its instance comes.
     pub(super) fn notes_on_values(
@@ -30,16 +30,25 @@ impl Causes<'_> {
             return Vec::from_iter(self.note_on_local(declaration, file, span, &steps));
         }
 
-        let own = variables.iter().map(|variable| self.note_on_variable(variable, &steps, file));
-        let outer = variables.iter().flat_map(|variable| self.notes_on_callers(variable, &steps));
-        own.chain(outer).collect()
+        let mut notes = Vec::new();
+        for variable in variables {
+            notes.push(self.note_on_variable(variable, &steps, file));
+        }
+        for variable in variables {
+            notes.extend(self.notes_on_callers(variable, &steps));
+        }
+        notes
     }
 
     /// Returns the steps with which the expression at a span selects a part of an input.
-    fn steps(&self, file: FileId, span: Span) -> Steps {
-        let mut steps = Steps::default();
+    fn steps(&self, file: FileId, span: Span) -> EntrySteps {
+        let mut steps = EntrySteps::default();
         steps.add_keys(self.keys);
-        steps.add_keys(self.scenario.workspace.clone().map(Type::string).as_slice());
+
+        // `var.sizes[terraform.workspace]`
+        if let Some(workspace) = &self.scenario.workspace {
+            steps.add_keys(&[Type::string(Arc::clone(workspace))]);
+        }
         if let Some(attribute) = self.attribute_at(file, span) {
             steps.add_selected(attribute, span);
         }
@@ -47,12 +56,13 @@ impl Causes<'_> {
     }
 
     /// Returns the entry of a given value that `steps` select, or else the name of the value.
-    fn entry(&self, given: &Given, layer: &Layer, steps: &Steps) -> Span {
+    fn entry(&self, given: &Given, layer: &InputLayer, steps: &EntrySteps) -> Span {
         let file = self.files.get::<ParsedFile>(&layer.path);
         let Some(attribute) = attribute_with_value(given, &file) else {
             return given.name_span;
         };
 
+        // In `inputs = { size = 2 }` of Terragrunt, the given value is only an entry of the attribute.
         let is_entry = attribute.value_span() != given.value_span;
         let name = is_entry.then(|| attribute.text(given.name_span).trim_matches('"'));
         steps.entry_in(attribute, name).unwrap_or(given.name_span)
@@ -64,22 +74,26 @@ impl Causes<'_> {
         declaration: &Declaration,
         file: FileId,
         span: Span,
-        steps: &Steps,
+        steps: &EntrySteps,
     ) -> Option<Related> {
         // A constant is the same in all scenarios, so it is not among the causes.
         let module = self.sources.module;
-        let edges = self.graph.references(declaration.id).iter();
-        let mut locals = edges
-            .filter(|edge| edge.is_in_repetition() || (edge.file == file && span.covers(edge.span)))
-            .map(|edge| &module.declarations[edge.target()])
-            .filter(|used| used.symbol.kind == SymbolKind::Local);
+        for reference in self.graph.references(declaration.id) {
+            let is_in_expression = reference.file == file && span.covers(reference.span);
+            if !is_in_expression && !reference.is_in_repetition() {
+                continue;
+            }
 
-        locals.find_map(|local| {
-            let attribute = self.sources.nodes(local).last()?;
-            let entry = steps.entry_in(attribute, None)?;
-            let path = &module.files[attribute.file].path;
-            Some(self.note(path, entry, "the value is set here".to_owned(), file))
-        })
+            let target = &module.declarations[reference.target()];
+            if target.symbol.kind == SymbolKind::Local
+                && let Some(attribute) = self.sources.nodes(target).last()
+                && let Some(entry) = steps.entry_in(attribute, None)
+            {
+                let path = &module.files[attribute.file].path;
+                return Some(self.note(path, entry, "the value is set here".to_owned(), file));
+            }
+        }
+        None
     }
 
     /// Returns the place in the configuration that declares the environment.
@@ -100,36 +114,47 @@ impl Causes<'_> {
     fn note_on_variable(
         &self,
         variable: &Declaration,
-        steps: &Steps,
+        steps: &EntrySteps,
         reported_in: FileId,
     ) -> Related {
         let name = variable.symbol.name();
         let declared_in = &self.sources.module.files[variable.file].path;
-        let (path, span, mut message) =
-            match (self.scenario.given(variable.id), self.scenario.layers.last()) {
-                (Some((_, layer)), _) if layer.is_inline() => {
-                    let setting =
-                        if self.note_on_environment().is_some() { "variables" } else { "--var" };
-                    (declared_in, variable.name, format!("`{name}` is set by `{setting}`"))
-                }
-                (Some((given, layer)), _) => {
-                    (&layer.path, self.entry(given, layer, steps), format!("`{name}` is set here"))
-                }
-                (None, Some(Layer { path, call: Some(call), .. })) => {
-                    (path, call.block().header, format!("this call leaves `{name}` at its default"))
-                }
-                (None, _) => {
-                    let block = self.sources.nodes(variable).next();
-                    let default = block.and_then(|block| block.attribute("default"));
-                    let entry = default.and_then(|default| steps.entry_in(default, None));
-                    (
-                        declared_in,
-                        entry.unwrap_or(variable.name),
-                        format!("`{name}` has its default"),
-                    )
-                }
-            };
+        let note =
+            |path, span, message| self.note_with_environment(path, span, message, reported_in);
 
+        if let Some((given, layer)) = self.scenario.given(variable.id) {
+            if layer.is_inline() {
+                let is_configured = self.note_on_environment().is_some();
+                let setting = if is_configured { "variables" } else { "--var" };
+                return note(declared_in, variable.name, format!("`{name}` is set by `{setting}`"));
+            }
+
+            let entry = self.entry(given, layer, steps);
+            return note(&layer.path, entry, format!("`{name}` is set here"));
+        }
+
+        if let Some(InputLayer { path, call: Some(call), .. }) = self.scenario.layers.last() {
+            let message = format!("this call leaves `{name}` at its default");
+            return note(path, call.block().header, message);
+        }
+
+        let span = self.entry_in_default(variable, steps).unwrap_or(variable.name);
+        note(declared_in, span, format!("`{name}` has its default"))
+    }
+
+    fn entry_in_default(&self, variable: &Declaration, steps: &EntrySteps) -> Option<Span> {
+        let block = self.sources.nodes(variable).next()?;
+        steps.entry_in(block.attribute("default")?, None)
+    }
+
+    /// Like [`Self::note`], and names the file of the environment unless the note points into that file.
+    fn note_with_environment(
+        &self,
+        path: &Path,
+        span: Span,
+        mut message: String,
+        reported_in: FileId,
+    ) -> Related {
         if let Some(environment) = &self.scenario.environment
             && environment != path
         {
@@ -138,13 +163,13 @@ impl Causes<'_> {
         self.note(path, span, message, reported_in)
     }
 
-    /// Returns the inputs of the callers that are passed on to a variable, from the nearest to that of the root.
-    fn notes_on_callers(&self, variable: &Declaration, steps: &Steps) -> Vec<Related> {
+    /// Returns the inputs of the callers that are passed on to a variable, from the nearest caller to the root.
+    fn notes_on_callers(&self, variable: &Declaration, steps: &EntrySteps) -> Vec<Related> {
         let mut steps = steps.clone();
         let mut places = Vec::new();
         let mut current = self.scenario.given(variable.id);
 
-        while let Some((argument, Layer { call: Some(call), path, .. })) = current
+        while let Some((argument, InputLayer { call: Some(call), path, .. })) = current
             && let Some((variable, given, layer)) = call.input_behind(argument)
             && !layer.is_inline()
         {
@@ -154,24 +179,25 @@ impl Causes<'_> {
                 steps.add_selected(attribute, argument.value_span);
             }
 
-            let message = format!("`{}` is set here", variable.symbol.name());
             places.push(Related {
                 file: Some(self.related_file(&layer.path)),
                 span: self.entry(given, layer, &steps),
-                message,
+                message: format!("`{}` is set here", variable.symbol.name()),
             });
             current = Some((given, layer));
         }
         places
     }
 
+    /// Returns a note at a span in the file at `path`, for a diagnostic in the file `reported_in`.
     fn note(&self, path: &Path, span: Span, message: String, reported_in: FileId) -> Related {
         let is_elsewhere = path != self.sources.module.files[reported_in].path;
         Related { file: is_elsewhere.then(|| self.related_file(path)), span, message }
     }
 
+    /// Returns the file of a note. Its excerpt has no values if any of them may be secret.
     fn related_file(&self, path: &Path) -> Arc<RelatedFile> {
-        // The secrets in a file of values are only known if it has the usual extension.
+        // The secrets in a variable file are only known if it has the usual extension.
         let is_unusual = Role::of_file(path) != Role::Values
             && self.files.engine().analyzer(path, self.files).is_none();
         if self.has_secret || is_unusual {

@@ -1,6 +1,6 @@
 //! Follows the references from an expression to the declarations that its value is computed from.
 
-use super::Causes;
+use super::CauseFinder;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -8,7 +8,7 @@ use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::cycles::Edge;
 use foldhash::HashSet;
 
-impl<'a> Causes<'a> {
+impl<'a> CauseFinder<'a> {
     /// Returns the refined declarations behind the expression at a span of a declaration, starting with the nearest.
     pub(super) fn declarations_behind(
         &self,
@@ -17,7 +17,12 @@ impl<'a> Causes<'a> {
         span: Span,
     ) -> Vec<&'a Declaration> {
         let declarations = &self.sources.module.declarations;
-        let mut queue = Vec::from_iter(declaration.variable().map(|_| declaration.id));
+
+        // A mistake in a variable is due to the value of the variable itself.
+        let mut queue = Vec::new();
+        if declaration.variable().is_some() {
+            queue.push(declaration.id);
+        }
         queue.extend(self.direct_causes(declaration, file, span));
 
         let mut seen = HashSet::default();
@@ -25,14 +30,15 @@ impl<'a> Causes<'a> {
 
         let mut visited = 0;
         while let Some(&id) = queue.get(visited) {
-            for edge in self.references(id) {
-                // A scenario only knows the instance keys of a resource, so only the references in its
-                // `count` or `for_each` can be causes.
-                let is_needed =
-                    matches!(declarations[id].symbol.kind, SymbolKind::Local | SymbolKind::Module)
-                        || edge.is_in_repetition();
-                if is_needed && seen.insert(edge.target()) {
-                    queue.push(edge.target());
+            // A scenario only knows the instance keys of a resource, so only the references in its
+            // `count` or `for_each` can be causes.
+            let passes_values_on =
+                matches!(declarations[id].symbol.kind, SymbolKind::Local | SymbolKind::Module);
+
+            for reference in self.references(id) {
+                let is_cause = passes_values_on || reference.is_in_repetition();
+                if is_cause && seen.insert(reference.target()) {
+                    queue.push(reference.target());
                 }
             }
             visited += 1;
@@ -48,26 +54,35 @@ impl<'a> Causes<'a> {
         file: FileId,
         span: Span,
     ) -> Vec<DeclarationId> {
-        let references = || self.references(declaration.id).filter(|edge| edge.file == file);
-        let inside: Vec<DeclarationId> =
-            references().filter(|edge| span.covers(edge.span)).map(Edge::target).collect();
-        if !inside.is_empty() {
-            return inside;
+        let direct_targets: Vec<DeclarationId> = self
+            .references(declaration.id)
+            .filter(|reference| reference.file == file && span.covers(reference.span))
+            .map(Edge::target)
+            .collect();
+        if !direct_targets.is_empty() {
+            return direct_targets;
         }
 
-        let is_related = |edge: &&Edge| {
-            let around = || self.attribute_at(edge.file, edge.span);
-            edge.is_in_repetition() || around().is_some_and(|found| found.extent().covers(span))
+        let is_in_same_attribute = |reference: &Edge| {
+            self.attribute_at(file, reference.span)
+                .is_some_and(|attribute| attribute.extent().covers(span))
         };
-        let distance = |edge: &&Edge| edge.span.end.abs_diff(span.start);
-        Vec::from_iter(references().filter(is_related).min_by_key(distance).map(Edge::target))
+        let nearest = self
+            .references(declaration.id)
+            .filter(|reference| reference.file == file)
+            .filter(|reference| reference.is_in_repetition() || is_in_same_attribute(reference))
+            .min_by_key(|reference| reference.span.end.abs_diff(span.start));
+        Vec::from_iter(nearest.map(Edge::target))
     }
 
     /// Returns the references from a declaration to refined declarations, and spends steps of the budget.
     fn references(&self, id: DeclarationId) -> impl Iterator<Item = &Edge> {
-        let all = self.graph.references(id);
-        self.budget.spend(1 + all.len());
-        all.iter().filter(|edge| edge.uses_value() && (self.is_refined)(edge.target()))
+        let references = self.graph.references(id);
+        self.budget.spend(1 + references.len());
+
+        references
+            .iter()
+            .filter(|reference| reference.uses_value() && (self.is_refined)(reference.target()))
     }
 
     pub(super) fn attribute_at(&self, file: FileId, span: Span) -> Option<Node<'a>> {

@@ -1,0 +1,140 @@
+//! Turns the problems that a [`Planner`] finds into diagnostics, and hands over its results after the last scenario.
+
+use super::calls::CallScenario;
+use super::causes::{Cause, CauseFinder};
+use super::declaration_values::Evaluation;
+use super::focus::{DeclarationVisit, Focus};
+use super::planner::Planner;
+use super::scenario::{InputLayer, Scenario};
+use super::{MAX_EVALUATIONS, ScenarioResults};
+use crate::diagnostic::Severity;
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
+use crate::id::{DeclarationId, FileId};
+use crate::messages::late_repetition;
+use crate::sort;
+use crate::span::Span;
+use crate::terraform::reporter::{Finding, Origin, Reporter};
+use crate::types::Type;
+use foldhash::HashMap;
+use std::mem;
+
+impl Planner<'_> {
+    /// Reports the problems of a declaration, with their causes.
+    pub(super) fn report(&mut self, visit: &mut DeclarationVisit<'_>) {
+        self.omissions.extend(&visit.problems.omissions);
+
+        // The search for causes borrows the whole planner.
+        let mut reporter = mem::take(&mut self.reporter);
+        for mut finding in mem::take(&mut visit.problems.findings) {
+            // In a test, earlier runs and mocks give values to attributes that are otherwise late.
+            if visit.scenario.is_test && finding.diagnostic.lint == late_repetition::NAME {
+                continue;
+            }
+
+            if let Some(runs) = visit.runs() {
+                finding.diagnostic.set_failing_runs(runs.clone());
+            }
+            match &visit.scenario.witness {
+                Some(change) => self.report_with_witness(finding, change, &mut reporter),
+                None => self.report_with_causes(finding, visit, &mut reporter),
+            }
+        }
+        self.reporter = reporter;
+    }
+
+    /// Reports a mistake that only shows after a `change` of the inputs, such as ``with `backup = true` ``.
+    fn report_with_witness(&mut self, mut finding: Finding, change: &str, reporter: &mut Reporter) {
+        if !self.reported.insert(&mut finding, None) {
+            return;
+        }
+
+        // No input in the repository has this mistake.
+        finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
+        finding.diagnostic.text_mut().message.extend([", ", change]);
+        reporter.report_failure(finding, Origin::Plan, Cause::default);
+    }
+
+    /// Reports a mistake with the inputs that cause it, unless it only overlaps an earlier mistake.
+    fn report_with_causes(
+        &mut self,
+        mut finding: Finding,
+        visit: &DeclarationVisit<'_>,
+        reporter: &mut Reporter,
+    ) {
+        // The reporter itself merges the mistakes that several scenarios have at the same place.
+        let skips_overlap_check =
+            reporter.has_place_of(&finding) || finding.diagnostic.is_superseded();
+        if !skips_overlap_check && !self.reported.insert(&mut finding, visit.runs()) {
+            return;
+        }
+
+        let file = finding.file;
+        let span = finding.diagnostic.span;
+        let keys = mem::take(&mut finding.keys);
+        reporter.report_failure(finding, Origin::Plan, || self.causes(visit, &keys, file, span));
+    }
+
+    /// Reports the values that variables reject in a file that is in no scenario.
+    pub(super) fn report_rejections(&mut self, layer: InputLayer) {
+        let scenario = Scenario { layers: vec![layer], ..Scenario::default() };
+
+        for given in scenario.given_values().filter(|given| given.rejection.is_some()) {
+            let variable = &self.facts.module.declarations[given.variable];
+            let mut visit = DeclarationVisit::new(variable, &scenario, Focus::empty(&scenario));
+            self.plan_variable(&mut visit);
+            self.report(&mut visit);
+        }
+    }
+
+    /// Returns the inputs from which the instance with these `keys` computes the expression at a span.
+    pub(super) fn causes(
+        &self,
+        visit: &DeclarationVisit<'_>,
+        keys: &[Type],
+        file: FileId,
+        span: Span,
+    ) -> Cause {
+        let finder = CauseFinder {
+            sources: self.facts.sources,
+            graph: &self.typing.interface.graph,
+            budget: &self.values.budget,
+            files: self.facts.files,
+            scenario: visit.scenario,
+            is_refined: &|id| self.states[id].is_refined,
+            has_secret: visit.focus.has_secret,
+            keys,
+        };
+        finder.find(visit.declaration, file, span)
+    }
+
+    /// Adds what all scenarios have shown to `results`, and returns the values of the declarations.
+    pub(super) fn finish(
+        self,
+        results: &mut ScenarioResults,
+    ) -> HashMap<DeclarationId, Vec<Evaluation>> {
+        results.omissions.extend(&self.omissions);
+        if self.has_skipped_instances() {
+            let reason = UncheckedValues::TooManyInstances { limit: MAX_EVALUATIONS };
+            let addresses = self.with_skipped_instances.into_iter().map(str::to_owned);
+            results.omissions.add(OmissionKind::Values, reason, addresses);
+        }
+
+        // A witness leaves the outputs of child modules unknown on purpose.
+        if self.output_budget.is_exhausted() && self.values.witness.is_none() {
+            results.omissions.add(OmissionKind::Values, UncheckedValues::OutputBudget, None);
+        }
+
+        results.findings = self.reporter.into_findings();
+        sort::by_key(&mut results.findings, |finding| (finding.file, finding.diagnostic.span));
+        results.custom_diagnostics =
+            self.custom.map(|run| run.reporter.into_diagnostics()).unwrap_or_default();
+        results.read_files = self.read_files;
+
+        for (directory, distinct) in self.calls {
+            for scenario in distinct.scenarios {
+                results.calls.push(CallScenario { directory: directory.to_owned(), scenario });
+            }
+        }
+        self.evaluations
+    }
+}

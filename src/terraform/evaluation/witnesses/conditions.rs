@@ -1,0 +1,254 @@
+//! The witnesses that turn on a block or a branch.
+
+use super::indexes::IndexScanner;
+use super::suspects::SuspectFinder;
+use super::{VariableValues, WitnessSearch, may_have_conditional};
+use crate::id::{DeclarationId, FileId};
+use crate::messages::{
+    conflicting_attributes, invalid_value, missing_instance, out_of_bounds, pattern_mismatch,
+    value_not_permitted,
+};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::syntax::reach::visit_parts;
+use crate::terraform::evaluation::variables::has_validations;
+use crate::terraform::guards::{Guard, Source};
+use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::nested_blocks::attributes_in;
+use crate::terraform::reporter::Finding;
+use crate::types::convert;
+
+/// The lints of the rules that a constant in a branch can break.
+const RULES: [&str; 5] = [
+    conflicting_attributes::NAME,
+    invalid_value::NAME,
+    out_of_bounds::NAME,
+    pattern_mismatch::NAME,
+    value_not_permitted::NAME,
+];
+
+/// What it takes to fulfill a guard.
+#[derive(Default)]
+struct GuardWitness {
+    /// The values that conditions such as `var.on` and `var.stage == "prod"` require.
+    inputs: VariableValues,
+    /// The `inputs` as a message shows them, such as `` `on = true` ``.
+    assignments: Vec<String>,
+    /// The places of the conditions that do not determine a value, such as `var.size > 2`. They are assumed to hold.
+    assumed: Vec<(FileId, Span)>,
+}
+
+impl WitnessSearch<'_> {
+    /// Turns on a block with `count` or `for_each` that no scenario gives an instance.
+    pub(super) fn check_repetition(&mut self, declaration: &Declaration) {
+        if declaration.repetition.is_none() {
+            return;
+        }
+        if self.results.presence.iter().any(|presence| presence[declaration.id] == Some(true)) {
+            return;
+        }
+        if self.guards.typing.interface.variables_in_repetition(declaration).is_empty() {
+            return;
+        }
+
+        let guard = self.guards.of_block(&self.guards.sources.items(declaration));
+        self.check_guarded_code(declaration, &guard, declaration.span);
+    }
+
+    /// Takes each branch in a declaration that may fail.
+    pub(super) fn check_branches(&mut self, declaration: &Declaration) {
+        // Guards are costly, and few blocks have a branch that needs a guard.
+        if !self.has_suspect(declaration) {
+            return;
+        }
+
+        let guards = self.guards;
+        for (argument, argument_guard) in guards.attributes(declaration, may_have_branch) {
+            let Some(tree) = argument.tree() else { continue };
+            let source = Source { file: argument.file, tree: &tree };
+            let finder =
+                SuspectFinder { typing: guards.typing, block: declaration, argument, tree: &tree };
+
+            visit_parts(tree.expression(), &mut |part, reach| {
+                if reach.is_caught || reach.is_in_loop {
+                    return;
+                }
+
+                for suspect in finder.suspects_at(part) {
+                    let part_guard = argument_guard.at(source, reach, guards);
+                    let guard = part_guard.and(source, suspect.condition, suspect.holds, guards);
+                    self.check_guarded_code(declaration, &guard, suspect.span);
+                }
+            });
+        }
+    }
+
+    fn has_suspect(&self, declaration: &Declaration) -> bool {
+        let typing = self.guards.typing;
+        let blocks =
+            self.guards.sources.nodes(declaration).filter(|block| may_have_conditional(*block));
+
+        let mut has_suspect = false;
+        for argument in attributes_in(blocks).filter(|argument| may_have_branch(*argument)) {
+            let Some(tree) = argument.tree() else { continue };
+            let finder = SuspectFinder { typing, block: declaration, argument, tree: &tree };
+
+            visit_parts(tree.expression(), &mut |part, _| {
+                has_suspect |= !finder.suspects_at(part).is_empty();
+            });
+        }
+        has_suspect
+    }
+
+    /// Evaluates the `code` in a declaration under its guard, if some inputs certainly fulfill the guard.
+    fn check_guarded_code(&mut self, declaration: &Declaration, guard: &Guard, code: Span) {
+        let Some(witness) = self.find_witness(guard) else { return };
+        if !self.can_show_new_mistake(&witness, declaration, code) {
+            return;
+        }
+
+        // Two conditions can exclude each other in ways that do not show.
+        if witness.assumed.len() > 1 || guard.is_contradictory() {
+            return;
+        }
+
+        let change = if witness.assumed.is_empty() {
+            format!("with {}", witness.assignments.join(" and "))
+        } else {
+            format!("if `{guard}`")
+        };
+        let mut outcome = self.evaluate(&[declaration.id].into(), &witness.inputs, guard, &change);
+        self.results.omissions.extend(&outcome.omissions);
+
+        outcome.findings.retain(|finding| self.is_due_to_code(finding, declaration, code));
+        if outcome.findings.is_empty() && outcome.calls.is_empty() {
+            return;
+        }
+        if self.may_be_ruled_out(&witness, guard, declaration, code) {
+            return;
+        }
+
+        // The child module only gets the inputs of a witness, and not its assumptions.
+        if witness.assumed.is_empty() {
+            let calls = outcome.calls.into_iter().filter(|call| {
+                call.scenario.call_site().is_some_and(|site| site.id == declaration.id)
+            });
+            self.results.calls.extend(calls);
+        }
+        self.report(outcome.findings);
+    }
+
+    /// Returns the witness for a guard, or `None` if a variable may not accept the value that the guard requires.
+    fn find_witness(&self, guard: &Guard) -> Option<GuardWitness> {
+        let typing = self.guards.typing;
+
+        let mut witness = GuardWitness::default();
+        for requirement in guard.requirements(typing) {
+            let Some((name, value)) = requirement.input else {
+                witness.assumed.push(requirement.place);
+                continue;
+            };
+
+            let variable = typing.interface.find(SymbolKind::Variable, name)?;
+            let input = typing.interface.input(variable)?;
+            let value = convert(&value, &input.constraint).ok()?;
+
+            let is_repeated = witness.inputs.iter().any(|(other, _)| *other == variable);
+            if value.is_null() || is_repeated || !input.is_certainly_valid(&value, &self.budget) {
+                return None;
+            }
+
+            witness.assignments.push(format!("`{name} = {}`", value.written()));
+            witness.inputs.push((variable, value));
+        }
+        Some(witness)
+    }
+
+    /// Checks whether a witness can show anything in the `code` that the scenarios have not shown.
+    fn can_show_new_mistake(
+        &self,
+        witness: &GuardWitness,
+        declaration: &Declaration,
+        code: Span,
+    ) -> bool {
+        if witness.assumed.is_empty() {
+            let covers_witness = |covered: &VariableValues| {
+                witness.inputs.iter().all(|input| covered.contains(input))
+            };
+            return !self.covered_inputs.iter().any(covers_witness);
+        }
+
+        // An assumption gives no new value to a whole block, only instances.
+        code != declaration.span || self.scan(declaration.file, code).has_later_index()
+    }
+
+    /// Checks whether a finding is in the `code`, or is about a rule of the block that the code can break.
+    fn is_due_to_code(&self, finding: &Finding, declaration: &Declaration, code: Span) -> bool {
+        if finding.file != declaration.file {
+            return false;
+        }
+
+        let lint = finding.diagnostic.lint;
+        let span = finding.diagnostic.span;
+        if RULES.contains(&lint) && declaration.span.covers(span) {
+            return true;
+        }
+
+        // Whether the first instance exists is the subject of `missing-instance` itself.
+        if lint == missing_instance::NAME && self.scan(finding.file, span).ends_with_first_index() {
+            return false;
+        }
+        code.covers(span)
+    }
+
+    /// Checks whether other code of the module may keep a witness from ever reaching the `code`.
+    fn may_be_ruled_out(
+        &self,
+        witness: &GuardWitness,
+        guard: &Guard,
+        declaration: &Declaration,
+        code: Span,
+    ) -> bool {
+        let interface = &self.guards.typing.interface;
+
+        // A validation may reject all values for which an assumed condition holds.
+        let mut variables: Vec<DeclarationId> = witness
+            .assumed
+            .iter()
+            .flat_map(|&(file, span)| self.variables_at(file, span))
+            .collect();
+        if variables.iter().any(|id| has_validations(*id, interface)) {
+            return true;
+        }
+        variables.extend(witness.inputs.iter().map(|(id, _)| *id));
+
+        // A partial guard does not say when the block has instances. It may have none when the branch is taken.
+        let is_branch = code != declaration.span;
+        if guard.is_partial && is_branch && self.may_select_instances(&variables, declaration) {
+            return true;
+        }
+        self.are_restricted(&variables)
+    }
+
+    /// Checks whether the `variables` behind a condition may also decide which instances a block has.
+    fn may_select_instances(&self, variables: &[DeclarationId], block: &Declaration) -> bool {
+        if variables.is_empty() {
+            return true;
+        }
+
+        let in_repetition = self.guards.typing.interface.variables_in_repetition(block);
+        in_repetition.iter().any(|variable| variables.contains(&variable.id))
+    }
+
+    fn scan(&self, file: FileId, code: Span) -> IndexScanner<'_> {
+        match self.guards.sources.valid_document(file) {
+            Some(document) => IndexScanner::new(document, code),
+            None => IndexScanner::default(),
+        }
+    }
+}
+
+/// Checks whether an item may have a conditional, other than in `count` or `for_each`.
+fn may_have_branch(item: Node<'_>) -> bool {
+    may_have_conditional(item) && !item.is("count") && !item.is("for_each")
+}

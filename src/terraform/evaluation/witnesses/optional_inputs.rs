@@ -1,0 +1,176 @@
+//! The witnesses that leave out an `optional` attribute without a default.
+//!
+//! ```hcl
+//! variable "teams" {
+//!   type = map(object({ title = optional(string) }))
+//! }
+//!
+//! resource "aws_iam_group" "team" {
+//!   for_each = var.teams
+//!   name     = each.value.title # missing with `title` left out
+//! }
+//! ```
+
+use super::WitnessSearch;
+use crate::id::DeclarationId;
+use crate::syntax::comments::without_comments;
+use crate::syntax::document::Node;
+use crate::terraform::guards::{Guard, Guards};
+use crate::terraform::model::Declaration;
+use crate::terraform::reporter::Finding;
+use crate::text::find_word;
+use crate::types::partial::UNKNOWN_TEXT;
+use crate::types::{Field, Shape, Type, convert};
+use std::collections::BTreeSet;
+
+impl WitnessSearch<'_> {
+    /// Leaves out each `optional` attribute of a variable that has no default.
+    pub(super) fn check_optional_attributes(&mut self, variable: &Declaration) {
+        let Some(input) = self.guards.typing.interface.input(variable.id) else { return };
+        let names = optional_names(&input.constraint);
+        if names.is_empty() {
+            return;
+        }
+
+        let users = self.users_of(variable);
+        let subject = ObjectVariable { variable, constraint: &input.constraint, users };
+
+        // If the shortest valid input passes, each attribute that fails alone is protected by a test of another.
+        if self.failures(&subject, &names, AttributeState::LeftOut).is_empty() {
+            return;
+        }
+        if self.are_restricted(&[variable.id]) {
+            return;
+        }
+
+        let items = self.guards.sources.items(variable);
+        for name in names {
+            if !items.iter().any(|item| is_validation_about(*item, name)) {
+                self.check_optional_attribute(&subject, name);
+            }
+        }
+    }
+
+    /// Reports the code that fails if an attribute is left out, and does not fail if the attribute is set.
+    fn check_optional_attribute(&mut self, subject: &ObjectVariable<'_>, name: &str) {
+        let mut findings = self.failures(subject, &[name], AttributeState::LeftOut);
+        if findings.is_empty() {
+            return;
+        }
+
+        let unrelated = self.failures(subject, &[name], AttributeState::Unknown);
+        findings.retain(|finding| {
+            !unrelated.iter().any(|other| other.overlaps(finding.file, finding.diagnostic.span))
+        });
+        self.report(findings);
+    }
+
+    /// Evaluates the users of a variable with the attributes with these `names` in a `state`.
+    fn failures(
+        &self,
+        subject: &ObjectVariable<'_>,
+        names: &[&str],
+        state: AttributeState,
+    ) -> Vec<Finding> {
+        let ObjectVariable { variable, constraint, users } = subject;
+
+        let change = format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
+        let inputs = vec![(variable.id, example(constraint, names, state))];
+        self.evaluate(users, &inputs, &Guard::default(), &change).findings
+    }
+
+    /// Returns the other declarations that are computed from a variable.
+    fn users_of(&self, variable: &Declaration) -> BTreeSet<DeclarationId> {
+        let Guards { typing, sources } = self.guards;
+        let uses_variable = |user: &Declaration| {
+            let inputs = typing.interface.variables_at(user, user.file, user.span);
+            inputs.iter().any(|input| input.id == variable.id)
+        };
+
+        sources
+            .module
+            .declarations
+            .iter()
+            .filter(|user| user.id != variable.id && uses_variable(user))
+            .map(|user| user.id)
+            .collect()
+    }
+}
+
+/// A variable whose type has optional attributes.
+struct ObjectVariable<'a> {
+    variable: &'a Declaration,
+    constraint: &'a Type,
+    /// The declarations that are computed from the variable.
+    users: BTreeSet<DeclarationId>,
+}
+
+/// The value that an [`example`] gives to an optional attribute.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AttributeState {
+    /// `null`, as if the attribute was not written.
+    LeftOut,
+    /// Any value of its type.
+    Unknown,
+}
+
+/// Checks for a `validation` block that may require an attribute. Its error message counts too, since a condition
+/// such as `!contains(values(var.team), null)` does not name the attribute.
+fn is_validation_about(item: Node<'_>, attribute: &str) -> bool {
+    item.is("validation")
+        && find_word(&without_comments(item.text(item.extent())), attribute).is_some()
+}
+
+/// Returns the names of the optional attributes without a default, at any level of a type.
+fn optional_names(declared: &Type) -> Vec<&str> {
+    if let Shape::Collection(_, elements) = declared.shape() {
+        return optional_names(&elements.of);
+    }
+
+    let mut names = Vec::new();
+    for field in declared.fields().unwrap_or_default() {
+        names.extend(optional_names(&field.of));
+        if is_null_by_default(field) {
+            names.push(&field.name);
+        }
+    }
+    names
+}
+
+fn is_null_by_default(field: &Field) -> bool {
+    field.default.as_ref().is_some_and(|default| default.is_null())
+}
+
+/// Returns a value of a type in which the attributes with these `names` are in a `state`. Each collection on the way to
+/// these attributes has one element. Nothing else is known.
+fn example(declared: &Type, names: &[&str], state: AttributeState) -> Type {
+    let value = written_example(declared, names, state);
+    convert(&value, &declared.without_defaults()).unwrap_or(value)
+}
+
+/// Returns an [`example`] before its conversion, with tuples and objects in place of collections.
+fn written_example(declared: &Type, names: &[&str], state: AttributeState) -> Type {
+    if !optional_names(declared).iter().any(|name| names.contains(name)) {
+        return declared.without_defaults();
+    }
+
+    if let Shape::Collection(kind, elements) = declared.shape() {
+        let element = written_example(&elements.of, names, state);
+        return if kind.is_keyed() {
+            Type::object([Field::new(UNKNOWN_TEXT, element)])
+        } else {
+            Type::tuple([element])
+        };
+    }
+
+    Type::object(declared.fields().unwrap_or_default().iter().map(|field| {
+        let is_left_out = state == AttributeState::LeftOut
+            && is_null_by_default(field)
+            && names.contains(&&*field.name);
+        field.with(if is_left_out {
+            field.of.null()
+        } else {
+            written_example(&field.of, names, state)
+        })
+    }))
+}

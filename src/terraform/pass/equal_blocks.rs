@@ -21,41 +21,18 @@ const MAX_EARLIER: usize = 16;
 pub(crate) enum ArgumentKey {
     /// It is not written, is `null`, or is empty.
     Unset,
+    /// The value is a constant, which is compared as a string.
     Value(String),
     /// The value is not known, and is the same in all instances.
     Expression(Fingerprint),
     /// The value depends on the instance, so it can only be compared in blocks with the same `repetition`.
-    PerInstance {
-        expression: Fingerprint,
-        repetition: Fingerprint,
-    },
+    PerInstance { expression: Fingerprint, repetition: Fingerprint },
 }
 
-/// Two instances with equal keys. `first` comes earlier in the list of blocks, or is of the same block.
+/// Two instances with equal keys. `first` comes earlier in the list of blocks, or belongs to the same block.
 pub(crate) struct EqualPair<'a> {
     pub(crate) first: Instance<'a>,
     pub(crate) second: Instance<'a>,
-}
-
-fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
-    attribute.document().template_tree(attribute.value()?)
-}
-
-/// Checks whether an attribute may have a different value each time that it is evaluated.
-pub(crate) fn may_be_random(attribute: Node<'_>) -> bool {
-    let may_call = attribute.text(attribute.value_span()).contains('(');
-    may_call
-        && tree_of(attribute).is_none_or(|tree| {
-            calls_any(tree.expression(), &|name| STANDARD_FUNCTIONS.is(name, Property::Impure))
-        })
-}
-
-/// Checks whether an attribute refers to `each` or `count`.
-fn uses_instance_key(attribute: Node<'_>, tree: &ValueTree<'_>) -> bool {
-    ["each", "count"].into_iter().any(|root| {
-        attribute.has_name_in_code(root)
-            && selections(tree).iter().any(|selection| selection.root_named(root).is_some())
-    })
 }
 
 impl<'a> ModuleContext<'a> {
@@ -76,7 +53,10 @@ impl<'a> ModuleContext<'a> {
             return Some(ArgumentKey::Value(text.to_owned()));
         }
 
-        let tree = tree_of(argument).filter(|_| !may_be_random(argument))?;
+        if may_be_random(argument) {
+            return None;
+        }
+        let tree = tree_of(argument)?;
         let expression = Fingerprint::of(tree.expression());
         if instance.declaration.repetition.is_none() || !uses_instance_key(argument, &tree) {
             return Some(ArgumentKey::Expression(expression));
@@ -90,7 +70,7 @@ impl<'a> ModuleContext<'a> {
         Some(ArgumentKey::PerInstance { expression, repetition })
     }
 
-    /// Returns the instances of `blocks` that exist together with an earlier one that has the same key: first
+    /// Returns the instances of `blocks` that exist together with an earlier instance that has the same key: first
     /// for all inputs, and then in each scenario. Instances without a key are skipped.
     pub(crate) fn equal_pairs<K: Eq + Hash>(
         &self,
@@ -100,30 +80,41 @@ impl<'a> ModuleContext<'a> {
         let blocks: Vec<&Declaration> =
             blocks.iter().copied().filter(|block| !self.may_be_disabled(block)).collect();
 
-        let mut pairs = Vec::new();
-        let mut compare = |instances: Vec<Instance<'a>>| {
-            if instances.len() < 2 {
-                return;
-            }
+        let instances = blocks.iter().map(|block| self.for_all_inputs(block)).collect();
+        let mut pairs = self.equal_pairs_among(instances, &key_of);
 
-            let mut by_key: HashMap<K, Vec<Instance<'a>>> = HashMap::default();
-            for second in instances {
-                let Some(key) = key_of(&second) else { continue };
-                let earlier = by_key.entry(key).or_default();
-
-                let mut candidates = earlier.iter().take(MAX_EARLIER);
-                if let Some(&first) = candidates.find(|first| self.exist_together(first, &second)) {
-                    pairs.push(EqualPair { first, second });
-                }
-                earlier.push(second);
-            }
-        };
-
-        compare(blocks.iter().map(|block| self.for_all_inputs(block)).collect());
         let scenarios: BTreeSet<ScenarioId> =
             blocks.iter().flat_map(|block| self.scenarios_of(block)).collect();
         for scenario in scenarios {
-            compare(blocks.iter().flat_map(|block| self.instances_in(block, scenario)).collect());
+            let instances =
+                blocks.iter().flat_map(|block| self.instances_in(block, scenario)).collect();
+            pairs.extend(self.equal_pairs_among(instances, &key_of));
+        }
+        pairs
+    }
+
+    /// Pairs each of the `instances` with the first earlier instance that has its key and exists together with it.
+    fn equal_pairs_among<K: Eq + Hash>(
+        &self,
+        instances: Vec<Instance<'a>>,
+        key_of: &impl Fn(&Instance<'a>) -> Option<K>,
+    ) -> Vec<EqualPair<'a>> {
+        if instances.len() < 2 {
+            return Vec::new();
+        }
+
+        let mut pairs = Vec::new();
+        let mut by_key: HashMap<K, Vec<Instance<'a>>> = HashMap::default();
+        for second in instances {
+            let Some(key) = key_of(&second) else { continue };
+            let earlier = by_key.entry(key).or_default();
+
+            let first =
+                earlier.iter().take(MAX_EARLIER).find(|first| self.exist_together(first, &second));
+            if let Some(&first) = first {
+                pairs.push(EqualPair { first, second });
+            }
+            earlier.push(second);
         }
         pairs
     }
@@ -137,18 +128,18 @@ impl<'a> ModuleContext<'a> {
         self.repetition(block).is_some_and(is_empty) || self.lifecycle(block, "enabled").is_some()
     }
 
-    /// Checks whether one of two instances exists whenever the other does. In a scenario, both do.
+    /// Checks whether one of two instances exists whenever the other does.
     fn exist_together(&self, first: &Instance<'_>, second: &Instance<'_>) -> bool {
-        let [first_block, second_block] = [first.declaration, second.declaration];
-        if first.id.scenario.is_some()
-            || first_block.repetition.is_none()
-            || second_block.repetition.is_none()
-        {
+        // A scenario only has the instances that exist in it.
+        if first.id.scenario.is_some() {
+            return true;
+        }
+        if first.declaration.repetition.is_none() || second.declaration.repetition.is_none() {
             return true;
         }
 
-        let repetition = self.repetition_fingerprint(first_block);
-        repetition.is_some() && repetition == self.repetition_fingerprint(second_block)
+        let repetition = self.repetition_fingerprint(first.declaration);
+        repetition.is_some() && repetition == self.repetition_fingerprint(second.declaration)
     }
 
     /// Returns the `count` or the `for_each` of a block.
@@ -157,6 +148,31 @@ impl<'a> ModuleContext<'a> {
     }
 
     fn repetition_fingerprint(&self, block: &Declaration) -> Option<Fingerprint> {
-        Some(Fingerprint::of(tree_of(self.repetition(block)?)?.expression()))
+        let tree = tree_of(self.repetition(block)?)?;
+        Some(Fingerprint::of(tree.expression()))
     }
+}
+
+/// Checks whether an attribute may have a different value each time that it is evaluated, as `uuid()` has.
+pub(crate) fn may_be_random(attribute: Node<'_>) -> bool {
+    // This only saves parsing a value that cannot have a call.
+    if !attribute.text(attribute.value_span()).contains('(') {
+        return false;
+    }
+
+    let Some(tree) = tree_of(attribute) else { return true };
+    calls_any(tree.expression(), &|name| STANDARD_FUNCTIONS.is(name, Property::Impure))
+}
+
+/// Checks whether an attribute refers to `each` or `count`.
+fn uses_instance_key(attribute: Node<'_>, tree: &ValueTree<'_>) -> bool {
+    ["each", "count"].into_iter().any(|root| {
+        attribute.has_name_in_code(root)
+            && selections(tree).iter().any(|selection| selection.root_named(root).is_some())
+    })
+}
+
+/// Returns the tree of the value of an attribute. A string in JSON is read as a template.
+fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
+    attribute.document().template_tree(attribute.value()?)
 }

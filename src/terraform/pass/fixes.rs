@@ -1,4 +1,4 @@
-//! Adding fixes to the diagnostics of a module, in the files that people edit by hand.
+//! Adds fixes to the diagnostics of a module, in the files that people edit by hand.
 
 use super::{Fixer, ModuleContext};
 use crate::diagnostic::edit::Fix;
@@ -17,24 +17,27 @@ impl ModuleContext<'_> {
         &self,
         lint: &str,
         fixer: Fixer,
-        found: &mut [UnitDiagnostic],
+        diagnostics: &mut [UnitDiagnostic],
     ) {
-        let mut own: Vec<_> =
-            found.iter_mut().filter(|found| found.diagnostic.lint == lint).collect();
-        if !own.is_empty() {
-            fixer(self, &mut own);
+        let mut of_lint: Vec<_> =
+            diagnostics.iter_mut().filter(|candidate| candidate.diagnostic.lint == lint).collect();
+        if !of_lint.is_empty() {
+            fixer(self, &mut of_lint);
         }
     }
 
-    /// Gives each diagnostic a fix or a reason. `fix_at` gets its place, and returns the file to edit with the fix.
+    /// Gives each diagnostic a fix, or the reason why it has none. `fix_at` gets the place of a diagnostic, and returns
+    /// the file to edit with the fix.
     pub(crate) fn fix_each(
         &self,
-        found: &mut [&mut UnitDiagnostic],
+        diagnostics: &mut [&mut UnitDiagnostic],
         fix_at: &dyn Fn(FileId, Span) -> OrRefusal<(FileId, Fix)>,
     ) {
-        let mut obstacles = vec![None; self.module.files.len()];
-        for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
-            let (edited, fix) = match fix_at(*file, diagnostic.span) {
+        // The result of `why_not_rewritable` for each file, once it is known.
+        let mut refusals = vec![None; self.module.files.len()];
+
+        for UnitDiagnostic { file, diagnostic } in diagnostics {
+            let (edited_file, fix) = match fix_at(*file, diagnostic.span) {
                 Ok(fix_in_file) => fix_in_file,
                 Err(refusal) => {
                     diagnostic.refuse_fix(refusal);
@@ -42,14 +45,14 @@ impl ModuleContext<'_> {
                 }
             };
 
-            if let Some(refusal) =
-                obstacles[edited].get_or_insert_with(|| self.why_not_rewritable(edited))
-            {
+            let refusal =
+                refusals[edited_file].get_or_insert_with(|| self.why_not_rewritable(edited_file));
+            if let Some(refusal) = refusal {
                 diagnostic.refuse_fix(refusal.clone());
-            } else if edited == *file {
+            } else if edited_file == *file {
                 diagnostic.set_fix_in(None, fix);
             } else {
-                diagnostic.set_fix_in(Some(self.related(edited)), fix);
+                diagnostic.set_fix_in(Some(self.related(edited_file)), fix);
             }
         }
     }
@@ -63,25 +66,29 @@ impl ModuleContext<'_> {
     }
 
     /// Returns the reason why fixes must not edit a file, if there is one.
-    pub(crate) fn why_not_rewritable(&self, index: FileId) -> Option<Refusal> {
+    pub(crate) fn why_not_rewritable(&self, id: FileId) -> Option<Refusal> {
         let files = self.files();
-        let file = &self.module.files[index];
-        let mut words_of_name = file.stem.split(['.', '_', '-']);
+        let file = &self.module.files[id];
 
+        // `providers.gen.tf` or `generated_backend.tf`
+        let has_generated_name =
+            file.stem.split(['.', '_', '-']).any(|word| matches!(word, "gen" | "generated"));
         if !file.is_own()
-            || words_of_name.any(|word| matches!(word, "gen" | "generated"))
-            || !self.sources().valid_document(index).is_some_and(is_written_by_hand)
+            || has_generated_name
+            || !self.sources().valid_document(id).is_some_and(is_written_by_hand)
         {
-            Some(Refusal::NotWrittenByHand)
-        } else if !file.is_primary() && file.role != Role::Test {
-            Some(Refusal::OverrideFile)
-        } else if files.aliases(&file.path).len() > 1
-            || orchestrator(files).is_template(&file.path, files)
-        {
-            Some(Refusal::SharedFile)
-        } else {
-            None
+            return Some(Refusal::NotWrittenByHand);
         }
+
+        if !file.is_primary() && file.role != Role::Test {
+            return Some(Refusal::OverrideFile);
+        }
+
+        let is_linked = files.aliases(&file.path).len() > 1;
+        if is_linked || orchestrator(files).is_template(&file.path, files) {
+            return Some(Refusal::SharedFile);
+        }
+        None
     }
 }
 

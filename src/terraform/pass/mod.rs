@@ -1,6 +1,6 @@
 //! The lint pass for Terraform modules, and the queries that its context offers to lints.
 //!
-//! Each answer is computed when a lint first needs it, and is then shared with the others.
+//! Each answer is computed when a lint first needs it, and is then shared with the other lints.
 
 mod analysis;
 mod equal_blocks;
@@ -51,13 +51,14 @@ pub(crate) type Fixer = fn(&ModuleContext<'_>, &mut [&mut UnitDiagnostic]);
 
 /// The facts about a module that are not in its model.
 pub(crate) trait ModuleQueries {
+    /// Returns the references in all files of the module.
     fn references(&self) -> &References;
 
     /// Returns the module that a call runs, if it is local or installed.
     fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
 
     /// Checks whether each chain of calls from a root module to this one has a module that passes `test`. That is how
-    /// version constraints work: those of all modules apply. Searches the repository.
+    /// version constraints work: the constraints of all modules apply. Searches the repository.
     fn is_passed_on_all_chains(&self, _test: &dyn Fn(&Module) -> bool) -> bool {
         false
     }
@@ -76,16 +77,17 @@ pub(crate) trait ModuleQueries {
     /// evaluate, such as those in a `dynamic` block without elements.
     fn severity_at(&self, file: FileId, span: Span) -> Severity;
 
-    /// Returns the module in another directory that a file of values is checked against.
+    /// Returns the module in another directory that a variable file is checked against.
     fn module_of_values(&self, _file: &ModuleFile) -> Option<Arc<Module>> {
         None
     }
 
-    /// Returns the modules whose declared environments load a file of values.
+    /// Returns the modules whose declared environments load a variable file.
     fn modules_that_load(&self, _file: &ModuleFile) -> Vec<Arc<Module>> {
         Vec::new()
     }
 
+    /// Returns the types and the values of the module, which are computed on demand.
     fn analysis(&self) -> &Analysis<'_>;
 }
 
@@ -161,12 +163,14 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns an attribute in the `lifecycle` block of a declaration, such as `ignore_changes`.
     pub(crate) fn lifecycle(&self, declaration: &Declaration, name: &str) -> Option<Node<'a>> {
-        let nodes = self.sources().nodes(declaration);
-        let blocks = nodes.flat_map(|block| block.items().blocks("lifecycle", 0));
-        blocks.filter_map(|lifecycle| lifecycle.attribute(name)).last()
+        self.sources()
+            .nodes(declaration)
+            .flat_map(|block| block.items().blocks("lifecycle", 0))
+            .filter_map(|lifecycle| lifecycle.attribute(name))
+            .last()
     }
 
-    /// Returns the types of the variables, also of those in called modules.
+    /// Returns the types of the variables of the module and of its child modules.
     pub(crate) fn interface(&self) -> &'a Interface {
         &self.typing().interface
     }
@@ -192,6 +196,7 @@ impl<'a> ModuleContext<'a> {
         self.typing().types.get(file, span).unwrap_or(Type::UNKNOWN)
     }
 
+    /// Returns the context for the conditions under which the code of the module runs.
     pub(crate) fn guards(&self) -> Guards<'_> {
         Guards { typing: self.typing(), sources: self.sources() }
     }

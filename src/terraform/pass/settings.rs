@@ -19,44 +19,65 @@ impl ModuleContext<'_> {
     ) -> OrRefusal<(FileId, Vec<Edit>)> {
         refuse_if(self.module.may_be_overridden(), Refusal::UnreadableCode)?;
 
+        if let Some(block) = self.best_terraform_block() {
+            return Ok((block.file, insert_into(block, code, position)?));
+        }
+        if let Some(file) = self.file_for_new_block()
+            && let Some(edit) = self.insert_block(file, &block_around("terraform", code))
+        {
+            return Ok((file, vec![edit]));
+        }
+
+        let refusal = self.module.configuration().find_map(|(id, _)| self.why_not_rewritable(id));
+        Err(refusal.unwrap_or(Refusal::NotWrittenByHand))
+    }
+
+    /// Returns the editable `terraform` block that is best for a new setting.
+    fn best_terraform_block(&self) -> Option<Node<'_>> {
         // A block that only has the backend is the last choice, since scripts often replace its file.
-        let blocks = self.sources().blocks("terraform", ModuleFile::is_primary);
         let has_versions = |block: &Node<'_>| {
             block.items().iter().any(|item| item.name().starts_with("required_"))
         };
-        let editable =
-            blocks.into_iter().filter(|block| self.why_not_rewritable(block.file).is_none());
 
-        match editable.min_by_key(|block| !has_versions(block)) {
-            Some(block) => Ok((block.file, insert_into(block, code, position)?)),
-            None => self.add_block(&block_around("terraform", code)).ok_or_else(|| {
-                let mut files = self.module.configuration();
-                files
-                    .find_map(|(id, _)| self.why_not_rewritable(id))
-                    .unwrap_or(Refusal::NotWrittenByHand)
-            }),
-        }
+        self.sources()
+            .blocks("terraform", ModuleFile::is_primary)
+            .into_iter()
+            .filter(|block| self.why_not_rewritable(block.file).is_none())
+            .min_by_key(|block| !has_versions(block))
     }
 
-    /// Adds a block to the file with the providers. All fixes choose the same place, so that only one of them adds it.
-    fn add_block(&self, code: &str) -> Option<(FileId, Vec<Edit>)> {
-        let editable = self.module.configuration().filter(|(id, file)| {
-            !file.definitions.is_empty() && self.why_not_rewritable(*id).is_none()
-        });
-        let (file, _) = editable.min_by_key(|(_, file)| {
-            (file.definitions.iter().all(|found| found.provider().is_none()), &*file.stem != "main")
-        })?;
-
-        let first = self.sources().top_level(file).next()?;
-        let Document::Native { text, tokens, .. } = first.document() else { return None };
-        let start = with_comments(tokens, first.extent()).start;
-
-        // Comments at the very top can be about the file or about its first block, so they stay next to both.
-        let (offset, code) = if start == 0 && tokens[0].kind.is_comment() {
-            (text.trim_end().len(), format!("\n\n{code}"))
-        } else {
-            (tokens[start].span.start as usize, format!("{code}\n\n"))
+    /// Returns the editable file with the providers, or else `main.tf`, or else the first file. All fixes choose the same
+    /// place, so that only one of them adds the block.
+    fn file_for_new_block(&self) -> Option<FileId> {
+        let rank = |file: &ModuleFile| {
+            let has_provider =
+                file.definitions.iter().any(|definition| definition.provider().is_some());
+            (!has_provider, &*file.stem != "main")
         };
-        Some((file, vec![Edit::insert(offset, code.replace('\n', line_break(text)))]))
+
+        self.module
+            .configuration()
+            .filter(|(id, file)| {
+                !file.definitions.is_empty() && self.why_not_rewritable(*id).is_none()
+            })
+            .min_by_key(|(_, file)| rank(file))
+            .map(|(id, _)| id)
+    }
+
+    /// Returns the edit that adds a block above the first item of a file and its comments.
+    fn insert_block(&self, file: FileId, block: &str) -> Option<Edit> {
+        let first_item = self.sources().top_level(file).next()?;
+        let Document::Native { text, tokens, .. } = first_item.document() else { return None };
+        let first_token = with_comments(tokens, first_item.extent()).start;
+
+        // Comments at the very top can be about the file or about its first block. They stay next to both if the new
+        // block goes to the end.
+        let starts_with_comment = first_token == 0 && tokens[0].kind.is_comment();
+        let (offset, code) = if starts_with_comment {
+            (text.trim_end().len(), format!("\n\n{block}"))
+        } else {
+            (tokens[first_token].span.start as usize, format!("{block}\n\n"))
+        };
+        Some(Edit::insert(offset, code.replace('\n', line_break(text))))
     }
 }

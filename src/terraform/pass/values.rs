@@ -1,4 +1,4 @@
-//! The values of arguments in each scenario and instance, and reports that show the inputs behind them.
+//! The values of arguments in each scenario and instance, and diagnostics that show the inputs behind them.
 //!
 //! A *scenario* is one set of inputs that the repository gives the module, such as `prod.tfvars`. A value
 //! *for all inputs* is what is known without any scenario.
@@ -22,6 +22,7 @@ use std::ops::Deref;
 pub(crate) struct Instance<'a> {
     pub(crate) declaration: &'a Declaration,
     pub(crate) id: InstanceId,
+    /// The values in the scenario. `None` if the values for all inputs apply.
     evaluation: Option<&'a Evaluation>,
     typing: &'a Typing,
 }
@@ -53,15 +54,17 @@ impl Instance<'_> {
     /// Returns the value of an attribute of the declaration.
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Value {
         // Inference skips literals that are certainly valid.
-        let inferred = self.value_at(attribute.file, attribute.value_span());
-        self.attribute_value(attribute, inferred.unwrap_or_else(|| infer_constant(attribute).of))
+        let value = self
+            .value_at(attribute.file, attribute.value_span())
+            .unwrap_or_else(|| infer_constant(attribute).of);
+        self.attribute_value(attribute, value)
     }
 
     /// Returns the value of any expression in the declaration, if it was inferred.
     pub(crate) fn value_at(&self, file: FileId, span: Span) -> Option<Type> {
-        let planned =
-            self.evaluation.and_then(|evaluation| evaluation.value_at(self.id.index, file, span));
-        planned.or_else(|| self.typing.types.get(file, span))
+        self.evaluation
+            .and_then(|evaluation| evaluation.value_at(self.id.index, file, span))
+            .or_else(|| self.typing.types.get(file, span))
     }
 
     /// Checks whether the scenario or the key of the instance can give an attribute a value that differs from
@@ -102,7 +105,7 @@ impl<'a> ModuleContext<'a> {
         Instance { declaration, id, evaluation: None, typing: self.typing() }
     }
 
-    /// Returns the indexes of the scenarios that change any value of a declaration.
+    /// Returns the scenarios that change any value of a declaration.
     pub(crate) fn scenarios_of(
         &self,
         declaration: &Declaration,
@@ -115,8 +118,8 @@ impl<'a> ModuleContext<'a> {
         self.instances_in(declaration, scenario).next().is_some()
     }
 
-    /// Returns the only instance of a declaration in a scenario. If it has none or several there, the values
-    /// are those that hold for all inputs.
+    /// Returns the only instance of a declaration in a scenario. If it has none or several there, the result has
+    /// the values that hold for all inputs.
     pub(crate) fn in_scenario(
         &self,
         declaration: &'a Declaration,
@@ -140,8 +143,11 @@ impl<'a> ModuleContext<'a> {
         scenario: ScenarioId,
     ) -> impl Iterator<Item = Instance<'a>> + use<'a> {
         let evaluation = self.scenario_values().evaluation_in(declaration, scenario);
-        let count = evaluation.and_then(Evaluation::instance_count);
-        let count = count.unwrap_or_else(|| usize::from(declaration.repetition.is_none()));
+        let count = match evaluation.and_then(Evaluation::instance_count) {
+            Some(count) => count,
+            None if declaration.repetition.is_none() => 1,
+            None => 0,
+        };
 
         let typing = self.typing();
         (0..count).map(move |index| {
@@ -150,7 +156,7 @@ impl<'a> ModuleContext<'a> {
         })
     }
 
-    /// Returns the value that an attribute has for all inputs, followed by those in each scenario and
+    /// Returns the value that an attribute has for all inputs, followed by its values in each scenario and
     /// instance.
     pub(crate) fn values_of(&self, attribute: Node<'_>) -> Vec<Value> {
         let Some(declaration) = self.declaration_at(attribute.file, attribute.name_span()) else {
@@ -208,7 +214,10 @@ impl<'a> ModuleContext<'a> {
         diagnostic: impl Into<FullDiagnostic>,
         places: &[(FileId, Span)],
     ) {
-        let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
+        let Some(scenario) = instance.scenario else {
+            self.report(file, diagnostic);
+            return;
+        };
 
         let mut diagnostic = diagnostic.into();
         let runs = self.scenario_values().runs_with_values_of(instance.declaration, scenario);
@@ -220,22 +229,21 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.
     fn causes(&self, instance: InstanceId, places: &[(FileId, Span)], file: FileId) -> Cause {
-        let mut all = Cause::default();
-        for &(cause_file, span) in places {
-            let Cause { places, environment, input_files } =
-                self.queries.analysis().causes(instance, cause_file, span);
-            all.environment = all.environment.or(environment);
-            all.input_files.extend(input_files);
+        let mut combined = Cause::default();
+        for &(value_file, span) in places {
+            let cause = self.queries.analysis().causes(instance, value_file, span);
+            combined.environment = combined.environment.or(cause.environment);
+            combined.input_files.extend(cause.input_files);
 
-            for mut cause in places {
-                // A cause without a file is in `cause_file`, but would be shown in the diagnostic's file.
-                if cause.file.is_none() && cause_file != file {
-                    cause.file = Some(self.related(cause_file));
+            for mut note in cause.places {
+                // A note without a file is in `value_file`, but would be shown in the file of the diagnostic.
+                if note.file.is_none() && value_file != file {
+                    note.file = Some(self.related(value_file));
                 }
-                all.places.push(cause);
+                combined.places.push(note);
             }
         }
-        all
+        combined
     }
 
     /// Returns the declaration whose block or attribute contains a span.
@@ -247,6 +255,7 @@ impl<'a> ModuleContext<'a> {
         self.queries.analysis().scenario_values()
     }
 
+    /// Returns the instances of a declaration in each scenario that changes any of its values.
     fn planned_instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
         let mut instances = Vec::new();
         for evaluation in self.scenario_values().evaluations(declaration) {

@@ -1,11 +1,10 @@
 //! Diagnostics, which are sent whenever they have changed.
 
-use super::options::{DiagnosticMode, Feature};
-use super::pages;
-use super::positions::Positions;
-use super::session::{Folder, Session, View};
+use super::options::{DiagnosticMode, ServerFeature};
+use super::positions::PositionIndex;
+use super::session::{ProjectFolder, Session, SessionView};
+use super::{inlay_hints, pages};
 use crate::config::ConfigError;
-use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::lint::{Declaration, Group};
 use gen_lsp_types::{
@@ -14,18 +13,19 @@ use gen_lsp_types::{
 };
 use lsp_server::Notification;
 use std::collections::BTreeSet;
+use std::mem;
 use std::path::{Path, PathBuf};
-use std::{iter, mem};
 
 /// Maximum number of diagnostics for one file. Editors do not show more, but become slow.
 const MAX_DIAGNOSTICS: usize = 1000;
 
-/// Number of closed files whose diagnostics are sent between two requests. Thousands would delay one by a second.
+/// Number of closed files whose diagnostics are sent between two requests. Thousands of files would delay
+/// a request by a second.
 const FILES_AT_ONCE: usize = 128;
 
 /// The diagnostics that the client shows for a file.
 #[derive(PartialEq, Eq, Default)]
-pub(super) struct Shown {
+pub(super) struct PublishedDiagnostics {
     /// The version of the document, if it is open.
     version: Option<i32>,
     diagnostics: Vec<gen_lsp_types::Diagnostic>,
@@ -34,166 +34,215 @@ pub(super) struct Shown {
 impl Session {
     /// Checks the open documents if something has changed, and sends their diagnostics.
     pub(super) fn check_open_documents(&mut self) {
-        if !mem::take(&mut self.is_changed) {
+        if !mem::take(&mut self.has_unchecked_changes) {
             return;
         }
-        super::inlay_hints::refresh(self);
-        if !self.client.options.has(Feature::Diagnostics) {
-            return self.warn_about_skipped_files();
+
+        inlay_hints::refresh(self);
+        if !self.client.options.is_enabled(ServerFeature::Diagnostics) {
+            self.warn_about_skipped_files();
+            return;
         }
 
         let paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
         for path in &paths {
-            if let Some(owner) = self.owner(path) {
-                self.folders[owner].project.check_file(path);
+            if let Some(index) = self.folder_index(path) {
+                self.folders[index].project.check_file(path);
             }
         }
         self.publish(paths);
         self.is_checking = true;
     }
 
-    /// Checks some of the other files. After the last one, sends some of the diagnostics that have changed.
+    /// Checks some of the closed files. Once all are checked, sends some of the diagnostics that have changed.
     pub(super) fn continue_check(&mut self) {
         if !mem::take(&mut self.is_checking) {
             return;
         }
-        self.is_checking = !self.folders.iter_mut().all(|folder| folder.project.check_step());
-        if self.is_checking {
-            return;
-        }
 
-        // Whether a suppression in an open document is unused depends on the other files too.
-        let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
-        if mem::take(&mut self.is_reloaded) {
-            self.unpublished.extend(self.published.keys().cloned());
-        }
-        for Folder { project, .. } in &mut self.folders {
-            paths.extend(project.config_errors().iter().map(path_of));
-            if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
-                self.unpublished.extend(project.take_rechecked());
+        for folder in &mut self.folders {
+            let is_finished = folder.project.check_step();
+            if !is_finished {
+                self.is_checking = true;
+                return;
             }
         }
-        paths.extend(iter::from_fn(|| self.unpublished.pop_first()).take(FILES_AT_ONCE));
+
+        let paths = self.next_paths_to_publish();
         self.publish(paths);
 
         self.is_checking = !self.unpublished.is_empty();
         self.warn_about_skipped_files();
     }
 
-    /// Sends the diagnostics of those files for which they are different from before.
+    /// Returns the open documents, the invalid configurations, and the next batch of closed files.
+    fn next_paths_to_publish(&mut self) -> BTreeSet<PathBuf> {
+        // Whether a suppression in an open document is unused depends on the other files too.
+        let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
+
+        if mem::take(&mut self.is_reloaded) {
+            self.unpublished.extend(self.published.keys().cloned());
+        }
+        for ProjectFolder { project, .. } in &mut self.folders {
+            paths.extend(project.config_errors().iter().map(config_path));
+            if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
+                self.unpublished.extend(project.take_rechecked());
+            }
+        }
+
+        for _ in 0..FILES_AT_ONCE {
+            let Some(path) = self.unpublished.pop_first() else { break };
+            paths.insert(path);
+        }
+        paths
+    }
+
+    /// Sends the diagnostics of each file for which they have changed.
     fn publish(&mut self, paths: BTreeSet<PathBuf>) {
         for path in paths {
-            let now = self.shown(&path);
-            if self.published.remove(&path).unwrap_or_default() != now {
-                self.outbox.extend(self.message(&path, &now));
+            let current = self.current_diagnostics(&path);
+            let previous = self.published.remove(&path).unwrap_or_default();
+
+            if current != previous {
+                self.send_diagnostics(&path, &current);
             }
-            if now != Shown::default() {
-                self.published.insert(path, now);
+            if current != PublishedDiagnostics::default() {
+                self.published.insert(path, current);
             }
         }
     }
 
-    /// Returns what the client has to show for a file.
-    fn shown(&self, path: &Path) -> Shown {
+    /// Returns the diagnostics that the client has to show for a file.
+    fn current_diagnostics(&self, path: &Path) -> PublishedDiagnostics {
         let view = self.view();
-        let version = self.documents.get(path).map(|document| document.version);
-        let errors = self.folders.iter().flat_map(|folder| folder.project.config_errors());
-        let mut diagnostics: Vec<_> = errors
-            .filter(|error| path_of(error) == path)
-            .map(|error| view.config_error(&error))
-            .collect();
 
-        if (version.is_some() || self.client.options.diagnostic_mode == DiagnosticMode::Workspace)
-            && let Some(file) =
-                self.owner(path).and_then(|at| self.folders[at].project.editor_diagnostics(path))
+        let mut diagnostics = Vec::new();
+        for error in self.folders.iter().flat_map(|folder| folder.project.config_errors()) {
+            if config_path(&error) == path {
+                diagnostics.push(view.config_error(&error));
+            }
+        }
+
+        let version = self.documents.get(path).map(|document| document.version);
+        let is_shown =
+            version.is_some() || self.client.options.diagnostic_mode == DiagnosticMode::Workspace;
+        if is_shown
+            && let Some(index) = self.folder_index(path)
+            && let Some(file) = self.folders[index].project.editor_diagnostics(path)
         {
             let positions = view.positions(file.text);
+
+            // Errors come first, so that the limit only cuts them off if there are too many errors.
             let (errors, warnings): (Vec<_>, Vec<_>) =
                 file.diagnostics.iter().partition(|(level, _)| *level == Level::Deny);
-            let first = errors.into_iter().chain(warnings).take(MAX_DIAGNOSTICS);
-            diagnostics.extend(
-                first.map(|(level, found)| view.diagnostic(path, &positions, *level, found)),
-            );
+            for (level, diagnostic) in errors.into_iter().chain(warnings).take(MAX_DIAGNOSTICS) {
+                diagnostics.push(view.diagnostic(path, &positions, *level, diagnostic));
+            }
         }
-        Shown { version, diagnostics }
+
+        PublishedDiagnostics { version, diagnostics }
+    }
+
+    fn send_diagnostics(&mut self, path: &Path, current: &PublishedDiagnostics) {
+        let Some(uri) = self.view().uri(path) else { return };
+
+        let params = PublishDiagnosticsParams {
+            uri,
+            version: current.version,
+            diagnostics: current.diagnostics.clone(),
+        };
+        let method = PublishDiagnosticsNotification::METHOD.as_str().to_owned();
+        self.outbox.push(Notification::new(method, params).into());
     }
 
     /// Tells the user once about each reason why files are not checked.
     fn warn_about_skipped_files(&mut self) {
         let mut warnings = BTreeSet::new();
-        for Folder { project, .. } in &self.folders {
-            warnings.extend(project.config_errors().iter().map(|error| {
-                format!(
-                    "rf: `{}` is invalid, so its files are not checked or formatted",
-                    error.path.display()
-                )
-            }));
+        for ProjectFolder { project, .. } in &self.folders {
+            for error in project.config_errors() {
+                let path = error.path.display();
+                warnings.insert(format!(
+                    "rf: `{path}` is invalid, so its files are not checked or formatted"
+                ));
+            }
             warnings.extend(project.baseline_errors().iter().map(|error| format!("rf: {error}")));
+
             let panics = project.problems().iter().filter(|problem| problem.is_panic());
             warnings.extend(panics.map(|problem| format!("rf: {problem}")));
         }
-        for warning in &warnings - &self.warnings {
-            self.warn(warning);
-        }
-        self.warnings = warnings;
-    }
 
-    fn message(&self, path: &Path, shown: &Shown) -> Option<lsp_server::Message> {
-        let params = PublishDiagnosticsParams {
-            uri: self.view().uri(path)?,
-            version: shown.version,
-            diagnostics: shown.diagnostics.clone(),
-        };
-        let method = PublishDiagnosticsNotification::METHOD.as_str().to_owned();
-        Some(Notification::new(method, params).into())
+        for new_warning in &warnings - &self.shown_warnings {
+            self.warn(new_warning);
+        }
+        self.shown_warnings = warnings;
     }
 }
 
-impl View<'_> {
+impl SessionView<'_> {
     /// Converts a diagnostic of the file at `path`.
     pub(super) fn diagnostic(
         self,
         path: &Path,
-        positions: &Positions<'_>,
+        positions: &PositionIndex<'_>,
         level: Level,
-        found: &Diagnostic,
+        diagnostic: &Diagnostic,
     ) -> gen_lsp_types::Diagnostic {
-        let related = |Related { file, span, message }: &Related| {
-            let (path, range) = match file {
-                Some(file) => (&*file.path, self.positions(&file.text).range(*span)),
-                None => (path, positions.range(*span)),
-            };
-            let location = Location { uri: self.uri(path)?, range };
-            Some(DiagnosticRelatedInformation { location, message: message.clone() })
-        };
-        let related: Vec<_> = found.related.iter().filter_map(related).collect();
+        let related: Vec<_> = diagnostic
+            .related
+            .iter()
+            .filter_map(|related| self.related_information(path, positions, related))
+            .collect();
+        let page_link =
+            if self.client.shows_pages { pages::link_to(diagnostic.lint) } else { None };
 
         gen_lsp_types::Diagnostic {
-            range: positions.range(found.span),
+            range: positions.range(diagnostic.span),
             severity: Some(severity(level)),
-            code: Some(Code::String(found.lint.to_owned())),
-            code_description: pages::of(found.lint).filter(|_| self.client.shows_pages),
+            code: Some(Code::String(diagnostic.lint.to_owned())),
+            code_description: page_link,
             source: Some("rf".to_owned()),
-            message: Message::String(message(found)),
-            tags: tag(found).map(|tag| vec![tag]),
-            related_information: (!related.is_empty()).then_some(related),
+            message: Message::String(full_message(diagnostic)),
+            tags: tag(diagnostic).map(|tag| vec![tag]),
+            related_information: if related.is_empty() { None } else { Some(related) },
             data: None,
         }
     }
 
+    /// Converts a related location of a diagnostic in the file at `path`.
+    fn related_information(
+        self,
+        path: &Path,
+        positions: &PositionIndex<'_>,
+        related: &Related,
+    ) -> Option<DiagnosticRelatedInformation> {
+        let location = match &related.file {
+            Some(file) => Location {
+                uri: self.uri(&file.path)?,
+                range: self.positions(&file.text).range(related.span),
+            },
+            None => Location { uri: self.uri(path)?, range: positions.range(related.span) },
+        };
+        Some(DiagnosticRelatedInformation { location, message: related.message.clone() })
+    }
+
     fn config_error(self, error: &ConfigError) -> gen_lsp_types::Diagnostic {
-        let help = error.help.as_ref().map(|help| format!("\nhelp: {help}"));
+        let message = match &error.help {
+            Some(help) => format!("{}\nhelp: {help}", error.message),
+            None => error.message.clone(),
+        };
+
         gen_lsp_types::Diagnostic {
             range: self.positions(&error.text).range(error.span.unwrap_or_default()),
             severity: Some(DiagnosticSeverity::Error),
             source: Some("rf".to_owned()),
-            message: Message::String(format!("{}{}", error.message, help.unwrap_or_default())),
+            message: Message::String(message),
             ..gen_lsp_types::Diagnostic::default()
         }
     }
 }
 
-fn path_of(error: &ConfigError) -> PathBuf {
+/// Returns the absolute path of the configuration that has an error.
+fn config_path(error: &ConfigError) -> PathBuf {
     std::path::absolute(&error.path).unwrap_or_default()
 }
 
@@ -205,25 +254,32 @@ const fn severity(level: Level) -> DiagnosticSeverity {
 }
 
 /// Returns the message with the label and the help on lines of their own.
-fn message(found: &Diagnostic) -> String {
-    let mut message = found.message.clone();
-    if !found.label.is_empty() {
-        message = format!("{message}\n{}", found.label);
+fn full_message(diagnostic: &Diagnostic) -> String {
+    let mut message = diagnostic.message.clone();
+    if !diagnostic.label.is_empty() {
+        message.push('\n');
+        message.push_str(&diagnostic.label);
     }
-    match &found.help {
-        Some(help) => format!("{message}\nhelp: {help}"),
-        None => message,
+    if let Some(help) = &diagnostic.help {
+        message.push_str("\nhelp: ");
+        message.push_str(help);
+    }
+    message
+}
+
+/// Returns the tag with which editors fade or strike out the code.
+fn tag(diagnostic: &Diagnostic) -> Option<DiagnosticTag> {
+    if Declaration::named(diagnostic.lint).is_some_and(|lint| lint.group == Group::Deprecated) {
+        Some(DiagnosticTag::Deprecated)
+    } else if diagnostic.lint.starts_with("unused-") || is_removed_by_fix(diagnostic) {
+        Some(DiagnosticTag::Unnecessary)
+    } else {
+        None
     }
 }
 
-/// Returns the tag with which editors fade or strike out the code. Code is unnecessary if it is
-/// unused or if the fix removes all of it.
-fn tag(found: &Diagnostic) -> Option<DiagnosticTag> {
-    if Declaration::named(found.lint).is_some_and(|lint| lint.group == Group::Deprecated) {
-        return Some(DiagnosticTag::Deprecated);
-    }
-
-    let removes = |edit: &Edit| edit.text.trim().is_empty() && edit.span.covers(found.span);
-    let is_removed = found.fix.as_ref().is_some_and(|fix| fix.edits.iter().any(removes));
-    (found.lint.starts_with("unused-") || is_removed).then_some(DiagnosticTag::Unnecessary)
+/// Checks whether the fix of a diagnostic removes all code that the diagnostic points to.
+fn is_removed_by_fix(diagnostic: &Diagnostic) -> bool {
+    let Some(fix) = &diagnostic.fix else { return false };
+    fix.edits.iter().any(|edit| edit.text.trim().is_empty() && edit.span.covers(diagnostic.span))
 }

@@ -16,24 +16,15 @@ use gen_lsp_types::{
     SelectionRangeRequest, SemanticTokensRequest, SignatureHelpRequest, TextDocumentContentRequest,
     WorkspaceSymbolRequest,
 };
-use lsp_server::{ErrorCode, Notification, Request, Response};
+use lsp_server::{ErrorCode, Notification, Request, RequestId, Response};
 use serde::de::DeserializeOwned;
-
-/// Reason why a request fails.
-pub(super) struct Failure(pub(super) ErrorCode, pub(super) String);
-
-impl Failure {
-    pub(super) fn new(message: impl Into<String>) -> Self {
-        Self(ErrorCode::RequestFailed, message.into())
-    }
-}
 
 /// Answers a request.
 pub(super) fn answer(session: &mut Session, request: Request) -> Response {
-    Answer { session, request, response: None }
-        .on::<DocumentFormattingRequest>(formatting::document)
-        .on::<DocumentRangeFormattingRequest>(formatting::range)
-        .on::<DocumentOnTypeFormattingRequest>(formatting::on_type)
+    RequestDispatcher { session, request, response: None }
+        .on::<DocumentFormattingRequest>(formatting::format_document)
+        .on::<DocumentRangeFormattingRequest>(formatting::format_range)
+        .on::<DocumentOnTypeFormattingRequest>(formatting::format_on_type)
         .on::<CodeActionRequest>(code_actions::list)
         .on_fallible::<CodeActionResolveRequest>(code_actions::resolve)
         .on_fallible::<TextDocumentContentRequest>(pages::content)
@@ -47,18 +38,18 @@ pub(super) fn answer(session: &mut Session, request: Request) -> Response {
         .on_fallible::<PrepareRenameRequest>(navigation::prepare_rename)
         .on_fallible::<RenameRequest>(navigation::rename)
         .on::<DocumentSymbolRequest>(symbols::outline)
-        .on::<WorkspaceSymbolRequest>(symbols::workspace)
-        .on::<FoldingRangeRequest>(structure::folding)
-        .on::<SelectionRangeRequest>(structure::selection)
+        .on::<WorkspaceSymbolRequest>(symbols::workspace_symbols)
+        .on::<FoldingRangeRequest>(structure::folding_ranges)
+        .on::<SelectionRangeRequest>(structure::selection_ranges)
         .on::<SemanticTokensRequest>(semantic_tokens::tokens)
         .on::<DocumentLinkRequest>(links::links)
-        .response()
+        .finish()
 }
 
-/// Handles a notification. Unknown and invalid ones are ignored, since they cannot be answered.
+/// Handles a notification. Unknown and invalid notifications are ignored, since they cannot be answered.
 pub(super) fn notify(session: &mut Session, notification: Notification) {
-    Notice { session, notification: Some(notification) }
-        .on::<InitializedNotification>(sync::watch)
+    NotificationDispatcher { session, notification: Some(notification) }
+        .on::<InitializedNotification>(sync::watch_files)
         .on::<DidOpenTextDocumentNotification>(sync::open)
         .on::<DidChangeTextDocumentNotification>(sync::change)
         .on::<DidCloseTextDocumentNotification>(sync::close)
@@ -66,14 +57,37 @@ pub(super) fn notify(session: &mut Session, notification: Notification) {
         .on::<DidChangeWorkspaceFoldersNotification>(sync::change_folders);
 }
 
-struct Answer<'s> {
+/// The reason why a request fails.
+pub(super) struct RequestError {
+    code: ErrorCode,
+    message: String,
+}
+
+impl RequestError {
+    pub(super) fn new(code: ErrorCode, message: impl Into<String>) -> Self {
+        Self { code, message: message.into() }
+    }
+
+    /// Creates the error for a valid request that cannot be carried out.
+    pub(super) fn failed(message: impl Into<String>) -> Self {
+        Self::new(ErrorCode::RequestFailed, message)
+    }
+
+    pub(super) fn into_response(self, id: RequestId) -> Response {
+        Response::new_err(id, self.code as i32, self.message)
+    }
+}
+
+/// Passes a request to the first handler for its method.
+struct RequestDispatcher<'s> {
     session: &'s mut Session,
     request: Request,
+    /// The response, once a handler has run.
     response: Option<Response>,
 }
 
-impl Answer<'_> {
-    /// Calls `handle` if the request is of this type.
+impl RequestDispatcher<'_> {
+    /// Calls `handle` if the request is of the type `R`.
     fn on<R: gen_lsp_types::Request>(
         self,
         handle: fn(&mut Session, &R::Params) -> R::Result,
@@ -81,43 +95,46 @@ impl Answer<'_> {
         self.on_fallible::<R>(|session, params| Ok(handle(session, params)))
     }
 
-    /// Calls `handle`, which can fail, if the request is of this type.
+    /// Calls `handle`, which can fail, if the request is of the type `R`.
     fn on_fallible<R: gen_lsp_types::Request>(
         mut self,
-        handle: impl Fn(&mut Session, &R::Params) -> Result<R::Result, Failure>,
+        handle: impl Fn(&mut Session, &R::Params) -> Result<R::Result, RequestError>,
     ) -> Self {
-        if self.response.is_none() && self.request.method == R::METHOD.as_str() {
-            let id = self.request.id.clone();
-            let result = parse(self.request.params.take())
-                .map_err(|error| Failure(ErrorCode::InvalidParams, error))
-                .and_then(|params| handle(self.session, &params));
-            self.response = Some(match result {
-                Ok(result) => Response::new_ok(id, result),
-                Err(Failure(code, message)) => Response::new_err(id, code as i32, message),
-            });
+        if self.response.is_some() || self.request.method != R::METHOD.as_str() {
+            return self;
         }
+
+        let params = parse_params(self.request.params.take());
+        let id = self.request.id.clone();
+        self.response = Some(match params.and_then(|params| handle(self.session, &params)) {
+            Ok(result) => Response::new_ok(id, result),
+            Err(error) => error.into_response(id),
+        });
         self
     }
 
-    fn response(self) -> Response {
+    /// Returns the response of the handler, or an error if the method has no handler.
+    fn finish(self) -> Response {
         self.response.unwrap_or_else(|| {
             let message = format!("unknown method `{}`", self.request.method);
-            Response::new_err(self.request.id, ErrorCode::MethodNotFound as i32, message)
+            RequestError::new(ErrorCode::MethodNotFound, message).into_response(self.request.id)
         })
     }
 }
 
-struct Notice<'s> {
+/// Passes a notification to the first handler for its method.
+struct NotificationDispatcher<'s> {
     session: &'s mut Session,
+    /// The notification, until a handler takes it.
     notification: Option<Notification>,
 }
 
-impl Notice<'_> {
-    /// Calls `handle` if the notification is of this type.
+impl NotificationDispatcher<'_> {
+    /// Calls `handle` if the notification is of the type `N`.
     fn on<N: gen_lsp_types::Notification>(mut self, handle: fn(&mut Session, &N::Params)) -> Self {
-        let is_this = |known: &mut Notification| known.method == N::METHOD.as_str();
-        if let Some(notification) = self.notification.take_if(is_this)
-            && let Ok(params) = parse(notification.params)
+        if let Some(notification) =
+            self.notification.take_if(|notification| notification.method == N::METHOD.as_str())
+            && let Ok(params) = parse_params(notification.params)
         {
             handle(self.session, &params);
         }
@@ -125,6 +142,9 @@ impl Notice<'_> {
     }
 }
 
-fn parse<T: DeserializeOwned>(params: serde_json::Value) -> Result<T, String> {
-    serde_json::from_value(params).map_err(|error| error.to_string())
+pub(super) fn parse_params<T: DeserializeOwned>(
+    params: serde_json::Value,
+) -> Result<T, RequestError> {
+    serde_json::from_value(params)
+        .map_err(|error| RequestError::new(ErrorCode::InvalidParams, error.to_string()))
 }

@@ -1,55 +1,56 @@
 //! Inlay hints: the values that the known inputs give to arguments.
 
-use super::options::Feature;
+use super::options::ServerFeature;
+use super::positions::PositionIndex;
 use super::session::Session;
 use crate::analysis::editor::Hint;
 use crate::span::Span;
 use gen_lsp_types::{InlayHint, InlayHintParams, Label, MarkupContent, MarkupKind, Tooltip};
 use lsp_server::Request;
 
+/// Returns the hints in a range of a document.
 pub(super) fn hints(session: &mut Session, params: &InlayHintParams) -> Option<Vec<InlayHint>> {
-    let opened = session.checked(&params.text_document)?;
-    let positions = &opened.positions;
+    let document = session.checked_document(&params.text_document)?;
+    let positions = &document.positions;
     let range = Span::new(positions.offset(params.range.start), positions.offset(params.range.end));
 
-    let (editor, cursor) = opened.project.cursor(&opened.path, 0, Vec::new());
-    let hints = editor.hints(
-        &cursor,
-        range,
-        opened.view.client.options.environment.as_deref().filter(|name| !name.is_empty()),
-    );
-    let convert = |Hint { offset, label, tooltip }| InlayHint {
-        position: positions.range(Span::at(offset)).start,
-        label: Label::String(label),
-        tooltip: Some(Tooltip::MarkupContent(MarkupContent {
-            kind: MarkupKind::Markdown,
-            value: tooltip,
-        })),
+    let options = &document.view.client.options;
+    let environment = options.environment.as_deref().filter(|name| !name.is_empty());
+
+    let (editor, cursor) = document.project.cursor(&document.path, 0, Vec::new());
+    let hints = editor.hints(&cursor, range, environment);
+    Some(hints.into_iter().map(|hint| convert(hint, positions)).collect())
+}
+
+fn convert(hint: Hint, positions: &PositionIndex<'_>) -> InlayHint {
+    let tooltip = MarkupContent { kind: MarkupKind::Markdown, value: hint.tooltip };
+    InlayHint {
+        position: positions.position(hint.offset),
+        label: Label::String(hint.label),
+        tooltip: Some(Tooltip::MarkupContent(tooltip)),
         padding_left: Some(true),
         padding_right: None,
         kind: None,
         text_edits: None,
         data: None,
-    };
-    Some(hints.into_iter().map(convert).collect())
+    }
 }
 
-/// Asks the editor to request the hints again after a change. By itself, it only does so for the edited document.
+/// Asks the editor to request the hints again after a change.
 pub(super) fn refresh(session: &mut Session) {
-    let edited = session.edited.take();
-    let has_other_document = session.documents.keys().any(|path| Some(path) != edited.as_ref());
-    if has_other_document
-        && session.client.refreshes_hints
-        && session.client.options.has(Feature::InlayHints)
-    {
-        session.hint_refreshes += 1;
-        session.outbox.push(
-            Request::new(
-                session.hint_refreshes.into(),
-                "workspace/inlayHint/refresh".to_owned(),
-                (),
-            )
-            .into(),
-        );
+    let edited_document = session.edited_document.take();
+
+    let client = &session.client;
+    if !client.refreshes_hints || !client.options.is_enabled(ServerFeature::InlayHints) {
+        return;
     }
+
+    // The editor refreshes the hints of the edited document by itself.
+    if session.documents.keys().all(|path| Some(path) == edited_document.as_ref()) {
+        return;
+    }
+
+    session.last_refresh_id += 1;
+    let method = "workspace/inlayHint/refresh".to_owned();
+    session.outbox.push(Request::new(session.last_refresh_id.into(), method, ()).into());
 }

@@ -1,7 +1,7 @@
 //! Links to other files: schemas, and the sources of local modules and units.
 
-use super::session::{Opened, Session};
-use super::syntax::Syntax;
+use super::session::{DocumentContext, Session};
+use super::syntax::DocumentSyntax;
 use crate::source::absolute;
 use crate::span::Span;
 use gen_lsp_types::{
@@ -14,13 +14,14 @@ pub(super) fn links(
     session: &mut Session,
     params: &DocumentLinkParams,
 ) -> Option<Vec<DocumentLink>> {
-    let opened = session.opened(&params.text_document)?;
-    let link = |(span, path): (Span, PathBuf)| DocumentLink {
-        range: opened.positions.range(span),
-        target: opened.view.uri(&path),
+    let document = session.document(&params.text_document)?;
+
+    let links = find_links(&document).into_iter().map(|link| DocumentLink {
+        range: document.positions.range(link.span),
+        target: document.view.uri(&link.target),
         ..DocumentLink::default()
-    };
-    Some(find(&opened).into_iter().map(link).collect())
+    });
+    Some(links.collect())
 }
 
 /// Returns the start of the file that the link at a position refers to.
@@ -28,25 +29,41 @@ pub(super) fn target_at(
     session: &mut Session,
     params: &TextDocumentPositionParams,
 ) -> Option<Location> {
-    let opened = session.opened(&params.text_document)?;
-    let offset = opened.positions.offset(params.position);
-    let (_, path) = find(&opened).into_iter().find(|(span, _)| span.reaches(offset))?;
-    Some(Location { uri: opened.view.uri(&path)?, range: Range::default() })
+    let document = session.document(&params.text_document)?;
+    let offset = document.positions.offset(params.position);
+
+    let link = find_links(&document).into_iter().find(|link| link.span.reaches(offset))?;
+    Some(Location { uri: document.view.uri(&link.target)?, range: Range::default() })
 }
 
-/// Returns the spans of the links with the existing files that they refer to.
-fn find(opened: &Opened<'_>) -> Vec<(Span, PathBuf)> {
-    let Some(syntax) = Syntax::if_native(opened) else { return Vec::new() };
-    let schema = opened.project.schema_link(&opened.path, syntax.document());
-    let mut links: Vec<_> = schema.into_iter().filter(|(_, path)| path.is_file()).collect();
+/// A text in a document that refers to an existing file.
+struct FileLink {
+    span: Span,
+    target: PathBuf,
+}
 
-    let directory = opened.path.parent().unwrap_or(&opened.path);
-    let modules = syntax.items(None).filter(|index| syntax.item(*index).is_block());
-    for module in modules {
-        let Some((source, span)) = syntax.string(Some(module), "source") else { continue };
-        if source.starts_with('.') {
-            let module = absolute(directory, Path::new(&*source));
-            links.extend(opened.project.main_file(&opened.path, &module).map(|path| (span, path)));
+fn find_links(document: &DocumentContext<'_>) -> Vec<FileLink> {
+    let DocumentContext { project, path, .. } = document;
+    let Some(syntax) = DocumentSyntax::if_native(document) else { return Vec::new() };
+    let mut links = Vec::new();
+
+    if let Some((span, target)) = project.schema_link(path, syntax.document())
+        && target.is_file()
+    {
+        links.push(FileLink { span, target });
+    }
+
+    // module "network" { source = "./modules/network" }
+    let directory = path.parent().unwrap_or(path);
+    for block in syntax.item_indexes(None).filter(|index| syntax.item(*index).is_block()) {
+        let Some(source) = syntax.string(block, "source") else { continue };
+        if !source.text.starts_with('.') {
+            continue;
+        }
+
+        let module = absolute(directory, Path::new(&*source.text));
+        if let Some(target) = project.main_file(path, &module) {
+            links.push(FileLink { span: source.span, target });
         }
     }
     links

@@ -2,11 +2,14 @@
 //!
 //! Messages are handled one after the other. Diagnostics are only computed when no message is
 //! waiting, so that typing is never slower than the checks. The open documents come first, and the other
-//! files follow in small steps, so that a request never waits for all of them. Each group of requests has a file of its
-//! own with functions that take the [`Session`] and the parameters of a request.
+//! files follow in small steps, so that a request never waits for all of them.
+//!
+//! Each group of requests has its own file, with functions that take the [`Session`] and the parameters of
+//! a request.
 
 mod code_actions;
 mod completion;
+mod cursor_context;
 mod diagnostics;
 mod dispatch;
 mod formatting;
@@ -17,7 +20,6 @@ mod loops;
 mod navigation;
 mod options;
 mod pages;
-mod place;
 mod positions;
 mod recovery;
 mod required;
@@ -28,59 +30,57 @@ mod structure;
 mod symbols;
 mod sync;
 mod syntax;
+mod text_edits;
 
+use dispatch::RequestError;
 use lsp_server::{Connection, ErrorCode, Message, Request, Response};
-use options::{Client, InitializeParams};
+use options::{ClientInfo, InitializeParams};
 use serde_json::json;
 use session::Session;
 use std::collections::VecDeque;
 use std::thread;
 use std::time::Duration;
 
+/// Time without messages after which the disk is searched for changes.
+const IDLE_TIME: Duration = Duration::from_secs(1);
+
 /// Serves the client on standard input and output. Returns whether it has asked for the end.
 pub fn serve_stdio() -> bool {
-    let (Connection { sender, receiver }, threads) = Connection::stdio();
-    // Messages are always read, so that a cancellation is seen while others are handled.
-    let (waiting, inbox) = Connection::memory();
-    thread::spawn(move || receiver.iter().try_for_each(|message| waiting.sender.send(message)));
+    let (Connection { sender, receiver }, io_threads) = Connection::stdio();
+
+    // Messages are always read, so that a cancellation is seen while other messages are handled.
+    let (forwarder, inbox) = Connection::memory();
+    thread::spawn(move || receiver.iter().try_for_each(|message| forwarder.sender.send(message)));
+
     let connection = Connection { sender, receiver: inbox.receiver };
-    let is_requested = serve(&connection);
+    let is_shut_down = serve(&connection);
     drop(connection);
-    if is_requested {
+
+    if is_shut_down {
         // Write the last messages. After `exit`, no thread waits for the client.
-        let _ = threads.join();
+        let _ = io_threads.join();
     }
-    is_requested
+    is_shut_down
 }
 
 /// Answers the messages of a client until it exits or the connection ends. Returns whether the
 /// client has requested `shutdown` before.
 pub fn serve(connection: &Connection) -> bool {
-    let mut server = Server { connection, queue: VecDeque::new() };
-    let Some(mut session) = server.initialize() else { return false };
+    let mut server = Server { connection, queue: VecDeque::new(), is_shut_down: false };
+    let Ok(mut session) = server.initialize() else { return false };
 
-    let mut is_shut_down = false;
-    while let Some(message) = server.next(&mut session) {
+    while let Ok(message) = server.next_message(&mut session) {
         match message {
             Message::Notification(notification) if notification.method == "exit" => {
-                return is_shut_down;
+                return server.is_shut_down;
             }
             Message::Notification(notification) => {
                 session.run_or_warn(|session| dispatch::notify(session, notification));
             }
             Message::Request(request) => {
-                let response = if is_shut_down {
-                    refuse(&request, ErrorCode::InvalidRequest, "the server is shut down")
-                } else if server.is_cancelled(&request) {
-                    refuse(&request, ErrorCode::RequestCanceled, "cancelled")
-                } else if request.method == "shutdown" {
-                    is_shut_down = true;
-                    Response::new_ok(request.id, ())
-                } else {
-                    session.answer_or_fail(request, dispatch::answer)
-                };
-                // It is sent after the waiting messages were taken. So a client that reacts to each
-                // response with another request does not keep the diagnostics from being sent.
+                // The response is only sent after the waiting messages were taken. So a client that reacts
+                // to each response with another request does not keep the diagnostics from being sent.
+                let response = server.respond(&mut session, request);
                 session.outbox.push(response.into());
             }
             Message::Response(_) => {}
@@ -89,92 +89,115 @@ pub fn serve(connection: &Connection) -> bool {
     false
 }
 
-fn refuse(request: &Request, code: ErrorCode, message: &str) -> Response {
-    Response::new_err(request.id.clone(), code as i32, message.to_owned())
-}
-
-/// Returns the response to the first request, and what the client has sent if it is `initialize`.
-fn start(request: &Request) -> (Response, Option<(Client, InitializeParams)>) {
-    if request.method != "initialize" {
-        let response = refuse(request, ErrorCode::ServerNotInitialized, "expected `initialize`");
-        return (response, None);
-    }
-    let params = match serde_json::from_value::<InitializeParams>(request.params.clone()) {
-        Ok(params) => params,
-        Err(error) => {
-            return (refuse(request, ErrorCode::InvalidParams, &error.to_string()), None);
-        }
-    };
-
-    let client = Client::new(&params);
-    let result = json!({
-        "capabilities": client.server_capabilities(),
-        "serverInfo": { "name": "rf", "version": env!("CARGO_PKG_VERSION") },
-    });
-    (Response::new_ok(request.id.clone(), result), Some((client, params)))
-}
-
-/// Time without messages after which the disk is searched for changes.
-const IDLE: Duration = Duration::from_secs(1);
-
-/// The connection with the messages that were received and not handled yet.
+/// The connection to a client.
 struct Server<'c> {
     connection: &'c Connection,
+    /// The messages that were received and not handled yet.
     queue: VecDeque<Message>,
+    /// Whether the client has requested `shutdown`.
+    is_shut_down: bool,
 }
 
+/// The error when the client has exited or closed the connection.
+struct Disconnected;
+
 impl Server<'_> {
-    /// Answers the request `initialize`. Returns `None` if the client exits before.
-    fn initialize(&mut self) -> Option<Session> {
+    /// Waits for a valid `initialize` request, and answers it. Earlier requests are refused.
+    fn initialize(&self) -> Result<Session, Disconnected> {
         loop {
-            let request = match self.connection.receiver.recv().ok()? {
+            let request = match self.connection.receiver.recv().map_err(|_| Disconnected)? {
                 Message::Request(request) => request,
                 Message::Notification(notification) if notification.method == "exit" => {
-                    return None;
+                    return Err(Disconnected);
                 }
                 _ => continue,
             };
-            let (response, session) = start(&request);
-            self.connection.sender.send(response.into()).ok()?;
-            if let Some((client, params)) = session {
-                return Some(Session::new(client, &params));
-            }
+
+            let params = match initialize_params(&request) {
+                Ok(params) => params,
+                Err(error) => {
+                    self.send(error.into_response(request.id).into())?;
+                    continue;
+                }
+            };
+
+            let client = ClientInfo::new(&params);
+            let result = json!({
+                "capabilities": client.server_capabilities(),
+                "serverInfo": { "name": "rf", "version": env!("CARGO_PKG_VERSION") },
+            });
+            self.send(Response::new_ok(request.id, result).into())?;
+            return Ok(Session::new(client, &params));
         }
     }
 
-    /// Returns the next message. If none is waiting, the changed files are checked first. Returns
-    /// `None` when the client has ended.
-    fn next(&mut self, session: &mut Session) -> Option<Message> {
+    /// Returns the next message. If no message is waiting, the changed files are checked first.
+    fn next_message(&mut self, session: &mut Session) -> Result<Message, Disconnected> {
         self.queue.extend(self.connection.receiver.try_iter());
-        self.send(session)?;
-        while self.queue.is_empty() {
+        self.flush(session)?;
+
+        loop {
+            if let Some(message) = self.queue.pop_front() {
+                return Ok(message);
+            }
+
             session.run_or_warn(sync::poll_if_due);
             session.run_or_warn(Session::check_open_documents);
-            self.send(session)?;
+            self.flush(session)?;
             session.run_or_warn(Session::continue_check);
-            self.send(session)?;
+            self.flush(session)?;
 
-            let timeout = if session.is_checking { Duration::ZERO } else { IDLE };
+            let timeout = if session.is_checking { Duration::ZERO } else { IDLE_TIME };
             match self.connection.receiver.recv_timeout(timeout) {
+                Ok(message) => self.queue.push_back(message),
                 Err(error) if error.is_timeout() => {}
-                received => self.queue.push_back(received.ok()?),
+                Err(_) => return Err(Disconnected),
             }
             self.queue.extend(self.connection.receiver.try_iter());
         }
-        self.queue.pop_front()
     }
 
-    /// Sends the messages that the session has written.
-    fn send(&self, session: &mut Session) -> Option<()> {
-        session.outbox.drain(..).try_for_each(|message| self.connection.sender.send(message)).ok()
+    fn respond(&mut self, session: &mut Session, request: Request) -> Response {
+        if self.is_shut_down {
+            let error = RequestError::new(ErrorCode::InvalidRequest, "the server is shut down");
+            return error.into_response(request.id);
+        }
+        if self.is_cancelled(&request) {
+            let error = RequestError::new(ErrorCode::RequestCanceled, "cancelled");
+            return error.into_response(request.id);
+        }
+        if request.method == "shutdown" {
+            self.is_shut_down = true;
+            return Response::new_ok(request.id, ());
+        }
+
+        session.answer_or_fail(request, dispatch::answer)
     }
 
     /// Checks whether a cancellation of `request` is waiting.
     fn is_cancelled(&self, request: &Request) -> bool {
         let Ok(id) = serde_json::to_value(&request.id) else { return false };
+
         self.queue.iter().any(|message| {
-            matches!(message, Message::Notification(later)
-                if later.method == "$/cancelRequest" && later.params["id"] == id)
+            let Message::Notification(notification) = message else { return false };
+            notification.method == "$/cancelRequest" && notification.params["id"] == id
         })
     }
+
+    /// Sends the messages in the outbox of the session.
+    fn flush(&self, session: &mut Session) -> Result<(), Disconnected> {
+        session.outbox.drain(..).try_for_each(|message| self.send(message))
+    }
+
+    fn send(&self, message: Message) -> Result<(), Disconnected> {
+        self.connection.sender.send(message).map_err(|_| Disconnected)
+    }
+}
+
+/// Returns the parameters of the first request, which has to be `initialize`.
+fn initialize_params(request: &Request) -> Result<InitializeParams, RequestError> {
+    if request.method != "initialize" {
+        return Err(RequestError::new(ErrorCode::ServerNotInitialized, "expected `initialize`"));
+    }
+    dispatch::parse_params(request.params.clone())
 }

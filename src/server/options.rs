@@ -1,20 +1,20 @@
 //! What the client can do and wants: initialization options and capabilities.
 
-use super::positions::Encoding;
+use super::code_actions::FIX_ALL;
+use super::positions::PositionEncoding;
 use super::{pages, semantic_tokens};
 use gen_lsp_types::{
     CodeActionKind, PositionEncodingKind, TextDocumentSyncKind, Uri, WorkspaceFolder,
 };
 use serde::Deserialize;
 use serde_json::{Value, json};
-use std::borrow::Cow;
 use std::collections::HashMap;
 use std::path::PathBuf;
 
 /// A group of requests that can be switched off.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Deserialize, Debug)]
 #[serde(rename_all = "camelCase")]
-pub(super) enum Feature {
+pub(super) enum ServerFeature {
     Diagnostics,
     Formatting,
     CodeActions,
@@ -42,10 +42,10 @@ pub(super) enum DiagnosticMode {
     Workspace,
 }
 
-/// The initialization options.
+/// The settings that the client sends with `initialize`.
 #[derive(Clone, Default, Deserialize, Debug)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Options {
+pub(super) struct InitializationOptions {
     #[serde(default)]
     pub(super) diagnostic_mode: DiagnosticMode,
     /// The configuration of all files in workspace folders, instead of the nearest `rf-lint.toml`.
@@ -54,19 +54,24 @@ pub(super) struct Options {
     /// The only environment whose values inlay hints show.
     pub(super) environment: Option<String>,
     #[serde(flatten)]
-    features: HashMap<Feature, bool>,
+    features: HashMap<ServerFeature, bool>,
 }
 
-impl Options {
-    pub(super) fn has(&self, feature: Feature) -> bool {
-        // Whoever leaves completion to another server gets signatures from it too.
-        let default = feature != Feature::SignatureHelp || self.has(Feature::Completion);
-        self.features.get(&feature).copied().unwrap_or(default)
+impl InitializationOptions {
+    pub(super) fn is_enabled(&self, feature: ServerFeature) -> bool {
+        match self.features.get(&feature) {
+            Some(&is_enabled) => is_enabled,
+            // A user who leaves completion to another server gets signatures from that server too.
+            None if feature == ServerFeature::SignatureHelp => {
+                self.is_enabled(ServerFeature::Completion)
+            }
+            None => true,
+        }
     }
 }
 
-/// The parameters of `initialize` that the server reads. The complete type has a hundred nested ones, whose
-/// deserializers take long to compile.
+/// The parameters of `initialize` that the server reads. The complete type has a hundred nested types,
+/// whose deserializers take long to compile.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct InitializeParams {
@@ -80,11 +85,11 @@ pub(super) struct InitializeParams {
 /// Parts of the protocol that the client supports, and the initialization options.
 #[derive(Default, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "clients support any combination")]
-pub(super) struct Client {
-    pub(super) options: Options,
+pub(super) struct ClientInfo {
+    pub(super) options: InitializationOptions,
     /// The error in the initialization options.
-    pub(super) error: Option<String>,
-    pub(super) encoding: Encoding,
+    pub(super) options_error: Option<String>,
+    pub(super) encoding: PositionEncoding,
     /// Whether the edits of code actions can be requested later.
     pub(super) resolves_edits: bool,
     /// Whether the server can ask for notifications about changed files.
@@ -97,37 +102,42 @@ pub(super) struct Client {
     pub(super) nests_symbols: bool,
     /// Whether `prepareRename` can be requested.
     prepares_rename: bool,
+    /// Whether the server can ask for the inlay hints to be requested again.
     pub(super) refreshes_hints: bool,
 }
 
-impl Client {
+impl ClientInfo {
     /// Reads the parameters of `initialize`. If the initialization options are invalid, the defaults
     /// apply.
     pub(super) fn new(params: &InitializeParams) -> Self {
         let options = params.initialization_options.clone();
-        let (options, error) = match options.map(serde_json::from_value) {
-            None => (Options::default(), None),
+        let (options, options_error) = match options.map(serde_json::from_value) {
+            None => (InitializationOptions::default(), None),
             Some(Ok(options)) => (options, None),
-            Some(Err(error)) => (Options::default(), Some(error.to_string())),
+            Some(Err(error)) => (InitializationOptions::default(), Some(error.to_string())),
         };
 
         let capability = |path| params.capabilities.pointer(path).unwrap_or(&Value::Null);
-        let has = |path| capability(path) == true;
+        let supports = |path| capability(path) == true;
         let encodings =
             Vec::<PositionEncodingKind>::deserialize(capability("/general/positionEncodings"));
-        let resolved = capability("/textDocument/codeAction/resolveSupport/properties").as_array();
+        let lazy_properties =
+            capability("/textDocument/codeAction/resolveSupport/properties").as_array();
 
         Self {
-            nests_symbols: has("/textDocument/documentSymbol/hierarchicalDocumentSymbolSupport"),
-            refreshes_hints: has("/workspace/inlayHint/refreshSupport"),
-            prepares_rename: has("/textDocument/rename/prepareSupport"),
-            encoding: Encoding::choose(&encodings.unwrap_or_default()),
-            resolves_edits: resolved.is_some_and(|properties| properties.contains(&"edit".into())),
-            has_snippets: has("/textDocument/completion/completionItem/snippetSupport"),
-            watches_files: has("/workspace/didChangeWatchedFiles/dynamicRegistration"),
+            nests_symbols: supports(
+                "/textDocument/documentSymbol/hierarchicalDocumentSymbolSupport",
+            ),
+            refreshes_hints: supports("/workspace/inlayHint/refreshSupport"),
+            prepares_rename: supports("/textDocument/rename/prepareSupport"),
+            encoding: PositionEncoding::choose(&encodings.unwrap_or_default()),
+            resolves_edits: lazy_properties
+                .is_some_and(|properties| properties.contains(&"edit".into())),
+            has_snippets: supports("/textDocument/completion/completionItem/snippetSupport"),
+            watches_files: supports("/workspace/didChangeWatchedFiles/dynamicRegistration"),
             shows_pages: capability("/workspace/textDocumentContent").is_object(),
             options,
-            error,
+            options_error,
         }
     }
 
@@ -148,36 +158,36 @@ impl Client {
         let rename =
             if self.prepares_rename { json!({ "prepareProvider": true }) } else { json!(true) };
         let tokens = json!({ "legend": semantic_tokens::legend(), "full": true });
-        let actions = json!({ "codeActionKinds": [CodeActionKind::QuickFix, FIX_ALL], "resolveProvider": true });
+        let actions = json!({
+            "codeActionKinds": [CodeActionKind::QuickFix, FIX_ALL],
+            "resolveProvider": true,
+        });
 
-        for (feature, name, options) in [
-            (Feature::Formatting, "documentFormattingProvider", json!(true)),
-            (Feature::Formatting, "documentRangeFormattingProvider", json!(true)),
-            (Feature::Formatting, "documentOnTypeFormattingProvider", on_type),
-            (Feature::Hover, "hoverProvider", json!(true)),
-            (Feature::Completion, "completionProvider", completion),
-            (Feature::SignatureHelp, "signatureHelpProvider", signatures),
-            (Feature::Definition, "definitionProvider", json!(true)),
-            (Feature::References, "referencesProvider", json!(true)),
-            (Feature::Highlight, "documentHighlightProvider", json!(true)),
-            (Feature::Rename, "renameProvider", rename),
-            (Feature::Symbols, "documentSymbolProvider", json!(true)),
-            (Feature::Symbols, "workspaceSymbolProvider", json!(true)),
-            (Feature::Folding, "foldingRangeProvider", json!(true)),
-            (Feature::SelectionRanges, "selectionRangeProvider", json!(true)),
-            (Feature::SemanticTokens, "semanticTokensProvider", tokens),
-            (Feature::InlayHints, "inlayHintProvider", json!(true)),
-            (Feature::Links, "documentLinkProvider", json!({})),
-            (Feature::CodeActions, "codeActionProvider", actions),
-        ] {
-            if self.options.has(feature) {
+        let providers = [
+            (ServerFeature::Formatting, "documentFormattingProvider", json!(true)),
+            (ServerFeature::Formatting, "documentRangeFormattingProvider", json!(true)),
+            (ServerFeature::Formatting, "documentOnTypeFormattingProvider", on_type),
+            (ServerFeature::Hover, "hoverProvider", json!(true)),
+            (ServerFeature::Completion, "completionProvider", completion),
+            (ServerFeature::SignatureHelp, "signatureHelpProvider", signatures),
+            (ServerFeature::Definition, "definitionProvider", json!(true)),
+            (ServerFeature::References, "referencesProvider", json!(true)),
+            (ServerFeature::Highlight, "documentHighlightProvider", json!(true)),
+            (ServerFeature::Rename, "renameProvider", rename),
+            (ServerFeature::Symbols, "documentSymbolProvider", json!(true)),
+            (ServerFeature::Symbols, "workspaceSymbolProvider", json!(true)),
+            (ServerFeature::Folding, "foldingRangeProvider", json!(true)),
+            (ServerFeature::SelectionRanges, "selectionRangeProvider", json!(true)),
+            (ServerFeature::SemanticTokens, "semanticTokensProvider", tokens),
+            (ServerFeature::InlayHints, "inlayHintProvider", json!(true)),
+            (ServerFeature::Links, "documentLinkProvider", json!({})),
+            (ServerFeature::CodeActions, "codeActionProvider", actions),
+        ];
+        for (feature, name, options) in providers {
+            if self.options.is_enabled(feature) {
                 capabilities[name] = options;
             }
         }
         capabilities
     }
 }
-
-/// The kind of the code action that applies all safe fixes.
-pub(super) const FIX_ALL: CodeActionKind =
-    CodeActionKind::Custom(Cow::Borrowed("source.fixAll.rf"));

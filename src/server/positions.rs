@@ -1,41 +1,38 @@
 //! Conversion between byte offsets and the positions of the protocol, in the negotiated encoding.
 
+use super::text_edits::small_edits;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::diff;
 use crate::source::text::floor_char_boundary;
 use crate::span::Span;
 use gen_lsp_types::{Position, PositionEncodingKind, Range, TextEdit};
-use similar::DiffOp;
 use std::cell::Cell;
-use std::time::{Duration, Instant};
-
-/// Maximum time for finding a small difference between two texts.
-const DIFF_TIME: Duration = Duration::from_millis(200);
 
 /// Unit in which the columns of positions are counted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) enum Encoding {
+pub(super) enum PositionEncoding {
     Utf8,
     #[default]
     Utf16,
     Utf32,
 }
 
-impl Encoding {
-    /// Chooses one of those that the client offers. UTF-8 needs no conversion; UTF-16 is the
+impl PositionEncoding {
+    /// Chooses one of the encodings that the client offers. UTF-8 needs no conversion; UTF-16 is the
     /// default of the protocol.
     pub(super) fn choose(offered: &[PositionEncodingKind]) -> Self {
-        let known = offered.iter().filter_map(|kind| match kind {
+        if offered.contains(&PositionEncodingKind::UTF8) {
+            return Self::Utf8;
+        }
+        offered.iter().find_map(Self::from_kind).unwrap_or_default()
+    }
+
+    const fn from_kind(kind: &PositionEncodingKind) -> Option<Self> {
+        match kind {
             PositionEncodingKind::UTF8 => Some(Self::Utf8),
             PositionEncodingKind::UTF16 => Some(Self::Utf16),
             PositionEncodingKind::UTF32 => Some(Self::Utf32),
             PositionEncodingKind::Custom(_) => None,
-        });
-        let known: Vec<Self> = known.collect();
-        if known.contains(&Self::Utf8) {
-            return Self::Utf8;
         }
-        known.first().copied().unwrap_or_default()
     }
 
     pub(super) const fn kind(self) -> PositionEncodingKind {
@@ -56,7 +53,7 @@ impl Encoding {
         }
     }
 
-    fn of_char(self, c: char) -> usize {
+    fn char_length(self, c: char) -> usize {
         match self {
             Self::Utf8 => c.len_utf8(),
             Self::Utf16 => c.len_utf16(),
@@ -67,39 +64,51 @@ impl Encoding {
 
 /// Index of the lines of a text. Unlike elsewhere, a single `\r` ends a line too, as the protocol
 /// says.
-pub(super) struct Positions<'t> {
+pub(super) struct PositionIndex<'t> {
     text: &'t str,
-    encoding: Encoding,
-    starts: Vec<usize>,
-    /// The last offset that was converted, with its line and column. The next one is often on the
-    /// same line, which can be long.
-    last: Cell<(usize, usize, usize)>,
+    encoding: PositionEncoding,
+    line_starts: Vec<usize>,
+    /// The result of the last conversion. The next offset is often on the same line, which can be long.
+    last_converted: Cell<ConvertedOffset>,
 }
 
-impl<'t> Positions<'t> {
-    pub(super) fn new(text: &'t str, encoding: Encoding) -> Self {
+/// An offset with its line and column.
+#[derive(Clone, Copy, Default)]
+struct ConvertedOffset {
+    offset: usize,
+    line: usize,
+    column: usize,
+}
+
+impl<'t> PositionIndex<'t> {
+    pub(super) fn new(text: &'t str, encoding: PositionEncoding) -> Self {
         let bytes = text.as_bytes();
-        let is_end = |at: &usize| bytes[*at] == b'\n' || bytes.get(at + 1) != Some(&b'\n');
-        let ends = memchr::memchr2_iter(b'\n', b'\r', bytes).filter(is_end).map(|at| at + 1);
-        let starts = std::iter::once(0).chain(ends).collect();
-        Self { text, encoding, starts, last: Cell::default() }
+
+        let mut line_starts = vec![0];
+        for offset in memchr::memchr2_iter(b'\n', b'\r', bytes) {
+            if !bytes[offset..].starts_with(b"\r\n") {
+                line_starts.push(offset + 1);
+            }
+        }
+
+        Self { text, encoding, line_starts, last_converted: Cell::default() }
     }
 
     /// Returns the position of the byte at `offset`. An offset inside a character is treated as its
     /// first byte.
     pub(super) fn position(&self, offset: usize) -> Position {
         let offset = floor_char_boundary(self.text, offset);
-        let line = self.starts.partition_point(|start| *start <= offset) - 1;
+        let line = self.line_starts.partition_point(|start| *start <= offset) - 1;
+        let line_start = self.line_starts[line];
 
-        let (known, known_line, column) = self.last.get();
-        let (from, column) = if line == known_line && known <= offset && known >= self.starts[line]
-        {
-            (known, column)
+        let last = self.last_converted.get();
+        let column = if last.line == line && (line_start..=offset).contains(&last.offset) {
+            last.column + self.encoding.length(&self.text[last.offset..offset])
         } else {
-            (self.starts[line], 0)
+            self.encoding.length(&self.text[line_start..offset])
         };
-        let column = column + self.encoding.length(&self.text[from..offset]);
-        self.last.set((offset, line, column));
+
+        self.last_converted.set(ConvertedOffset { offset, line, column });
         Position { line: line as u32, character: column as u32 }
     }
 
@@ -112,17 +121,17 @@ impl<'t> Positions<'t> {
     /// lines after the end of the text as the end of the text.
     pub(super) fn offset(&self, position: Position) -> usize {
         let line = position.line as usize;
-        let Some(&start) = self.starts.get(line) else { return self.text.len() };
-        let end = self.starts.get(line + 1).copied().unwrap_or(self.text.len());
+        let Some(&start) = self.line_starts.get(line) else { return self.text.len() };
+        let end = self.line_starts.get(line + 1).copied().unwrap_or(self.text.len());
         let content = self.text[start..end].trim_end_matches(['\n', '\r']);
 
-        let mut left = position.character as usize;
-        for (at, c) in content.char_indices() {
-            let units = self.encoding.of_char(c);
-            if left < units {
-                return start + at;
+        let mut remaining_units = position.character as usize;
+        for (index, c) in content.char_indices() {
+            let units = self.encoding.char_length(c);
+            if remaining_units < units {
+                return start + index;
             }
-            left -= units;
+            remaining_units -= units;
         }
         start + content.len()
     }
@@ -136,75 +145,12 @@ impl<'t> Positions<'t> {
         TextEdit { range: self.range(edit.span), new_text: edit.text.clone() }
     }
 
-    /// Returns small edits that turn the text into `new`, so that an editor can keep its cursor and
-    /// marks.
+    /// Returns small edits that turn the text into `new`.
     pub(super) fn edits_to(&self, new: &str) -> Vec<TextEdit> {
         let edits = small_edits(self.text, new);
         assert_eq!(apply(self.text, &edits).as_deref(), Some(new));
         edits.iter().map(|edit| self.edit(edit)).collect()
     }
-}
-
-/// Returns edits that turn `old` into `new` and leave equal lines, and equal parts at the start and
-/// end of changed lines, as they are.
-pub(super) fn small_edits(old: &str, new: &str) -> Vec<Edit> {
-    let old_lines: Vec<&str> = old.split_inclusive('\n').collect();
-    let new_lines: Vec<&str> = new.split_inclusive('\n').collect();
-    let deadline = Some(Instant::now() + DIFF_TIME);
-    let ops = diff::operations(&old_lines, &new_lines, deadline);
-
-    let length = |lines: &[&str]| lines.iter().map(|line| line.len()).sum::<usize>();
-    let mut edits = Vec::new();
-    let mut old_start = 0;
-    let mut new_start = 0;
-    for op in ops {
-        let old_lines = &old_lines[op.old_range()];
-        let new_lines = &new_lines[op.new_range()];
-        let old_end = old_start + length(old_lines);
-        let new_end = new_start + length(new_lines);
-
-        match op {
-            DiffOp::Equal { .. } => {}
-            _ if old_lines.len() == new_lines.len() => {
-                let mut start = old_start;
-                for (old, new) in old_lines.iter().zip(new_lines) {
-                    edits.extend(trimmed(start, old, new));
-                    start += old.len();
-                }
-            }
-            _ => {
-                let replacement = &new[new_start..new_end];
-                edits.extend(trimmed(old_start, &old[old_start..old_end], replacement));
-            }
-        }
-        (old_start, new_start) = (old_end, new_end);
-    }
-    edits
-}
-
-/// Returns the edit that replaces `old`, which begins at `start`, with `new`, without the equal
-/// characters at the start and the end. No position is between `\r` and `\n`, since editors do not
-/// have one there.
-fn trimmed(start: usize, old: &str, new: &str) -> Option<Edit> {
-    if old == new {
-        return None;
-    }
-
-    let same = |(a, b): &(char, char)| a == b;
-    let mut prefix: usize =
-        old.chars().zip(new.chars()).take_while(same).map(|(c, _)| c.len_utf8()).sum();
-    let splits = |text: &str, at: usize| text[..at].ends_with('\r') && text[at..].starts_with('\n');
-    prefix -= usize::from(splits(old, prefix) || splits(new, prefix));
-
-    let old = &old[prefix..];
-    let new = &new[prefix..];
-    let ends = old.chars().rev().zip(new.chars().rev());
-    let mut suffix: usize = ends.take_while(same).map(|(c, _)| c.len_utf8()).sum();
-    let splits = splits(old, old.len() - suffix) || splits(new, new.len() - suffix);
-    suffix -= usize::from(splits);
-
-    let span = Span::new(start + prefix, start + prefix + old.len() - suffix);
-    Some(Edit::replace(span, &new[..new.len() - suffix]))
 }
 
 #[cfg(test)]
@@ -216,11 +162,11 @@ mod tests {
         // An emoji, a combining mark, `\r\n` and a single `\r`.
         let text = "a🦀e\u{301}b\r\nc\rd";
         for (encoding, columns) in [
-            (Encoding::Utf8, [0, 1, 5, 6, 8, 9]),
-            (Encoding::Utf16, [0, 1, 3, 4, 5, 6]),
-            (Encoding::Utf32, [0, 1, 2, 3, 4, 5]),
+            (PositionEncoding::Utf8, [0, 1, 5, 6, 8, 9]),
+            (PositionEncoding::Utf16, [0, 1, 3, 4, 5, 6]),
+            (PositionEncoding::Utf32, [0, 1, 2, 3, 4, 5]),
         ] {
-            let positions = Positions::new(text, encoding);
+            let positions = PositionIndex::new(text, encoding);
             for (offset, character) in [0, 1, 5, 6, 8, 9].into_iter().zip(columns) {
                 let position = Position { line: 0, character };
                 assert_eq!(positions.position(offset), position, "{encoding:?}");
@@ -230,22 +176,6 @@ mod tests {
             assert_eq!(positions.position(13), Position { line: 2, character: 0 });
             assert_eq!(positions.offset(Position { line: 0, character: 99 }), 9);
             assert_eq!(positions.offset(Position { line: 9, character: 0 }), text.len());
-        }
-    }
-
-    #[test]
-    fn edits_are_small() {
-        let old = "a = 1\nbb = 2\nc\n";
-        let edits = small_edits(old, "a  = 1\nbb = 2\nc\nd\n");
-        assert_eq!(edits, [Edit::insert(2, " "), Edit::insert(15, "d\n")]);
-        assert_eq!(small_edits(old, old), []);
-        assert_eq!(small_edits("a\r\n", "a\n"), [Edit::replace(Span::new(1, 3), "\n")]);
-    }
-
-    proptest::proptest! {
-        #[test]
-        fn edits_give_the_new_text(old in "[ab🦀é \r\n]{0,20}", new in "[ab🦀é \r\n]{0,20}") {
-            assert_eq!(apply(&old, &small_edits(&old, &new)), Some(new));
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Recovery from panics: one message fails, and the server continues with the open documents.
 
-use super::session::{Folder, Session};
+use super::session::{ProjectFolder, Session};
 use lsp_server::{ErrorCode, Request, Response};
+use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 impl Session {
@@ -26,11 +27,11 @@ impl Session {
         }
     }
 
+    /// Runs `work`. If it panics, restores the session and returns a message for the user.
     fn catch<T>(&mut self, work: impl FnOnce(&mut Self) -> T) -> Result<T, String> {
         catch_unwind(AssertUnwindSafe(|| work(self))).map_err(|panic| {
             self.reopen_projects();
-            let cause = panic.downcast_ref::<String>().map(String::as_str);
-            let cause = cause.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("panic");
+            let cause = panic_message(&*panic);
             format!("internal error: {cause}; this is a bug in `rf`, please report it")
         })
     }
@@ -38,20 +39,27 @@ impl Session {
     /// Replaces the projects, which a panic may have left half updated.
     fn reopen_projects(&mut self) {
         let reopened = catch_unwind(AssertUnwindSafe(|| {
-            self.folders.iter_mut().for_each(Folder::reopen);
-            self.open_documents();
+            self.folders.iter_mut().for_each(ProjectFolder::reopen);
+            self.sync_documents();
         }));
         if reopened.is_err() {
-            // A project without the unsaved texts would return edits for those on the disk.
+            // A project without the unsaved texts would return edits for the texts on the disk.
             self.folders.clear();
         }
     }
 }
 
+fn panic_message(payload: &(dyn Any + Send)) -> &str {
+    if let Some(message) = payload.downcast_ref::<String>() {
+        return message;
+    }
+    payload.downcast_ref::<&str>().copied().unwrap_or("panic")
+}
+
 #[cfg(test)]
 mod tests {
     use super::super::dispatch;
-    use super::super::options::Client;
+    use super::super::options::ClientInfo;
     use super::*;
     use gen_lsp_types::Uri;
     use lsp_server::Notification;
@@ -62,7 +70,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let uri = Uri::from_file_path(dir.path().join("a.hcl")).unwrap();
         let params = from_value(json!({"capabilities": {}})).unwrap();
-        let mut session = Session::new(Client::default(), &params);
+        let mut session = Session::new(ClientInfo::default(), &params);
         let document = json!({"uri": uri, "languageId": "hcl", "version": 1, "text": "a = b.0\n"});
         let open =
             Notification::new("textDocument/didOpen".into(), json!({"textDocument": document}));

@@ -1,9 +1,9 @@
 //! The quick fix that adds the required arguments of a block. Their values are placeholders, so it is
 //! not a fix of the diagnostic, which `rf lint --fix` would apply.
 
-use super::place::Place;
-use super::session::Opened;
-use super::syntax::Syntax;
+use super::cursor_context::CursorContext;
+use super::session::DocumentContext;
+use super::syntax::DocumentSyntax;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::{missing_attribute, too_few_blocks};
@@ -13,55 +13,88 @@ use crate::sort;
 use crate::span::Span;
 
 /// Returns the fix for a diagnostic about something that is missing in a block.
-pub(super) fn fix(opened: &Opened<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
-    let lints = [missing_attribute::NAME, too_few_blocks::NAME];
-    if !lints.contains(&diagnostic.lint) || diagnostic.fix.is_some() {
+pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
+    let is_about_missing_item =
+        [missing_attribute::NAME, too_few_blocks::NAME].contains(&diagnostic.lint);
+    if !is_about_missing_item || diagnostic.fix.is_some() {
         return None;
     }
 
-    let text = opened.text;
-    let syntax = Syntax::if_native(opened)?;
-    let index = *syntax.items_at(diagnostic.span.start as usize).last()?;
-    let block = syntax.item(index);
-    let open = syntax.tokens()[block.brace?].span.end as usize;
-    let whole = syntax.span(block);
-    let inside = text.get(open..whole.end as usize)?.strip_suffix('}')?;
+    let syntax = DocumentSyntax::if_native(document)?;
+    let block = syntax.item_at(diagnostic.span.start as usize)?;
+    let body = body_span(&syntax, block)?;
 
-    let mut declared = Place::new(opened, &syntax, open).declared();
+    let mut declared = CursorContext::new(document, &syntax, body.start as usize).declared_items();
+    declared.retain(|item| {
+        let (_, name) = item.key();
+        !has_item(&syntax, block, name)
+    });
     // Attributes come before blocks.
-    sort::by_key(&mut declared, |item| item.key().0);
-    declared.retain(|item| !has_item(&syntax, index, item.key().1));
+    sort::by_key(&mut declared, |item| matches!(item, Item::Block(_)));
 
-    let line = text[..whole.start as usize].rsplit('\n').next()?;
-    let indentation = &line[..line.len() - line.trim_start().len()];
-    let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    let start = [line_break, indentation].concat();
-    let added: String = declared
-        .iter()
-        .filter_map(placeholder)
-        .map(|item| [&start, "  ", &item].concat())
-        .collect();
-
-    let end = Span::new(open + inside.trim_end().len(), open + inside.len());
-    let mut edits = vec![Edit::replace(end, [&*added, &start].concat())];
-    // An attribute can only be on the line of the brace if it is alone.
-    let first = syntax.items(Some(index)).next().map(|first| syntax.span(syntax.item(first)).start);
-    if first.is_some_and(|first| !text[open..first as usize].contains('\n')) {
-        edits.insert(0, Edit::insert(open, start + " "));
+    let new_items: Vec<String> = declared.iter().filter_map(placeholder).collect();
+    if new_items.is_empty() {
+        return None;
     }
-    (!added.is_empty()).then(|| Fix::risky("add the required arguments", edits))
+    Some(Fix::risky("add the required arguments", append_items(&syntax, block, body, &new_items)))
+}
+
+/// Returns the span between the braces of a block, unless the block is not closed.
+fn body_span(syntax: &DocumentSyntax<'_>, block: usize) -> Option<Span> {
+    let block = syntax.item(block);
+    let start = syntax.tokens()[block.brace?].span.end as usize;
+    let body = syntax.text.get(start..syntax.span(block).end as usize)?.strip_suffix('}')?;
+    Some(Span::new(start, start + body.len()))
 }
 
 /// Checks whether a block contains an attribute or a block with this name.
-fn has_item(syntax: &Syntax<'_>, block: usize, name: &str) -> bool {
-    syntax.items(Some(block)).map(|index| syntax.item(index)).any(|item| {
-        // A block that generates others has their type as its label.
-        syntax.name(item) == name
-            || (item.is_block()
-                && syntax.text[syntax.header(item).range()].ends_with(&format!("\"{name}\"")))
+fn has_item(syntax: &DocumentSyntax<'_>, block: usize, name: &str) -> bool {
+    syntax.body(Some(block)).any(|item| {
+        // A block that generates other blocks has their type as its label: `dynamic "ingress"`.
+        let labels = syntax.block_header(item).labels;
+        syntax.name(item) == name || labels.last().is_some_and(|label| label == name)
     })
 }
 
+/// Returns the edits that add each of `new_items` on its own line, at the end of the `body` of a block.
+fn append_items(
+    syntax: &DocumentSyntax<'_>,
+    block: usize,
+    body: Span,
+    new_items: &[String],
+) -> Vec<Edit> {
+    let text = syntax.text;
+    let body = body.range();
+    let new_line = new_line_at(text, syntax.span(syntax.item(block)).start as usize);
+    let mut edits = Vec::new();
+
+    // An attribute can only be on the line of the brace if it is alone: `block { a = 1 }`.
+    if let Some(first_item) = syntax.body(Some(block)).next()
+        && !text[body.start..syntax.span(first_item).start as usize].contains('\n')
+    {
+        edits.push(Edit::insert(body.start, format!("{new_line} ")));
+    }
+
+    let mut new_text = String::new();
+    for item in new_items {
+        new_text.extend([&new_line, "  ", item]);
+    }
+    new_text.push_str(&new_line);
+
+    let trailing_space = Span::new(text[..body.end].trim_end().len(), body.end);
+    edits.push(Edit::replace(trailing_space, new_text));
+    edits
+}
+
+/// Returns a line break, followed by the indentation of the line at `offset`.
+fn new_line_at(text: &str, offset: usize) -> String {
+    let line = text[..offset].rsplit('\n').next().unwrap_or_default();
+    let indentation = &line[..line.len() - line.trim_start().len()];
+    let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    format!("{line_break}{indentation}")
+}
+
+/// Returns the code of a required item with an empty value or body, such as `name = ""`.
 fn placeholder(item: &Item) -> Option<String> {
     match item {
         Item::Attribute(attribute) if attribute.required => {
@@ -79,5 +112,18 @@ fn placeholder(item: &Item) -> Option<String> {
             Some(format!("{} {{}}", block.block_type))
         }
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_dynamic_block_counts_with_and_without_quotes() {
+        let syntax = DocumentSyntax::new("outer {\n  dynamic \"a\" {}\n  dynamic b {}\n}\n");
+        assert!(has_item(&syntax, 0, "a"));
+        assert!(has_item(&syntax, 0, "b"));
+        assert!(!has_item(&syntax, 0, "c"));
     }
 }

@@ -1,17 +1,19 @@
 //! Semantic tokens: the meaning of names, for colours.
 
-use super::positions::Positions;
+use super::positions::PositionIndex;
 use super::session::Session;
-use super::syntax::Syntax;
+use super::syntax::DocumentSyntax;
 use crate::span::Span;
 use crate::symbol::Role;
 use crate::syntax::token::TokenKind;
-use gen_lsp_types::{SemanticToken, SemanticTokens, SemanticTokensLegend, SemanticTokensParams};
+use gen_lsp_types::{
+    Position, SemanticToken, SemanticTokens, SemanticTokensLegend, SemanticTokensParams,
+};
 use std::collections::BTreeMap;
 
-/// The types of tokens, with their names in the protocol.
+/// The types of tokens. The protocol identifies each by its index in [`legend`].
 #[derive(Clone, Copy)]
-enum Kind {
+enum NameClass {
     BlockType,
     Property,
     Symbol,
@@ -20,14 +22,21 @@ enum Kind {
     Keyword,
 }
 
-const NAMES: [&str; 6] = ["type", "property", "class", "variable", "function", "keyword"];
+/// The names of the variants of [`NameClass`] in the protocol, in the same order.
+const TOKEN_TYPES: [&str; 6] = ["type", "property", "class", "variable", "function", "keyword"];
 
-/// The modifier of names in definitions.
-const DEFINITION: u32 = 1;
+const KEYWORDS: [&str; 9] = ["else", "endfor", "endif", "false", "for", "if", "in", "null", "true"];
+
+/// The meaning of one name.
+#[derive(Clone, Copy)]
+struct NameMeaning {
+    class: NameClass,
+    is_definition: bool,
+}
 
 pub(super) fn legend() -> SemanticTokensLegend {
     SemanticTokensLegend {
-        token_types: NAMES.into_iter().map(str::to_owned).collect(),
+        token_types: TOKEN_TYPES.into_iter().map(str::to_owned).collect(),
         token_modifiers: vec!["definition".to_owned()],
     }
 }
@@ -37,60 +46,70 @@ pub(super) fn tokens(
     session: &mut Session,
     params: &SemanticTokensParams,
 ) -> Option<SemanticTokens> {
-    let opened = session.opened(&params.text_document)?;
-    let syntax = Syntax::if_native(&opened)?;
+    let document = session.document(&params.text_document)?;
+    let syntax = DocumentSyntax::if_native(&document)?;
 
-    let mut found: BTreeMap<Span, (Kind, u32)> = expressions(&syntax).collect();
+    // Each step knows more about its names than the step before, and replaces their meanings.
+    let mut meanings = BTreeMap::new();
+    for (index, token) in syntax.tokens().iter().enumerate() {
+        if token.kind == TokenKind::Identifier {
+            let class = classify_identifier(&syntax, index);
+            meanings.insert(token.span, NameMeaning { class, is_definition: false });
+        }
+    }
+
     for item in syntax.all_items() {
-        let kind = if item.is_block() { Kind::BlockType } else { Kind::Property };
-        found.insert(syntax.tokens()[item.name].span, (kind, 0));
+        let class = if item.is_block() { NameClass::BlockType } else { NameClass::Property };
+        let name = syntax.tokens()[item.name].span;
+        meanings.insert(name, NameMeaning { class, is_definition: false });
     }
-    for symbol in opened.project.symbols_in(&opened.path, opened.text) {
-        let modifiers = if symbol.role == Role::Reference { 0 } else { DEFINITION };
-        found.insert(symbol.name, (Kind::Symbol, modifiers));
+
+    for occurrence in document.project.symbols_in(&document.path, document.text) {
+        let is_definition = occurrence.role != Role::Reference;
+        meanings.insert(occurrence.name, NameMeaning { class: NameClass::Symbol, is_definition });
     }
-    Some(SemanticTokens { result_id: None, data: encode(&found, &opened.positions) })
+
+    Some(SemanticTokens { result_id: None, data: encode(&meanings, &document.positions) })
 }
 
-/// Returns the names in expressions.
-fn expressions<'s>(syntax: &'s Syntax<'_>) -> impl Iterator<Item = (Span, (Kind, u32))> + 's {
+/// Classifies the identifier with this index by the tokens next to it, as if it were in an expression.
+fn classify_identifier(syntax: &DocumentSyntax<'_>, index: usize) -> NameClass {
     let tokens = syntax.tokens();
-    let names = tokens.iter().enumerate().filter(|(_, t)| t.kind == TokenKind::Identifier);
-    names.map(|(at, token)| {
-        let before = at.checked_sub(1).map(|at| tokens[at].kind);
-        let after = tokens.get(at + 1).map(|token| token.kind);
-        let word = token.text(syntax.text);
-        let kind = match (before, after) {
-            (Some(TokenKind::Dot), _) | (_, Some(TokenKind::Equal | TokenKind::Colon)) => {
-                Kind::Property
-            }
-            (_, Some(TokenKind::OpenParen | TokenKind::DoubleColon)) => Kind::Function,
-            _ if matches!(word, "for" | "in" | "if" | "else" | "endif" | "endfor") => Kind::Keyword,
-            _ if matches!(word, "true" | "false" | "null") => Kind::Keyword,
-            _ => Kind::Variable,
-        };
-        (token.span, (kind, 0))
-    })
+    let previous = tokens[..index].last().map(|token| token.kind);
+    let next = tokens.get(index + 1).map(|token| token.kind);
+
+    if previous == Some(TokenKind::Dot) {
+        return NameClass::Property;
+    }
+    match next {
+        Some(TokenKind::Equal | TokenKind::Colon) => NameClass::Property,
+        Some(TokenKind::OpenParen | TokenKind::DoubleColon) => NameClass::Function,
+        _ if KEYWORDS.contains(&tokens[index].text(syntax.text)) => NameClass::Keyword,
+        _ => NameClass::Variable,
+    }
 }
 
-/// Encodes tokens as differences from the one before.
-fn encode(found: &BTreeMap<Span, (Kind, u32)>, positions: &Positions<'_>) -> Vec<SemanticToken> {
-    let mut line = 0;
-    let mut column = 0;
-    let token = |(span, (kind, modifiers)): (&Span, &(Kind, u32))| {
+/// Encodes the position of each token as the distance from the token before it.
+fn encode(
+    meanings: &BTreeMap<Span, NameMeaning>,
+    positions: &PositionIndex<'_>,
+) -> Vec<SemanticToken> {
+    let mut tokens = Vec::with_capacity(meanings.len());
+    let mut previous = Position { line: 0, character: 0 };
+
+    for (span, meaning) in meanings {
         let range = positions.range(*span);
         let start = range.start;
-        let delta_start =
-            if start.line == line { start.character - column } else { start.character };
-        let token = SemanticToken {
-            delta_line: start.line - line,
-            delta_start,
+        let previous_column = if start.line == previous.line { previous.character } else { 0 };
+
+        tokens.push(SemanticToken {
+            delta_line: start.line - previous.line,
+            delta_start: start.character - previous_column,
             length: range.end.character - start.character,
-            token_type: *kind as u32,
-            token_modifiers_bitset: *modifiers,
-        };
-        (line, column) = (start.line, start.character);
-        token
-    };
-    found.iter().map(token).collect()
+            token_type: meaning.class as u32,
+            token_modifiers_bitset: u32::from(meaning.is_definition),
+        });
+        previous = start;
+    }
+    tokens
 }

@@ -1,8 +1,8 @@
 //! State of the server: the workspace folders with their projects, and the open documents.
 
-use super::diagnostics::Shown;
-use super::options::{Client, InitializeParams};
-use super::positions::Positions;
+use super::diagnostics::PublishedDiagnostics;
+use super::options::{ClientInfo, InitializeParams};
+use super::positions::PositionIndex;
 use crate::config::ConfigChoice;
 use crate::project::{Overrides, Project};
 use gen_lsp_types::{
@@ -16,85 +16,56 @@ use std::time::Instant;
 
 /// State of the server.
 pub(super) struct Session {
-    pub(super) client: Client,
-    pub(super) folders: Vec<Folder>,
+    pub(super) client: ClientInfo,
+    pub(super) folders: Vec<ProjectFolder>,
     /// The open documents by their paths.
-    pub(super) documents: BTreeMap<PathBuf, Document>,
-    /// What the client shows.
-    pub(super) published: BTreeMap<PathBuf, Shown>,
+    pub(super) documents: BTreeMap<PathBuf, OpenDocument>,
+    /// The messages to send.
+    pub(super) outbox: Vec<Message>,
+
     /// Whether something has changed since the diagnostics of the open documents were published.
-    pub(super) is_changed: bool,
-    /// The document whose edit is that change.
-    pub(super) edited: Option<PathBuf>,
-    /// The number of requests to refresh the hints, which is the id of the last.
-    pub(super) hint_refreshes: i32,
-    /// Whether those of the other files are still to come.
+    pub(super) has_unchecked_changes: bool,
+    /// The document that was edited last, until the open documents are checked.
+    pub(super) edited_document: Option<PathBuf>,
+    /// Whether the diagnostics of the closed files are still to come.
     pub(super) is_checking: bool,
-    /// The checked files whose diagnostics may differ from the published ones.
-    pub(super) unpublished: BTreeSet<PathBuf>,
     /// Whether files may have been removed from the projects since all diagnostics were published.
     pub(super) is_reloaded: bool,
     /// The earliest time at which the disk is searched for changes again.
     pub(super) next_poll: Instant,
-    /// The problems that the user was told about.
-    pub(super) warnings: BTreeSet<String>,
-    /// Messages to send.
-    pub(super) outbox: Vec<Message>,
+
+    /// The diagnostics that the client shows, by the path of their file.
+    pub(super) published: BTreeMap<PathBuf, PublishedDiagnostics>,
+    /// The checked files whose diagnostics may differ from the published diagnostics.
+    pub(super) unpublished: BTreeSet<PathBuf>,
+    /// The warnings about skipped files that the user has already seen.
+    pub(super) shown_warnings: BTreeSet<String>,
     /// The last internal error that was shown.
     pub(super) last_error: Option<String>,
-}
-
-/// A workspace folder, or a file outside of them.
-pub(super) struct Folder {
-    pub(super) path: PathBuf,
-    /// Whether the client has opened it as a folder.
-    pub(super) is_workspace: bool,
-    config: ConfigChoice,
-    pub(super) project: Project,
-}
-
-/// An open document.
-pub(super) struct Document {
-    /// The URI as the client writes it.
-    pub(super) uri: Uri,
-    pub(super) version: i32,
-    pub(super) text: String,
-}
-
-impl Folder {
-    fn open(path: PathBuf, is_workspace: bool, config: ConfigChoice) -> Self {
-        let project = Project::open_folder(
-            &path,
-            Overrides { config: config.clone(), ..Overrides::default() },
-        );
-        Self { path, is_workspace, config, project }
-    }
-
-    pub(super) fn reopen(&mut self) {
-        *self = Self::open(self.path.clone(), self.is_workspace, self.config.clone());
-    }
+    /// The id of the last request to refresh the inlay hints.
+    pub(super) last_refresh_id: i32,
 }
 
 impl Session {
-    pub(super) fn new(client: Client, params: &InitializeParams) -> Self {
+    pub(super) fn new(client: ClientInfo, params: &InitializeParams) -> Self {
         let mut session = Self {
             client,
             folders: Vec::new(),
             documents: BTreeMap::new(),
-            published: BTreeMap::new(),
-            is_changed: true,
-            edited: None,
-            hint_refreshes: 0,
+            outbox: Vec::new(),
+            has_unchecked_changes: true,
+            edited_document: None,
             is_checking: false,
-            unpublished: BTreeSet::new(),
             is_reloaded: false,
             next_poll: Instant::now(),
-            warnings: BTreeSet::new(),
-            outbox: Vec::new(),
+            published: BTreeMap::new(),
+            unpublished: BTreeSet::new(),
+            shown_warnings: BTreeSet::new(),
             last_error: None,
+            last_refresh_id: 0,
         };
 
-        if let Some(error) = &session.client.error {
+        if let Some(error) = &session.client.options_error {
             session.warn(format!("rf: invalid initialization options: {error}"));
         }
 
@@ -104,73 +75,87 @@ impl Session {
         session
     }
 
+    /// Opens a project for each workspace folder that is new.
     pub(super) fn add_folders(&mut self, folders: &[WorkspaceFolder]) {
         for path in folders.iter().filter_map(|folder| file_path(&folder.uri)) {
-            if !self.folders.iter().any(|folder| folder.path == path) {
-                let config = match &self.client.options.config {
-                    Some(file) => ConfigChoice::File(path.join(file)),
-                    None => ConfigChoice::Nearest,
-                };
-                self.folders.push(Folder::open(path, true, config));
+            if self.folders.iter().any(|folder| folder.path == path) {
+                continue;
             }
+
+            let config = match &self.client.options.config {
+                Some(file) => ConfigChoice::File(path.join(file)),
+                None => ConfigChoice::Nearest,
+            };
+            self.folders.push(ProjectFolder::open(path, FolderKind::Workspace, config));
         }
-        self.open_documents();
+        self.sync_documents();
     }
 
     /// Passes the texts of all open documents to the projects, after a project was opened or
     /// reloaded.
-    pub(super) fn open_documents(&mut self) {
-        (self.is_changed, self.is_reloaded) = (true, true);
-        for path in self.documents.keys().cloned().collect::<Vec<_>>() {
-            self.open_document(&path);
+    pub(super) fn sync_documents(&mut self) {
+        self.has_unchecked_changes = true;
+        self.is_reloaded = true;
+
+        let paths: Vec<PathBuf> = self.documents.keys().cloned().collect();
+        for path in paths {
+            self.add_to_project(&path);
         }
     }
 
-    /// Adds an open document to the project of its folder, and its text to all projects.
-    pub(super) fn open_document(&mut self, path: &Path) {
-        let owner = self.owner(path).unwrap_or_else(|| {
-            self.folders.push(Folder::open(path.to_owned(), false, ConfigChoice::Nearest));
-            self.folders.len() - 1
-        });
-        self.folders[owner].project.open_file(path);
-        self.set_text(path);
+    /// Adds an open document to the project of its folder, and its text to all projects. A document
+    /// outside of all folders gets its own project.
+    pub(super) fn add_to_project(&mut self, path: &Path) {
+        if let Some(index) = self.folder_index(path) {
+            self.folders[index].project.open_file(path);
+        } else {
+            let config = ConfigChoice::Nearest;
+            let mut folder = ProjectFolder::open(path.to_owned(), FolderKind::SingleFile, config);
+            folder.project.open_file(path);
+            self.folders.push(folder);
+        }
+        self.sync_text(path);
     }
 
-    /// Passes the text of a document, or that it was closed, to all projects.
-    pub(super) fn set_text(&mut self, path: &Path) {
+    /// Passes the text of a document to all projects, or tells them that the document was closed.
+    pub(super) fn sync_text(&mut self, path: &Path) {
         let text = self.documents.get(path).map(|document| document.text.as_str());
         for folder in &mut self.folders {
             folder.project.set_text(path, text);
         }
-        self.is_changed = true;
+        self.has_unchecked_changes = true;
     }
 
     /// Returns the index of the innermost folder that contains the file at `path`.
-    pub(super) fn owner(&self, path: &Path) -> Option<usize> {
-        let folders = self.folders.iter().enumerate();
-        let folders = folders.filter(|(_, folder)| path.starts_with(&folder.path));
-        folders.max_by_key(|(_, folder)| folder.path.as_os_str().len()).map(|(at, _)| at)
+    pub(super) fn folder_index(&self, path: &Path) -> Option<usize> {
+        (0..self.folders.len())
+            .filter(|&index| path.starts_with(&self.folders[index].path))
+            .max_by_key(|&index| self.folders[index].path.as_os_str().len())
     }
 
-    pub(super) fn view(&self) -> View<'_> {
-        View { client: &self.client, documents: &self.documents }
+    pub(super) fn view(&self) -> SessionView<'_> {
+        SessionView { client: &self.client, documents: &self.documents }
     }
 
     /// Returns an open document with its project.
-    pub(super) fn opened(&mut self, document: &TextDocumentIdentifier) -> Option<Opened<'_>> {
-        let path = file_path(&document.uri)?;
-        let owner = self.owner(&path)?;
-        let project = &mut self.folders[owner].project;
-        let view = View { client: &self.client, documents: &self.documents };
+    pub(super) fn document(&mut self, id: &TextDocumentIdentifier) -> Option<DocumentContext<'_>> {
+        let path = file_path(&id.uri)?;
         let text = &self.documents.get(&path)?.text;
-        Some(Opened { positions: view.positions(text), path, view, project, text })
+        let index = self.folder_index(&path)?;
+
+        let project = &mut self.folders[index].project;
+        let view = SessionView { client: &self.client, documents: &self.documents };
+        Some(DocumentContext { path, text, positions: view.positions(text), project, view })
     }
 
-    /// Like [`Self::opened`], and checks the document if something has changed.
-    pub(super) fn checked(&mut self, document: &TextDocumentIdentifier) -> Option<Opened<'_>> {
-        let opened = self.opened(document)?;
-        opened.project.check_file(&opened.path);
-        Some(opened)
+    /// Like [`Self::document`], but also checks the document if something has changed.
+    pub(super) fn checked_document(
+        &mut self,
+        id: &TextDocumentIdentifier,
+    ) -> Option<DocumentContext<'_>> {
+        let document = self.document(id)?;
+        document.project.check_file(&document.path);
+        Some(document)
     }
 
     /// Shows a warning to the user.
@@ -181,33 +166,72 @@ impl Session {
     }
 }
 
-/// The parts of the session that are needed to convert results.
-#[derive(Clone, Copy)]
-pub(super) struct View<'s> {
-    pub(super) client: &'s Client,
-    documents: &'s BTreeMap<PathBuf, Document>,
+/// A workspace folder, or a file outside of all workspace folders, with its project.
+pub(super) struct ProjectFolder {
+    pub(super) path: PathBuf,
+    pub(super) kind: FolderKind,
+    config: ConfigChoice,
+    pub(super) project: Project,
 }
 
-impl View<'_> {
-    pub(super) fn positions<'t>(&self, text: &'t str) -> Positions<'t> {
-        Positions::new(text, self.client.encoding)
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FolderKind {
+    /// The client has opened it as a folder.
+    Workspace,
+    /// It is a single document, and is removed when the document is closed.
+    SingleFile,
+}
+
+impl ProjectFolder {
+    fn open(path: PathBuf, kind: FolderKind, config: ConfigChoice) -> Self {
+        let overrides = Overrides { config: config.clone(), ..Overrides::default() };
+        let project = Project::open_folder(&path, overrides);
+        Self { path, kind, config, project }
+    }
+
+    /// Replaces the project with a new one, which does not have the texts of the open documents yet.
+    pub(super) fn reopen(&mut self) {
+        *self = Self::open(self.path.clone(), self.kind, self.config.clone());
+    }
+}
+
+/// A document that the client has opened.
+pub(super) struct OpenDocument {
+    /// The URI as the client writes it.
+    pub(super) uri: Uri,
+    pub(super) version: i32,
+    pub(super) text: String,
+}
+
+/// The parts of the session that are needed to convert results.
+#[derive(Clone, Copy)]
+pub(super) struct SessionView<'s> {
+    pub(super) client: &'s ClientInfo,
+    documents: &'s BTreeMap<PathBuf, OpenDocument>,
+}
+
+impl SessionView<'_> {
+    pub(super) fn positions<'t>(&self, text: &'t str) -> PositionIndex<'t> {
+        PositionIndex::new(text, self.client.encoding)
     }
 
     /// Returns the URI of the file at `path`, as the client writes it if the file is open.
     pub(super) fn uri(&self, path: &Path) -> Option<Uri> {
         let path = std::path::absolute(path).ok()?;
-        let open = self.documents.get(&path).map(|document| document.uri.clone());
-        open.or_else(|| Uri::from_file_path(path).ok())
+        match self.documents.get(&path) {
+            Some(document) => Some(document.uri.clone()),
+            None => Uri::from_file_path(path).ok(),
+        }
     }
 }
 
-/// An open document with its project.
-pub(super) struct Opened<'s> {
+/// The open document that a request is about, with its project.
+pub(super) struct DocumentContext<'s> {
     pub(super) path: PathBuf,
     pub(super) text: &'s str,
-    pub(super) positions: Positions<'s>,
+    pub(super) positions: PositionIndex<'s>,
     pub(super) project: &'s mut Project,
-    pub(super) view: View<'s>,
+    pub(super) view: SessionView<'s>,
 }
 
 /// Returns the path of a file, without a trailing `/`; `None` for other URIs.

@@ -1,38 +1,36 @@
 //! Signature help: the parameters of the function whose arguments are being written.
 
-use super::place::Place;
+use super::cursor_context::{CursorContext, GroupKind, OpenGroup};
 use super::session::Session;
-use super::syntax::Syntax;
+use super::syntax::DocumentSyntax;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
     ActiveParameter, ParameterInformation, ParameterInformationLabel, SignatureHelp,
     SignatureHelpParams, SignatureInformation,
 };
 
+/// Returns the signature of the innermost call around a position.
 pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Option<SignatureHelp> {
     let params = &params.text_document_position_params;
-    let opened = session.checked(&params.text_document)?;
-    let syntax = Syntax::new(opened.text);
-    let place = Place::new(&opened, &syntax, opened.positions.offset(params.position));
+    let document = session.checked_document(&params.text_document)?;
+    let syntax = DocumentSyntax::new(document.text);
+    let offset = document.positions.offset(params.position);
+    let context = CursorContext::new(&document, &syntax, offset);
 
-    let call = place.levels.iter().rfind(|level| {
-        let name = syntax.tokens()[..level.start]
-            .last()
-            .filter(|token| token.kind == TokenKind::Identifier);
-        level.kind == TokenKind::OpenParen
-            && name.is_some_and(|name| !matches!(name.text(opened.text), "in" | "if"))
-    })?;
-    let signature = place.function(call.start)?;
+    let call = context.groups.iter().rfind(|group| is_argument_list(group, &syntax))?;
+    let signature = context.called_function(call.start)?;
 
     let parameters = signature.parameters.iter().map(|parameter| ParameterInformation {
         label: ParameterInformationLabel::String(parameter.label.to_owned()),
         documentation: None,
     });
+
     // All further arguments of a variadic function belong to its last parameter.
-    let active = match signature.parameter(call.commas) {
+    let active_index = match signature.parameter(call.commas) {
         Some(_) => call.commas.min(signature.parameters.len() - 1),
         None => call.commas,
     };
+
     Some(SignatureHelp {
         signatures: vec![SignatureInformation {
             label: signature.label.to_owned(),
@@ -41,6 +39,15 @@ pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Optio
             active_parameter: None,
         }],
         active_signature: Some(0),
-        active_parameter: Some(ActiveParameter::Int(active as u32)),
+        active_parameter: Some(ActiveParameter::Int(active_index as u32)),
     })
+}
+
+/// Checks whether a group is the parentheses of a call, unlike those in `for x in (…)` or `if (…)`.
+fn is_argument_list(group: &OpenGroup<'_>, syntax: &DocumentSyntax<'_>) -> bool {
+    let Some(previous) = syntax.tokens()[..group.start].last() else { return false };
+
+    group.kind == GroupKind::Parentheses
+        && previous.kind == TokenKind::Identifier
+        && !matches!(previous.text(syntax.text), "in" | "if")
 }

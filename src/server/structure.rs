@@ -1,114 +1,142 @@
 //! Requests about the structure of a document: folding and selection ranges.
 
-use super::positions::Positions;
+use super::positions::PositionIndex;
 use super::session::Session;
-use super::syntax::Syntax;
+use super::syntax::DocumentSyntax;
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
     FoldingRange, FoldingRangeKind, FoldingRangeParams, SelectionRange, SelectionRangeParams,
 };
+use std::cmp::Reverse;
 
 /// Maximum number of selection ranges for one position. They are nested, and so are their messages.
 const MAX_DEPTH: usize = 64;
 
 /// Returns the ranges of blocks, collections, heredocs and comments with several lines.
-pub(super) fn folding(
+pub(super) fn folding_ranges(
     session: &mut Session,
     params: &FoldingRangeParams,
 ) -> Option<Vec<FoldingRange>> {
-    let opened = session.opened(&params.text_document)?;
-    let syntax = Syntax::if_native(&opened)?;
-    let line = |offset: u32| opened.positions.position(offset as usize).line;
+    let document = session.document(&params.text_document)?;
+    let syntax = DocumentSyntax::if_native(&document)?;
+    let positions = &document.positions;
+
     let mut ranges = Vec::new();
-    let mut add = |start_line: u32, end_line: u32, kind| {
-        if start_line < end_line {
-            ranges.push(FoldingRange { start_line, end_line, kind, ..FoldingRange::default() });
-        }
-    };
+    for group in bracket_spans(&syntax) {
+        let closing_line = positions.position(group.end as usize - 1).line;
+        ranges.push(FoldingRange {
+            start_line: positions.position(group.start as usize).line,
+            // The line with the closing bracket stays visible.
+            end_line: closing_line.saturating_sub(1),
+            ..FoldingRange::default()
+        });
+    }
+    ranges.extend(comment_ranges(&syntax, positions));
 
-    for bracket in brackets(&syntax) {
-        // The line with the closing bracket stays visible.
-        add(line(bracket.start), line(bracket.end - 1).saturating_sub(1), None);
-    }
-
-    // The lines of consecutive comments.
-    let mut comment: Option<(u32, u32)> = None;
-    for token in syntax.tokens().iter().filter(|token| token.kind != TokenKind::Newline) {
-        let first = line(token.span.start);
-        let last = line(token.span.end - u32::from(token.kind == TokenKind::LineComment));
-        match &mut comment {
-            Some((_, end)) if token.kind.is_comment() && *end + 1 == first => *end = last,
-            _ => {
-                if let Some((start, end)) = comment.take() {
-                    add(start, end, Some(FoldingRangeKind::Comment));
-                }
-                comment = token.kind.is_comment().then_some((first, last));
-            }
-        }
-    }
-    if let Some((start, end)) = comment {
-        add(start, end, Some(FoldingRangeKind::Comment));
-    }
+    ranges.retain(|range| range.start_line < range.end_line);
     Some(ranges)
+}
+
+/// Returns a range for each run of comments on consecutive lines.
+fn comment_ranges(syntax: &DocumentSyntax<'_>, positions: &PositionIndex<'_>) -> Vec<FoldingRange> {
+    let mut ranges = Vec::new();
+    let mut current_run: Option<FoldingRange> = None;
+
+    for token in syntax.tokens().iter().filter(|token| token.kind != TokenKind::Newline) {
+        if !token.kind.is_comment() {
+            ranges.extend(current_run.take());
+            continue;
+        }
+
+        // A line comment includes its line break.
+        let span = token.span.range();
+        let end = if token.kind == TokenKind::LineComment { span.end - 1 } else { span.end };
+        let start_line = positions.position(span.start).line;
+        let end_line = positions.position(end).line;
+
+        if let Some(run) = &mut current_run
+            && run.end_line + 1 == start_line
+        {
+            run.end_line = end_line;
+        } else {
+            let kind = Some(FoldingRangeKind::Comment);
+            let new_run = FoldingRange { start_line, end_line, kind, ..FoldingRange::default() };
+            ranges.extend(current_run.replace(new_run));
+        }
+    }
+
+    ranges.extend(current_run);
+    ranges
 }
 
 /// Returns for each position the ranges that contain it, from the inside to the outside: token,
 /// value in brackets, attribute, blocks and file.
-pub(super) fn selection(
+pub(super) fn selection_ranges(
     session: &mut Session,
     params: &SelectionRangeParams,
 ) -> Option<Vec<SelectionRange>> {
-    let opened = session.opened(&params.text_document)?;
-    let syntax = Syntax::if_native(&opened)?;
+    let document = session.document(&params.text_document)?;
+    let syntax = DocumentSyntax::if_native(&document)?;
+    let selectable = selectable_spans(&syntax);
 
-    let mut spans = vec![Span::new(0, opened.text.len())];
-    for item in syntax.all_items() {
-        let inside = &syntax.tokens()[item.inside(syntax.tokens())];
-        spans.extend(inside.first().map(|first| first.span.to(inside[inside.len() - 1].span)));
-        spans.extend([syntax.header(item), syntax.span(item)]);
-    }
-    spans.extend(brackets(&syntax));
-
-    let select = |position| {
-        let offset = opened.positions.offset(position);
+    let mut ranges = Vec::new();
+    for &position in &params.positions {
+        let offset = document.positions.offset(position);
         let token = syntax.token_at(offset).map(|token| token.span);
-        let around = spans.iter().copied().chain(token).filter(|span| span.reaches(offset));
-        nest(around.collect(), &opened.positions)
-    };
-    Some(params.positions.iter().copied().map(select).collect())
-}
-
-/// Returns the smallest of the spans `around` a position, with the larger ones as its parents.
-fn nest(mut around: Vec<Span>, positions: &Positions<'_>) -> SelectionRange {
-    sort::by_key(&mut around, |span| std::cmp::Reverse(span.len()));
-    around.drain(..around.len().saturating_sub(MAX_DEPTH));
-
-    let mut range = SelectionRange::default();
-    let mut outer: Option<Span> = None;
-    for span in around {
-        // A range must contain the next one.
-        if outer.is_some_and(|outer| outer == span || !outer.covers(span)) {
-            continue;
-        }
-        let parent = outer.is_some().then(|| Box::new(range));
-        range = SelectionRange { range: positions.range(span), parent };
-        outer = Some(span);
+        let spans = selectable.iter().copied().chain(token).filter(|span| span.reaches(offset));
+        ranges.push(nest(spans.collect(), &document.positions));
     }
-    range
+    Some(ranges)
 }
 
-/// Returns the spans from each opening bracket, quote or heredoc marker to the closing one.
-fn brackets(syntax: &Syntax<'_>) -> Vec<Span> {
-    let mut open = Vec::new();
-    let mut found = Vec::new();
+/// Returns the spans of the file, of all items with their headers and contents, and of all brackets.
+fn selectable_spans(syntax: &DocumentSyntax<'_>) -> Vec<Span> {
+    let tokens = syntax.tokens();
+    let mut spans = vec![Span::new(0, syntax.text.len())];
+
+    for item in syntax.all_items() {
+        let content = item.inside(tokens);
+        if !content.is_empty() {
+            spans.push(tokens[content.start].span.to(tokens[content.end - 1].span));
+        }
+        spans.extend([syntax.header_span(item), syntax.span(item)]);
+    }
+
+    spans.extend(bracket_spans(syntax));
+    spans
+}
+
+/// Returns the smallest of the spans around a position, with the larger spans as its parents.
+fn nest(mut spans: Vec<Span>, positions: &PositionIndex<'_>) -> SelectionRange {
+    sort::by_key(&mut spans, |span| Reverse(span.len()));
+    spans.drain(..spans.len().saturating_sub(MAX_DEPTH));
+
+    // Each range has to be inside its parent, and smaller.
+    spans.dedup_by(|span, parent| span == parent || !parent.covers(*span));
+
+    let mut innermost = None;
+    for span in spans {
+        let parent = innermost.map(Box::new);
+        innermost = Some(SelectionRange { range: positions.range(span), parent });
+    }
+    innermost.unwrap_or_default()
+}
+
+/// Returns the spans from each opening bracket, quote or heredoc marker to its closing token.
+fn bracket_spans(syntax: &DocumentSyntax<'_>) -> Vec<Span> {
+    let mut openings = Vec::new();
+    let mut spans = Vec::new();
+
     for token in syntax.tokens() {
         if token.kind.opens_group() {
-            open.push(token.span);
-        } else if token.kind.closes_group() {
-            found.extend(open.pop().map(|start: Span| start.to(token.span)));
+            openings.push(token.span);
+        } else if token.kind.closes_group()
+            && let Some(opening) = openings.pop()
+        {
+            spans.push(opening.to(token.span));
         }
     }
-    found
+    spans
 }

@@ -1,8 +1,10 @@
 //! The outline of a document, and the symbols of all folders.
 
+use super::positions::PositionIndex;
 use super::session::Session;
-use super::syntax::Syntax;
+use super::syntax::DocumentSyntax;
 use crate::project::FileOccurrences;
+use crate::symbol::Symbol;
 use gen_lsp_types::{
     BaseSymbolInformation, DocumentSymbol, DocumentSymbolParams, DocumentSymbolResponse, Location,
     SymbolInformation, SymbolKind, Uri, WorkspaceSymbol, WorkspaceSymbolLocation,
@@ -15,25 +17,59 @@ const MAX_DEPTH: usize = 32;
 /// Maximum number of items that are listed for one body.
 const MAX_ITEMS: usize = 10_000;
 
-/// Returns the attributes and blocks of a document. Those after a syntax error are included.
+/// Returns the attributes and blocks of a document. Items after a syntax error are included.
 pub(super) fn outline(
     session: &mut Session,
     params: &DocumentSymbolParams,
 ) -> Option<DocumentSymbolResponse> {
-    let opened = session.opened(&params.text_document)?;
-    let syntax = Syntax::if_native(&opened)?;
-    let range = |span| opened.positions.range(span);
-    let symbols = items(&syntax, None, &range, 0);
-    if opened.view.client.nests_symbols {
+    let document = session.document(&params.text_document)?;
+    let syntax = DocumentSyntax::if_native(&document)?;
+
+    let symbols = symbols_in_body(&syntax, &document.positions, None, 0);
+    if document.view.client.nests_symbols {
         return Some(DocumentSymbolResponse::DocumentSymbolList(symbols));
     }
 
-    let mut list = Vec::new();
-    flatten(symbols, None, &params.text_document.uri, &mut list);
-    Some(DocumentSymbolResponse::SymbolInformationList(list))
+    let mut flat_list = Vec::new();
+    flatten(symbols, None, &params.text_document.uri, &mut flat_list);
+    Some(DocumentSymbolResponse::SymbolInformationList(flat_list))
 }
 
-/// Appends `symbols`, each followed by its children.
+/// Returns a symbol for each item of a block, or of the file. `depth` is the number of blocks around the items.
+fn symbols_in_body(
+    syntax: &DocumentSyntax<'_>,
+    positions: &PositionIndex<'_>,
+    block: Option<usize>,
+    depth: usize,
+) -> Vec<DocumentSymbol> {
+    let mut symbols = Vec::new();
+    for index in syntax.item_indexes(block).take(MAX_ITEMS) {
+        let item = syntax.item(index);
+        let header = syntax.header_span(item);
+        let words: Vec<&str> = syntax.text[header.range()].split_whitespace().collect();
+
+        let children = if item.is_block() && depth < MAX_DEPTH {
+            Some(symbols_in_body(syntax, positions, Some(index), depth + 1))
+        } else {
+            None
+        };
+
+        #[expect(deprecated, reason = "the field must be set")]
+        symbols.push(DocumentSymbol {
+            name: words.join(" "),
+            detail: None,
+            kind: if item.is_block() { SymbolKind::Class } else { SymbolKind::Property },
+            tags: None,
+            deprecated: None,
+            range: positions.range(syntax.span(item)),
+            selection_range: positions.range(header),
+            children,
+        });
+    }
+    symbols
+}
+
+/// Appends `symbols` to `out`, each followed by its children.
 fn flatten(
     symbols: Vec<DocumentSymbol>,
     parent: Option<&str>,
@@ -48,34 +84,8 @@ fn flatten(
     }
 }
 
-fn items(
-    syntax: &Syntax<'_>,
-    block: Option<usize>,
-    range: &dyn Fn(crate::span::Span) -> gen_lsp_types::Range,
-    depth: usize,
-) -> Vec<DocumentSymbol> {
-    let symbol = |index: usize| {
-        let item = syntax.item(index);
-        let header = syntax.header(item);
-        let children = (item.is_block() && depth < MAX_DEPTH)
-            .then(|| items(syntax, Some(index), range, depth + 1));
-        #[expect(deprecated, reason = "the field must be set")]
-        DocumentSymbol {
-            name: syntax.text[header.range()].split_whitespace().collect::<Vec<_>>().join(" "),
-            detail: None,
-            kind: if item.is_block() { SymbolKind::Class } else { SymbolKind::Property },
-            tags: None,
-            deprecated: None,
-            range: range(syntax.span(item)),
-            selection_range: range(header),
-            children,
-        }
-    };
-    syntax.items(block).take(MAX_ITEMS).map(symbol).collect()
-}
-
 /// Returns the symbols of all folders whose names contain the query.
-pub(super) fn workspace(
+pub(super) fn workspace_symbols(
     session: &mut Session,
     params: &WorkspaceSymbolParams,
 ) -> Option<WorkspaceSymbolResponse> {
@@ -83,29 +93,37 @@ pub(super) fn workspace(
         return None;
     }
 
-    let mut symbols = Vec::new();
-    for project in session.folders.iter_mut().map(|folder| &mut folder.project) {
-        project.mark_outdated_files();
+    for folder in &mut session.folders {
+        folder.project.mark_outdated_files();
     }
-    for project in session.folders.iter().map(|folder| &folder.project) {
-        for FileOccurrences { path, text, occurrences } in project.definitions(&params.query) {
-            let view = session.view();
+
+    let view = session.view();
+    let mut symbols = Vec::new();
+    for folder in &session.folders {
+        for FileOccurrences { path, text, occurrences } in folder.project.definitions(&params.query)
+        {
             let Some(uri) = view.uri(&path) else { continue };
             let positions = view.positions(&text);
-            symbols.extend(occurrences.into_iter().map(|found| WorkspaceSymbol {
-                location: WorkspaceSymbolLocation::Location(Location {
-                    uri: uri.clone(),
-                    range: positions.range(found.name),
-                }),
-                data: None,
-                base_symbol_information: BaseSymbolInformation {
-                    name: found.symbol.name,
-                    kind: SymbolKind::Class,
-                    tags: None,
-                    container_name: Some(found.symbol.kind.to_owned()),
-                },
-            }));
+
+            for definition in occurrences {
+                let location =
+                    Location { uri: uri.clone(), range: positions.range(definition.name) };
+                symbols.push(workspace_symbol(definition.symbol, location));
+            }
         }
     }
     Some(WorkspaceSymbolResponse::WorkspaceSymbolList(symbols))
+}
+
+fn workspace_symbol(symbol: Symbol, location: Location) -> WorkspaceSymbol {
+    WorkspaceSymbol {
+        location: WorkspaceSymbolLocation::Location(location),
+        data: None,
+        base_symbol_information: BaseSymbolInformation {
+            name: symbol.name,
+            kind: SymbolKind::Class,
+            tags: None,
+            container_name: Some(symbol.kind.to_owned()),
+        },
+    }
 }

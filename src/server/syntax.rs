@@ -1,37 +1,37 @@
 //! The tree of a document in native syntax, and what is at an offset.
 
-use super::session::Opened;
+use super::session::DocumentContext;
+use crate::analysis::editor::Header;
 use crate::languages::FileType;
-use crate::span::Span;
+use crate::span::{Name, Span};
 use crate::syntax::document::Document;
 use crate::syntax::literal::quoted;
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Item;
 use crate::syntax::token::{Token, TokenKind};
-use std::borrow::Cow;
 
 /// A document in native syntax, which can have syntax errors.
-pub(super) struct Syntax<'t> {
+pub(super) struct DocumentSyntax<'t> {
     pub(super) text: &'t str,
     pub(super) has_errors: bool,
     reader: Reader,
 }
 
-impl<'t> Syntax<'t> {
+impl<'t> DocumentSyntax<'t> {
     pub(super) fn new(text: &'t str) -> Self {
         let mut reader = Reader::default();
         let has_errors = !reader.read(text).is_empty();
         Self { text, has_errors, reader }
     }
 
-    /// Reads a document. One in JSON has no tokens.
-    pub(super) fn of(opened: &Opened<'t>) -> Self {
-        Self::new(if is_native(opened) { opened.text } else { "" })
+    /// Reads a document. The result has no tokens if the document is in JSON or Markdown.
+    pub(super) fn or_empty(document: &DocumentContext<'t>) -> Self {
+        Self::new(if is_native(document) { document.text } else { "" })
     }
 
-    /// Reads a document, unless it is in JSON.
-    pub(super) fn if_native(opened: &Opened<'t>) -> Option<Self> {
-        is_native(opened).then(|| Self::new(opened.text))
+    /// Reads a document, unless it is in JSON or Markdown.
+    pub(super) fn if_native(document: &DocumentContext<'t>) -> Option<Self> {
+        if is_native(document) { Some(Self::new(document.text)) } else { None }
     }
 
     pub(super) fn document(&self) -> Document<'_> {
@@ -44,16 +44,22 @@ impl<'t> Syntax<'t> {
     }
 
     /// Returns the tokens that end at `offset` or before it.
-    pub(super) fn before(&self, offset: usize) -> &[Token] {
-        &self.tokens()[..self.tokens().partition_point(|token| token.span.end as usize <= offset)]
+    pub(super) fn tokens_before(&self, offset: usize) -> &[Token] {
+        let end = self.tokens().partition_point(|token| token.span.end as usize <= offset);
+        &self.tokens()[..end]
     }
 
     /// Returns the attributes and blocks of a block, or of the file.
-    pub(super) fn items(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
+    pub(super) fn body(&self, block: Option<usize>) -> impl Iterator<Item = &Item> {
+        self.item_indexes(block).map(|index| self.item(index))
+    }
+
+    /// Like [`Self::body`], but returns the indexes of the items in the outline.
+    pub(super) fn item_indexes(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
         self.reader.outline.body(block)
     }
 
-    /// Returns all attributes and blocks. Each comes before those inside it.
+    /// Returns all attributes and blocks. Each comes before the items inside it.
     pub(super) fn all_items(&self) -> impl Iterator<Item = &Item> {
         (0..self.reader.outline.len()).map(|index| self.item(index))
     }
@@ -71,76 +77,103 @@ impl<'t> Syntax<'t> {
     }
 
     /// Returns the span from the type of a block to its last label, or the name of an attribute.
-    pub(super) fn header(&self, item: &Item) -> Span {
+    pub(super) fn header_span(&self, item: &Item) -> Span {
         item.header(self.tokens())
     }
 
-    /// Returns the items that contain the byte at `offset` or end there, from the outside to the
-    /// inside.
-    pub(super) fn items_at(&self, offset: usize) -> Vec<usize> {
-        let mut found = Vec::new();
-        let contains = |index: &usize| self.span(self.item(*index)).reaches(offset);
-        let mut next = self.items(None).find(contains);
-        while let Some(index) = next {
-            found.push(index);
-            let inside = self.item(index).is_block().then(|| self.items(Some(index)));
-            next = inside.and_then(|mut items| items.find(contains));
-        }
-        found
+    /// Returns the type and the labels of a block.
+    pub(super) fn block_header(&self, block: &Item) -> Header {
+        self.read_header(&self.tokens()[block.name..block.labels().end])
     }
 
-    /// Returns the blocks between whose braces `offset` is, from the outside to the inside.
+    /// Reads the type and the labels of a block from their tokens. The block need not be complete.
+    pub(super) fn read_header(&self, tokens: &[Token]) -> Header {
+        let mut words = tokens
+            .iter()
+            .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText))
+            .map(|token| token.text(self.text).to_owned());
+        Header { block_type: words.next().unwrap_or_default(), labels: words.collect() }
+    }
+
+    /// Returns the index of the innermost item that contains the byte at `offset` or ends there.
+    pub(super) fn item_at(&self, offset: usize) -> Option<usize> {
+        let reaches_offset = |index: &usize| self.span(self.item(*index)).reaches(offset);
+
+        let mut innermost = self.item_indexes(None).find(reaches_offset)?;
+        while self.item(innermost).is_block()
+            && let Some(inner) = self.item_indexes(Some(innermost)).find(reaches_offset)
+        {
+            innermost = inner;
+        }
+        Some(innermost)
+    }
+
+    /// Returns the indexes of the blocks between whose braces `offset` is, from the outside to the inside.
     pub(super) fn blocks_around(&self, offset: usize) -> Vec<usize> {
-        let has_begun = |index: &usize| self.span(self.item(*index)).range().start < offset;
-        let inner = |block: Option<usize>| {
-            self.items(block)
-                .take_while(has_begun)
-                .last()
-                .filter(|index| self.is_inside(*index, offset))
-        };
-        std::iter::successors(inner(None), |block| inner(Some(*block))).collect()
+        let starts_before = |index: &usize| self.span(self.item(*index)).range().start < offset;
+
+        let mut blocks = Vec::new();
+        while let Some(index) =
+            self.item_indexes(blocks.last().copied()).take_while(starts_before).last()
+            && self.is_in_body(index, offset)
+        {
+            blocks.push(index);
+        }
+        blocks
     }
 
     /// Checks whether `offset` is after the `{` of an item, and not after its `}` if it has one.
-    fn is_inside(&self, index: usize, offset: usize) -> bool {
+    fn is_in_body(&self, index: usize, offset: usize) -> bool {
         let item = self.item(index);
-        let last = self.tokens()[item.end - 1];
-        let is_closed = || {
-            last.kind == TokenKind::CloseBrace
-                && self.items(Some(index)).all(|inner| self.item(inner).end < item.end)
-        };
-        item.brace.is_some_and(|brace| self.tokens()[brace].span.end as usize <= offset)
-            && (offset <= last.span.start as usize || !is_closed())
+        let Some(brace) = item.brace else { return false };
+        if offset < self.tokens()[brace].span.end as usize {
+            return false;
+        }
+
+        let last_token = self.tokens()[item.end - 1];
+        if offset <= last_token.span.start as usize {
+            return true;
+        }
+
+        // An unclosed block can end with the `}` of an item inside it.
+        let is_closed = last_token.kind == TokenKind::CloseBrace
+            && self.body(Some(index)).all(|inner| inner.end < item.end);
+        !is_closed
     }
 
-    /// Returns the token that contains the byte at `offset`, or else the one that ends there.
+    /// Returns the token that contains the byte at `offset` or ends there.
+    ///
+    /// Between two adjacent tokens, as in `name|(`, this is the first token, unless the second is a name.
     pub(super) fn token_at(&self, offset: usize) -> Option<Token> {
-        let after = self.tokens().partition_point(|token| token.span.start as usize <= offset);
-        let token = *self.tokens().get(after.checked_sub(1)?)?;
-        let before = after.checked_sub(2).map(|at| self.tokens()[at]);
-        let ends_here = |token: &Token| token.span.end as usize == offset;
-        if token.span.start as usize == offset && token.kind != TokenKind::Identifier {
-            return Some(before.filter(ends_here).unwrap_or(token));
+        let end = self.tokens().partition_point(|token| token.span.start as usize <= offset);
+        let (&token, earlier_tokens) = self.tokens()[..end].split_last()?;
+
+        if token.span.start as usize == offset
+            && token.kind != TokenKind::Identifier
+            && let Some(&previous) = earlier_tokens.last()
+            && previous.span.end as usize == offset
+        {
+            return Some(previous);
         }
-        (offset <= token.span.end as usize).then_some(token)
+        token.span.reaches(offset).then_some(token)
     }
 
     /// Returns the value of an attribute of a block.
-    pub(super) fn value(&self, block: Option<usize>, name: &str) -> Option<&[Token]> {
-        let mut items = self.items(block).map(|index| self.item(index));
-        let item = items.find(|item| !item.is_block() && self.name(item) == name)?;
-        Some(&self.tokens()[item.inside(self.tokens())])
+    pub(super) fn value(&self, block: usize, name: &str) -> Option<&[Token]> {
+        let attribute =
+            self.body(Some(block)).find(|item| !item.is_block() && self.name(item) == name)?;
+        Some(&self.tokens()[attribute.inside(self.tokens())])
     }
 
-    /// Returns the value of an attribute of a block if it is a plain string.
-    pub(super) fn string(&self, block: Option<usize>, name: &str) -> Option<(Cow<'t, str>, Span)> {
+    /// Returns the value of an attribute of a block if it is a plain string. The span includes the quotes.
+    pub(super) fn string(&self, block: usize, name: &str) -> Option<Name<'t>> {
         let value = self.value(block, name)?;
         let span = value.first()?.span.to(value.last()?.span);
-        Some((quoted(self.text, value)?, span))
+        Some(Name { text: quoted(self.text, value)?, span })
     }
 }
 
-fn is_native(opened: &Opened<'_>) -> bool {
-    let file_type = FileType::of(&opened.path);
+fn is_native(document: &DocumentContext<'_>) -> bool {
+    let file_type = FileType::of(&document.path);
     !file_type.is_json && file_type != FileType::MARKDOWN
 }

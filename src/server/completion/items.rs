@@ -1,0 +1,104 @@
+//! Completion of the attributes and blocks that a schema allows in a body.
+
+use super::{Completion, TextFormat};
+use crate::schema::types::Type;
+use crate::schema::{Attribute, Block, Item, Labels, Value};
+use crate::server::cursor_context::CursorContext;
+use crate::server::hover::{attribute_docs, block_docs};
+use gen_lsp_types::CompletionItemKind;
+
+/// Returns the attributes and blocks that can be added at `word_start`. The required items come first.
+pub(super) fn complete(context: &CursorContext<'_>, word_start: usize) -> Vec<Completion> {
+    let format = TextFormat::of_client(context);
+    let mut required = Vec::new();
+    let mut optional = Vec::new();
+
+    for declared in &context.declared_items() {
+        let count = count_written(context, declared, word_start);
+        match declared {
+            Item::Attribute(attribute) if count == 0 => {
+                let list = if attribute.required { &mut required } else { &mut optional };
+                list.push(attribute_completion(attribute, format));
+            }
+            Item::Block(block) if block.max.is_none_or(|max| count < max) => {
+                let list = if count < block.min { &mut required } else { &mut optional };
+                list.push(block_completion(block, format));
+            }
+            Item::Attribute(_) | Item::Block(_) => {}
+        }
+    }
+
+    required.extend(optional);
+    required
+}
+
+/// Counts how often the body at the cursor already has an item. The word at `word_start` is still being
+/// written, and does not count.
+fn count_written(context: &CursorContext<'_>, declared: &Item, word_start: usize) -> usize {
+    let syntax = context.syntax;
+    let (is_block, name) = declared.key();
+
+    syntax
+        .body(context.block)
+        .filter(|item| item.is_block() == is_block && syntax.name(item) == name)
+        .filter(|item| syntax.tokens()[item.name].span.start as usize != word_start)
+        .count()
+}
+
+/// Returns a completion such as `name = "$0"`.
+fn attribute_completion(attribute: &Attribute, format: TextFormat) -> Completion {
+    let is_string = matches!(attribute.value, Value::Static | Value::Enum(_))
+        || attribute.rules.as_ref().is_some_and(|rules| rules.of == Type::String);
+    let value = match format {
+        TextFormat::Plain => "",
+        TextFormat::Snippet if is_string => "\"$0\"",
+        TextFormat::Snippet => "$0",
+    };
+
+    Completion {
+        label: attribute.name.to_string(),
+        text: format!("{} = {value}", attribute.name),
+        format,
+        kind: CompletionItemKind::Property,
+        docs: Some(attribute_docs(attribute)),
+        detail: None,
+        is_deprecated: attribute.rules.as_ref().is_some_and(|rules| rules.deprecated.is_some()),
+    }
+}
+
+/// Returns a completion such as `variable "${1:name}" { $0 }`.
+fn block_completion(block: &Block, format: TextFormat) -> Completion {
+    let mut header = vec![block.block_type.to_string()];
+    for (index, name) in label_names(block).into_iter().enumerate() {
+        header.push(match format {
+            TextFormat::Plain => format!("\"{name}\""),
+            TextFormat::Snippet => format!("\"${{{}:{name}}}\"", index + 1),
+        });
+    }
+
+    let body = match format {
+        // Some clients without snippets cannot insert several lines.
+        TextFormat::Plain => "{}",
+        TextFormat::Snippet => "{\n  $0\n}",
+    };
+
+    Completion {
+        label: block.block_type.to_string(),
+        text: format!("{} {body}", header.join(" ")),
+        format,
+        kind: CompletionItemKind::Class,
+        docs: Some(block_docs(block)),
+        detail: None,
+        is_deprecated: block.rules.as_ref().is_some_and(|rules| rules.deprecated.is_some()),
+    }
+}
+
+/// Returns a placeholder for each label of a block.
+fn label_names(block: &Block) -> Vec<&str> {
+    let labels = block.rules.iter().flat_map(|rules| &rules.labels);
+    let mut names: Vec<&str> = labels.map(|label| label.name.as_str()).collect();
+    if let Labels::Exactly(count) = block.labels {
+        names.resize(count, "name");
+    }
+    names
+}

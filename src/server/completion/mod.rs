@@ -1,0 +1,183 @@
+//! Completion: attributes and blocks that a schema allows, labels, values, and lint names.
+
+mod fields;
+mod items;
+mod values;
+
+use super::cursor_context::CursorContext;
+use super::session::Session;
+use super::syntax::DocumentSyntax;
+use crate::analysis::editor::ForeignNames;
+use crate::lint::known_names;
+use crate::sort;
+use crate::span::Span;
+use gen_lsp_types::{
+    CompletionItem, CompletionItemKind, CompletionItemTag, CompletionItemTextEdit,
+    CompletionParams, CompletionResponse, Documentation, InsertTextFormat, MarkupContent,
+    MarkupKind, Range, TextEdit,
+};
+
+/// Returns what can be written at a position.
+pub(super) fn complete(
+    session: &mut Session,
+    params: &CompletionParams,
+) -> Option<CompletionResponse> {
+    let params = &params.text_document_position_params;
+    let document = session.checked_document(&params.text_document)?;
+    let syntax = DocumentSyntax::if_native(&document)?;
+    let offset = document.positions.offset(params.position);
+    let context = CursorContext::new(&document, &syntax, offset);
+
+    let Completions { start, mut candidates } = find_completions(&context);
+    let foreign_names = context.editor.foreign_names(&context.cursor);
+    candidates.retain(|candidate| !candidate.is_foreign(&foreign_names));
+    sort::by_key(&mut candidates, |candidate| candidate.is_deprecated);
+
+    let range = document.positions.range(Span::new(start, offset));
+    let items = candidates
+        .into_iter()
+        .enumerate()
+        .map(|(rank, candidate)| candidate.into_item(rank, range))
+        .collect();
+    Some(CompletionResponse::CompletionItemList(items))
+}
+
+fn find_completions(context: &CursorContext<'_>) -> Completions {
+    let syntax = context.syntax;
+    let offset = context.cursor.offset;
+    let word_start = syntax.text[..offset].trim_end_matches(is_word_char).len();
+    let line_prefix = syntax.text[..word_start].rsplit('\n').next().unwrap_or_default();
+
+    let is_in_comment = !line_prefix.is_empty()
+        && syntax.token_at(offset).is_some_and(|token| token.kind.is_comment());
+    let is_start_of_item = line_prefix.trim().is_empty() || line_prefix.trim_end().ends_with('{');
+
+    let candidates = if is_in_comment {
+        lint_names(context, line_prefix)
+    } else if let Some(attribute) = context.attribute() {
+        return values::complete(context, attribute, word_start);
+    } else if is_start_of_item {
+        items::complete(context, word_start)
+    } else {
+        labels(context, word_start - line_prefix.len())
+    };
+    Completions { start: word_start, candidates }
+}
+
+/// Returns the names of lints and groups, if the line starts like `# rf-lint: allow(`.
+fn lint_names(context: &CursorContext<'_>, line_prefix: &str) -> Vec<Completion> {
+    let Some((_, directive)) = line_prefix.rsplit_once("rf-lint:") else { return Vec::new() };
+    let is_in_list =
+        directive.contains("allow") && directive.contains('(') && !directive.contains(')');
+    if !is_in_list {
+        return Vec::new();
+    }
+
+    let custom_lints = context.document.project.custom_lints_of(&context.document.path);
+    known_names()
+        .chain(custom_lints.iter().map(|lint| lint.name))
+        .map(|name| Completion::plain(name, CompletionItemKind::Constant))
+        .collect()
+}
+
+/// Returns the labels that can follow a header such as `resource "`, which begins at the offset `line_start`.
+fn labels(context: &CursorContext<'_>, line_start: usize) -> Vec<Completion> {
+    let CursorContext { syntax, editor, cursor, .. } = context;
+    let Some(quote) = context.open_quote() else { return Vec::new() };
+
+    let first_token = syntax.tokens_before(line_start).len();
+    let header = syntax.read_header(syntax.tokens().get(first_token..quote).unwrap_or_default());
+
+    let labels = editor.labels(cursor, &header);
+    labels.into_iter().map(|label| Completion::plain(label, CompletionItemKind::Constant)).collect()
+}
+
+fn is_word_char(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '-' | '_')
+}
+
+/// The texts that can replace the code from the offset `start` to the cursor.
+struct Completions {
+    start: usize,
+    candidates: Vec<Completion>,
+}
+
+/// An entry of the list that the user chooses from.
+struct Completion {
+    label: String,
+    /// The text to insert.
+    text: String,
+    format: TextFormat,
+    kind: CompletionItemKind,
+    /// The documentation in Markdown.
+    docs: Option<String>,
+    /// The type or the signature.
+    detail: Option<String>,
+    is_deprecated: bool,
+}
+
+impl Completion {
+    /// Creates a completion that inserts its label.
+    fn plain(text: impl Into<String>, kind: CompletionItemKind) -> Self {
+        let text = text.into();
+        Self {
+            label: text.clone(),
+            text,
+            format: TextFormat::Plain,
+            kind,
+            docs: None,
+            detail: None,
+            is_deprecated: false,
+        }
+    }
+
+    /// Checks whether the tool in use rejects the name, although its language has it.
+    fn is_foreign(&self, foreign_names: &ForeignNames) -> bool {
+        let name = self.label.as_str();
+        match self.kind {
+            CompletionItemKind::Function => foreign_names.functions.contains(&name),
+            CompletionItemKind::Property | CompletionItemKind::Class => {
+                foreign_names.items.contains(&name)
+            }
+            _ => false,
+        }
+    }
+
+    /// Converts the completion to an item that replaces `range`. `rank` is its position in the list.
+    fn into_item(self, rank: usize, range: Range) -> CompletionItem {
+        let edit = TextEdit { range, new_text: self.text };
+        let docs = self.docs.map(|value| MarkupContent { kind: MarkupKind::Markdown, value });
+
+        CompletionItem {
+            label: self.label.clone(),
+            kind: Some(self.kind),
+            detail: self.detail,
+            tags: self.is_deprecated.then(|| vec![CompletionItemTag::Deprecated]),
+            // Clients sort by this text.
+            sort_text: Some(format!("{rank:05}")),
+            filter_text: Some(self.label),
+            documentation: docs.map(Documentation::MarkupContent),
+            insert_text_format: match self.format {
+                TextFormat::Plain => None,
+                TextFormat::Snippet => Some(InsertTextFormat::Snippet),
+            },
+            text_edit: Some(CompletionItemTextEdit::TextEdit(edit)),
+            ..CompletionItem::default()
+        }
+    }
+}
+
+/// The syntax of the text that a completion inserts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum TextFormat {
+    Plain,
+    /// The text has places for the cursor, such as `$0`.
+    Snippet,
+}
+
+impl TextFormat {
+    /// Returns the best format that the client supports.
+    fn of_client(context: &CursorContext<'_>) -> Self {
+        if context.document.view.client.has_snippets { Self::Snippet } else { Self::Plain }
+    }
+}

@@ -9,7 +9,7 @@ use std::collections::hash_map::Entry;
 use std::hash::Hash;
 use std::iter::successors;
 
-/// A cycle: each vertex has an edge to the next, and the last one has an edge to the first.
+/// A cycle: each vertex has an edge to the next, and the last vertex has an edge to the first.
 pub(crate) struct Cycle<V, E> {
     pub(crate) vertices: Vec<V>,
     /// The edge that leaves the first vertex.
@@ -17,7 +17,7 @@ pub(crate) struct Cycle<V, E> {
 }
 
 /// The state of a vertex that a depth-first search has reached.
-enum State {
+enum VertexState {
     /// It is at this position of the current path.
     OnPath(usize),
     /// All of its edges have been followed.
@@ -39,15 +39,15 @@ where
 
     for start in starts {
         let Entry::Vacant(state) = states.entry(start) else { continue };
-        state.insert(State::OnPath(0));
+        state.insert(VertexState::OnPath(0));
         let mut path = vec![(start, edges_from(start))];
         // A new cycle has to begin at this position of the path or later, so that it has no vertex
-        // in common with one that was found before.
+        // in common with an earlier cycle.
         let mut first_free = 0;
 
         while let Some((vertex, edges)) = path.last_mut() {
             let Some((target, edge)) = edges.next() else {
-                states.insert(*vertex, State::Finished);
+                states.insert(*vertex, VertexState::Finished);
                 path.pop();
                 first_free = first_free.min(path.len());
                 continue;
@@ -55,13 +55,13 @@ where
 
             match states.get(&target) {
                 None => {
-                    states.insert(target, State::OnPath(path.len()));
+                    states.insert(target, VertexState::OnPath(path.len()));
                     path.push((target, edges_from(target)));
                 }
-                Some(&State::OnPath(first)) if first >= first_free => {
+                Some(&VertexState::OnPath(first)) if first >= first_free => {
                     let mut vertices: Vec<V> =
                         path[first..].iter().map(|(vertex, _)| *vertex).collect();
-                    // `edge` leaves the last vertex of the path, so that one comes first.
+                    // `edge` leaves the last vertex of the path, so the last vertex comes first.
                     vertices.rotate_right(1);
                     cycles.push(Cycle { vertices, edge });
                     first_free = path.len();
@@ -115,7 +115,7 @@ where
 }
 
 /// A pending step of a depth-first search.
-enum Step<V> {
+enum SearchStep<V> {
     Enter(V),
     /// All edges of the vertex have been followed.
     Leave(V),
@@ -131,21 +131,21 @@ pub(crate) fn components<V: Clone + Eq + Hash>(
     let mut post_order = Vec::new();
     let mut sources: HashMap<V, Vec<V>> = HashMap::default();
     let mut visited = HashSet::default();
-    let mut steps: Vec<_> = starts.into_iter().map(Step::Enter).collect();
+    let mut steps: Vec<_> = starts.into_iter().map(SearchStep::Enter).collect();
     while let Some(step) = steps.pop() {
         match step {
-            Step::Enter(vertex) => {
+            SearchStep::Enter(vertex) => {
                 if !visited.insert(vertex.clone()) {
                     continue;
                 }
 
-                steps.push(Step::Leave(vertex.clone()));
+                steps.push(SearchStep::Leave(vertex.clone()));
                 for target in targets_of(&vertex) {
                     sources.entry(target.clone()).or_default().push(vertex.clone());
-                    steps.push(Step::Enter(target));
+                    steps.push(SearchStep::Enter(target));
                 }
             }
-            Step::Leave(vertex) => post_order.push(vertex),
+            SearchStep::Leave(vertex) => post_order.push(vertex),
         }
     }
 
@@ -216,7 +216,7 @@ mod tests {
         let graph: [&[usize]; 5] = [&[1], &[2, 0], &[0, 3], &[4], &[4]];
         let edges_from = |from: usize| graph[from].iter().map(move |to| (*to, (from, *to)));
         let cycles = find_cycles(0..graph.len(), edges_from);
-        let found: Vec<_> = cycles.into_iter().map(|cycle| (cycle.vertices, cycle.edge)).collect();
-        assert_eq!(found, [(vec![2, 0, 1], (2, 0)), (vec![4], (4, 4))]);
+        let cycles: Vec<_> = cycles.into_iter().map(|cycle| (cycle.vertices, cycle.edge)).collect();
+        assert_eq!(cycles, [(vec![2, 0, 1], (2, 0)), (vec![4], (4, 4))]);
     }
 }

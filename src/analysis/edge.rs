@@ -6,9 +6,10 @@ use std::path::{Path, PathBuf};
 /// A dependency of a unit on another unit, a file or a directory.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct Edge {
-    /// It need not exist, and has a [gap](crate::types::partial) for each part that is not known.
+    /// The target. It need not exist, and has a [gap](crate::types::partial) for each part that is not known.
     pub(crate) to: PathBuf,
     pub(crate) reason: Reason,
+    /// Whether the unit certainly depends on the target.
     pub(crate) is_certain: bool,
 }
 
@@ -25,7 +26,7 @@ pub(crate) enum Reason {
     Includes,
     /// The rules of a dialect are compared with those of the target.
     Overlaps,
-    /// Some environments load this file of values.
+    /// Some environments load this variable file.
     Loads,
     /// A function such as `file` reads the target.
     Reads,
@@ -41,9 +42,11 @@ impl Edge {
     pub(crate) fn new(reason: Reason, to: impl Into<PathBuf>) -> Self {
         let to = to.into();
         let is_guess = matches!(reason, Reason::Names | Reason::Searches);
-        Self { is_certain: !is_guess && !to.to_string_lossy().contains(is_gap), to, reason }
+        let is_certain = !is_guess && !to.to_string_lossy().contains(is_gap);
+        Self { to, reason, is_certain }
     }
 
+    /// Returns an edge to each of the targets.
     pub(crate) fn all(
         reason: Reason,
         targets: impl IntoIterator<Item: Into<PathBuf>>,
@@ -51,6 +54,7 @@ impl Edge {
         targets.into_iter().map(|to| Self::new(reason, to)).collect()
     }
 
+    /// Marks the edge as uncertain.
     pub(crate) fn possible(self) -> Self {
         Self { is_certain: false, ..self }
     }
@@ -62,7 +66,8 @@ impl Edge {
 
     /// Checks whether the target is `path`, or can be if its gaps are filled.
     pub(crate) fn fits(&self, path: &Path) -> bool {
-        let (target, path) = (self.to.to_string_lossy(), path.to_string_lossy());
+        let target = self.to.to_string_lossy();
+        let path = path.to_string_lossy();
         target == path || (target.contains(is_gap) && may_equal(&target, &path))
     }
 }

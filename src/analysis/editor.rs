@@ -33,7 +33,7 @@ pub(crate) struct PluginFunction {
 pub(crate) struct Hint {
     pub(crate) offset: usize,
     pub(crate) label: String,
-    /// In Markdown.
+    /// The text that is shown on hover, in Markdown.
     pub(crate) tooltip: String,
 }
 
@@ -92,13 +92,13 @@ impl Cursor<'_> {
 
 /// The editor features of a language that do not follow from its grammar and its symbols.
 pub(crate) trait Editor {
-    /// Returns the attributes and blocks that the body at the cursor can have in addition to those of
-    /// the grammar, such as the arguments of a called module. The bodies of the blocks are not used.
+    /// Returns the attributes and blocks that the body at the cursor can have in addition to the items of
+    /// the grammar, such as the arguments of a child module. The bodies of the blocks are not used.
     fn items(&self, _cursor: &Cursor<'_>) -> Vec<Item> {
         Vec::new()
     }
 
-    /// Returns the labels that can follow those of `header`, which is being written at the cursor.
+    /// Returns the labels that can follow the labels of `header`, which is being written at the cursor.
     fn labels(&self, _cursor: &Cursor<'_>, _header: &Header) -> Vec<String> {
         Vec::new()
     }
@@ -143,6 +143,7 @@ pub(crate) trait Editor {
         Vec::new()
     }
 
+    /// Returns the names that must not be offered at the cursor.
     fn foreign_names(&self, _cursor: &Cursor<'_>) -> ForeignNames {
         ForeignNames::default()
     }

@@ -34,7 +34,7 @@ use std::sync::{Arc, OnceLock};
 use symbols::Symbols;
 
 /// Groups the files of a language into units and checks them. A unit is identified by a path,
-/// usually that of its directory.
+/// usually the path of its directory.
 pub(crate) trait Analyzer: Symbols + Any + Sync {
     /// Checks whether this analyzer is responsible for the file at `path`.
     fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool;
@@ -113,7 +113,7 @@ pub(crate) trait Engine: Sync {
     /// Returns the analyzer of the file at `path`, if it has one.
     fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer>;
 
-    /// Returns the passes that are enabled for any of `paths`, with the options of the first.
+    /// Returns the passes that are enabled for any of `paths`, with the options of the first path.
     fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes>;
 
     /// Returns the result of checking the file at `path` without its unit.

@@ -4,7 +4,7 @@ use crate::config::{OptionDefault, OptionEntry, OptionValue};
 use crate::syntax::pattern;
 use regex::Regex;
 
-/// The options that are set for a file. Others have their default values.
+/// The options that are set for a file. All other options have their default values.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Options(Vec<SetOption>);
 
@@ -29,22 +29,23 @@ impl Options {
         lint: &'static str,
         entries: &'static [OptionEntry],
     ) -> LintOptions<'_> {
-        LintOptions { all: self, lint, entries }
+        LintOptions { configured: self, lint, entries }
     }
 }
 
 /// The options of one lint, with their defaults.
 #[derive(Clone, Copy)]
 pub(crate) struct LintOptions<'a> {
-    all: &'a Options,
+    /// The options that the configuration sets, for all lints.
+    configured: &'a Options,
     lint: &'static str,
     entries: &'static [OptionEntry],
 }
 
 impl<'a> LintOptions<'a> {
-    /// Returns those of a step that is not the pass of a lint.
-    pub(crate) const fn none(all: &'a Options) -> Self {
-        Self { all, lint: "", entries: &[] }
+    /// Returns the options for a step that is not the pass of a lint, and so declares no options.
+    pub(crate) const fn none(configured: &'a Options) -> Self {
+        Self { configured, lint: "", entries: &[] }
     }
 
     /// Returns the value of an integer option, or 0 if the lint does not have it.
@@ -73,8 +74,11 @@ impl<'a> LintOptions<'a> {
 
     /// Returns the value of an option, if the configuration sets it.
     fn value(self, name: &str) -> Option<&'a OptionValue> {
-        let option =
-            self.all.0.iter().find(|option| option.lint == self.lint && option.name == name)?;
+        let option = self
+            .configured
+            .0
+            .iter()
+            .find(|option| option.lint == self.lint && option.name == name)?;
         Some(&option.value)
     }
 

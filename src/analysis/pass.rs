@@ -38,6 +38,7 @@ pub(crate) struct EnabledPass {
     pub(crate) lint: &'static str,
     pub(crate) languages: &'static [Family],
     pub(crate) option_entries: &'static [OptionEntry],
+    /// Whether the diagnostics of the lint do not depend on any file outside of the unit.
     pub(crate) is_self_contained: bool,
     pub(crate) pass: &'static dyn Pass,
     /// The type of `pass`. It is compared for each file, and asking `pass` for it is slow.
@@ -48,7 +49,7 @@ pub(crate) struct EnabledPass {
 pub(crate) struct Passes {
     pub(crate) enabled: Vec<EnabledPass>,
     pub(crate) options: Options,
-    /// Whether `options` are only those of the first file of a unit, and other files have different ones.
+    /// Whether `options` only apply to the first file of a unit, since other files have different options.
     pub(crate) has_mixed_options: bool,
     /// The custom lints that may be enabled for any file with the same configuration.
     pub(crate) custom: Vec<Arc<CustomLint>>,
@@ -86,11 +87,12 @@ impl CountsErrors {
 impl Passes {
     /// Returns the passes of one type.
     pub(crate) fn of_type<P: Pass>(&self) -> impl Iterator<Item = (&EnabledPass, &'static P)> {
-        let wanted = self.enabled.iter().filter(|enabled| enabled.pass_type == TypeId::of::<P>());
-        wanted.filter_map(|enabled| {
-            let pass: &'static dyn Any = enabled.pass;
-            Some((enabled, pass.downcast_ref()?))
-        })
+        self.enabled.iter().filter(|enabled| enabled.pass_type == TypeId::of::<P>()).filter_map(
+            |enabled| {
+                let pass: &'static dyn Any = enabled.pass;
+                Some((enabled, pass.downcast_ref()?))
+            },
+        )
     }
 
     /// Checks whether an enabled lint needs the checks that the analyzer of a language has built in:
@@ -103,8 +105,11 @@ impl Passes {
 
     /// Returns the names of the lints whose diagnostics do not depend on any file outside of the unit.
     pub(crate) fn self_contained(&self) -> Vec<&'static str> {
-        let self_contained = self.enabled.iter().filter(|enabled| enabled.is_self_contained);
-        self_contained.map(|enabled| enabled.lint).collect()
+        self.enabled
+            .iter()
+            .filter(|enabled| enabled.is_self_contained)
+            .map(|enabled| enabled.lint)
+            .collect()
     }
 
     /// Returns the options of the lint of a pass.

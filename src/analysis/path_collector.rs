@@ -1,6 +1,6 @@
 //! Collects the paths that expressions may read, from the values that inference finds for them.
 //!
-//! Inference visits all branches, so the paths hold for all inputs. Relative ones stay relative, since they start in
+//! Inference visits all branches, so the paths hold for all inputs. Relative paths stay relative, since they start in
 //! the directory of whichever root runs the code.
 
 use super::{Edge, Reason};
@@ -13,8 +13,8 @@ use crate::types::{
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
 
-/// The functions that read their first argument, besides those whose names start with `file`.
-const READERS: [&str; 5] = [
+/// The functions that read their first argument, besides the functions whose names start with `file`.
+const READING_FUNCTIONS: [&str; 5] = [
     "mark_as_read",
     "read_terragrunt_config",
     "read_tfvars_file",
@@ -23,12 +23,13 @@ const READERS: [&str; 5] = [
 ];
 
 /// The arguments whose directory is packed into an archive.
-const ARCHIVES: [&str; 2] = ["source_dir", "source_path"];
+const ARCHIVE_ARGUMENTS: [&str; 2] = ["source_dir", "source_path"];
 
 /// The items that read no file: prose, and the other units of Terragrunt, whose state is not followed.
-const SKIPPED: [&str; 4] = ["dependencies", "dependency", "description", "error_message"];
+const ITEMS_WITHOUT_PATHS: [&str; 4] =
+    ["dependencies", "dependency", "description", "error_message"];
 
-/// A scope that takes names and functions from another one.
+/// A scope that records the paths which inference comes across. It leaves names and functions to another scope.
 pub(crate) struct PathCollector<'a> {
     pub(crate) scope: &'a mut dyn Scope,
     /// The directory of the module or the unit.
@@ -37,86 +38,115 @@ pub(crate) struct PathCollector<'a> {
 }
 
 impl PathCollector<'_> {
-    /// Adds the paths in an item of a top-level block, or in that block itself.
-    pub(crate) fn add_item(&mut self, item: Node<'_>, block: &str) {
-        let name = item.name();
+    /// Adds the paths in an item of a top-level block of this type, or in that block itself.
+    pub(crate) fn add_item(&mut self, item: Node<'_>, block_type: &str) {
         if item.is_block() {
-            return item.items().iter().for_each(|inner| self.add_item(inner, block));
+            for inner in item.items().iter() {
+                self.add_item(inner, block_type);
+            }
+            return;
         }
 
-        let start = self.edges.len();
-        let value = infer_attribute(self, item).map_or(Type::UNKNOWN, |inferred| inferred.of);
+        let first_new_edge = self.edges.len();
+        let value = match infer_attribute(self, item) {
+            Some(inferred) => inferred.of,
+            None => Type::UNKNOWN,
+        };
+
+        let name = item.name();
         let text = value.text().unwrap_or(UNKNOWN_TEXT);
-        match (block, &*name) {
+        match (block_type, &*name) {
             ("include", "path") => self.add(Reason::Reads, text),
             // A local value such as `"${path.module}/.."` is only the start of other paths.
             ("locals", _) if !item.is_json() => {}
-            (_, name) if ARCHIVES.contains(&name) => {
+            (_, name) if ARCHIVE_ARGUMENTS.contains(&name) => {
                 self.add_glob(Reason::Lists, &format!("{text}/*"));
             }
             _ => self.add_strings_in(&value),
         }
 
-        // A `source` has an edge of its own. The functions in all these items still read their files.
-        let is_source =
-            name == "source" && matches!(block, "module" | "terraform" | "unit" | "stack");
-        if is_source || SKIPPED.contains(&block) || SKIPPED.contains(&&*name) {
-            self.edges.extract_if(start.., |edge| edge.reason == Reason::Names).for_each(drop);
+        // The functions in such an attribute still read their files, so only its strings are dropped.
+        if !strings_can_name_files(block_type, &name) {
+            let is_from_string = |edge: &mut Edge| edge.reason == Reason::Names;
+            self.edges.extract_if(first_new_edge.., is_from_string).for_each(drop);
         }
     }
 
     /// Adds the paths in a longer text, such as `python3 ../scripts/build.py`.
     pub(crate) fn add_words(&mut self, text: &str) {
         let is_separator = |c: char| c.is_whitespace() || "\"'`=,;:()[]\\".contains(c);
-        for word in
-            text.split(is_separator).filter(|word| word.contains(['/', '.']) && has_name(word))
-        {
-            self.add_glob(Reason::Names, word);
+        for word in text.split(is_separator) {
+            if word.contains(['/', '.']) && has_name(word) {
+                self.add_glob(Reason::Names, word);
+            }
         }
     }
 
+    /// Adds each string in a value, and each word of these strings, as a possible path.
     fn add_strings_in(&mut self, value: &Type) {
-        value.parts().for_each(|part| self.add_strings_in(part));
-        // The text of a file is searched once, and not for each reader.
-        if let Some(text) = value.text().filter(|_| !value.marks().has(Marks::FROM_FILE)) {
-            self.add_words(text);
-            self.add(Reason::Names, text);
+        for part in value.parts() {
+            self.add_strings_in(part);
         }
+
+        let Some(text) = value.text() else { return };
+
+        // The text of a file is searched once, and not for each reader.
+        if value.marks().has(Marks::FROM_FILE) {
+            return;
+        }
+        self.add_words(text);
+        self.add(Reason::Names, text);
     }
 
-    /// Adds a pattern with a gap for each wildcard.
+    /// Adds a pattern with a gap for each wildcard: `*`, `?`, `{a,b}` or `[ab]`.
     fn add_glob(&mut self, reason: Reason, glob: &str) {
         let glob = glob.replace("**/", "*");
-        let parts: Vec<_> = glob
+        let literal_parts: Vec<_> = glob
             .split(['*', '?', '{', '['])
             .filter_map(|part| part.rsplit(['}', ']']).next())
             .collect();
-        self.add(reason, &parts.join(UNKNOWN_TEXT));
+        self.add(reason, &literal_parts.join(UNKNOWN_TEXT));
     }
 
+    /// Adds a path, after filling in the gaps for the directories of the module and of the root.
     fn add(&mut self, reason: Reason, text: &str) {
         let path = match text.rsplit_once(MODULE_GAP) {
             Some((_, rest)) => format!("{}{rest}", self.directory.display()),
             None => text.replace(ROOT_GAP, "."),
         };
-
-        // Most strings are no paths. One like `"${var.name}-logs"` would fit too many files.
-        let is_vague = path.starts_with(is_gap) || (path.contains(is_gap) && !path.contains('/'));
-        if !path.is_empty() && (reason != Reason::Names || !is_vague) {
-            self.edges.push(Edge::new(reason, path));
+        if path.is_empty() {
+            return;
         }
+
+        // Most strings are not paths. A string like `"${var.name}-logs"` would fit too many files.
+        let is_vague = path.starts_with(is_gap) || (path.contains(is_gap) && !path.contains('/'));
+        if reason == Reason::Names && is_vague {
+            return;
+        }
+        self.edges.push(Edge::new(reason, path));
     }
 
     /// Adds each place that `find_in_parent_folders` tries, since a new or removed file there changes its result.
-    fn add_search(&mut self, name: &str, found: Option<&str>) {
-        for candidate in self.directory.ancestors().skip(1).map(|above| above.join(name)) {
-            let is_last = found.is_some_and(|found| candidate == Path::new(found));
+    fn add_parent_search(&mut self, file_name: &str, result: Option<&str>) {
+        for ancestor in self.directory.ancestors().skip(1) {
+            let candidate = ancestor.join(file_name);
+            let is_result = result.is_some_and(|result| candidate == Path::new(result));
             self.edges.push(Edge::new(Reason::Names, candidate));
-            if is_last {
+            if is_result {
                 return;
             }
         }
     }
+}
+
+/// Checks whether the strings in an attribute of a top-level block can name files that the unit reads.
+fn strings_can_name_files(block_type: &str, attribute: &str) -> bool {
+    // A `source` has an edge of its own.
+    let is_source =
+        attribute == "source" && matches!(block_type, "module" | "terraform" | "unit" | "stack");
+    !is_source
+        && !ITEMS_WITHOUT_PATHS.contains(&block_type)
+        && !ITEMS_WITHOUT_PATHS.contains(&attribute)
 }
 
 /// Checks whether a path has more than steps such as `..` and `path.module`.
@@ -135,7 +165,6 @@ impl Scope for PathCollector<'_> {
 
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         let result = self.scope.evaluate_call(call, arguments);
-        let found = result.as_ref().and_then(Type::as_str);
         let texts: Vec<_> =
             arguments.iter().map(|value| value.text().unwrap_or(UNKNOWN_TEXT)).collect();
 
@@ -147,10 +176,11 @@ impl Scope for PathCollector<'_> {
                 self.add_glob(Reason::Lists, &format!("{directory}/{glob}"));
             }
             ("find_in_parent_folders", _) => {
-                self.add_search(texts.first().unwrap_or(&"terragrunt.hcl"), found);
+                let file_name = texts.first().unwrap_or(&"terragrunt.hcl");
+                self.add_parent_search(file_name, result.as_ref().and_then(Type::as_str));
             }
             ("run_cmd", _) => self.add(Reason::Reads, UNKNOWN_TEXT),
-            (name, [path, ..]) if name.starts_with("file") || READERS.contains(&name) => {
+            (name, [path, ..]) if name.starts_with("file") || READING_FUNCTIONS.contains(&name) => {
                 self.add(Reason::Reads, path);
             }
             _ => {}

@@ -23,7 +23,7 @@ pub(crate) struct FileReport {
     pub(crate) text: Arc<str>,
     /// The diagnostics of all levels, before suppressions are applied.
     pub(crate) diagnostics: Vec<Diagnostic>,
-    /// The reasons why some of them have no fix, for which the public type has no room.
+    /// The reasons why some of the diagnostics have no fix. The public [`Diagnostic`] has no room for them.
     pub(crate) refusals: Vec<RefusedFix>,
     /// The spans of sensitive values, in order.
     pub(crate) sensitive: Vec<Span>,
@@ -114,6 +114,7 @@ impl Derived for WithoutValues {
 pub(crate) struct UnitReport {
     /// The path of the unit, which [`Self::of`] sets.
     pub(crate) unit: PathBuf,
+    /// The reports of the files that have a result, by their paths.
     members: HashMap<OsString, MemberReport>,
     /// Files and directories that the check needs and that could not be read.
     pub(crate) unread: Vec<PathBuf>,

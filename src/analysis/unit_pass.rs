@@ -34,7 +34,7 @@ pub(crate) trait TypedUnit {
         false
     }
 
-    /// Checks whether an address is that of a resource without `count` and `for_each`, which takes no index.
+    /// Checks whether an address belongs to a resource without `count` and `for_each`, which takes no index.
     /// Returns `None` if its definition cannot be read.
     fn is_single_instance(&self, _address: &str) -> Option<bool> {
         Some(false)
@@ -54,7 +54,7 @@ pub(crate) struct UnitFile<'a> {
 pub(crate) struct UnitContext<'a> {
     files: &'a [UnitFile<'a>],
     unit: &'a dyn TypedUnit,
-    found: RefCell<Vec<UnitDiagnostic>>,
+    diagnostics: RefCell<Vec<UnitDiagnostic>>,
 }
 
 impl UnitContext<'_> {
@@ -75,7 +75,7 @@ impl UnitContext<'_> {
 
     /// Returns the attribute that contains a span.
     pub(crate) fn attribute_at(&self, file: FileId, span: Span) -> Option<Node<'_>> {
-        let file = self.files.iter().find(|found| found.index == file)?;
+        let file = self.files.iter().find(|member| member.index == file)?;
         file.document.attribute_at(span)
     }
 
@@ -98,15 +98,15 @@ impl UnitContext<'_> {
     }
 
     pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
-        self.found.borrow_mut().push(UnitDiagnostic::new(file, diagnostic));
+        self.diagnostics.borrow_mut().push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 
 impl UnitPass {
     pub(crate) fn run(&self, files: &[UnitFile<'_>], unit: &dyn TypedUnit) -> Vec<UnitDiagnostic> {
-        let context = UnitContext { files, unit, found: RefCell::default() };
+        let context = UnitContext { files, unit, diagnostics: RefCell::default() };
         (self.0)(&context);
-        context.found.into_inner()
+        context.diagnostics.into_inner()
     }
 }
 
@@ -118,8 +118,9 @@ impl Passes {
         files: &[UnitFile<'_>],
         unit: &dyn TypedUnit,
     ) -> Vec<UnitDiagnostic> {
-        let passes =
-            self.of_type::<UnitPass>().filter(|(lint, _)| lint.languages.contains(&language));
-        passes.flat_map(|(_, pass)| pass.run(files, unit)).collect()
+        self.of_type::<UnitPass>()
+            .filter(|(lint, _)| lint.languages.contains(&language))
+            .flat_map(|(_, pass)| pass.run(files, unit))
+            .collect()
     }
 }

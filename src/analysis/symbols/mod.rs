@@ -150,7 +150,8 @@ impl Uses {
         Some(Self::search(symbol, &files_to_search(path, &home, files), [home].into(), files))
     }
 
-    /// Like [`Self::find`], but only the definitions are certainly among the results. That rarely needs other units.
+    /// Like [`Self::find`], but only the definitions are certainly among the results. Finding them rarely
+    /// needs other units.
     pub(crate) fn find_definitions(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Self> {
         let home = home(path, symbol, files)?;
         let members = members_of_home(path, &home, files);
@@ -169,7 +170,7 @@ impl Uses {
         files: Files<'_>,
     ) -> Self {
         let mut places = occurrences_by_place(symbol, paths, files);
-        let mut found: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
+        let mut by_path: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
 
         // A place that is shared with another unit adds that unit to `homes`, whose other places
         // are then found in the next round.
@@ -178,37 +179,38 @@ impl Uses {
             let reached: Vec<_> =
                 places.extract_if(.., |place| place.iter().any(is_in_home)).collect();
             if reached.is_empty() {
-                return Self { homes, found };
+                return Self { homes, found: by_path };
             }
 
             for ResolvedOccurrence { path, occurrence, home } in reached.into_iter().flatten() {
                 homes.insert(home);
-                found.entry(path.to_owned()).or_default().push(occurrence);
+                by_path.entry(path.to_owned()).or_default().push(occurrence);
             }
         }
     }
 
     /// Returns each occurrence with the path of its file.
     pub(crate) fn all(&self) -> impl Iterator<Item = (&Path, &Occurrence)> {
-        self.found
-            .iter()
-            .flat_map(|(path, in_file)| in_file.iter().map(move |found| (&**path, found)))
+        self.found.iter().flat_map(|(path, occurrences)| {
+            occurrences.iter().map(move |occurrence| (path.as_path(), occurrence))
+        })
     }
 
     /// Returns the first file that defines the symbol.
     fn defining_file(&self) -> Option<&Path> {
-        let (path, _) = self.all().find(|(_, found)| found.role.definition().is_some())?;
+        let (path, _) =
+            self.all().find(|(_, occurrence)| occurrence.role.definition().is_some())?;
         Some(path)
     }
 
     /// Returns the occurrences by the paths without symlinks, in the order of the text.
     pub(crate) fn by_file(self, files: Files<'_>) -> BTreeMap<PathBuf, Vec<Occurrence>> {
         let mut by_file: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
-        for (path, found) in self.found {
+        for (path, occurrences) in self.found {
             let in_file = by_file.entry(files.real_path(&path)).or_default();
-            in_file.extend(found);
-            sort::by_key(in_file, |found| found.name);
-            in_file.dedup_by_key(|found| found.name);
+            in_file.extend(occurrences);
+            sort::by_key(in_file, |occurrence| occurrence.name);
+            in_file.dedup_by_key(|occurrence| occurrence.name);
         }
         by_file
     }

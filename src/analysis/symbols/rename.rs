@@ -12,13 +12,15 @@ use std::path::{Path, PathBuf};
 
 /// A rename that is being prepared.
 pub(crate) struct Rename<'a> {
+    /// The symbol with its old name.
     pub(crate) symbol: &'a Symbol,
+    /// The new name.
     pub(crate) name: &'a str,
     /// The occurrences that are replaced.
     pub(crate) uses: Uses,
     /// The files that were searched.
     pub(crate) searched: Vec<PathBuf>,
-    /// The edits besides those that replace the occurrences.
+    /// The edits that are needed in addition to replacing the occurrences.
     pub(crate) edits: Vec<(PathBuf, Edit)>,
 }
 
@@ -66,7 +68,9 @@ impl<'a> Rename<'a> {
         span: Span,
         files: Files<'_>,
     ) -> String {
-        let line = LineIndex::new(&files.text(path).unwrap_or_default()).position(span.start).line;
+        let text = files.text(path).unwrap_or_default();
+        let line = LineIndex::new(&text).position(span.start).line;
+
         let root = files.repository(parent(path));
         let path = path.strip_prefix(root).unwrap_or(path).display();
         format!("cannot rename `{}`: {reason} at `{path}:{line}`", self.symbol.name)
@@ -118,7 +122,8 @@ impl<'a> Rename<'a> {
     fn into_edits(self, files: Files<'_>) -> BTreeMap<PathBuf, Vec<Edit>> {
         let mut by_file: BTreeMap<PathBuf, Vec<Edit>> = BTreeMap::new();
         for (path, occurrences) in self.uses.by_file(files) {
-            let edits = occurrences.iter().map(|found| Edit::replace(found.name, self.name));
+            let edits =
+                occurrences.iter().map(|occurrence| Edit::replace(occurrence.name, self.name));
             by_file.insert(path, edits.collect());
         }
 

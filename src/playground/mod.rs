@@ -1,5 +1,6 @@
 //! The engine of the playground on the documentation site. Each request contains all files, so that a
-//! restart loses nothing. `docs/site/playground/src/protocol.d.mts` has the same types.
+//! restart loses nothing. `docs/site/playground/src/protocol.d.mts` has the same types, without the prefix
+//! `Playground`.
 
 mod exports;
 mod offsets;
@@ -10,26 +11,158 @@ use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::Declaration;
 use crate::project::{FileDiagnostics, FormatMode, FormatOutcome, Project, RunOptions};
 use crate::sort;
-use offsets::Offsets;
+use offsets::Utf16Offsets;
 use serde::{Deserialize, Serialize};
 use similar::TextDiff;
 use std::path::{Path, PathBuf};
 
+/// Checks the files of a request, and carries out its action.
+fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
+    let texts: Vec<_> = request.files.iter().map(|file| (file.name.clone(), &*file.text)).collect();
+    let mut project = match Project::in_directory(&texts, RunOptions::default()) {
+        Ok(project) => project,
+        Err(errors) => {
+            return PlaygroundAnswer {
+                problems: errors.into_iter().map(PlaygroundProblem::from_config_error).collect(),
+                omissions: vec!["all files: the configuration has errors".to_owned()],
+                ..PlaygroundAnswer::default()
+            };
+        }
+    };
+
+    // Format first, since a check appends files that `rf fmt` leaves alone, such as `presentation.json`.
+    let outcomes = project.format(FormatMode::Diff);
+    let formatted_count = project.paths().count();
+    project.check();
+
+    let problems = problems(&project);
+    let mut sources = Vec::new();
+    for (index, path) in project.paths().enumerate() {
+        let diff = if index < formatted_count { format_diff(path, &outcomes) } else { None };
+        sources.push(PlaygroundSource { name: path.to_owned(), diff });
+    }
+    let omissions = omissions(&project);
+
+    // The action comes last, since it can change the project.
+    let changes = run_action(&mut project, &request.action, outcomes);
+    PlaygroundAnswer { changes, problems, sources, omissions }
+}
+
+fn problems(project: &Project) -> Vec<PlaygroundProblem> {
+    let mut problems = Vec::new();
+    for file in sorted_diagnostics(project) {
+        let offsets = Utf16Offsets::new(file.text);
+        for (level, diagnostic) in &file.diagnostics {
+            problems.push(PlaygroundProblem::new(file.path, &offsets, *level, diagnostic));
+        }
+    }
+    problems
+}
+
+/// Returns the diagnostics in the order of their files and positions.
+fn sorted_diagnostics(project: &Project) -> impl Iterator<Item = FileDiagnostics<'_>> {
+    project.diagnostics().map(|mut file| {
+        sort::by_key(&mut file.diagnostics, |(_, diagnostic)| diagnostic.span.start);
+        file
+    })
+}
+
+/// Returns the changes of the formatter to a file. The diff is empty if the file is already formatted, and
+/// `None` if the file cannot be formatted.
+fn format_diff(file: &Path, outcomes: &[FormatOutcome]) -> Option<String> {
+    for outcome in outcomes {
+        match outcome {
+            FormatOutcome::Diff(change) if change.path == file => {
+                let diff = TextDiff::from_lines(&change.before.text, &change.after.text);
+                return Some(diff.unified_diff().to_string());
+            }
+            FormatOutcome::Invalid { path, .. }
+            | FormatOutcome::Skipped(path, _)
+            | FormatOutcome::Rejected(path, _)
+                if path == file =>
+            {
+                return None;
+            }
+            _ => {}
+        }
+    }
+    Some(String::new())
+}
+
+/// Returns a sentence for each part of the project that was not checked.
+fn omissions(project: &Project) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for (path, omission) in project.omissions() {
+        let place = if path == Path::new(".") {
+            "this directory".to_owned()
+        } else {
+            format!("`{}`", path.display())
+        };
+        let names = match &omission.names[..] {
+            [] => String::new(),
+            names => format!(" (`{}`)", names.join("`, `")),
+        };
+        sentences.push(format!("{place}{names}: {}", omission.reason));
+    }
+    sentences
+}
+
+/// Carries out an action, and returns the files that it changes.
+fn run_action(
+    project: &mut Project,
+    action: &PlaygroundAction,
+    format_outcomes: Vec<FormatOutcome>,
+) -> Vec<PlaygroundFile> {
+    let changes = match *action {
+        PlaygroundAction::Check => return Vec::new(),
+        PlaygroundAction::Fix { problem } => return Vec::from_iter(fix_problem(project, problem)),
+        PlaygroundAction::FixAll { is_unsafe } => {
+            let allowed = if is_unsafe { Safety::Unsafe } else { Safety::Safe };
+            project.fix(allowed).changes
+        }
+        PlaygroundAction::Format => format_outcomes
+            .into_iter()
+            .filter_map(|outcome| match outcome {
+                FormatOutcome::Diff(change) => Some(change),
+                _ => None,
+            })
+            .collect(),
+    };
+
+    changes
+        .into_iter()
+        .map(|change| PlaygroundFile { name: change.path, text: change.after.text })
+        .collect()
+}
+
+/// Returns the file of the problem with this index, after the fix of the problem.
+fn fix_problem(project: &Project, mut index: usize) -> Option<PlaygroundFile> {
+    for file in sorted_diagnostics(project) {
+        if let Some((_, diagnostic)) = file.diagnostics.get(index) {
+            let text = project.with_fix(file.path, diagnostic)?;
+            return Some(PlaygroundFile { name: file.path.to_owned(), text });
+        }
+        index -= file.diagnostics.len();
+    }
+    None
+}
+
 #[derive(Deserialize)]
-struct Request {
-    files: Vec<File>,
-    action: Action,
+struct PlaygroundRequest {
+    files: Vec<PlaygroundFile>,
+    action: PlaygroundAction,
 }
 
 #[derive(Serialize, Deserialize)]
-struct File {
+struct PlaygroundFile {
     name: PathBuf,
     text: String,
 }
 
+/// The work to do after the check, which each request starts with.
 #[derive(Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-enum Action {
+enum PlaygroundAction {
     Check,
     Format,
     FixAll {
@@ -43,18 +176,18 @@ enum Action {
 
 #[derive(Serialize, Default)]
 #[serde(rename_all = "camelCase")]
-struct Answer {
-    /// The files that the action has changed. The other fields describe the files before it.
-    changes: Vec<File>,
-    problems: Vec<Problem>,
-    /// The files that were checked.
-    sources: Vec<Source>,
+struct PlaygroundAnswer {
+    /// The files that the action has changed. The other fields describe the files before the action.
+    changes: Vec<PlaygroundFile>,
+    problems: Vec<PlaygroundProblem>,
+    sources: Vec<PlaygroundSource>,
     /// Sentences about what was not checked.
     omissions: Vec<String>,
 }
 
+/// A file that was checked.
 #[derive(Serialize)]
-struct Source {
+struct PlaygroundSource {
     name: PathBuf,
     /// The changes of the formatter as a unified diff, or `None` if the file cannot be formatted.
     diff: Option<String>,
@@ -63,7 +196,7 @@ struct Source {
 /// A diagnostic, or an error in the configuration.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Problem {
+struct PlaygroundProblem {
     file: PathBuf,
     /// The start and the end, in UTF-16 code units.
     from: u32,
@@ -85,27 +218,27 @@ struct QuickFix {
     is_unsafe: bool,
 }
 
-impl Problem {
-    fn new(file: &Path, offsets: &Offsets<'_>, level: Level, found: &Diagnostic) -> Self {
+impl PlaygroundProblem {
+    fn new(file: &Path, offsets: &Utf16Offsets<'_>, level: Level, diagnostic: &Diagnostic) -> Self {
         Self {
             file: file.to_owned(),
-            from: offsets.in_utf16(found.span.start),
-            to: offsets.in_utf16(found.span.end),
-            line: offsets.line(found.span.start),
+            from: offsets.in_utf16(diagnostic.span.start),
+            to: offsets.in_utf16(diagnostic.span.end),
+            line: offsets.line(diagnostic.span.start),
             level: level.word(),
-            lint: Some(found.lint),
-            has_page: Declaration::named(found.lint).is_some(),
-            message: found.message.clone(),
-            help: found.help.clone(),
-            fix: found.fix.as_ref().map(|fix| QuickFix {
+            lint: Some(diagnostic.lint),
+            has_page: Declaration::named(diagnostic.lint).is_some(),
+            message: diagnostic.message.clone(),
+            help: diagnostic.help.clone(),
+            fix: diagnostic.fix.as_ref().map(|fix| QuickFix {
                 title: fix.message.clone(),
                 is_unsafe: fix.safety == Safety::Unsafe,
             }),
         }
     }
 
-    fn in_config(error: ConfigError) -> Self {
-        let offsets = Offsets::new(&error.text);
+    fn from_config_error(error: ConfigError) -> Self {
+        let offsets = Utf16Offsets::new(&error.text);
         let span = error.span.unwrap_or_default();
         Self {
             file: error.path,
@@ -120,115 +253,4 @@ impl Problem {
             fix: None,
         }
     }
-}
-
-fn answer(Request { files, action }: &Request) -> Answer {
-    let texts: Vec<_> = files.iter().map(|file| (file.name.clone(), &*file.text)).collect();
-    let mut project = match Project::in_directory(&texts, RunOptions::default()) {
-        Ok(project) => project,
-        Err(errors) => {
-            return Answer {
-                problems: errors.into_iter().map(Problem::in_config).collect(),
-                omissions: vec!["all files: the configuration has errors".to_owned()],
-                ..Answer::default()
-            };
-        }
-    };
-    // A check adds files that `rf fmt` leaves alone, such as `presentation.json`.
-    let formatted = project.format(FormatMode::Diff);
-    let formatted_count = project.paths().count();
-    project.check();
-    let source = |(index, path): (usize, &Path)| Source {
-        name: path.to_owned(),
-        diff: diff(path, &formatted).filter(|_| index < formatted_count),
-    };
-    Answer {
-        problems: problems(&project),
-        sources: project.paths().enumerate().map(source).collect(),
-        omissions: omissions(&project),
-        changes: changes(&mut project, action, formatted),
-    }
-}
-
-/// Returns the diagnostics in the order of their files and positions.
-fn diagnostics(project: &Project) -> impl Iterator<Item = FileDiagnostics<'_>> {
-    project.diagnostics().map(|mut file| {
-        sort::by_key(&mut file.diagnostics, |(_, found)| found.span.start);
-        file
-    })
-}
-
-fn problems(project: &Project) -> Vec<Problem> {
-    let mut problems = Vec::new();
-    for FileDiagnostics { path, text, diagnostics, .. } in diagnostics(project) {
-        let offsets = Offsets::new(text);
-        let problem =
-            |(level, found): &(Level, Diagnostic)| Problem::new(path, &offsets, *level, found);
-        problems.extend(diagnostics.iter().map(problem));
-    }
-    problems
-}
-
-/// Returns the diff of a file, which is empty if it is formatted, and `None` if it cannot be.
-fn diff(file: &Path, formatted: &[FormatOutcome]) -> Option<String> {
-    for outcome in formatted {
-        match outcome {
-            FormatOutcome::Diff(change) if change.path == file => {
-                let diff = TextDiff::from_lines(&change.before.text, &change.after.text);
-                return Some(diff.unified_diff().to_string());
-            }
-            FormatOutcome::Invalid { path, .. }
-            | FormatOutcome::Skipped(path, _)
-            | FormatOutcome::Rejected(path, _)
-                if path == file =>
-            {
-                return None;
-            }
-            _ => {}
-        }
-    }
-    Some(String::new())
-}
-
-fn omissions(project: &Project) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for (path, omission) in project.omissions() {
-        let place = if path == Path::new(".") {
-            "this directory".to_owned()
-        } else {
-            format!("`{}`", path.display())
-        };
-        let names = match &omission.names[..] {
-            [] => String::new(),
-            names => format!(" (`{}`)", names.join("`, `")),
-        };
-        sentences.push(format!("{place}{names}: {}", omission.reason));
-    }
-    sentences
-}
-
-fn changes(project: &mut Project, action: &Action, formatted: Vec<FormatOutcome>) -> Vec<File> {
-    let changes = match *action {
-        Action::Check => Vec::new(),
-        Action::Fix { problem } => return Vec::from_iter(with_fix(project, problem)),
-        Action::FixAll { is_unsafe } => {
-            project.fix(if is_unsafe { Safety::Unsafe } else { Safety::Safe }).changes
-        }
-        Action::Format => {
-            let change = |outcome| match outcome {
-                FormatOutcome::Diff(change) => Some(change),
-                _ => None,
-            };
-            formatted.into_iter().filter_map(change).collect()
-        }
-    };
-    changes.into_iter().map(|change| File { name: change.path, text: change.after.text }).collect()
-}
-
-/// Returns the file of the diagnostic with this index, after its fix.
-fn with_fix(project: &Project, index: usize) -> Option<File> {
-    let mut all = diagnostics(project)
-        .flat_map(|file| file.diagnostics.into_iter().map(move |(_, found)| (file.path, found)));
-    let (path, found) = all.nth(index)?;
-    Some(File { name: path.to_owned(), text: project.with_fix(path, &found)? })
 }

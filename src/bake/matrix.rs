@@ -1,26 +1,143 @@
 //! The matrix of a target, and the names that it produces.
+//!
+//! ```hcl
+//! target "app" {
+//!   name   = "app-${os}" # the targets `app-alpine` and `app-debian`
+//!   matrix = { os = ["alpine", "debian"] }
+//! }
+//! ```
 
-use super::BAKE;
 use super::targets::{NAME_RULE, is_valid_name};
+use super::{BAKE, VARIABLE};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::{invalid_value, missing_companion, wrong_type};
-use crate::table_checker::{Checker, Item};
+use crate::syntax::document::ValueTree;
+use crate::syntax::template_parts::{Part, heredoc_parts, quoted_parts};
+use crate::table_checker::{Checker, Item, Mention, NamePattern, has_placeholder};
 use crate::types::{
     Field, Functions, Problem, Reference, Scope, Type, infer_attribute, known_parts,
 };
 use foldhash::HashSet;
+use hcl_edit::expr::Expression;
 
 /// Maximum number of combinations whose names are checked.
 const MAX_COMBINATIONS: usize = 256;
 
-/// One value for each key of a matrix.
-#[derive(Clone, Default)]
-struct Combination<'a>(Vec<(&'a str, &'a Type)>);
+/// Checks the `matrix` and the `name` of a target.
+pub(super) fn check<'a>(checker: &mut Checker<'a>, target: Item<'a>) {
+    let name = target.attribute("name");
+    let Some(matrix) = target.attribute("matrix") else {
+        if let Some(name) = name {
+            let diagnostic = missing_companion::missing(name.key().span, "name", "matrix");
+            checker.report_structure(name, diagnostic);
+        }
+        return;
+    };
 
-impl Scope for Combination<'_> {
+    checker.expect_kind(matrix, Type::is_keyed, "an object");
+    let value = checker.type_of(matrix);
+    let Some(keys) = value.fields() else { return };
+
+    for key in keys {
+        if key.of.is_primitive() {
+            let reason = key.of.instead_of("a list");
+            let diagnostic = wrong_type::mismatch(matrix.span(), &key.name, &reason, None);
+            checker.report_structure(matrix, diagnostic);
+        } else if name.is_none() && key.of.length().is_some_and(|length| length > 1) {
+            let diagnostic = missing_companion::missing(matrix.key().span, "matrix", "name");
+            checker.report_structure(matrix, diagnostic);
+        }
+    }
+
+    if let Some(name) = name {
+        check_names(checker, name, keys);
+    }
+}
+
+/// Checks that the attribute `name` gives each combination of the matrix a valid name of its own.
+fn check_names<'a>(checker: &mut Checker<'a>, name: Item<'a>, keys: &[Field]) {
+    let Some(count) = count_combinations(keys) else { return };
+    if count == 0 {
+        return;
+    }
+
+    if count > MAX_COMBINATIONS {
+        let reason = UncheckedValues::TooManyCombinations { limit: MAX_COMBINATIONS };
+        let target = name.top().label().map(str::to_owned);
+        checker.omissions.add(OmissionKind::Values, reason, target);
+    } else if let Some(expected) = describe_wrong_name(name, combinations(keys)) {
+        checker.report(name, invalid_value::expected(name.span(), "name", &expected));
+    }
+}
+
+/// Returns the number of combinations, if the elements of all keys are known.
+fn count_combinations(keys: &[Field]) -> Option<usize> {
+    let mut count: usize = 1;
+    for key in keys {
+        count = count.saturating_mul(key.of.items()?.len());
+    }
+    Some(count)
+}
+
+/// Returns all ways to choose one element from the list of each key.
+fn combinations(keys: &[Field]) -> Vec<MatrixCombination<'_>> {
+    let mut combinations = vec![MatrixCombination::default()];
+    for key in keys {
+        let mut extended = Vec::new();
+        for combination in &combinations {
+            for value in key.of.parts() {
+                extended.push(combination.with(&key.name, value));
+            }
+        }
+        combinations = extended;
+    }
+    combinations
+}
+
+/// Describes what the attribute `name` should be, if one of its values is invalid or repeats.
+fn describe_wrong_name(name: Item<'_>, combinations: Vec<MatrixCombination<'_>>) -> Option<String> {
+    let mut seen_names = HashSet::default();
+
+    for mut combination in combinations {
+        let value = infer_attribute(&mut combination, name.node)?.of;
+
+        if let Some(text) = value.text()
+            && !known_parts(text).all(is_valid_name)
+        {
+            return Some(match value.as_str() {
+                Some(text) => format!("{NAME_RULE}, found `{text}`"),
+                None => NAME_RULE.to_owned(),
+            });
+        }
+
+        if let Some(text) = value.as_str()
+            && !seen_names.insert(text.to_owned())
+        {
+            return Some(format!("another name for each combination, found `{text}` twice"));
+        }
+    }
+    None
+}
+
+/// One value for each key of a matrix. It is the scope in which the `name` is evaluated.
+#[derive(Default)]
+struct MatrixCombination<'a> {
+    values: Vec<(&'a str, &'a Type)>,
+}
+
+impl<'a> MatrixCombination<'a> {
+    /// Returns a copy with one more key.
+    fn with(&self, key: &'a str, value: &'a Type) -> Self {
+        Self { values: [&self.values[..], &[(key, value)]].concat() }
+    }
+}
+
+impl Scope for MatrixCombination<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
-        let found = self.0.iter().find(|(key, _)| *key == reference.root);
-        (found.map_or(Type::UNKNOWN, |(_, value)| (*value).clone()), 0)
+        match self.values.iter().find(|(key, _)| *key == reference.root) {
+            Some(&(_, value)) => (value.clone(), 0),
+            None => (Type::UNKNOWN, 0),
+        }
     }
 
     fn functions(&self) -> Option<&'static Functions> {
@@ -28,73 +145,69 @@ impl Scope for Combination<'_> {
     }
 }
 
-pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
-    let name = block.attribute("name");
-    let Some(matrix) = block.attribute("matrix") else {
-        if let Some(name) = name {
-            checker.report_structure(
-                name,
-                missing_companion::missing(name.key().span, "name", "matrix"),
-            );
+/// Resolves a reference against the matrix of the target around `attribute`. Returns whether the reference may
+/// be to a key of that matrix.
+pub(super) fn resolve_key<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+) -> bool {
+    let Some(matrix) = attribute.top().attribute("matrix") else { return false };
+    if matrix.id == attribute.id {
+        return false;
+    }
+
+    let name = reference.root;
+    let value = checker.type_of(matrix);
+    if value.fields().is_some() {
+        return value.field(name).is_some();
+    }
+
+    // The keys are not known, so a variable with the name may or may not be meant.
+    let variables = checker.names.find(&VARIABLE, name).to_vec();
+    if !variables.is_empty() {
+        checker.names.uses.push(Mention::new(&VARIABLE, name, attribute, reference.span));
+    }
+    for id in variables {
+        checker.names.definitions[id].fixed =
+            Some("a computed matrix may have a key with the name");
+    }
+    name != "target"
+}
+
+/// Checks whether the `name` of any matrix in the unit may produce a target.
+pub(super) fn may_produce(checker: &mut Checker<'_>, target: &str) -> bool {
+    let patterns = checker.name_patterns.get_or_insert_with(|| {
+        let names = checker.unit.top_level().filter_map(|block| block.attribute("name"));
+        names.map(|name| name_pattern(name).unwrap_or_default()).collect()
+    });
+    patterns.iter().any(|pattern| pattern.matches(target))
+}
+
+/// Returns the text that all values of a `name` start and end with, if it is a string or a template.
+fn name_pattern(name: Item<'_>) -> Option<NamePattern> {
+    let tree = name.node.document().template_tree(name.value()?)?;
+    let parts = template_parts(&tree)?;
+    Some(NamePattern { prefix: fixed_text(parts.first()?), suffix: fixed_text(parts.last()?) })
+}
+
+/// Returns the parts of a quoted string, or of a string in JSON.
+fn template_parts<'t>(tree: &'t ValueTree<'_>) -> Option<Vec<Part<'t>>> {
+    match tree.expression() {
+        Expression::String(text) => Some(vec![Part::Literal(text.as_str().into())]),
+        Expression::StringTemplate(template) => Some(quoted_parts(template, tree.source())),
+        Expression::HeredocTemplate(heredoc) if tree.has_added_line_break() => {
+            Some(heredoc_parts(heredoc, tree.source()))
         }
-        return;
-    };
-    checker.expect_kind(matrix, Type::is_keyed, "an object");
-    let of = checker.type_of(matrix);
-    for field in of.fields().unwrap_or_default() {
-        let diagnostic = if field.of.is_primitive() {
-            wrong_type::mismatch(matrix.span(), &field.name, &field.of.instead_of("a list"), None)
-        } else if name.is_none() && field.of.length() > Some(1) {
-            missing_companion::missing(matrix.key().span, "matrix", "name")
-        } else {
-            continue;
-        };
-        checker.report_structure(matrix, diagnostic);
-    }
-
-    let (Some(name), Some(keys)) = (name, of.fields()) else { return };
-    let Some(lists) = keys.iter().map(|key| key.of.items()).collect::<Option<Vec<_>>>() else {
-        return;
-    };
-    if lists.iter().any(|list| list.is_empty()) {
-        return;
-    }
-
-    if lists.iter().map(|list| list.len()).fold(1, usize::saturating_mul) > MAX_COMBINATIONS {
-        let reason = UncheckedValues::TooManyCombinations { limit: MAX_COMBINATIONS };
-        checker.omissions.add(OmissionKind::Values, reason, block.label().map(str::to_owned));
-    } else if let Some(expected) = fault_of_names(name, combinations(keys)) {
-        checker.report(name, invalid_value::expected(name.span(), "name", &expected));
+        _ => None,
     }
 }
 
-/// Returns all ways to choose one element from the list of each key.
-fn combinations(keys: &[Field]) -> Vec<Combination<'_>> {
-    let mut all = vec![Combination::default()];
-    for key in keys {
-        let mut longer = Vec::new();
-        for Combination(others) in &all {
-            for value in key.of.parts() {
-                longer.push(Combination([&others[..], &[(&*key.name, value)]].concat()));
-            }
-        }
-        all = longer;
+/// Returns the text of a part of a template, or an empty string if the text can vary.
+fn fixed_text(part: &Part<'_>) -> String {
+    match part {
+        // The tree of a string in JSON ends with a line break that the string does not have.
+        Part::Literal(text) if !has_placeholder(text) => text.trim_end_matches('\n').to_owned(),
+        _ => String::new(),
     }
-    all
-}
-
-/// Returns what the attribute `name` should be, if one of its values is invalid or repeats.
-fn fault_of_names(name: Item<'_>, combinations: Vec<Combination<'_>>) -> Option<String> {
-    let mut seen = HashSet::default();
-    for mut combination in combinations {
-        let value = infer_attribute(&mut combination, name.node)?.of;
-        if !value.text().is_none_or(|text| known_parts(text).all(is_valid_name)) {
-            let found = value.as_str().map(|text| format!(", found `{text}`")).unwrap_or_default();
-            return Some(format!("{NAME_RULE}{found}"));
-        }
-        if let Some(text) = value.as_str().filter(|text| !seen.insert((*text).to_owned())) {
-            return Some(format!("another name for each combination, found `{text}` twice"));
-        }
-    }
-    None
 }

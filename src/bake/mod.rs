@@ -1,23 +1,24 @@
 //! Build definitions of Docker Bake. With `-f`, any file of the repository can add names.
 
 mod matrix;
-mod others;
+mod other_files;
 mod platforms;
 mod targets;
 mod user_functions;
 
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::Severity;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::Family;
 use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::table_checker::{
-    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, Item, Kind, Mention, Repeats,
-    Rules, Tool, functions,
+    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, Item, Kind, ReferenceForm,
+    RepeatPolicy, Rules, Tool, functions,
 };
 use crate::types::{Problem, Reference, Type};
-use others::{Others, is_default_file};
+use foldhash::HashSet;
+use other_files::{RepositoryNames, are_separate, is_compose_service, is_default_file};
 use std::path::Path;
 use std::sync::LazyLock;
 
@@ -29,27 +30,31 @@ pub(crate) static BAKE: Tool = Tool {
     kinds: &[&VARIABLE, &TARGET, &FUNCTION],
     durations: &[],
     reads_directory: true,
-    rules: &Bake,
+    rules: &BakeRules,
 };
 
+/// Variables, which references name without a root. An attribute at the top level defines one too.
 const VARIABLE: Kind = Kind {
-    root: Some(""),
+    reference: ReferenceForm::Bare,
     definers: &[Definer::label("variable"), Definer::TopLevel],
-    repeats: Repeats::Allowed,
+    repeats: RepeatPolicy::Allowed,
     ..table_checker::VARIABLE
 };
 
 /// Targets and groups, which share their names.
 const TARGET: Kind = Kind::block("target", &[Definer::label("target"), Definer::label("group")]);
 
-const FUNCTION: Kind =
-    Kind { root: None, ..Kind::block("function", &[Definer::label("function")]) };
+/// The functions that `function` blocks define.
+const FUNCTION: Kind = Kind {
+    reference: ReferenceForm::Custom,
+    ..Kind::block("function", &[Definer::label("function")])
+};
 
-struct Bake;
+struct BakeRules;
 
-impl Rules for Bake {
+impl Rules for BakeRules {
     fn is_separate(&self, unit: &Path, path: &Path, _: &ParsedFile) -> bool {
-        others::are_separate(unit, path)
+        are_separate(unit, path)
     }
 
     fn resolve<'a>(
@@ -59,11 +64,13 @@ impl Rules for Bake {
         reference: &Reference<'_>,
         problems: &mut Vec<Problem>,
     ) -> Option<(Type, usize)> {
+        // The parameters of a function and the keys of a matrix hide all other names.
         if user_functions::has_parameter(attribute.top(), reference.root)
-            || may_be_in_matrix(checker, attribute, reference)
+            || matrix::resolve_key(checker, attribute, reference)
         {
             return Some((Type::UNKNOWN, 0));
         }
+
         let is_variable = !checker.names.find(&VARIABLE, reference.root).is_empty();
         match reference.root {
             "target" | "group" if !is_variable || !reference.steps.is_empty() => {
@@ -91,99 +98,103 @@ impl Rules for Bake {
         name: &str,
         files: Files<'_>,
     ) -> bool {
-        (kind.noun == TARGET.noun && others::is_service(parent(item.path()), name, files))
-            || Others::around(item.path(), files).define(item.path(), name)
+        let path = item.path();
+        if *kind == TARGET && is_compose_service(parent(path), name, files) {
+            return true;
+        }
+        RepositoryNames::around(path, files).is_defined_for(path, name)
     }
 
     fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
-        !item.is_block
-            || !is_default_file(item.path())
-            || Others::around(item.path(), files).mention(item.path(), name)
+        // An attribute at the top level, or a file that needs `-f`, may set a variable of any other file.
+        let path = item.path();
+        if !item.is_block || !is_default_file(path) {
+            return true;
+        }
+        RepositoryNames::around(path, files).is_used_with(path, name)
     }
 
     fn check(&self, checker: &mut Checker<'_>) {
-        for block in checker.unit.top_level() {
+        for block in checker.unit.top_level().filter(|item| item.is_block) {
+            if block.body.is_none() {
+                checker.report_unknown_block(block, &names(BAKE.top_level(), true));
+                continue;
+            }
+
             match block.name() {
-                _ if !block.is_block => {}
-                _ if block.body.is_none() => {
-                    checker.unknown_block(block, &names(BAKE.top_level(), true));
-                }
                 "target" | "group" => targets::check(checker, block),
                 "function" => user_functions::check_parameters(checker, block),
                 _ => {}
             }
         }
+
         targets::check_inheritance(checker);
+
         for id in 0..checker.names.definitions.len() {
-            let reason = why_name_is_fixed(checker, checker.defining(id));
+            let reason = why_name_is_fixed(checker, id);
             let definition = &mut checker.names.definitions[id];
             definition.fixed = definition.fixed.or(reason);
         }
     }
 
     fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
-        let called = checker.names.used(&FUNCTION);
-        Box::new(move |item, found| {
-            let Some(item) = item else { return Some(found) };
-            let is_never_evaluated = item.name() == "result"
-                && item.is_in("function")
-                && item.top().label().is_none_or(|function| !called.contains(function));
-            // Bake drops the items that it does not know.
-            let is_dropped = [unknown_attribute::NAME, unknown_block::NAME].contains(&found.lint)
-                && item.key().span == found.span;
-            let may_be_in_other_file = found.lint == unknown_symbol::NAME
-                && found.fix.is_none()
-                && !is_default_file(item.path());
-            Some(found.at_most(Severity::warning_if(
-                is_never_evaluated || is_dropped || may_be_in_other_file,
-            )))
+        let called_functions = checker.names.used(&FUNCTION);
+
+        Box::new(move |item, diagnostic| {
+            let Some(item) = item else { return Some(diagnostic) };
+            let may_be_accepted = may_be_accepted(&diagnostic, item, &called_functions);
+            Some(diagnostic.at_most(Severity::warning_if(may_be_accepted)))
         })
     }
 }
 
-/// Checks whether a reference may be to a key of the matrix of the target around it.
-fn may_be_in_matrix<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
+/// Checks whether Bake may accept a file although it has this diagnostic in `item`.
+fn may_be_accepted(
+    diagnostic: &Diagnostic,
+    item: Item<'_>,
+    called_functions: &HashSet<String>,
 ) -> bool {
-    let Some(matrix) =
-        attribute.top().attribute("matrix").filter(|matrix| matrix.id != attribute.id)
-    else {
-        return false;
-    };
-    let name = reference.root;
-    let matrix = checker.type_of(matrix);
-    if matrix.fields().is_some() {
-        return matrix.field(name).is_some();
-    }
-    let variables = checker.names.find(&VARIABLE, name).to_vec();
-    if !variables.is_empty() {
-        checker.names.uses.push(Mention::new(&VARIABLE, name, attribute, reference.span));
-    }
-    for id in variables {
-        checker.names.definitions[id].fixed =
-            Some("a computed matrix may have a key with the name");
-    }
-    name != "target"
+    // Bake only evaluates the result of a function that is called.
+    let is_never_evaluated = item.name() == "result"
+        && item.is_in("function")
+        && item.top().label().is_none_or(|function| !called_functions.contains(function));
+
+    // Bake drops the items that it does not know.
+    let is_dropped = [unknown_attribute::NAME, unknown_block::NAME].contains(&diagnostic.lint)
+        && item.key().span == diagnostic.span;
+
+    // A file that needs `-f` may be combined with a file that defines the name.
+    let may_be_in_other_file = diagnostic.lint == unknown_symbol::NAME
+        && diagnostic.fix.is_none()
+        && !is_default_file(item.path());
+
+    is_never_evaluated || is_dropped || may_be_in_other_file
 }
 
-/// Returns why the name of a definition has a meaning of its own, if it has.
-fn why_name_is_fixed<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> Option<&'static str> {
-    match (block.name(), block.label()?) {
-        ("variable", _) => {
-            let default =
-                block.attribute("default").map_or(Type::NULL, |default| checker.type_of(default));
-            let is_empty = default.is_null() || default.as_str() == Some("");
-            is_empty.then_some("its value comes from the environment")
-        }
-        ("function", name) => {
-            BAKE.functions.get(name).map(|_| "a built-in function has the same name")
-        }
-        (_, "default") => Some("Bake builds it if no target is given"),
-        _ if block.children().next().is_none() => {
-            Some("another file probably fills the empty target")
-        }
-        _ => None,
+/// Returns the reason why a definition cannot be renamed, if there is one.
+fn why_name_is_fixed(checker: &mut Checker<'_>, id: usize) -> Option<&'static str> {
+    let kind = checker.names.definitions[id].mention.kind;
+    let block = checker.defining(id);
+    let name = block.label()?;
+
+    if *kind == VARIABLE && !has_default(checker, block) {
+        return Some("its value comes from the environment");
     }
+    if *kind == FUNCTION && BAKE.functions.get(name).is_some() {
+        return Some("a built-in function has the same name");
+    }
+    if *kind == TARGET && name == "default" {
+        return Some("Bake builds it if no target is given");
+    }
+    if *kind == TARGET && block.children().next().is_none() {
+        return Some("another file probably fills the empty target");
+    }
+    None
+}
+
+/// Checks whether a variable has a default other than `null` and `""`.
+fn has_default<'a>(checker: &mut Checker<'a>, variable: Item<'a>) -> bool {
+    let Some(default) = variable.attribute("default") else { return false };
+    let value = checker.type_of(default);
+    !value.is_null() && value.as_str() != Some("")
 }

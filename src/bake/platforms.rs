@@ -16,39 +16,50 @@ const ARCHITECTURES: [&str; 21] = [
     "mips64le", "mipsle", "ppc64", "ppc64le", "riscv64", "s390x", "wasm", "wasm32", "x86-64", "x86_64",
 ];
 
+/// Checks the attribute `platforms`. Each string can list several platforms, and gets at most one diagnostic.
 pub(super) fn check<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
     for WrittenString { text, span } in checker.strings(attribute) {
-        let platforms = text.iter().flat_map(|text| text.split(','));
-        if let Some(fault) =
-            platforms.filter(|text| !text.is_empty()).find_map(|text| fault(text, span))
-        {
+        let Some(text) = text else { continue };
+
+        let mut platforms = text.split(',').filter(|platform| !platform.is_empty());
+        if let Some(diagnostic) = platforms.find_map(|platform| check_platform(platform, span)) {
             // Another target or file can replace the value.
-            checker.report(attribute, fault.warning());
+            checker.report(attribute, diagnostic.warning());
         }
     }
 }
 
-fn fault(platform: &str, span: Span) -> Option<Diagnostic> {
+fn check_platform(platform: &str, span: Span) -> Option<Diagnostic> {
     let invalid = || invalid_value::expected(span, "platforms", "a platform such as `linux/amd64`");
-    // A system can have a version in parentheses.
-    let is_valid = |c: char| c.is_ascii_alphanumeric() || "_-.()+".contains(c);
+
     let platform = platform.to_ascii_lowercase();
     let parts: Vec<&str> = platform.split('/').collect();
-    if parts.len() > 3 || parts.iter().any(|part| part.is_empty() || !part.chars().all(is_valid)) {
+    if parts.len() > 3 || !parts.iter().copied().all(is_valid_part) {
         return Some(invalid());
     }
-    // Bake accepts any two names, but no builder has a misspelled one.
-    let typo = |name: &str, known: &[&'static str]| {
-        similar_name(name, known).filter(|_| !known.contains(&name))
-    };
-    let similar = match parts[..] {
+
+    match parts[..] {
+        // Bake accepts any two names, but no builder has a misspelled platform.
         [system, architecture, ..] => {
-            typo(system, &SYSTEMS).or_else(|| typo(architecture, &ARCHITECTURES))
+            let suggestion = correct_typo(system, &SYSTEMS)
+                .or_else(|| correct_typo(architecture, &ARCHITECTURES))?;
+            Some(invalid().help(did_you_mean(suggestion)))
         }
-        _ if platform.contains('-') && !ARCHITECTURES.contains(&&*platform) => {
-            return Some(invalid());
-        }
+        // `linux-amd64` is a mistake, but `x86-64` is an architecture.
+        [name] if name.contains('-') && !ARCHITECTURES.contains(&name) => Some(invalid()),
         _ => None,
-    };
-    similar.map(|similar| invalid().help(did_you_mean(similar)))
+    }
+}
+
+fn is_valid_part(part: &str) -> bool {
+    // A system can have a version in parentheses.
+    !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric() || "_-.()+".contains(c))
+}
+
+/// Returns the valid name that `name` probably means, unless `name` is valid itself.
+fn correct_typo(name: &str, valid_names: &[&'static str]) -> Option<&'static str> {
+    if valid_names.contains(&name) {
+        return None;
+    }
+    similar_name(name, valid_names)
 }

@@ -12,11 +12,11 @@ use crate::types::{Problem, Reference, Type};
 /// Attributes whose elements are strings or objects.
 const LISTS: [&str; 7] = ["attest", "cache-from", "cache-to", "output", "policy", "secret", "ssh"];
 
+/// The description of the names that [`is_valid_name`] accepts.
 pub(super) const NAME_RULE: &str = "only letters, digits, `_` and `-`";
 
-pub(super) fn is_valid_name(name: &str) -> bool {
-    name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'))
-}
+/// The GitHub action of this name writes its target to a file of its own.
+const METADATA_ACTION: &str = "docker-metadata-action";
 
 /// Checks a `target` or a `group` block.
 pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
@@ -24,14 +24,16 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
         && !is_valid_name(&label.text)
         && !has_placeholder(&label.text)
     {
-        let reason = &format!("{NAME_RULE} are allowed");
-        checker.report_structure(block, invalid_label::invalid_name(label, block.name(), reason));
+        let reason = format!("{NAME_RULE} are allowed");
+        checker.report_structure(block, invalid_label::invalid_name(label, block.name(), &reason));
     }
+
     matrix::check(checker, block);
+
     for attribute in block.children().filter(|item| item.rules.is_some()) {
         match attribute.name() {
-            "targets" | "inherits" => check_names(checker, attribute, ""),
-            "contexts" => check_names(checker, attribute, "target:"),
+            "targets" | "inherits" => check_target_list(checker, attribute),
+            "contexts" => check_contexts(checker, attribute),
             "platforms" => platforms::check(checker, attribute),
             name if LISTS.contains(&name) => {
                 checker.expect_kind(attribute, Type::is_sequence, "a list");
@@ -41,44 +43,71 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
     }
 }
 
-/// Reports the cycles of `inherits`, which Bake accepts.
-pub(super) fn check_inheritance(checker: &mut Checker<'_>) {
-    let mut parents = vec![Vec::new(); checker.names.definitions.len()];
-    for (id, own) in parents.iter_mut().enumerate() {
-        let Some(inherits) = checker.defining(id).attribute("inherits") else { continue };
-        for WrittenString { text, span } in checker.strings(inherits) {
-            own.extend(
-                text.and_then(|name| checker.definition(&TARGET, &name, inherits.file))
-                    .map(|id| (id, span)),
-            );
+pub(super) fn is_valid_name(name: &str) -> bool {
+    name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'))
+}
+
+/// Checks the names in `targets = ["app", "db"]` or `inherits = ["base"]`.
+fn check_target_list<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
+    for string in checker.strings(attribute) {
+        let Some(name) = exact_text(&string) else {
+            checker.names.add_computed(&TARGET, attribute.file, string.span);
+            continue;
+        };
+
+        if let Some(diagnostic) = add_use(checker, attribute, name, string.span) {
+            checker.report(attribute, diagnostic);
         }
-    }
-    for cycle in find_cycles(0..parents.len(), |id| parents[id].iter().copied()) {
-        let address = |id: &usize| checker.names.definitions[*id].mention.address();
-        let addresses: Vec<_> = cycle.vertices.iter().map(address).collect();
-        checker.report(
-            checker.defining(cycle.vertices[0]),
-            reference_cycle::cycle(cycle.edge, &addresses).warning(),
-        );
     }
 }
 
-/// Checks the strings of an attribute that name a target after `prefix`.
-fn check_names<'a>(checker: &mut Checker<'a>, attribute: Item<'a>, prefix: &str) {
-    for WrittenString { text, span } in checker.strings(attribute) {
-        let Some(text) = text.filter(|text| !text.contains(['*', '?'])) else {
-            checker.names.add_computed(&TARGET, attribute.file, span);
+/// Checks the names in `contexts = { base = "target:base" }`, which the target depends on.
+fn check_contexts<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
+    for string in checker.strings(attribute) {
+        let Some(context) = exact_text(&string) else {
+            checker.names.add_computed(&TARGET, attribute.file, string.span);
             continue;
         };
-        let Some(name) = text.strip_prefix(prefix) else { continue };
-        if let Some(unknown) = add_use(checker, attribute, name, span) {
-            checker.report(attribute, unknown);
-        } else if !prefix.is_empty()
-            && let Some(id) = checker.definition(&TARGET, name, attribute.file)
-        {
-            checker.add_dependency(attribute, id, span);
+        let Some(name) = context.strip_prefix("target:") else { continue };
+
+        if let Some(diagnostic) = add_use(checker, attribute, name, string.span) {
+            checker.report(attribute, diagnostic);
+        } else if let Some(id) = checker.definition(&TARGET, name, attribute.file) {
+            checker.add_dependency(attribute, id, string.span);
         }
     }
+}
+
+/// Returns the text of a string if it is known and has no wildcard.
+fn exact_text(string: &WrittenString) -> Option<&str> {
+    string.text.as_deref().filter(|text| !text.contains(['*', '?']))
+}
+
+/// Reports the cycles of `inherits`. They are warnings, since Bake accepts them.
+pub(super) fn check_inheritance(checker: &mut Checker<'_>) {
+    let ids = 0..checker.names.definitions.len();
+    let parents: Vec<_> = ids.clone().map(|id| inherited_targets(checker, id)).collect();
+
+    for cycle in find_cycles(ids, |id| parents[id].iter().copied()) {
+        let addresses = checker.names.addresses(&cycle.vertices);
+        let diagnostic = reference_cycle::cycle(cycle.edge, &addresses);
+        checker.report(checker.defining(cycle.vertices[0]), diagnostic.warning());
+    }
+}
+
+/// Returns the definitions that a definition inherits from, each with the span of its name in `inherits`.
+fn inherited_targets(checker: &mut Checker<'_>, id: usize) -> Vec<(usize, Span)> {
+    let Some(inherits) = checker.defining(id).attribute("inherits") else { return Vec::new() };
+
+    let mut parents = Vec::new();
+    for WrittenString { text, span } in checker.strings(inherits) {
+        if let Some(name) = text
+            && let Some(parent) = checker.definition(&TARGET, &name, inherits.file)
+        {
+            parents.push((parent, span));
+        }
+    }
+    parents
 }
 
 /// Checks a reference such as `target.app.tags`.
@@ -88,30 +117,33 @@ pub(super) fn check_reference<'a>(
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
 ) {
-    let target = named_step(reference, 0);
-    let selected = target.and(named_step(reference, 1));
-    if let Some(target) = target {
-        problems.extend(add_use(checker, attribute, target.name, target.span).map(failure));
+    // target[key]
+    let Some(target) = named_step(reference, 0) else {
+        checker.names.add_computed(&TARGET, attribute.file, reference.span);
+        return;
+    };
+
+    if let Some(diagnostic) = add_use(checker, attribute, target.name, target.span) {
+        problems.push(failure(diagnostic));
     }
-    if let Some((target, selected)) = target.zip(selected)
+
+    let selected = named_step(reference, 1);
+    if let Some(selected) = selected
         && let Some(id) = checker.definition(&TARGET, target.name, attribute.file)
         && let Some(body) = checker.defining(id).body
-        && let known = names(BAKE.body(body), false)
-        && !known.contains(&selected.name)
     {
-        let unknown = unknown_attribute::of_object(selected.span, selected.name, &known);
-        problems.push(failure(error_if_typo(unknown)));
+        let attribute_names = names(BAKE.body(body), false);
+        if !attribute_names.contains(&selected.name) {
+            let diagnostic =
+                unknown_attribute::of_object(selected.span, selected.name, &attribute_names);
+            problems.push(failure(error_if_typo(diagnostic)));
+        }
     }
-    // The name of the target becomes a value.
+
+    // With `target.app` or `target.app.name`, the name of the target becomes a value.
     if selected.is_none_or(|selected| selected.name == "name") {
         checker.names.add_computed(&TARGET, attribute.file, reference.span);
     }
-}
-
-/// Other files and versions can have more names, so only one with a similar name is certainly wrong.
-fn error_if_typo(unknown: Diagnostic) -> Diagnostic {
-    let severity = Severity::error_if(unknown.fix.is_some());
-    unknown.at_most(severity)
 }
 
 /// Records a use of a target. Returns a diagnostic if nothing defines it.
@@ -121,23 +153,16 @@ fn add_use<'a>(
     name: &str,
     span: Span,
 ) -> Option<Diagnostic> {
-    let unknown = checker.add_use(&TARGET, name, attribute, span)?;
-    let find_templates =
-        || checker.unit.top_level().filter_map(|block| block.attribute("name")).collect();
-    let templates = checker.name_templates.get_or_insert_with(find_templates);
-    let is_from_matrix = templates.iter().any(|template| may_produce(*template, name));
-    // The GitHub action of this name writes the target to a file of its own.
-    (name != "docker-metadata-action" && !is_from_matrix).then(|| error_if_typo(unknown))
+    let diagnostic = checker.add_use(&TARGET, name, attribute, span)?;
+    if name == METADATA_ACTION || matrix::may_produce(checker, name) {
+        return None;
+    }
+    Some(error_if_typo(diagnostic))
 }
 
-/// Checks whether the `name` of a matrix may produce a target, whose name starts and ends like it.
-fn may_produce(template: Item<'_>, target: &str) -> bool {
-    let written = template.node.text(template.span());
-    let Some(text) = written.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) else {
-        return true;
-    };
-    let start = text.split(['$', '%']).next().unwrap_or_default();
-    let end = text.rsplit('}').next().unwrap_or_default();
-    (target.starts_with(start) && target.ends_with(end))
-        || template.node.tree().is_some_and(|tree| tree.expression().is_conditional())
+/// Makes the diagnostic of an unknown name a warning, unless it suggests a similar name. Other files and
+/// versions can have more names, so only a typo is certainly wrong.
+fn error_if_typo(diagnostic: Diagnostic) -> Diagnostic {
+    let severity = Severity::error_if(diagnostic.fix.is_some());
+    diagnostic.at_most(severity)
 }

@@ -1,4 +1,11 @@
 //! The functions that `function` blocks define.
+//!
+//! ```hcl
+//! function "tag" {
+//!   params = [name, version]
+//!   result = "${name}:${version}"
+//! }
+//! ```
 
 use super::{BAKE, FUNCTION};
 use crate::messages::{invalid_call, unknown_function};
@@ -6,30 +13,37 @@ use crate::span::Span;
 use crate::table_checker::{Call, Checker, Item, failure};
 use crate::types::Problem;
 
-/// Returns the names in an attribute of a function, as they are written.
-fn written_names<'a>(function: Item<'a>, attribute: &str) -> Vec<&'a str> {
-    let Some(attribute) = function.attribute(attribute) else { return Vec::new() };
-    let names = attribute.node.elements().unwrap_or_else(|| Vec::from_iter(attribute.value()));
-    names.iter().map(|name| function.node.text(name.span())).collect()
-}
+/// The attributes of a function that declare parameters.
+const PARAMETER_ATTRIBUTES: [&str; 3] = ["params", "variadic_params", "variadic_param"];
 
-pub(super) fn has_parameter(block: Item<'_>, name: &str) -> bool {
-    let attributes = ["params", "variadic_params", "variadic_param"].into_iter();
-    let mut parameters = attributes.flat_map(|attribute| written_names(block, attribute));
-    parameters.any(|parameter| parameter.trim_matches('"') == name)
-}
-
+/// Reports quoted parameters, as in `params = ["name"]`. Only JSON needs the quotes.
 pub(super) fn check_parameters<'a>(checker: &mut Checker<'a>, function: Item<'a>) {
-    let has_quotes = written_names(function, "params").iter().any(|name| name.starts_with('"'));
-    if has_quotes
-        && !function.node.is_json()
-        && let Some(list) = function.attribute("params")
-    {
-        checker.report_invalid(list, "names without quotes");
+    let Some(params) = function.attribute("params") else { return };
+    if function.node.is_json() {
+        return;
+    }
+
+    if parameters_in(params).iter().any(|parameter| parameter.starts_with('"')) {
+        checker.report_invalid(params, "names without quotes");
     }
 }
 
-/// Checks a call. Returns whether the table of built-in functions does not apply.
+/// Checks whether a block is a function with a parameter of this name.
+pub(super) fn has_parameter(block: Item<'_>, name: &str) -> bool {
+    PARAMETER_ATTRIBUTES
+        .iter()
+        .filter_map(|attribute| block.attribute(attribute))
+        .flat_map(parameters_in)
+        .any(|parameter| parameter.trim_matches('"') == name)
+}
+
+/// Returns the code of each parameter in an attribute, which has a list of names or a single name.
+fn parameters_in(attribute: Item<'_>) -> Vec<&str> {
+    let values = attribute.node.elements().unwrap_or_else(|| Vec::from_iter(attribute.value()));
+    values.iter().map(|value| attribute.node.text(value.span())).collect()
+}
+
+/// Checks a call. Returns `true` if the call must not be checked against the table of built-in functions.
 pub(super) fn check_call<'a>(
     checker: &mut Checker<'a>,
     call: Call<'_, 'a>,
@@ -37,18 +51,22 @@ pub(super) fn check_call<'a>(
 ) -> bool {
     let name = call.function();
     if BAKE.functions.get(name).is_some() {
-        // If a block defines it too, the version decides which one applies.
+        // If a block defines the function too, the version of Bake decides which definition applies.
         return !checker.names.find(&FUNCTION, name).is_empty();
     }
+
     let name_span = Span::new(0, name.len()).shifted(call.span.start);
     let is_undefined = checker.add_use(&FUNCTION, name, call.attribute, name_span).is_some();
     if is_undefined {
-        let suggestion = checker.searches.similar_name(name, checker.names.defined(&FUNCTION));
-        if suggestion.is_some() {
-            problems.push(failure(unknown_function::unknown(name_span, name, suggestion)));
-        }
-        return suggestion.is_some();
+        // Without a similar `function` block, inference reports the call against the built-in functions.
+        let user_functions = checker.names.defined(&FUNCTION);
+        let Some(suggestion) = checker.searches.similar_name(name, user_functions) else {
+            return false;
+        };
+        problems.push(failure(unknown_function::unknown(name_span, name, Some(suggestion))));
+        return true;
     }
+
     if let Some(id) = checker.definition(&FUNCTION, name, call.attribute.file) {
         problems.extend(check_argument_count(call, checker.defining(id)));
     }
@@ -56,23 +74,23 @@ pub(super) fn check_call<'a>(
 }
 
 fn check_argument_count(call: Call<'_, '_>, function: Item<'_>) -> Option<Problem> {
+    // The number of arguments in `tag(arguments...)` is not known.
     let arguments = &call.expression.args;
-    if arguments.expand_final() || function.attribute("params").is_none() {
+    if arguments.expand_final() {
         return None;
     }
-    let parameters = written_names(function, "params");
+
+    let parameters = parameters_in(function.attribute("params")?);
     let is_variadic = function.children().any(|item| item.name().starts_with("variadic"));
-    let least = parameters.len();
-    let most = (!is_variadic).then_some(least);
-    if arguments.len() == least || (is_variadic && arguments.len() > least) {
+    let min = parameters.len();
+    let max = if is_variadic { None } else { Some(min) };
+    if arguments.len() >= min && max.is_none_or(|max| arguments.len() <= max) {
         return None;
     }
-    let signature = format!("{}({})", call.function(), parameters.join(", "));
-    Some(failure(invalid_call::argument_count(
-        call.span,
-        call.function(),
-        &signature,
-        (least, most),
-        arguments.len(),
-    )))
+
+    let name = call.function();
+    let signature = format!("{name}({})", parameters.join(", "));
+    let diagnostic =
+        invalid_call::argument_count(call.span, name, &signature, (min, max), arguments.len());
+    Some(failure(diagnostic))
 }

@@ -1,9 +1,9 @@
-//! Job specifications of Nomad. What only a server rejects is a warning.
+//! Job specifications of Nomad. A mistake that only a server rejects is a warning.
 
 mod groups;
 
 use crate::db::ParsedFile;
-use crate::diagnostic::Severity;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::{Family, FileType};
 use crate::messages::{
     duplicate_block, duplicate_labels, invalid_type, missing_attribute, non_constant_value,
@@ -13,8 +13,8 @@ use crate::schema::built_in::BuiltIn;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::table_checker::{
-    COMMON_FUNCTIONS, Call, Checker, DiagnosticFilter, Item, LOCAL, Rules, Tool, VARIABLE, failure,
-    functions, is_default,
+    COMMON_FUNCTIONS, Call, Checker, DiagnosticFilter, DuplicateScope, Item, LOCAL, Rules, Tool,
+    VARIABLE, failure, functions, is_default,
 };
 use crate::types::{Collection, Problem, Reference, Type};
 use std::path::Path;
@@ -51,29 +51,34 @@ pub(crate) static NOMAD: Tool = Tool {
         "ttl",
     ],
     reads_directory: false,
-    rules: &Nomad,
+    rules: &NomadRules,
 };
 
-/// The lints for what `nomad job validate` leaves to a server.
+/// The usual types of blocks in a file with a job, or with a part of a job.
+const JOB_BLOCKS: [&str; 5] = ["job", "group", "task", "variable", "locals"];
+
+/// The lints for the mistakes that `nomad job validate` leaves to a server.
 const CHECKED_BY_SERVER: [&str; 3] =
     [value_not_permitted::NAME, out_of_bounds::NAME, duplicate_labels::NAME];
 
-struct Nomad;
+struct NomadRules;
 
-impl Rules for Nomad {
-    /// Agents, volumes and values of variables use the same extensions, and other programs have jobs.
+impl Rules for NomadRules {
+    /// Agents, volumes and variable files use the same extensions as jobs, and other programs have `job` blocks too.
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
         let Some(document) = file.document() else { return false };
         let mut blocks = document.top_level().iter().filter(|item| item.is_block());
+
+        // If only the content has suggested Nomad, the file needs an item that is typical of a job.
         if FileType::of(path) != file.file_type {
             let is_part_of_job =
                 |item: Node<'_>| matches!(&*item.name(), "group" | "task" | "datacenters");
             return blocks.any(|block| block.items().iter().any(is_part_of_job));
         }
-        // Nothing but a first word may have been typed yet.
+
+        // In a new file, the user may only have typed the first word.
         let is_new = file.text.trim().chars().all(char::is_alphabetic);
-        let known = ["job", "group", "task", "variable", "locals"];
-        is_new || blocks.any(|block| similar_name(&block.name(), &known).is_some())
+        is_new || blocks.any(|block| similar_name(&block.name(), &JOB_BLOCKS).is_some())
     }
 
     fn resolve<'a>(
@@ -86,31 +91,39 @@ impl Rules for Nomad {
         if is_default(attribute) {
             return Some(checker.resolve_in_default(attribute, reference, problems));
         }
-        // Other names stay in the job as text.
-        (!matches!(reference.root, "var" | "local")).then_some((Type::UNKNOWN, 0))
+
+        match reference.root {
+            "var" | "local" => None,
+            // Other names, such as `${NOMAD_PORT_http}`, stay in the job as text.
+            _ => Some((Type::UNKNOWN, 0)),
+        }
     }
 
+    /// A default cannot call any function.
     fn call<'a>(
         &self,
         _: &mut Checker<'a>,
         call: Call<'_, 'a>,
         problems: &mut Vec<Problem>,
     ) -> bool {
-        let is_in_default = is_default(call.attribute);
-        if is_in_default {
-            let name = call.attribute.name();
-            problems.push(failure(non_constant_value::not_constant(call.span, name, true)));
+        if !is_default(call.attribute) {
+            return false;
         }
-        is_in_default
+
+        let name = call.attribute.name();
+        problems.push(failure(non_constant_value::not_constant(call.span, name, true)));
+        true
     }
 
     fn check(&self, checker: &mut Checker<'_>) {
-        checker.check_duplicates(false);
+        checker.check_duplicates(DuplicateScope::File);
         checker.require_sentences();
         checker.reject_optional(invalid_type::no_optional);
+
         for group in checker.unit.select("job.group") {
             groups::check(checker, group);
         }
+
         for block in checker.unit.all().filter(|item| item.body.is_some()) {
             match block.name() {
                 "env" | "meta" | "canary_meta" | "tagged_addresses" | "options" | "headers" => {
@@ -125,38 +138,44 @@ impl Rules for Nomad {
     }
 
     fn diagnostic_filter<'a>(&self, _: &Checker<'a>) -> DiagnosticFilter<'a> {
-        Box::new(|item, found| {
-            // An empty string selects the default.
-            let is_empty_string = item.is_some_and(|item| item.node.text(found.span) == "\"\"");
-            if found.lint == value_not_permitted::NAME && is_empty_string {
-                return None;
-            }
-            let is_incomplete_task = found.lint == missing_attribute::NAME
-                && item.is_some_and(|block| {
-                    matches!(block.name(), "task" | "template") && block.span() == found.span
-                });
-            let severity =
-                Severity::warning_if(is_incomplete_task || CHECKED_BY_SERVER.contains(&found.lint));
-            Some(found.at_most(severity))
-        })
+        Box::new(filter_diagnostic)
     }
 }
 
-/// Checks a block that stands for a map with values of the type `of`.
-fn check_map<'a>(checker: &mut Checker<'a>, block: Item<'a>, of: &Type) {
-    for entry in block.children() {
-        checker.expect(entry, of);
+/// Drops a diagnostic if Nomad accepts the code, and makes it a warning if only a server rejects the code.
+fn filter_diagnostic(item: Option<Item<'_>>, diagnostic: Diagnostic) -> Option<Diagnostic> {
+    // An empty string selects the default.
+    if diagnostic.lint == value_not_permitted::NAME
+        && item.is_some_and(|item| item.node.text(diagnostic.span) == "\"\"")
+    {
+        return None;
     }
+
+    let is_incomplete_task = diagnostic.lint == missing_attribute::NAME
+        && item.is_some_and(|block| {
+            matches!(block.name(), "task" | "template") && block.span() == diagnostic.span
+        });
+    let is_left_to_server = is_incomplete_task || CHECKED_BY_SERVER.contains(&diagnostic.lint);
+    Some(diagnostic.at_most(Severity::warning_if(is_left_to_server)))
+}
+
+/// Checks a block that stands for a map, such as `env { PORT = 80 }`.
+fn check_map<'a>(checker: &mut Checker<'a>, block: Item<'a>, element_type: &Type) {
+    for entry in block.children() {
+        checker.expect(entry, element_type);
+    }
+
+    // Some maps can also be written as an attribute, such as `env = { … }`, but not in both forms at once.
     if let Some(parent) = block.parent()
         && let Some(attribute) = parent.attribute(block.name())
         && attribute.rules.is_some()
     {
-        let found = duplicate_block::duplicate(
+        let diagnostic = duplicate_block::duplicate(
             block.name(),
             Some(parent.name()),
             attribute.key().span,
             block.span(),
         );
-        checker.report_structure(block, found);
+        checker.report_structure(block, diagnostic);
     }
 }

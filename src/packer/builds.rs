@@ -1,9 +1,24 @@
 //! The sources that builds and their steps name.
+//!
+//! ```hcl
+//! build {
+//!   sources = ["source.docker.web"]
+//!
+//!   source "docker.db" {
+//!     name = "test" # the source is `docker.test` in this build
+//!   }
+//!
+//!   provisioner "shell" {
+//!     only = ["docker.test"]
+//!   }
+//! }
+//! ```
 
 use super::{SOURCE, components};
 use crate::messages::{conflicting_attributes, missing_attribute};
 use crate::table_checker::{Checker, Item, WrittenString, unknown_name};
 
+/// The paths of the steps in a `build` block.
 const STEPS: [&str; 4] = [
     "provisioner",
     "error-cleanup-provisioner",
@@ -11,34 +26,44 @@ const STEPS: [&str; 4] = [
     "post-processors.post-processor",
 ];
 
+/// The paths of the attributes that name a bucket in HCP Packer.
+const BUCKET_NAMES: [&str; 2] =
+    ["hcp_packer_registry.bucket_name", "build.hcp_packer_registry.bucket_name"];
+
+/// Checks a `build` block.
 pub(super) fn check<'a>(checker: &mut Checker<'a>, build: Item<'a>) {
     let sources = check_sources(checker, build);
     if sources.as_ref().is_some_and(Vec::is_empty) {
         let example = "sources = [\"source.TYPE.NAME\"]";
-        checker.report_structure(
-            build,
-            missing_attribute::missing(build.span(), "sources", Some("build"), example),
-        );
+        let diagnostic =
+            missing_attribute::missing(build.span(), "sources", Some("build"), example);
+        checker.report_structure(build, diagnostic);
     }
+
     for step in STEPS.iter().flat_map(|path| build.select(path)) {
         check_filters(checker, step, sources.as_deref());
         components::check(checker, step);
     }
 }
 
-/// Checks the sources of a build. Returns their names in it, if all are known.
+/// Checks the sources of a build. Returns the names that they have in the build, if all names are known.
 fn check_sources<'a>(checker: &mut Checker<'a>, build: Item<'a>) -> Option<Vec<String>> {
     let mut names = Vec::new();
+
     if let Some(list) = build.attribute("sources") {
         for address in checker.strings(list) {
             names.push(check_source(checker, list, address));
         }
     }
+
     for block in build.select("source") {
-        let span = block.labels().first().map_or(block.span(), |label| label.span);
-        let address = WrittenString { text: block.label().map(str::to_owned), span };
-        names.push(check_source(checker, block, address));
+        let name = block.labels().first().and_then(|label| {
+            let address = WrittenString { text: Some(label.text.to_string()), span: label.span };
+            check_source(checker, block, address)
+        });
+        names.push(name);
     }
+
     names.into_iter().collect()
 }
 
@@ -49,55 +74,87 @@ fn check_source<'a>(
     address: WrittenString,
 ) -> Option<String> {
     let text = address.text?;
-    // The first of three parts is ignored.
+
+    // The first of three parts is ignored: `source.docker.web` is `docker.web`.
     let name = match text.split_once('.') {
         Some((_, rest)) if rest.contains('.') => rest,
         _ => &text,
     };
-    if let Some(unknown) = checker.add_use(&SOURCE, name, item, address.span) {
-        checker.report(item, unknown);
+    if let Some(diagnostic) = checker.add_use(&SOURCE, name, item, address.span) {
+        checker.report(item, diagnostic);
         return None;
     }
+
     let Some(new_name) = item.attribute("name") else { return Some(name.to_owned()) };
-    Some(format!("{}.{}", name.split('.').next()?, checker.type_of(new_name).as_str()?))
+    let source_type = name.split('.').next()?;
+    Some(format!("{source_type}.{}", checker.type_of(new_name).as_str()?))
 }
 
-/// Checks `only` and `except`, whose entries Packer ignores if they match nothing.
+/// Checks the attributes `only` and `except` of a step. `sources` has the names in its build, if they are known.
 fn check_filters<'a>(checker: &mut Checker<'a>, step: Item<'a>, sources: Option<&[String]>) {
-    let mut lists: Vec<_> =
-        ["only", "except"].iter().filter_map(|name| step.attribute(name)).collect();
-    lists.retain(|list| checker.type_of(*list).items().is_some_and(|items| !items.is_empty()));
-    if let [only, except] = lists[..] {
+    let only = non_empty_list(checker, step, "only");
+    let except = non_empty_list(checker, step, "except");
+    if let Some(only) = only
+        && let Some(except) = except
+    {
         checker.report_structure(step, conflicting_attributes::conflict(only.key(), except.key()));
     }
+
     let Some(sources) = sources else { return };
-    for list in lists {
-        for WrittenString { text, span } in checker.strings(list) {
-            let Some(name) = text.filter(|name| !sources.contains(name)) else { continue };
-            // Builds often share steps that mention the sources of each other.
-            let is_undefined = checker.add_use(&SOURCE, &name, list, span).is_some();
-            if is_undefined {
-                let mut known = sources.iter().map(String::as_str);
-                let similar = checker.searches.similar_name(&name, known.clone());
-                let has_same_end =
-                    |source: &&str| name.ends_with(source) || source.ends_with(&name);
-                let suggestion = similar.or_else(|| known.find(has_same_end));
-                checker.report(
-                    list,
-                    unknown_name(list, span, SOURCE.noun, &name, suggestion).warning(),
-                );
-            }
+    for filter in [only, except].into_iter().flatten() {
+        check_filter_entries(checker, filter, sources);
+    }
+}
+
+/// Returns an attribute of a block if its value is certainly a list with elements.
+fn non_empty_list<'a>(checker: &mut Checker<'a>, block: Item<'a>, name: &str) -> Option<Item<'a>> {
+    let attribute = block.attribute(name)?;
+    if checker.type_of(attribute).items()?.is_empty() {
+        return None;
+    }
+    Some(attribute)
+}
+
+/// Reports the entries of `only` or `except` that name no source. They are warnings, since Packer ignores them.
+fn check_filter_entries<'a>(checker: &mut Checker<'a>, filter: Item<'a>, sources: &[String]) {
+    for WrittenString { text, span } in checker.strings(filter) {
+        let Some(name) = text else { continue };
+        if sources.contains(&name) {
+            continue;
+        }
+
+        // Builds often share steps that mention the sources of each other.
+        let is_defined = checker.add_use(&SOURCE, &name, filter, span).is_none();
+        if is_defined {
+            continue;
+        }
+
+        // `web` and `source.docker.web` both probably mean `docker.web`.
+        let has_same_end = |source: &&str| name.ends_with(source) || source.ends_with(&name);
+        let mut candidates = sources.iter().map(String::as_str);
+        let suggestion = checker
+            .searches
+            .similar_name(&name, candidates.clone())
+            .or_else(|| candidates.find(has_same_end));
+
+        let diagnostic = unknown_name(filter, span, SOURCE.noun, &name, suggestion);
+        checker.report(filter, diagnostic.warning());
+    }
+}
+
+/// Checks the names of the buckets in HCP Packer.
+pub(super) fn check_bucket_names(checker: &mut Checker<'_>) {
+    let unit = checker.unit;
+    for attribute in BUCKET_NAMES.iter().flat_map(|path| unit.select(path)) {
+        if let Some(name) = checker.type_of(attribute).as_str()
+            && !name.is_empty()
+            && !is_valid_bucket_name(name)
+        {
+            checker.report_invalid(attribute, "3 to 36 letters, digits and `-`");
         }
     }
 }
 
-/// Checks the name of a bucket in HCP Packer.
-pub(super) fn check_bucket<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
-    let is_valid = |name: &str| {
-        (3..=36).contains(&name.len())
-            && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
-    };
-    if checker.type_of(attribute).as_str().is_some_and(|name| !name.is_empty() && !is_valid(name)) {
-        checker.report_invalid(attribute, "3 to 36 letters, digits and `-`");
-    }
+fn is_valid_bucket_name(name: &str) -> bool {
+    (3..=36).contains(&name.len()) && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
 }

@@ -3,7 +3,7 @@
 mod builds;
 mod components;
 mod requirements;
-mod values;
+mod variable_files;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Severity;
@@ -16,8 +16,8 @@ use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::table_checker::{
-    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, Item, Kind, Repeats, Rules,
-    Tool, VARIABLE, failure, functions, is_default, object,
+    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, DuplicateScope, Item, Kind,
+    ReferenceForm, RepeatPolicy, Rules, Tool, VARIABLE, failure, functions, is_default, object,
 };
 use crate::types::{Problem, Reference, Type};
 use crate::version::Release;
@@ -33,39 +33,42 @@ pub(crate) static PACKER: Tool = Tool {
     kinds: &[&VARIABLE, &LOCAL, &DATA, &SOURCE],
     durations: &["pause_before", "timeout"],
     reads_directory: true,
-    rules: &Packer,
+    rules: &PackerRules,
 };
 
 /// The release that the tables describe.
 const NEWEST: Release = Release::new(1, 16);
 
+/// Local values, which a `local` block can define too.
 const LOCAL: Kind = Kind {
     definers: &[Definer::label("local"), Definer::Attributes { block_type: "locals" }],
-    repeats: Repeats::Rejected,
+    repeats: RepeatPolicy::Rejected,
     ..table_checker::LOCAL
 };
 
+/// Data sources, such as `data "http" "ip"`.
 const DATA: Kind = Kind {
     noun: "data source",
-    root: Some("data"),
+    reference: ReferenceForm::Root("data"),
     definers: &[Definer::Labels { block_type: "data", count: 2 }],
     is_value: false,
     ..LOCAL
 };
 
+/// Sources, such as `source "docker" "web"`. Builds refer to them in strings.
 const SOURCE: Kind = Kind {
     noun: "source",
-    root: None,
+    reference: ReferenceForm::Custom,
     definers: &[Definer::Labels { block_type: "source", count: 2 }],
     fixed: Some("builders name their results after the source"),
     ..DATA
 };
 
-struct Packer;
+struct PackerRules;
 
-impl Rules for Packer {
+impl Rules for PackerRules {
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
-        !values::has_values(path, file)
+        !variable_files::is_variable_file(path, file)
     }
 
     fn resolve<'a>(
@@ -78,9 +81,11 @@ impl Rules for Packer {
         if is_default(attribute) {
             return Some(checker.resolve_in_default(attribute, reference, problems));
         }
-        let of = match reference.root {
+
+        let value = match reference.root {
             "path" => object(&["cwd", "root"], &Type::STRING),
             "source" => object(&["name", "type"], &Type::STRING),
+            // Only the dependency is recorded here. The table checker resolves the reference.
             "data" => {
                 let name = format!("{}.{}", reference.name(0)?, reference.name(1)?);
                 let id = checker.definition(&DATA, &name, attribute.file)?;
@@ -93,7 +98,7 @@ impl Rules for Packer {
             "build" | "packer" => Type::UNKNOWN,
             _ => return None,
         };
-        Some((of, 0))
+        Some((value, 0))
     }
 
     /// A default can call `env` and nothing else, and no other value can call it.
@@ -104,15 +109,18 @@ impl Rules for Packer {
         problems: &mut Vec<Problem>,
     ) -> bool {
         let is_env = call.function() == "env";
-        if is_env == is_default(call.attribute) {
+        let is_allowed = is_env == is_default(call.attribute);
+        if is_allowed {
             return false;
         }
-        problems.push(failure(if is_env {
+
+        let diagnostic = if is_env {
             unknown_function::unknown(call.span, "env", None)
                 .help("`env` only exists in the default of a variable")
         } else {
             non_constant_value::not_constant(call.span, call.attribute.name(), true)
-        }));
+        };
+        problems.push(failure(diagnostic));
         true
     }
 
@@ -137,33 +145,33 @@ impl Rules for Packer {
     }
 
     fn check(&self, checker: &mut Checker<'_>) {
-        let builds = checker.unit.select("build");
+        let unit = checker.unit;
+        let builds = unit.select("build");
         let files_with_builds: HashSet<_> = builds.iter().map(|build| build.file).collect();
+
         // Several templates in a directory can be run one by one.
-        checker.check_duplicates(files_with_builds.len() == 1);
+        let is_one_template = files_with_builds.len() == 1;
+        let scope = if is_one_template { DuplicateScope::Unit } else { DuplicateScope::File };
+        checker.check_duplicates(scope);
         checker.require_sentences();
+
         for build in builds.into_iter().filter(|build| build.is_block) {
             builds::check(checker, build);
         }
-        for block in
-            checker.unit.top_level().filter(|item| matches!(item.name(), "data" | "source"))
-        {
+        for block in unit.top_level().filter(|item| matches!(item.name(), "data" | "source")) {
             components::check(checker, block);
         }
-        for path in ["hcp_packer_registry.bucket_name", "build.hcp_packer_registry.bucket_name"] {
-            for attribute in checker.unit.select(path) {
-                builds::check_bucket(checker, attribute);
-            }
-        }
+        builds::check_bucket_names(checker);
         requirements::check(checker);
+
         if files_with_builds.is_empty() {
-            // These files are parts that a script puts together.
+            // These files are parts that a script puts together, and the other parts may use any name.
             for kind in PACKER.kinds {
                 checker.names.add_computed(kind, FileId::FIRST, Span::default());
             }
-        } else if checker.unit.is_complete {
-            for file in FileId::all(checker.unit.paths.len()) {
-                values::check(checker, file);
+        } else if unit.is_complete {
+            for file in FileId::all(unit.paths.len()) {
+                variable_files::check(checker, file);
             }
         }
     }
@@ -171,20 +179,22 @@ impl Rules for Packer {
     fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
         let is_fragment = checker.unit.select("build").is_empty();
         let used_sources = checker.names.used(&SOURCE);
-        let is_unused_source = move |block: Item<'_>| match block.labels() {
-            [source_type, name, ..] if block.name() == "source" => {
-                !used_sources.contains(&format!("{}.{}", source_type.text, name.text))
-            }
-            _ => false,
-        };
-        Box::new(move |item, found| {
+
+        Box::new(move |item, diagnostic| {
             // Packer only reads the labels of a source that no build uses.
             let is_about_labels =
-                [duplicate_definition::NAME, invalid_label::NAME].contains(&found.lint);
-            let is_overlooked =
-                !is_about_labels && item.is_some_and(|item| is_unused_source(item.top()));
-            let may_be_in_other_part = is_fragment && found.lint == unknown_symbol::NAME;
-            Some(found.at_most(Severity::warning_if(is_overlooked || may_be_in_other_part)))
+                [duplicate_definition::NAME, invalid_label::NAME].contains(&diagnostic.lint);
+            let is_overlooked = !is_about_labels
+                && item.is_some_and(|item| is_unused_source(item.top(), &used_sources));
+
+            let may_be_in_other_part = is_fragment && diagnostic.lint == unknown_symbol::NAME;
+            Some(diagnostic.at_most(Severity::warning_if(is_overlooked || may_be_in_other_part)))
         })
     }
+}
+
+fn is_unused_source(block: Item<'_>, used_sources: &HashSet<String>) -> bool {
+    let [source_type, name, ..] = block.labels() else { return false };
+    block.name() == "source"
+        && !used_sources.contains(&format!("{}.{}", source_type.text, name.text))
 }

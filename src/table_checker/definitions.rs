@@ -1,13 +1,21 @@
-//! The checks of definitions: duplicates, unused ones and cycles.
+//! The checks of definitions: duplicates, unused definitions and cycles.
 
-use super::names::Definition;
-use super::{Checker, Item, Kind, Repeats};
+use super::{Checker, Item, Kind, Mention, RepeatPolicy};
 use crate::analysis::cycles::find_cycles;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::{Location, RelatedFile};
 use crate::id::FileId;
 use crate::messages::{duplicate_definition, reference_cycle, unused_definition};
 use foldhash::HashSet;
+
+/// The files in which a name must not be defined twice.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DuplicateScope {
+    /// Each file can be used on its own.
+    File,
+    /// The files of the unit are certainly used together.
+    Unit,
+}
 
 impl<'a> Checker<'a> {
     /// Returns the item of a definition.
@@ -17,68 +25,91 @@ impl<'a> Checker<'a> {
 
     /// Returns the definition that a name has in `file`, if that is certain.
     pub(crate) fn definition(&self, kind: &Kind, name: &str, file: FileId) -> Option<usize> {
-        match (self.names.find(kind, name), kind.repeats) {
-            ([only], _) => Some(*only),
+        let candidates = self.names.find(kind, name);
+        if let [only] = candidates {
+            return Some(*only);
+        }
+
+        match kind.repeats {
             // Files whose names clash can still be used on their own.
-            (all, Repeats::Rejected) => {
-                all.iter().copied().find(|id| self.defining(*id).file == file)
+            RepeatPolicy::Rejected => {
+                candidates.iter().copied().find(|id| self.defining(*id).file == file)
             }
-            (_, Repeats::Allowed) => None,
+            RepeatPolicy::Allowed => None,
         }
     }
 
-    /// Reports repeated names. `across_files` says whether the files are certainly used together.
-    pub(crate) fn check_duplicates(&mut self, across_files: bool) {
-        for (id, Definition { mention, .. }) in self.names.definitions.iter().enumerate() {
-            let mut all = self.names.find(mention.kind, &mention.name).iter().copied();
-            let first = all
-                .find(|other| across_files || self.defining(*other).file == mention.file)
-                .unwrap_or(id);
-            // The same attribute twice in a block is a mistake in any language.
-            let is_same_block = self.defining(first).top().id == self.defining(id).top().id;
-            if is_same_block || mention.kind.repeats == Repeats::Allowed {
+    /// Reports each definition that repeats an earlier name.
+    pub(crate) fn check_duplicates(&mut self, scope: DuplicateScope) {
+        for (id, definition) in self.names.definitions.iter().enumerate() {
+            let mention = &definition.mention;
+            if mention.kind.repeats == RepeatPolicy::Allowed {
                 continue;
             }
 
-            let first = &self.names.definitions[first].mention;
-            let other_file = (first.file != mention.file)
-                .then(|| self.files.get::<RelatedFile>(&self.unit.paths[first.file]));
-            let first = Location { file: other_file, span: first.span };
+            // This also skips the first definition itself. The same attribute twice in one block is a
+            // mistake in any language, and is not reported here.
+            let first_id = self.first_definition(mention, scope).unwrap_or(id);
+            if self.defining(first_id).top().id == self.defining(id).top().id {
+                continue;
+            }
+
+            let first = &self.names.definitions[first_id].mention;
+            let other_file = if first.file == mention.file {
+                None
+            } else {
+                Some(self.files.get::<RelatedFile>(&self.unit.paths[first.file]))
+            };
             let diagnostic = duplicate_definition::duplicate(
                 mention.span,
                 mention.kind.noun,
                 &mention.name,
-                first,
+                Location { file: other_file, span: first.span },
             );
-            self.found.push(UnitDiagnostic::new(mention.file, diagnostic));
+            self.diagnostics.push(UnitDiagnostic::new(mention.file, diagnostic));
         }
     }
 
-    pub(super) fn check_unused(&mut self) {
-        let mentions = self.names.uses.iter().chain(&self.intended);
-        let used: HashSet<_> = mentions.map(|mention| (mention.kind.noun, &mention.name)).collect();
-        let computed: HashSet<_> = self.names.computed.iter().map(|place| place.noun).collect();
+    /// Returns the first definition of a name in the file of its mention, or in the whole unit.
+    fn first_definition(&self, mention: &Mention, scope: DuplicateScope) -> Option<usize> {
+        let mut candidates = self.names.find(mention.kind, &mention.name).iter().copied();
+        match scope {
+            DuplicateScope::File => candidates.find(|id| self.defining(*id).file == mention.file),
+            DuplicateScope::Unit => candidates.next(),
+        }
+    }
 
-        for (id, Definition { mention, .. }) in self.names.definitions.iter().enumerate() {
-            let noun = mention.kind.noun;
-            if mention.kind.is_value
-                && !used.contains(&(noun, &mention.name))
-                && !computed.contains(noun)
-                && !self.tool.rules.is_used_elsewhere(self.defining(id), &mention.name, self.files)
-            {
-                let diagnostic = unused_definition::unused(mention.span, noun, &mention.name);
-                self.found.push(UnitDiagnostic::new(mention.file, diagnostic));
+    /// Reports the values that nothing refers to.
+    pub(super) fn check_unused(&mut self) {
+        let mentions = self.names.uses.iter().chain(&self.intended_names);
+        let used_names: HashSet<_> =
+            mentions.map(|mention| (mention.kind.noun, &mention.name)).collect();
+        let computed_kinds: HashSet<_> =
+            self.names.computed.iter().map(|computed| computed.kind.noun).collect();
+
+        for (id, definition) in self.names.definitions.iter().enumerate() {
+            let Mention { kind, name, file, span } = &definition.mention;
+            if !kind.is_value {
+                continue;
+            }
+
+            let may_be_used = used_names.contains(&(kind.noun, name))
+                || computed_kinds.contains(kind.noun)
+                || self.tool.rules.is_used_elsewhere(self.defining(id), name, self.files);
+            if !may_be_used {
+                let diagnostic = unused_definition::unused(*span, kind.noun, name);
+                self.diagnostics.push(UnitDiagnostic::new(*file, diagnostic));
             }
         }
     }
 
+    /// Reports the definitions that depend on themselves.
     pub(super) fn check_cycles(&mut self) {
-        let all = 0..self.dependencies.len();
-        for cycle in find_cycles(all, |id| self.dependencies[id].iter().copied()) {
-            let mention = |id: &usize| &self.names.definitions[*id].mention;
-            let addresses: Vec<_> = cycle.vertices.iter().map(|id| mention(id).address()).collect();
-            let file = mention(&cycle.vertices[0]).file;
-            self.report_in(file, [reference_cycle::cycle(cycle.edge, &addresses)]);
+        let ids = 0..self.dependencies.len();
+        for cycle in find_cycles(ids, |id| self.dependencies[id].iter().copied()) {
+            let diagnostic =
+                reference_cycle::cycle(cycle.edge, &self.names.addresses(&cycle.vertices));
+            self.report(self.defining(cycle.vertices[0]), diagnostic);
         }
     }
 }

@@ -7,14 +7,15 @@ use foldhash::HashMap;
 /// The functions that Nomad, Packer and Bake share.
 pub(crate) const COMMON_FUNCTIONS: &str = include_str!("functions.txt");
 
-/// Reads tables. Later entries replace earlier ones.
+/// Reads tables. Later entries replace earlier entries.
 pub(crate) fn functions(tables: &[&'static str]) -> Functions {
-    let terraform: HashMap<_, _> =
+    let terraform_lines: HashMap<_, _> =
         STANDARD_TABLE.lines().filter_map(|line| Some((line.split_once('(')?.0, line))).collect();
+
     let mut lines = Vec::new();
     for line in tables.iter().flat_map(|table| table.lines()) {
         match line.strip_prefix("use ") {
-            Some(names) => lines.extend(names.split(' ').map(|name| terraform[name])),
+            Some(names) => lines.extend(names.split(' ').map(|name| terraform_lines[name])),
             None => lines.push(line),
         }
     }

@@ -25,16 +25,18 @@ pub(crate) struct UnitItems<'t> {
     /// Whether all items of all files were read.
     pub(crate) is_complete: bool,
     tool: &'static Tool,
-    entries: Vec<Entry<'t>>,
+    /// The items at any depth, by their ids.
+    entries: Vec<ItemData<'t>>,
+    /// The ids of the items at the top level of all files.
     top_level: Vec<usize>,
 }
 
-/// An attribute or a block.
-pub(crate) struct Entry<'t> {
+/// The data of an [`Item`]. It refers to other items by their ids.
+pub(crate) struct ItemData<'t> {
     pub(crate) node: Node<'t>,
     /// The index of its file.
     pub(crate) file: FileId,
-    /// In JSON, only what the schema declares as a block is one.
+    /// In JSON, an item is only a block if the schema declares it as a block.
     pub(crate) is_block: bool,
     /// The declaration of an attribute.
     pub(crate) rules: Option<&'static AttributeRules>,
@@ -50,18 +52,22 @@ pub(crate) struct Entry<'t> {
     children: Vec<usize>,
 }
 
-/// An [`Entry`] with access to those around it.
+/// An attribute or a block, with access to the items around it.
 #[derive(Clone, Copy)]
 pub(crate) struct Item<'t> {
     unit: &'t UnitItems<'t>,
+    /// Its index in the unit.
     pub(crate) id: usize,
 }
 
 /// The body that is being read.
 #[derive(Clone, Copy)]
-struct Position {
+struct BodyContext {
+    /// The id of the block that has the body, or `None` at the top level.
     parent: Option<usize>,
+    /// The declaration of the body in the schema.
     declared: Option<BodyId>,
+    /// The number of blocks around the items of the body.
     depth: usize,
 }
 
@@ -85,28 +91,31 @@ impl<'t> UnitItems<'t> {
             if !tool.rules.describes(path, file) {
                 continue;
             }
+
             unit.is_complete &= file.valid_document().is_some();
             if let Some(document) = file.document() {
-                let position = Position { parent: None, declared: Some(root), depth: 0 };
-                unit.add_all(document.top_level_of_file(index), position);
+                let context = BodyContext { parent: None, declared: Some(root), depth: 0 };
+                unit.add_all(document.top_level_of_file(index), context);
             }
         }
         unit
     }
 
-    fn add_all(&mut self, items: Items<'t>, position: Position) {
+    fn add_all(&mut self, items: Items<'t>, context: BodyContext) {
         for node in items.iter() {
-            self.add(node, position);
+            self.add(node, context);
         }
     }
 
-    fn add(&mut self, node: Node<'t>, position: Position) {
-        let outer = position.declared.map(|id| self.tool.body(id));
-        let declared = outer.and_then(|outer| outer.block(&node.name()));
+    /// Adds an attribute, or the blocks that a node defines. In JSON, one property can define several blocks.
+    fn add(&mut self, node: Node<'t>, context: BodyContext) {
+        let outer_body = context.declared.map(|id| self.tool.body(id));
+        let declared = outer_body.and_then(|body| body.block(&node.name()));
+
         let is_block = if node.is_json() { declared.is_some() } else { node.is_block() };
         if !is_block {
-            let id = self.push(node, position);
-            let attribute = outer.and_then(|outer| outer.attribute(&node.name()));
+            let id = self.push(node, context);
+            let attribute = outer_body.and_then(|body| body.attribute(&node.name()));
             self.entries[id].rules = attribute.and_then(|attribute| attribute.rules.as_deref());
             return;
         }
@@ -116,46 +125,57 @@ impl<'t> UnitItems<'t> {
             Some(Labels::Optional) | None => 0,
         };
         for block in node.blocks(label_count).into_iter().filter(|block| block.is_block()) {
-            self.add_block(block, position);
+            self.add_block(block, context);
         }
     }
 
     /// Adds a block with everything in it, and returns its id.
-    fn add_block(&mut self, block: Node<'t>, position: Position) -> usize {
-        let id = self.push(block, position);
+    fn add_block(&mut self, block: Node<'t>, context: BodyContext) -> usize {
+        let id = self.push(block, context);
         self.entries[id].is_block = true;
         self.entries[id].labels = block.labels();
-        if position.depth > MAX_DEPTH {
+        if context.depth > MAX_DEPTH {
             self.is_complete = false;
             return id;
         }
 
-        let outer = position.declared.map(|id| self.tool.body(id));
-        let body = outer.and_then(|outer| Some(outer.block(&block.name())?.body));
-        self.entries[id].body = body;
-        let inside = Position { parent: Some(id), declared: body, depth: position.depth + 1 };
-        let is_dynamic = block.is("dynamic") && position.depth > 0;
-        let Some(dynamic) = is_dynamic.then(|| Dynamic::new(block)).flatten() else {
-            self.add_all(block.items(), inside);
-            return id;
-        };
+        let outer_body = context.declared.map(|id| self.tool.body(id));
+        let declared =
+            outer_body.and_then(|body| body.block(&block.name())).map(|block| block.body);
+        self.entries[id].body = declared;
 
-        self.entries[id].iterator = Some(dynamic.iterator.clone());
-        for node in block.items().iter().filter(|node| !(node.is("content") && node.is_block())) {
-            self.add(node, inside);
-        }
-        for content in dynamic.generated() {
-            let generated = self.add_block(content, Position { depth: inside.depth, ..position });
-            self.entries[generated].iterator = Some(dynamic.iterator.clone());
-            self.entries[generated].generator = Some(id);
+        let inside = BodyContext { parent: Some(id), declared, depth: context.depth + 1 };
+        if block.is("dynamic")
+            && context.depth > 0
+            && let Some(dynamic) = Dynamic::new(block)
+        {
+            // The `dynamic` block keeps its other items, such as `for_each`.
+            let is_content = |node: &Node<'_>| node.is("content") && node.is_block();
+            for node in block.items().iter().filter(|node| !is_content(node)) {
+                self.add(node, inside);
+            }
+            self.add_generated(&dynamic, id, BodyContext { depth: inside.depth, ..context });
+        } else {
+            self.add_all(block.items(), inside);
         }
         id
     }
 
+    /// Adds the blocks that a `dynamic` block generates. `generator` is the id of the `dynamic` block.
+    fn add_generated(&mut self, dynamic: &Dynamic<'t>, generator: usize, context: BodyContext) {
+        self.entries[generator].iterator = Some(dynamic.iterator.clone());
+
+        for content in dynamic.generated() {
+            let id = self.add_block(content, context);
+            self.entries[id].iterator = Some(dynamic.iterator.clone());
+            self.entries[id].generator = Some(generator);
+        }
+    }
+
     /// Adds a node as an attribute without a declaration, and returns its id.
-    fn push(&mut self, node: Node<'t>, position: Position) -> usize {
+    fn push(&mut self, node: Node<'t>, context: BodyContext) -> usize {
         let id = self.entries.len();
-        self.entries.push(Entry {
+        self.entries.push(ItemData {
             node,
             file: node.file,
             is_block: false,
@@ -165,10 +185,11 @@ impl<'t> UnitItems<'t> {
             key: node.key(),
             labels: Vec::new(),
             generator: None,
-            parent: position.parent,
+            parent: context.parent,
             children: Vec::new(),
         });
-        match position.parent {
+
+        match context.parent {
             Some(parent) => self.entries[parent].children.push(id),
             None => self.top_level.push(id),
         }
@@ -179,7 +200,7 @@ impl<'t> UnitItems<'t> {
         Item { unit: self, id }
     }
 
-    /// Returns the items at any depth, each before those inside of it.
+    /// Returns the items at any depth, each before the items inside it.
     pub(crate) fn all(&'t self) -> impl ExactSizeIterator<Item = Item<'t>> {
         (0..self.entries.len()).map(|id| self.item(id))
     }
@@ -194,28 +215,32 @@ impl<'t> UnitItems<'t> {
     }
 
     /// Returns the innermost item in which a span of a file starts.
-    pub(super) fn around(&'t self, file: FileId, span: Span) -> Option<Item<'t>> {
-        let mut found = None;
+    pub(super) fn item_around(&'t self, file: FileId, span: Span) -> Option<Item<'t>> {
+        let mut innermost = None;
         let mut siblings = &self.top_level;
-        loop {
-            let starts_before = |id: &usize| {
-                let node = self.entries[*id].node;
-                (node.file, node.extent().start) <= (file, span.start)
-            };
-            // A `dynamic` block precedes its content, and can end after it.
-            let mut candidates =
-                siblings[..siblings.partition_point(starts_before)].iter().rev().take(2);
-            let contains = |id: &&usize| {
-                let node = self.entries[**id].node;
-                node.file == file && span.start < node.extent().end
-            };
-            let Some(&id) = candidates.find(contains) else { return found };
-            found = Some(self.item(id));
+        while let Some(id) = self.sibling_at(siblings, file, span.start) {
+            innermost = Some(self.item(id));
             siblings = &self.entries[id].children;
         }
+        innermost
+    }
+
+    /// Returns the id of the item among `siblings` that contains an offset of a file.
+    fn sibling_at(&self, siblings: &[usize], file: FileId, offset: u32) -> Option<usize> {
+        let end = siblings.partition_point(|id| {
+            let node = self.entries[*id].node;
+            (node.file, node.extent().start) <= (file, offset)
+        });
+
+        // There are two candidates, since a `dynamic` block precedes its content and can end after it.
+        siblings[..end].iter().rev().take(2).copied().find(|id| {
+            let node = self.entries[*id].node;
+            node.file == file && offset < node.extent().end
+        })
     }
 }
 
+/// Returns the items at a path of names, such as `job.group`, whose first name is among `items`.
 fn select<'t>(items: impl Iterator<Item = Item<'t>>, path: &str) -> Vec<Item<'t>> {
     match path.split_once('.') {
         Some((name, rest)) => {
@@ -226,15 +251,15 @@ fn select<'t>(items: impl Iterator<Item = Item<'t>>, path: &str) -> Vec<Item<'t>
 }
 
 impl<'t> Deref for Item<'t> {
-    type Target = Entry<'t>;
+    type Target = ItemData<'t>;
 
-    fn deref(&self) -> &Entry<'t> {
+    fn deref(&self) -> &ItemData<'t> {
         self.entry()
     }
 }
 
 impl<'t> Item<'t> {
-    fn entry(self) -> &'t Entry<'t> {
+    fn entry(self) -> &'t ItemData<'t> {
         &self.unit.entries[self.id]
     }
 
@@ -260,7 +285,7 @@ impl<'t> Item<'t> {
     }
 
     pub(crate) fn value(self) -> Option<ValueRef<'t>> {
-        self.node.value().filter(|_| !self.is_block)
+        if self.is_block { None } else { self.node.value() }
     }
 
     /// Returns the span of the value of an attribute, or of the header of a block.
@@ -282,7 +307,7 @@ impl<'t> Item<'t> {
         successors(Some(self), |item| item.parent())
     }
 
-    /// Returns the item at the top level that is or contains this one.
+    /// Returns the item at the top level that is or contains this item.
     pub(crate) fn top(self) -> Self {
         self.ancestors().last().unwrap_or(self)
     }

@@ -1,20 +1,106 @@
 //! The kinds of names that a language can have.
 
-/// A kind of names.
+use crate::symbol::Symbol;
+
+/// A kind of names, such as the variables or the targets of a language.
+///
+/// Each language declares its own kinds as constants. Compare them with `==`.
 pub(crate) struct Kind {
     /// The word for users, which also identifies the kind in its language.
     pub(crate) noun: &'static str,
-    /// The word that references start with. It is empty if they are bare names, and `None` if the
-    /// rules of the language find them.
-    pub(crate) root: Option<&'static str>,
+    pub(crate) reference: ReferenceForm,
     pub(crate) definers: &'static [Definer],
-    pub(crate) repeats: Repeats,
+    pub(crate) repeats: RepeatPolicy,
     /// Whether it names a value, which is useless without a reference and cannot refer to itself.
     pub(crate) is_value: bool,
     /// Whether command lines and files outside of the unit can use the name.
     pub(crate) is_public: bool,
-    /// Why the name cannot be changed, if it cannot.
+    /// The reason why names of this kind cannot be renamed, if there is one.
     pub(crate) fixed: Option<&'static str>,
+}
+
+/// Input variables:
+///
+/// ```hcl
+/// variable "region" {}
+/// variables { zone = "a" }
+/// ```
+pub(crate) const VARIABLE: Kind = Kind {
+    noun: "variable",
+    reference: ReferenceForm::Root("var"),
+    definers: &[Definer::label("variable"), Definer::Attributes { block_type: "variables" }],
+    repeats: RepeatPolicy::Rejected,
+    is_value: true,
+    is_public: true,
+    fixed: None,
+};
+
+/// Local values:
+///
+/// ```hcl
+/// locals { prefix = "shop" }
+/// ```
+pub(crate) const LOCAL: Kind = Kind {
+    noun: "local value",
+    reference: ReferenceForm::Root("local"),
+    definers: &[Definer::Attributes { block_type: "locals" }],
+    repeats: RepeatPolicy::Allowed,
+    is_value: true,
+    is_public: false,
+    fixed: None,
+};
+
+impl Kind {
+    /// Returns a kind whose names are labels that may repeat. Its references start with `noun`.
+    pub(crate) const fn block(noun: &'static str, definers: &'static [Definer]) -> Self {
+        Self {
+            noun,
+            reference: ReferenceForm::Root(noun),
+            definers,
+            repeats: RepeatPolicy::Allowed,
+            is_value: false,
+            is_public: true,
+            fixed: None,
+        }
+    }
+
+    /// Returns the word that references start with, such as `var`.
+    pub(super) const fn root(&self) -> Option<&'static str> {
+        match self.reference {
+            ReferenceForm::Root(root) => Some(root),
+            ReferenceForm::Bare | ReferenceForm::Custom => None,
+        }
+    }
+
+    /// Returns the number of parts of a name, such as two for `docker.ubuntu`.
+    pub(super) fn part_count(&self) -> usize {
+        match self.definers.first() {
+            Some(Definer::Labels { count, .. }) => *count,
+            _ => 1,
+        }
+    }
+
+    /// Checks whether a symbol of an editor is of this kind.
+    pub(super) fn is_kind_of(&self, symbol: &Symbol) -> bool {
+        self.noun == symbol.kind
+    }
+}
+
+impl PartialEq for Kind {
+    fn eq(&self, other: &Self) -> bool {
+        self.noun == other.noun
+    }
+}
+
+/// The form in which expressions refer to the names of a kind.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReferenceForm {
+    /// The name follows this word, as in `var.region`.
+    Root(&'static str),
+    /// The name stands alone, as in `REGION`.
+    Bare,
+    /// The rules of the language find the references, for example in calls or in strings.
+    Custom,
 }
 
 /// Items that define names.
@@ -36,38 +122,7 @@ impl Definer {
 
 /// Whether a name can have several definitions.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Repeats {
+pub(crate) enum RepeatPolicy {
     Allowed,
     Rejected,
-}
-
-pub(crate) const VARIABLE: Kind = Kind {
-    noun: "variable",
-    root: Some("var"),
-    definers: &[Definer::label("variable"), Definer::Attributes { block_type: "variables" }],
-    repeats: Repeats::Rejected,
-    is_value: true,
-    is_public: true,
-    fixed: None,
-};
-
-pub(crate) const LOCAL: Kind = Kind {
-    noun: "local value",
-    root: Some("local"),
-    definers: &[Definer::Attributes { block_type: "locals" }],
-    repeats: Repeats::Allowed,
-    is_public: false,
-    ..VARIABLE
-};
-
-impl Kind {
-    /// Returns a kind whose names are labels that may repeat.
-    pub(crate) const fn block(noun: &'static str, definers: &'static [Definer]) -> Self {
-        Self { noun, root: Some(noun), definers, is_value: false, is_public: true, ..LOCAL }
-    }
-
-    /// Returns the number of parts of a name.
-    pub(crate) fn parts(&self) -> usize {
-        if let [Definer::Labels { count, .. }, ..] = self.definers { *count } else { 1 }
-    }
 }

@@ -1,30 +1,41 @@
-//! A checker that tables drive, for the languages of tools such as Nomad and Packer. A [`Tool`] describes
-//! a language with a schema, a table of functions and its kinds of names. [`Checker`] reads that.
+//! A table-driven checker for the languages of tools such as Nomad and Packer.
+//!
+//! A [`Tool`] describes a language with a schema, a table of functions and its kinds of names. The [`Checker`]
+//! checks a unit against these tables, and calls the [`Rules`] of the language for everything else.
 
 mod analyzer;
 mod checker;
 mod definitions;
 mod editor;
 mod functions;
+mod inference;
 mod items;
 mod kinds;
 mod names;
+mod placeholders;
+mod references;
 mod rename;
 mod scope;
 mod secrets;
+mod structure;
 mod symbols;
+mod units;
 mod values;
 mod variables;
 
-pub(crate) use analyzer::{TableAnalyzer, Tools};
-pub(crate) use checker::{Checker, has_placeholder};
+pub(crate) use analyzer::TableAnalyzer;
+pub(crate) use checker::Checker;
+pub(crate) use definitions::DuplicateScope;
 pub(crate) use functions::{COMMON_FUNCTIONS, functions};
 pub(crate) use items::{Item, UnitItems};
-pub(crate) use kinds::{Definer, Kind, LOCAL, Repeats, VARIABLE};
-pub(crate) use names::{Mention, Names, last_part};
+pub(crate) use kinds::{Definer, Kind, LOCAL, ReferenceForm, RepeatPolicy, VARIABLE};
+pub(crate) use names::{Mention, NamePattern, NameTable, last_part};
+pub(crate) use placeholders::has_placeholder;
+pub(crate) use references::{NamedStep, fits_step, named_step, unknown_name};
 pub(crate) use rename::{check_unit, find_word};
-pub(crate) use scope::{Call, NamedStep, failure, fits_step, named_step, object, unknown_name};
-pub(crate) use values::{WrittenString, mismatches};
+pub(crate) use scope::{Call, failure, object};
+pub(crate) use units::Tools;
+pub(crate) use values::{WrittenString, final_text, mismatches};
 pub(crate) use variables::is_default;
 
 use crate::db::{Files, ParsedFile};
@@ -64,18 +75,22 @@ impl Tool {
         schema.body(root)
     }
 
-    /// Returns the kind of the names whose references start with `root`.
+    /// Returns the kind of the names whose references start with `root`, such as `var`.
     fn kind_with_root(&self, root: &str) -> Option<&'static Kind> {
-        self.kinds.iter().copied().find(|kind| kind.root == Some(root))
+        self.kinds.iter().copied().find(|kind| kind.root() == Some(root))
+    }
+
+    /// Returns the kind of the names whose references have no root, if the language has such names.
+    fn bare_kind(&self) -> Option<&'static Kind> {
+        self.kinds.iter().copied().find(|kind| kind.reference == ReferenceForm::Bare)
     }
 }
 
-/// Decides how a mistake is reported, given the innermost item around it. Returns `None` if the tool
-/// accepts it.
+/// Adjusts a diagnostic, given the innermost item around it. Returns `None` if the tool accepts the code.
 pub(crate) type DiagnosticFilter<'a> =
     Box<dyn Fn(Option<Item<'a>>, Diagnostic) -> Option<Diagnostic> + 'a>;
 
-/// What the tables of a language cannot express.
+/// Hooks for the rules that the tables of a language cannot express.
 pub(crate) trait Rules: Sync {
     /// Checks whether the schema describes a file of the language.
     fn describes(&self, _path: &Path, _file: &ParsedFile) -> bool {
@@ -92,8 +107,8 @@ pub(crate) trait Rules: Sync {
         None
     }
 
-    /// Resolves a reference in an attribute like [`crate::types::Scope::resolve`], or leaves it to the
-    /// kinds of names.
+    /// Resolves a reference in an attribute like [`crate::types::Scope::resolve`]. Returns `None` to leave the
+    /// reference to the kinds of names.
     fn resolve<'a>(
         &self,
         checker: &mut Checker<'a>,
@@ -102,7 +117,7 @@ pub(crate) trait Rules: Sync {
         problems: &mut Vec<Problem>,
     ) -> Option<(Type, usize)>;
 
-    /// Looks at a call of a function. Returns whether the table of functions does not apply.
+    /// Checks a call of a function. Returns `true` if the call must not be checked against the table of functions.
     fn call<'a>(
         &self,
         checker: &mut Checker<'a>,
@@ -139,7 +154,7 @@ pub(crate) trait Rules: Sync {
     /// Runs further checks, after all values are inferred.
     fn check(&self, checker: &mut Checker<'_>);
 
-    /// Returns what reports the mistakes that the checks have found. The tables say what is wrong, but
-    /// each tool overlooks some of it.
+    /// Returns the filter for the diagnostics of all checks. The tables say what is wrong, but each tool
+    /// overlooks some mistakes.
     fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a>;
 }

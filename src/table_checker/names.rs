@@ -10,10 +10,10 @@ use std::slice;
 
 /// The names of a unit.
 #[derive(Default)]
-pub(crate) struct Names {
-    pub(crate) definitions: Vec<Definition>,
+pub(crate) struct NameTable {
+    pub(crate) definitions: Vec<NameDefinition>,
     pub(crate) uses: Vec<Mention>,
-    /// The names of variables in files with values. Setting a variable does not use it.
+    /// The names of variables in variable files. Setting a variable does not use it.
     pub(crate) assignments: Vec<Mention>,
     pub(crate) computed: Vec<ComputedName>,
     pub(crate) imported: Vec<ImportedName>,
@@ -30,20 +30,21 @@ pub(crate) struct Mention {
     pub(crate) span: Span,
 }
 
-pub(crate) struct Definition {
+/// A definition of a name. Other code refers to it by its index in [`NameTable::definitions`].
+pub(crate) struct NameDefinition {
     pub(crate) mention: Mention,
     /// The id of its item.
     pub(super) item: usize,
     /// The span of the whole item.
     pub(crate) extent: Span,
-    pub(crate) of: Type,
-    /// Why the name cannot be changed, if it cannot.
+    pub(crate) value_type: Type,
+    /// The reason why the name cannot be renamed, if there is one.
     pub(crate) fixed: Option<&'static str>,
 }
 
-/// A place that may use any name of a kind.
+/// A place that may use any name of a kind, such as `var[key]`.
 pub(crate) struct ComputedName {
-    pub(super) noun: &'static str,
+    pub(super) kind: &'static Kind,
     pub(super) file: FileId,
     pub(super) span: Span,
 }
@@ -51,7 +52,22 @@ pub(crate) struct ComputedName {
 /// A use of a name that another file defines.
 pub(crate) struct ImportedName {
     pub(super) mention: Mention,
+    /// The file with the definition.
     pub(super) home: PathBuf,
+}
+
+/// The known start and end of a computed name, such as `app-` and `-test` for `"app-${version}-test"`.
+/// The default pattern matches any name.
+#[derive(Default)]
+pub(crate) struct NamePattern {
+    pub(crate) prefix: String,
+    pub(crate) suffix: String,
+}
+
+impl NamePattern {
+    pub(crate) fn matches(&self, name: &str) -> bool {
+        name.starts_with(&self.prefix) && name.ends_with(&self.suffix)
+    }
 }
 
 impl Mention {
@@ -61,32 +77,37 @@ impl Mention {
         Self { kind, name: name.to_owned(), file: item.file, span }
     }
 
-    /// Returns the name as references have it.
+    /// Returns the name as a reference writes it, such as `var.region`.
     pub(crate) fn address(&self) -> String {
-        match self.kind.root {
-            None | Some("") => self.name.clone(),
+        match self.kind.root() {
             Some(root) => format!("{root}.{}", self.name),
+            None => self.name.clone(),
         }
     }
 }
 
-/// Returns the span of the last part of `name`, if what is `written` at `span` is a name or a plain
-/// string that ends with it.
-pub(crate) fn last_part(written: &str, span: Span, name: &str) -> Option<Span> {
-    let written = written.trim_end_matches(['"', ']']);
-    let before = written.strip_suffix(name.rsplit('.').next()?)?;
-    let is_plain =
-        before.is_empty() || (before.starts_with(['"', '[']) && !before.contains(['{', ' ']));
-    is_plain.then(|| Span::new(before.len(), written.len()).shifted(span.start))
+/// Returns the span of the last part of `name`, if the `code` at `span` is a name or a plain string that ends
+/// with this part.
+///
+/// For the name `docker.web`, this finds `web` in `web`, in `["web"]` and in `"source.docker.web"`.
+pub(crate) fn last_part(code: &str, span: Span, name: &str) -> Option<Span> {
+    let code = code.trim_end_matches(['"', ']']);
+    let prefix = code.strip_suffix(name.rsplit('.').next()?)?;
+
+    let is_plain_string = prefix.starts_with(['"', '[']) && !prefix.contains(['{', ' ']);
+    if !prefix.is_empty() && !is_plain_string {
+        return None;
+    }
+    Some(Span::new(prefix.len(), code.len()).shifted(span.start))
 }
 
-impl Names {
+impl NameTable {
     pub(super) fn new<'t>(tool: &Tool, unit: &'t UnitItems<'t>) -> Self {
         let mut names = Self::default();
         for item in unit.top_level() {
             for kind in tool.kinds {
                 for definer in kind.definers {
-                    names.apply(kind, definer, item);
+                    names.add_definitions(kind, definer, item);
                 }
             }
         }
@@ -94,7 +115,7 @@ impl Names {
     }
 
     /// Adds the names that `definer` finds in a top-level item.
-    fn apply(&mut self, kind: &'static Kind, definer: &Definer, item: Item<'_>) {
+    fn add_definitions(&mut self, kind: &'static Kind, definer: &Definer, item: Item<'_>) {
         match *definer {
             Definer::Labels { block_type, .. } if block_type == item.name() => {
                 self.define(kind, item, item.labels());
@@ -111,23 +132,25 @@ impl Names {
         }
     }
 
+    /// Adds the definition of the name that consists of the first `parts`, unless there are too few.
     fn define(&mut self, kind: &'static Kind, item: Item<'_>, parts: &[Name<'_>]) {
-        let Some(parts @ [.., last]) = parts.get(..kind.parts()) else { return };
+        let Some(parts @ [.., last]) = parts.get(..kind.part_count()) else { return };
         let name = parts.iter().map(|part| &*part.text).collect::<Vec<_>>().join(".");
+
         let id = self.definitions.len();
-        self.definitions.push(Definition {
+        self.definitions.push(NameDefinition {
             mention: Mention::new(kind, &name, item, last.span),
             item: item.id,
             extent: item.node.extent(),
-            of: Type::UNKNOWN,
+            value_type: Type::UNKNOWN,
             fixed: kind.fixed,
         });
         self.index.entry(kind.noun).or_default().entry(name).or_default().push(id);
     }
 
     /// Records a place that may use any name of a kind.
-    pub(crate) fn add_computed(&mut self, kind: &Kind, file: FileId, span: Span) {
-        self.computed.push(ComputedName { noun: kind.noun, file, span });
+    pub(crate) fn add_computed(&mut self, kind: &'static Kind, file: FileId, span: Span) {
+        self.computed.push(ComputedName { kind, file, span });
     }
 
     /// Records a use of a name that the file at `home` defines.
@@ -137,7 +160,13 @@ impl Names {
 
     /// Returns the indexes of the definitions of a name.
     pub(crate) fn find(&self, kind: &Kind, name: &str) -> &[usize] {
-        self.index.get(kind.noun).and_then(|names| names.get(name)).map_or(&[], Vec::as_slice)
+        let ids = self.index.get(kind.noun).and_then(|names| names.get(name));
+        ids.map(Vec::as_slice).unwrap_or_default()
+    }
+
+    /// Returns the addresses of the definitions with these indexes.
+    pub(crate) fn addresses(&self, ids: &[usize]) -> Vec<String> {
+        ids.iter().map(|id| self.definitions[*id].mention.address()).collect()
     }
 
     /// Returns the names of a kind that are defined.
@@ -147,11 +176,11 @@ impl Names {
 
     /// Returns the names of a kind that are used.
     pub(crate) fn used(&self, kind: &Kind) -> HashSet<String> {
-        let uses = self.uses.iter().filter(|mention| mention.kind.noun == kind.noun);
+        let uses = self.uses.iter().filter(|mention| mention.kind == kind);
         uses.map(|mention| mention.name.clone()).collect()
     }
 
-    /// Returns the mentions that are not definitions, of names in this unit.
+    /// Returns the uses and assignments of the names in this unit.
     pub(super) fn references(&self) -> impl Iterator<Item = &Mention> {
         self.uses.iter().chain(&self.assignments)
     }

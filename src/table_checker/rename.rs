@@ -1,8 +1,9 @@
 //! The reasons to refuse a rename.
 
-use super::Tool;
-use super::analyzer::{members, tool_of};
-use super::checker::Analysis;
+use super::checker::UnitAnalysis;
+use super::names::NameDefinition;
+use super::units::{members, tool_of};
+use super::{Kind, ReferenceForm, Tool, VARIABLE};
 use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile, parent};
 use crate::id::{FileId, Id};
@@ -19,107 +20,177 @@ const RESERVED: [&str; 9] =
 
 /// Refuses a rename that could change the meaning of the unit `home`.
 pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> Result<(), String> {
-    let Analysis { paths, names, .. } = &*files.get(home);
-    let old = rename.symbol;
-    let new = Symbol { name: rename.name.to_owned(), ..old.clone() };
-    let refuse =
-        |reason: &str, file: FileId, span| Err(rename.refusal(reason, &paths[file], span, files));
+    let analysis = files.get::<UnitAnalysis>(home);
+    let check = RenameCheck { rename, tool: tool_of(home, files), analysis: &analysis, files };
 
-    let mut is_bare = false;
-    for definition in &names.definitions {
-        let mention = &definition.mention;
-        if !mention.symbol().has_same_name(old) {
-            continue;
-        }
-        is_bare = mention.kind.is_public && mention.kind.root != Some("var");
-        let is_function = mention.kind.root.is_none()
-            && tool_of(home, files).functions.get(rename.name).is_some();
-        if let Some(reason) = definition.fixed {
-            return refuse(reason, mention.file, mention.span);
-        } else if is_bare && (is_function || RESERVED.contains(&rename.name)) {
-            return refuse("the new name has a meaning of its own", mention.file, mention.span);
-        }
-    }
-
-    if let Some(place) = names.computed.iter().find(|place| place.noun == old.kind) {
-        return refuse("an expression may depend on the name", place.file, place.span);
-    }
-
-    for mention in names.mentions() {
-        let symbol = mention.symbol();
-        let text = files.text(&paths[mention.file]).unwrap_or_default();
-        if symbol.has_same_name(&new) {
-            return refuse("the new name is already used", mention.file, mention.span);
-        } else if symbol.has_same_name(old) && text.get(mention.span.range()) != Some(&old.name) {
-            return refuse("the name is computed", mention.file, mention.span);
-        }
-    }
-
-    for (index, path) in FileId::enumerate(paths.iter()) {
-        let file = files.get::<ParsedFile>(path);
-        // A parameter, a key of a matrix or the variable of a loop would hide a bare name.
-        if is_bare && let Some(span) = find_word(&file, rename.name) {
-            return refuse("the new name is already used", index, span);
-        }
-        let renamed = rename.uses.found.get(path).map_or(0, Vec::len);
-        if string_may_use(&file, &old.name, renamed) {
-            let span = words(&file.text, &old.name).last().unwrap_or_default();
-            return refuse("a string may use it", index, span);
-        }
-    }
-    Ok(())
+    check.check_definitions()?;
+    check.check_mentions()?;
+    check.check_texts()
 }
 
-/// Checks whether a file may use `name` in a template that is evaluated later, or in one in JSON that
-/// was not read. `known` is the number of its known occurrences.
-fn string_may_use(file: &ParsedFile, name: &str, known: usize) -> bool {
-    let in_go_template = [format!("`{name}`"), format!("user \\\"{name}\\\"")];
-    (file.json.is_some() && words(&file.text, name).count() > known)
-        || (file.text.contains("{{") && in_go_template.iter().any(|form| file.text.contains(form)))
+/// A rename with one of the units that define its symbol.
+struct RenameCheck<'a> {
+    rename: &'a Rename<'a>,
+    tool: &'static Tool,
+    analysis: &'a UnitAnalysis,
+    files: Files<'a>,
 }
 
-/// Returns the places of `word` in `text` that are not parts of longer names, except after `_VAR_`.
-fn words<'a>(text: &'a str, word: &'a str) -> impl Iterator<Item = Span> + 'a {
-    let is_name_part = |c: char| c.is_alphanumeric() || c == '_';
-    text.match_indices(word).filter_map(move |(start, _)| {
-        let end = start + word.len();
-        let starts_name =
-            !text[..start].ends_with(is_name_part) || text[..start].ends_with("_VAR_");
-        (starts_name && !text[end..].starts_with(is_name_part)).then(|| Span::new(start, end))
-    })
+impl RenameCheck<'_> {
+    /// Refuses the rename if the old or the new name has a meaning of its own.
+    fn check_definitions(&self) -> Result<(), String> {
+        for definition in self.definitions() {
+            let mention = &definition.mention;
+            if let Some(reason) = definition.fixed {
+                return self.refuse(reason, mention.file, mention.span);
+            }
+            if self.is_new_name_reserved(mention.kind) {
+                let reason = "the new name has a meaning of its own";
+                return self.refuse(reason, mention.file, mention.span);
+            }
+        }
+        Ok(())
+    }
+
+    fn is_new_name_reserved(&self, kind: &Kind) -> bool {
+        let new_name = self.rename.name;
+        let is_built_in_function =
+            kind.reference == ReferenceForm::Custom && self.tool.functions.get(new_name).is_some();
+        has_bare_names(kind) && (is_built_in_function || RESERVED.contains(&new_name))
+    }
+
+    /// Refuses the rename if a use of the old name cannot be replaced, or if the new name is used.
+    fn check_mentions(&self) -> Result<(), String> {
+        let UnitAnalysis { paths, names, .. } = self.analysis;
+        let old = self.rename.symbol;
+        let new = Symbol { name: self.rename.name.to_owned(), ..old.clone() };
+
+        if let Some(computed) = names.computed.iter().find(|computed| computed.kind.is_kind_of(old))
+        {
+            let reason = "an expression may depend on the name";
+            return self.refuse(reason, computed.file, computed.span);
+        }
+
+        for mention in names.mentions() {
+            let symbol = mention.symbol();
+            if symbol.has_same_name(&new) {
+                return self.refuse("the new name is already used", mention.file, mention.span);
+            }
+
+            let text = self.files.text(&paths[mention.file]).unwrap_or_default();
+            let is_written_out = text.get(mention.span.range()) == Some(&old.name);
+            if symbol.has_same_name(old) && !is_written_out {
+                return self.refuse("the name is computed", mention.file, mention.span);
+            }
+        }
+        Ok(())
+    }
+
+    /// Refuses the rename if a file has the old or the new name in a place that the analysis does not resolve.
+    fn check_texts(&self) -> Result<(), String> {
+        let old_name = &self.rename.symbol.name;
+        let is_bare = self.definitions().any(|definition| has_bare_names(definition.mention.kind));
+
+        for (index, path) in FileId::enumerate(self.analysis.paths.iter()) {
+            let file = self.files.get::<ParsedFile>(path);
+
+            // A parameter, a key of a matrix or the variable of a loop would hide a bare name.
+            if is_bare && let Some(span) = find_word(&file, self.rename.name) {
+                return self.refuse("the new name is already used", index, span);
+            }
+
+            let resolved_count = self.rename.uses.found.get(path).map_or(0, Vec::len);
+            if string_may_use(&file, old_name, resolved_count) {
+                let span = word_spans(&file.text, old_name).last().unwrap_or_default();
+                return self.refuse("a string may use it", index, span);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the definitions of the old name.
+    fn definitions(&self) -> impl Iterator<Item = &NameDefinition> {
+        let definitions = self.analysis.names.definitions.iter();
+        definitions
+            .filter(|definition| definition.mention.symbol().has_same_name(self.rename.symbol))
+    }
+
+    fn refuse(&self, reason: &str, file: FileId, span: Span) -> Result<(), String> {
+        Err(self.rename.refusal(reason, &self.analysis.paths[file], span, self.files))
+    }
+}
+
+/// Checks whether the names of a kind can stand alone, without a root such as `var`.
+fn has_bare_names(kind: &Kind) -> bool {
+    let is_variable_with_root = *kind == VARIABLE && kind.root().is_some();
+    kind.is_public && !is_variable_with_root
+}
+
+/// Checks whether a file may use `name` in a template that inference has not read. `resolved_count` is the
+/// number of the occurrences that the rename replaces.
+fn string_may_use(file: &ParsedFile, name: &str, resolved_count: usize) -> bool {
+    if file.json.is_some() && word_spans(&file.text, name).count() > resolved_count {
+        return true;
+    }
+
+    // A Go template is evaluated later: "{{ user `name` }}" or "{{ user \"name\" }}".
+    let go_forms = [format!("`{name}`"), format!("user \\\"{name}\\\"")];
+    file.text.contains("{{") && go_forms.iter().any(|form| file.text.contains(form))
 }
 
 /// Returns the first name or string in a file that is `word`.
 pub(crate) fn find_word(file: &ParsedFile, word: &str) -> Option<Span> {
-    let Some(reader) = &file.native else { return words(&file.text, word).next() };
-    let mut names = reader
+    let Some(reader) = &file.native else { return word_spans(&file.text, word).next() };
+
+    reader
         .tokens
         .iter()
-        .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText));
-    Some(names.find(|token| token.text(&file.text) == word)?.span)
+        .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText))
+        .find(|token| token.text(&file.text) == word)
+        .map(|token| token.span)
 }
 
-/// Refuses to rename what other files of the repository may set or request by its name: files with
-/// values, scripts and workflows.
+/// Returns the places of `word` in `text` that are not parts of longer names. The end of an environment variable
+/// such as `PKR_VAR_word` counts too.
+fn word_spans<'a>(text: &'a str, word: &'a str) -> impl Iterator<Item = Span> + 'a {
+    let is_name_char = |c: char| c.is_alphanumeric() || c == '_';
+    let is_whole_name = move |span: &Span| {
+        let before = &text[..span.start as usize];
+        let after = &text[span.end as usize..];
+        let starts_name = !before.ends_with(is_name_char) || before.ends_with("_VAR_");
+        starts_name && !after.starts_with(is_name_char)
+    };
+
+    text.match_indices(word)
+        .map(|(start, matched)| Span::new(start, start + matched.len()))
+        .filter(is_whole_name)
+}
+
+/// Refuses to rename a name that other files of the repository may set or request, such as variable files,
+/// scripts and workflows.
 pub(super) fn check_scripts(
     rename: &Rename<'_>,
     home: &Path,
     files: Files<'_>,
 ) -> Result<(), String> {
     let tool = tool_of(home, files);
-    let own = members(home, files);
+    let unit_members = members(home, files);
+
     let read = |path: &Path| (path.to_owned(), files.text(path).unwrap_or_default());
     let sources = rename.searched.iter().map(|path| read(path));
-    let environment = files.file(parent(home), ".env").map(|path| read(&path));
+    let environment_file = files.file(parent(home), ".env").map(|path| read(&path));
     let scripts =
         files.other_texts(parent(home)).map(|source| (source.path, Arc::from(source.text)));
 
-    for (path, text) in sources.chain(scripts).chain(environment) {
-        if own.contains(&path) || rename.uses.found.contains_key(&path) {
+    for (path, text) in sources.chain(scripts).chain(environment_file) {
+        if unit_members.contains(&path) || rename.uses.found.contains_key(&path) {
             continue;
         }
+
         let names = [&*rename.symbol.name, rename.name];
-        let Some(span) = names.iter().find_map(|name| words(&text, name).next()) else { continue };
+        let Some(span) = names.iter().find_map(|name| word_spans(&text, name).next()) else {
+            continue;
+        };
 
         let is_relevant = if files.file_type(&path).language.name == tool.language {
             !tool.rules.is_separate(home, &path, &files.get(&path))
@@ -134,13 +205,20 @@ pub(super) fn check_scripts(
     Ok(())
 }
 
-/// Checks whether a file in another language may give names to `tool`.
+/// Checks whether a file in another language may pass names to `tool`.
 fn may_pass_names(path: &Path, text: &str, tool: &Tool, symbol: &Symbol) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    if is_markdown(path) {
+        return false;
+    }
+
+    let file_name = path.file_name().unwrap_or_default().to_string_lossy();
     let extension = path.extension().unwrap_or_default().to_string_lossy();
-    let has_values = extension != "tf"
-        && [".hcl", "var", ".env", "compose"].iter().any(|part| name.contains(part));
-    let is_data = symbol.kind == "variable" && matches!(&*extension, "yml" | "yaml" | "json");
-    !is_markdown(path)
-        && (has_values || is_data || text.contains("_VAR_") || text.contains(tool.language))
+
+    let is_named_like_variable_file = extension != "tf"
+        && [".hcl", "var", ".env", "compose"].iter().any(|part| file_name.contains(part));
+    let may_have_value_as_data =
+        VARIABLE.is_kind_of(symbol) && matches!(&*extension, "yml" | "yaml" | "json");
+    let may_run_tool = text.contains("_VAR_") || text.contains(tool.language);
+
+    is_named_like_variable_file || may_have_value_as_data || may_run_tool
 }

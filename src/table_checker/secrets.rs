@@ -1,6 +1,6 @@
 //! The values of variables and local values with `sensitive = true`, and strings with a name such as `password`.
 
-use super::analyzer::members;
+use super::units::members;
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -10,7 +10,8 @@ use crate::types::constant_bool;
 use foldhash::HashSet;
 use std::path::Path;
 
-pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+/// Returns the spans of the secret values in the file at `path`.
+pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Vec<Span> {
     [credentials(path, files), sensitive_values(path, files)].concat()
 }
 
@@ -19,36 +20,56 @@ fn credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
     let text = files.text(path).unwrap_or_default();
     let spans = named_values(&text, is_named_like_secret).into_iter().map(|value| value.span);
 
-    // The `secret` of Bake is a list, which only says where the secrets are.
+    // Only strings and heredocs count. The `secret` of Bake is a list, which only says where the secrets are.
     spans.filter(|span| text[span.range()].starts_with(['"', '<'])).collect()
 }
 
+/// Returns the values that a file defines for, or assigns to, the sensitive names of its unit.
 fn sensitive_values(path: &Path, files: Files<'_>) -> Vec<Span> {
-    let mut names = HashSet::default();
-    for member in members(path, files).iter().filter(|path| files.may_contain(path, "sensitive")) {
-        let file = files.get::<ParsedFile>(member);
-        let labels = sensitive_blocks(&file).into_iter().filter_map(Node::label);
-        names.extend(labels.map(|label| label.text.into_owned()));
-    }
+    let names = sensitive_names(path, files);
     if names.is_empty() {
         return Vec::new();
     }
 
     let file = files.get::<ParsedFile>(path);
-    let defined = sensitive_blocks(&file).into_iter().filter_map(|block| {
-        Some(block.attribute("default").or(block.attribute("expression"))?.value_span())
-    });
-    let assigned = named_values(&file.text, |name| names.contains(name)).into_iter();
-    defined.chain(assigned.filter(|value| value.has_literal).map(|value| value.span)).collect()
+    let mut spans = Vec::new();
+
+    // variable "token" { default = "…" }
+    for block in sensitive_blocks(&file) {
+        if let Some(value) = block.attribute("default").or_else(|| block.attribute("expression")) {
+            spans.push(value.value_span());
+        }
+    }
+
+    // token = "…"
+    for value in named_values(&file.text, |name| names.contains(name)) {
+        if value.has_literal {
+            spans.push(value.span);
+        }
+    }
+    spans
 }
 
+/// Returns the names of the sensitive variables and local values in the unit of the file at `path`.
+fn sensitive_names(path: &Path, files: Files<'_>) -> HashSet<String> {
+    let mut names = HashSet::default();
+
+    // The search of the text only skips files that cannot have a sensitive block.
+    for member in members(path, files).iter().filter(|path| files.may_contain(path, "sensitive")) {
+        let file = files.get::<ParsedFile>(member);
+        let labels = sensitive_blocks(&file).into_iter().filter_map(Node::label);
+        names.extend(labels.map(|label| label.text.into_owned()));
+    }
+    names
+}
+
+/// Returns the `variable` and `local` blocks of a file that may be sensitive.
 fn sensitive_blocks(file: &ParsedFile) -> Vec<Node<'_>> {
     let Some(document) = file.document() else { return Vec::new() };
     let items = document.top_level();
-    let blocks = items.blocks("variable", 1).chain(items.blocks("local", 1));
-    blocks
-        .filter(|block| {
-            block.attribute("sensitive").is_some_and(|set| constant_bool(set) != Some(false))
-        })
-        .collect()
+
+    let may_be_sensitive = |block: &Node<'_>| {
+        block.attribute("sensitive").is_some_and(|flag| constant_bool(flag) != Some(false))
+    };
+    items.blocks("variable", 1).chain(items.blocks("local", 1)).filter(may_be_sensitive).collect()
 }

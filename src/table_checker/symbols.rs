@@ -1,8 +1,9 @@
 //! Symbols for editors.
 
-use super::analyzer::{analysis, members, tool_of};
+use super::checker::UnitAnalysis;
 use super::rename::{check_scripts, check_unit};
-use super::{Mention, TableAnalyzer};
+use super::units::{members, tool_of};
+use super::{Mention, ReferenceForm, TableAnalyzer};
 use crate::analysis::symbols::{Rename, Symbols};
 use crate::db::{Files, ParsedFile};
 use crate::sort;
@@ -11,6 +12,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 impl Mention {
+    /// Returns the symbol of the name. In a name such as `docker.web`, `docker` is the type.
     pub(super) fn symbol(&self) -> Symbol {
         let (type_name, name) = match self.name.rsplit_once('.') {
             Some((type_name, name)) => (Some(type_name.to_owned()), name),
@@ -27,18 +29,19 @@ impl Symbols for TableAnalyzer {
         file: &Arc<ParsedFile>,
         files: Files<'_>,
     ) -> Vec<Occurrence> {
+        // The analysis only knows the current text of the file.
         if !Arc::ptr_eq(file, &files.get(path)) {
             return Vec::new();
         }
 
-        let (analysis, index) = analysis(path, files);
-        let mut all = Vec::new();
+        let (analysis, index) = UnitAnalysis::containing(path, files);
+        let mut occurrences = Vec::new();
         let mut add = |mention: &Mention, role: Role, home: Option<&Path>| {
             let owner = home.map(|home| home.to_string_lossy().into_owned());
             let symbol = Symbol { owner, ..mention.symbol() };
             let is_written_out = file.text.get(mention.span.range()) == Some(&symbol.name);
             if mention.file == index && is_written_out {
-                all.push(Occurrence { symbol, name: mention.span, role });
+                occurrences.push(Occurrence { symbol, name: mention.span, role });
             }
         };
 
@@ -52,20 +55,29 @@ impl Symbols for TableAnalyzer {
             add(&imported.mention, Role::Reference, Some(&imported.home));
         }
 
-        sort::by_key(&mut all, |occurrence| occurrence.name);
-        all.dedup();
-        all
+        sort::by_key(&mut occurrences, |occurrence| occurrence.name);
+        occurrences.dedup();
+        occurrences
     }
 
     fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
-        Some(symbol.owner.as_ref().map_or_else(|| members(path, files)[0].clone(), PathBuf::from))
+        match &symbol.owner {
+            Some(owner) => Some(PathBuf::from(owner)),
+            None => Some(members(path, files)[0].clone()),
+        }
     }
 
     fn references(&self, path: &Path, _: &str, _: &str, files: Files<'_>) -> Vec<String> {
-        let (analysis, _) = analysis(path, files);
-        let defined = analysis.names.definitions.iter().map(|definition| &definition.mention);
-        let mut addresses: Vec<_> =
-            defined.filter(|mention| mention.kind.root.is_some()).map(Mention::address).collect();
+        let (analysis, _) = UnitAnalysis::containing(path, files);
+
+        let mut addresses: Vec<_> = analysis
+            .names
+            .definitions
+            .iter()
+            .map(|definition| &definition.mention)
+            .filter(|mention| mention.kind.reference != ReferenceForm::Custom)
+            .map(Mention::address)
+            .collect();
         addresses.sort();
         addresses.dedup();
         addresses
@@ -74,8 +86,9 @@ impl Symbols for TableAnalyzer {
     fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
         for home in &rename.uses.homes {
             check_unit(rename, home, files)?;
-            let mut kinds = tool_of(home, files).kinds.iter();
-            if kinds.any(|kind| kind.noun == rename.symbol.kind && kind.is_public) {
+
+            let kinds = tool_of(home, files).kinds;
+            if kinds.iter().any(|kind| kind.is_public && kind.is_kind_of(rename.symbol)) {
                 check_scripts(rename, home, files)?;
             }
         }

@@ -1,6 +1,6 @@
 //! The defaults and the `validation` blocks of variables.
 
-use super::{Checker, Item};
+use super::{Checker, Item, Kind, VARIABLE};
 use crate::diagnostic::Diagnostic;
 use crate::messages::failed_validation;
 use crate::span::Span;
@@ -15,14 +15,17 @@ pub(crate) fn is_default(attribute: Item<'_>) -> bool {
 }
 
 impl<'a> Checker<'a> {
-    /// Reports the default of a variable if a validation rejects it. `target` is its declared type.
-    pub(super) fn validate_default(&mut self, default: Item<'a>, target: &Type) {
-        let Ok(value) = convert(&self.type_of(default), target) else { return };
+    /// Reports the default of a variable if a validation rejects it.
+    pub(super) fn validate_default(&mut self, default: Item<'a>, declared_type: &Type) {
+        let Ok(value) = convert(&self.type_of(default), declared_type) else { return };
+
         // An empty default that fails a validation is a way to require a value.
-        if value.is_present() && value.as_str() != Some("") && value.length() != Some(0) {
-            let failed = self.validate(default.top(), &value, default.span());
-            self.report_in(default.file, failed.into_iter().map(Diagnostic::warning));
+        if !value.is_present() || value.as_str() == Some("") || value.length() == Some(0) {
+            return;
         }
+
+        let failures = self.validate(default.top(), &value, default.span());
+        self.report_in(default.file, failures.into_iter().map(Diagnostic::warning));
     }
 
     /// Returns a diagnostic at `span` for each validation of a variable that rejects a value.
@@ -32,37 +35,50 @@ impl<'a> Checker<'a> {
         value: &Type,
         span: Span,
     ) -> Vec<Diagnostic> {
-        let mut failed = Vec::new();
-        let Some(name) = variable.label() else { return failed };
+        let Some(name) = variable.label() else { return Vec::new() };
+
+        let mut failures = Vec::new();
         for validation in variable.select("validation") {
             let Some(condition) = validation.attribute("condition") else { continue };
-            let mut scope = ValidationScope {
-                root: self.tool.kind_with_root("var").and_then(|kind| kind.root),
-                name,
-                value,
-                functions: &self.tool.functions,
-                budget: &self.steps,
-            };
-            let result = infer_attribute(&mut scope, condition.node);
-            if result.is_some_and(|result| result.of.as_bool() == Some(false)) {
-                let message =
-                    validation.attribute("error_message").map(|message| self.type_of(message));
-                let message =
-                    message.as_ref().and_then(Type::as_str).unwrap_or("the condition is false");
-                failed.push(failed_validation::failed(span, name, message));
+            if !self.is_false_for(condition, name, value) {
+                continue;
             }
+
+            let message =
+                validation.attribute("error_message").map(|message| self.type_of(message));
+            let text = message.as_ref().and_then(Type::as_str).unwrap_or("the condition is false");
+            failures.push(failed_validation::failed(span, name, text));
         }
-        failed
+        failures
     }
 
-    /// Reports `optional` in the types of variables.
+    /// Checks whether a condition is certainly false if the variable `name` has this value.
+    fn is_false_for(&self, condition: Item<'a>, name: &str, value: &Type) -> bool {
+        // A condition refers to its variable as `var.NAME`, or by its bare name.
+        let variable_kind = self.tool.kinds.iter().copied().find(|kind| **kind == VARIABLE);
+        let mut scope = ValidationScope {
+            root: variable_kind.and_then(Kind::root),
+            name,
+            value,
+            functions: &self.tool.functions,
+            budget: &self.step_budget,
+        };
+
+        let result = infer_attribute(&mut scope, condition.node);
+        result.is_some_and(|result| result.of.as_bool() == Some(false))
+    }
+
+    /// Reports each `optional(…)` in the types of variables.
     pub(crate) fn reject_optional(&mut self, diagnostic: impl Fn(Span) -> Diagnostic) {
-        for of in self.unit.select("variable.type") {
-            let Some(ValueRef::Native(tokens)) = of.value() else { continue };
+        for attribute in self.unit.select("variable.type") {
+            let Some(ValueRef::Native(tokens)) = attribute.value() else { continue };
+
             for pair in tokens.windows(2) {
-                if of.node.text(pair[0].span) == "optional" && pair[1].kind == TokenKind::OpenParen
+                if let [name, next] = pair
+                    && attribute.node.text(name.span) == "optional"
+                    && next.kind == TokenKind::OpenParen
                 {
-                    self.report(of, diagnostic(pair[0].span));
+                    self.report(attribute, diagnostic(name.span));
                 }
             }
         }
@@ -70,17 +86,17 @@ impl<'a> Checker<'a> {
 
     /// Reports the messages of validations that are not sentences.
     pub(crate) fn require_sentences(&mut self) {
-        let is_fragment = |text: &str| {
-            text.starts_with(|c: char| c.is_ascii_lowercase())
-                || text.ends_with(|c: char| c.is_ascii_alphanumeric())
-        };
         for message in self.unit.select("variable.validation.error_message") {
-            if self.type_of(message).as_str().is_some_and(is_fragment) {
-                self.report_invalid(
-                    message,
-                    "a sentence that starts with a capital letter and ends with a period",
-                );
+            if self.type_of(message).as_str().is_some_and(is_sentence_fragment) {
+                let expected =
+                    "a sentence that starts with a capital letter and ends with a period";
+                self.report_invalid(message, expected);
             }
         }
     }
+}
+
+fn is_sentence_fragment(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_lowercase())
+        || text.ends_with(|c: char| c.is_ascii_alphanumeric())
 }

@@ -1,0 +1,152 @@
+//! Infers the types of attributes and definitions, each at most once.
+
+use super::scope::CheckerScope;
+use super::{Checker, Item};
+use crate::diagnostic::Severity;
+use crate::types::{Inferred, Problem, Type, declared_type, infer_attribute};
+
+/// Maximum length of a chain of definitions that inference follows at once.
+const MAX_DEPTH: usize = 12;
+
+impl<'a> Checker<'a> {
+    /// Returns the type of an attribute. The first call reports the mistakes in its value.
+    pub(crate) fn type_of(&mut self, attribute: Item<'a>) -> Type {
+        if let Some(cached) = &self.item_types[attribute.id] {
+            return cached.clone();
+        }
+        if attribute.is_block || self.inference_depth >= MAX_DEPTH {
+            return Type::UNKNOWN;
+        }
+
+        // A value that refers to itself finds this entry, which ends the recursion.
+        self.item_types[attribute.id] = Some(Type::UNKNOWN);
+
+        self.inference_depth += 1;
+        let result = match (attribute.parent().map(Item::name), attribute.name()) {
+            (Some("variable"), "type") if attribute.rules.is_some() => {
+                self.read_type_constraint(attribute)
+            }
+            // These attributes declare names, and do not refer to any.
+            (Some("dynamic"), "iterator")
+            | (Some("function"), "params" | "variadic_params" | "variadic_param") => Type::UNKNOWN,
+            _ => self.infer(attribute),
+        };
+        self.inference_depth -= 1;
+
+        self.item_types[attribute.id] = Some(result.clone());
+        result
+    }
+
+    /// Returns the type that a reference to a definition has.
+    pub(super) fn type_of_definition(&mut self, id: usize) -> Type {
+        let item = self.defining(id);
+        let block_type = item.top().name();
+
+        // locals { name = … }
+        if block_type == "locals" {
+            return self.type_of(item);
+        }
+
+        // variables { name = … }, or an attribute at the top level
+        if !item.is_block {
+            return self.type_of_default(item);
+        }
+
+        // local "name" { expression = … }
+        if block_type == "local"
+            && let Some(expression) = item.attribute("expression")
+        {
+            return self.type_of(expression);
+        }
+
+        if block_type == "variable" {
+            if let Some(declared) = item.attribute("type") {
+                return self.type_of(declared).without_defaults();
+            }
+            if let Some(default) = item.attribute("default") {
+                return self.type_of_default(default);
+            }
+        }
+        Type::UNKNOWN
+    }
+
+    /// Returns the type of a variable with this default. Another value can replace the default, but has to
+    /// be of the same kind.
+    fn type_of_default(&mut self, default: Item<'a>) -> Type {
+        self.type_of(default).outline()
+    }
+
+    /// Returns the type that an attribute such as `type = list(string)` declares.
+    fn read_type_constraint(&mut self, attribute: Item<'a>) -> Type {
+        let Some(tree) = attribute.node.tree() else { return Type::UNKNOWN };
+
+        let mut errors = Vec::new();
+        let constraint = declared_type(&tree, &mut errors);
+        self.report_in(attribute.file, errors);
+        constraint
+    }
+
+    fn infer(&mut self, attribute: Item<'a>) -> Type {
+        let Some(value) = attribute.value() else { return Type::UNKNOWN };
+
+        // Parsing long heredocs would take most of the time.
+        if value.is_plain_text() && attribute.node.literal().is_none() {
+            return Type::STRING;
+        }
+
+        let mut scope = CheckerScope { checker: self, attribute };
+        let Some(Inferred { of: result, problems }) = infer_attribute(&mut scope, attribute.node)
+        else {
+            // A value that cannot be read may use any name.
+            for kind in self.tool.kinds {
+                self.names.add_computed(kind, attribute.file, attribute.span());
+            }
+            return Type::UNKNOWN;
+        };
+
+        if !problems.is_empty() {
+            self.report_problems(attribute, problems);
+        }
+        if self.is_in_confidential_file(attribute) { result.hidden() } else { result }
+    }
+
+    fn report_problems(&mut self, attribute: Item<'a>, problems: Vec<Problem>) {
+        // An unknown item is reported as a whole.
+        if attribute.ancestors().any(|item| self.is_unknown_item(item)) {
+            return;
+        }
+
+        let severity = Severity::warning_if(self.may_not_be_generated(attribute));
+        for problem in problems {
+            self.report(attribute, problem.into_diagnostic(true).into_public().at_most(severity));
+        }
+    }
+
+    /// Checks whether the schema rejects an item since it does not declare it.
+    fn is_unknown_item(&self, item: Item<'a>) -> bool {
+        let is_in_closed_body = match item.parent() {
+            Some(parent) => parent.body.is_some_and(|id| !self.tool.body(id).open),
+            None => item.is_block,
+        };
+        is_in_closed_body && item.rules.is_none() && item.body.is_none()
+    }
+
+    /// Checks whether an item is in a `dynamic` block that may have no elements.
+    fn may_not_be_generated(&mut self, item: Item<'a>) -> bool {
+        for dynamic in item.ancestors().filter_map(Item::generator) {
+            let Some(collection) = dynamic.attribute("for_each") else { continue };
+            if matches!(self.type_of(collection).length(), None | Some(0)) {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Checks whether an item is in a confidential file that was not requested. Diagnostics in the other files
+    /// of the unit must not show its value.
+    fn is_in_confidential_file(&self, item: Item<'a>) -> bool {
+        self.unit.paths.len() > 1
+            && !self.files.is_requested(item.path())
+            && self.files.is_confidential(item.path())
+    }
+}

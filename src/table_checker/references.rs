@@ -1,0 +1,158 @@
+//! Resolves references such as `var.region` to their definitions, and records them as uses.
+
+use super::{Checker, Item, Kind, Mention, ReferenceForm, failure, last_part};
+use crate::diagnostic::Diagnostic;
+use crate::messages::{non_constant_value, unknown_symbol};
+use crate::span::Span;
+use crate::types::{Access, Problem, Reference, Type};
+
+impl<'a> Checker<'a> {
+    /// Resolves a reference to a name of this kind, like [`crate::types::Scope::resolve`].
+    pub(crate) fn resolve(
+        &mut self,
+        kind: &'static Kind,
+        attribute: Item<'a>,
+        reference: &Reference<'_>,
+        problems: &mut Vec<Problem>,
+    ) -> (Type, usize) {
+        let Some(ReferencedName { name, span, steps }) = ReferencedName::read(kind, reference)
+        else {
+            self.names.add_computed(kind, attribute.file, reference.span);
+            return (Type::UNKNOWN, 0);
+        };
+
+        if let Some(diagnostic) = self.add_use(kind, &name, attribute, span) {
+            problems.push(failure(diagnostic));
+        }
+        let Some(id) = self.definition(kind, &name, attribute.file) else {
+            return (Type::UNKNOWN, steps);
+        };
+
+        // A validation refers to its own variable, which is not a cycle.
+        if kind.is_value && !attribute.is_in("validation") {
+            self.add_dependency(attribute, id, reference.span_to(steps));
+        }
+        (self.type_of_definition(id), steps)
+    }
+
+    /// Reports a reference in a default that has to be constant.
+    pub(crate) fn resolve_in_default(
+        &mut self,
+        default: Item<'a>,
+        reference: &Reference<'_>,
+        problems: &mut Vec<Problem>,
+    ) -> (Type, usize) {
+        let diagnostic =
+            non_constant_value::not_constant(reference.span_to(1), default.name(), false);
+        problems.push(failure(diagnostic));
+
+        // Record the use anyway, so that the name is not also reported as unused.
+        if let Some(kind) = self.tool.kind_with_root(reference.root)
+            && let Some(step) = named_step(reference, 0)
+        {
+            self.names.uses.push(Mention::new(kind, step.name, default, step.span));
+        }
+        (Type::UNKNOWN, 0)
+    }
+
+    /// Records that the definition around `item` needs the definition `id`.
+    pub(crate) fn add_dependency(&mut self, item: Item<'_>, id: usize, span: Span) {
+        let owner = item.ancestors().find_map(|outer| self.definition_of_item.get(&outer.id));
+        if let Some(&owner) = owner {
+            self.dependencies[owner].push((id, span));
+        }
+    }
+
+    /// Records a use of a name. Returns a diagnostic if nothing defines it.
+    pub(crate) fn add_use(
+        &mut self,
+        kind: &'static Kind,
+        name: &str,
+        item: Item<'a>,
+        span: Span,
+    ) -> Option<Diagnostic> {
+        self.names.uses.push(Mention::new(kind, name, item, span));
+
+        let may_be_defined = !self.names.find(kind, name).is_empty()
+            || !self.unit.is_complete
+            || self.tool.rules.is_defined_elsewhere(item, kind, name, self.files);
+        if may_be_defined {
+            return None;
+        }
+
+        let suggestion = self.searches.similar_name(name, self.names.defined(kind));
+        if let Some(suggestion) = suggestion {
+            self.intended_names.push(Mention::new(kind, suggestion, item, span));
+        }
+        Some(unknown_name(item, span, kind.noun, name, suggestion))
+    }
+}
+
+/// The name that a reference starts with, such as `http.ip` in `data.http.ip.body`.
+struct ReferencedName {
+    name: String,
+    /// The span of its last part.
+    span: Span,
+    /// The number of steps of the reference that belong to the name.
+    steps: usize,
+}
+
+impl ReferencedName {
+    /// Reads a name of this kind. Returns `None` if a part is missing or computed, as in `var[key]`.
+    fn read(kind: &Kind, reference: &Reference<'_>) -> Option<Self> {
+        if kind.reference == ReferenceForm::Bare {
+            return Some(Self { name: reference.root.to_owned(), span: reference.span, steps: 0 });
+        }
+
+        let steps = kind.part_count();
+        let mut parts = Vec::with_capacity(steps);
+        for index in 0..steps {
+            parts.push(named_step(reference, index)?.name);
+        }
+        Some(Self { name: parts.join("."), span: reference.steps[steps - 1].span, steps })
+    }
+}
+
+/// Returns the diagnostic for a name in `item` that is not defined. It has a fix if the name is written out.
+pub(crate) fn unknown_name(
+    item: Item<'_>,
+    span: Span,
+    noun: &str,
+    name: &str,
+    suggestion: Option<&str>,
+) -> Diagnostic {
+    // A fix cannot replace a name with several parts, since only the span of the last part is known.
+    let name_span =
+        if name.contains('.') { None } else { last_part(item.node.text(span), span, name) };
+
+    let is_identifier = |name| hcl_edit::Ident::try_new(name).is_ok();
+    let can_fix = name_span.is_some() && suggestion.is_some_and(is_identifier);
+    unknown_symbol::unknown(name_span.unwrap_or(span), noun, name, suggestion, can_fix)
+}
+
+/// A step of a reference that selects something by its name.
+#[derive(Clone, Copy)]
+pub(crate) struct NamedStep<'r> {
+    pub(crate) name: &'r str,
+    pub(crate) span: Span,
+}
+
+/// Returns a step of a reference, if it is an attribute or a quoted index.
+pub(crate) fn named_step<'r>(reference: &Reference<'r>, index: usize) -> Option<NamedStep<'r>> {
+    let step = reference.steps.get(index)?;
+    let name = match step.access {
+        Access::Attribute(name) => name,
+        Access::Index(key) => key.as_str()?,
+        _ => return None,
+    };
+    Some(NamedStep { name, span: step.span })
+}
+
+/// Checks whether the step of a reference with this index can be applied to a value. A missing step fits any value.
+pub(crate) fn fits_step(value: &Type, reference: &Reference<'_>, index: usize) -> bool {
+    match reference.steps.get(index).map(|step| step.access) {
+        Some(Access::Attribute(_)) => !value.is_primitive() && !value.is_sequence(),
+        Some(Access::Index(_) | Access::LegacyIndex(_)) => !value.is_primitive(),
+        Some(Access::Splat | Access::LegacySplat) | None => true,
+    }
+}

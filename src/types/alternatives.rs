@@ -10,9 +10,17 @@ use super::value::{Collection, Field, Shape, Type};
 use smol_str::SmolStr;
 use std::collections::BTreeMap;
 
-/// Returns the type of a value that can be any one of `values`. If they come from a data file, objects
-/// with different attributes are combined too.
-pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
+/// The objects that [`any_of`] combines attribute by attribute.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum MergedObjects {
+    /// Only objects with the same attributes.
+    Alike,
+    /// Objects with any attributes, as in a data file.
+    All,
+}
+
+/// Returns the type of a value that can be any one of `values`.
+pub(super) fn any_of(values: &[&Type], merged: MergedObjects) -> Type {
     if let [first, rest @ ..] = values
         && rest.iter().all(|other| other == first)
     {
@@ -24,31 +32,33 @@ pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
 
     let has_null = values.iter().any(|value| value.is_null());
     if first.is_present() && first.kind() == Some(Collection::Map) && !has_null {
-        return any_map_of(values, is_from_file);
+        return any_map_of(values, merged);
     }
 
-    let is_object = |value: &Type| matches!(value.shape(), Shape::Object(_));
-    let can_merge = |value: &Type| is_object(value) && (is_from_file || is_alike(value, first));
+    let can_merge = |value: &Type| {
+        let is_object = matches!(value.shape(), Shape::Object(_));
+        is_object && (merged == MergedObjects::All || is_alike(value, first))
+    };
     if !non_null().all(can_merge) {
         return common(non_null());
     }
 
     // Objects are combined attribute by attribute, which keeps the values on which they agree.
-    let mut by_name: BTreeMap<&SmolStr, Vec<&Type>> = BTreeMap::new();
+    let mut values_by_name: BTreeMap<&SmolStr, Vec<&Type>> = BTreeMap::new();
     for field in non_null().flat_map(|value| value.fields().unwrap_or_default()) {
-        by_name.entry(&field.name).or_default().push(&field.of);
+        values_by_name.entry(&field.name).or_default().push(&field.of);
     }
+    let fields = values_by_name
+        .into_iter()
+        .map(|(name, values)| Field::new(name.clone(), any_of(&values, merged)));
 
-    let fields =
-        by_name.into_iter().map(|(name, all)| Field::new(name.clone(), any_of(&all, is_from_file)));
-
-    // An object that is read from a file is never `null`. This tells a merged one apart from it, in
-    // `Type::is_merged_element`.
+    // An object that is read from a file is never `null`, so `Type::is_merged_element` can recognize a merged
+    // object by this.
     Type::object(fields).or_null()
 }
 
 /// Combines maps key by key, if all have the same keys.
-fn any_map_of(maps: &[&Type], is_from_file: bool) -> Type {
+fn any_map_of(maps: &[&Type], merged: MergedObjects) -> Type {
     let first = maps[0];
     let has_same_keys =
         |map: &&Type| is_same(map, first) && map.is_present() && map.names() == first.names();
@@ -59,7 +69,7 @@ fn any_map_of(maps: &[&Type], is_from_file: bool) -> Type {
 
     let combined = fields.iter().map(|field| {
         let elements: Vec<&Type> = maps.iter().filter_map(|map| map.field(&field.name)).collect();
-        field.with(any_of(&elements, is_from_file))
+        field.with(any_of(&elements, merged))
     });
     let marks = maps.iter().fold(Marks::DEFERRED, |marks, map| marks | map.marks());
     Type::filled(Collection::Map, first.element(), Type::object(combined)).marked(marks)
@@ -74,8 +84,11 @@ impl Type {
 
     /// Returns the type of a value that can be any one of the known elements.
     pub(super) fn any_element(&self) -> Self {
+        let is_from_file = self.marks().has(Marks::FROM_FILE);
+        let merged = if is_from_file { MergedObjects::All } else { MergedObjects::Alike };
+
         let elements: Vec<&Self> = self.parts().collect();
-        any_of(&elements, self.marks().has(Marks::FROM_FILE)).marked(Marks::DEFERRED)
+        any_of(&elements, merged).marked(Marks::DEFERRED)
     }
 
     /// Checks whether this is an object into which [`any_of`] has merged the objects of a data file.
@@ -85,8 +98,8 @@ impl Type {
         is_object && may_be_null && self.marks().has(Marks::FROM_FILE)
     }
 
-    /// Replaces a merged element by an object with unknown attributes. It lists the attributes of all
-    /// elements, which is wrong wherever the object is used as a whole.
+    /// Replaces a merged element by an object with unknown attributes. A merged element lists the
+    /// attributes of all elements, which is wrong wherever the object is used as a whole.
     pub(super) fn without_alternatives(self) -> Self {
         if self.is_merged_element() {
             return Self::collection(Collection::Mapping, Self::UNKNOWN).marked(self.marks());

@@ -10,7 +10,7 @@ const BASE_STEPS: usize = 2_000_000;
 /// Further steps for each byte of source, so that a unit is not limited for its size alone.
 const STEPS_PER_BYTE: usize = 1;
 
-/// The same for a data file, which is decoded and then visited in loops.
+/// Further steps for each byte of a data file, which is decoded and then visited in loops.
 const STEPS_PER_BYTE_OF_DATA: usize = 8;
 
 /// Steps for an expression, besides one for each part of its value.
@@ -19,8 +19,8 @@ const STEPS_PER_EXPRESSION: usize = 8;
 /// The steps that are left for a unit. Once they are used up, all values are unknown.
 pub(crate) struct StepBudget {
     remaining: Cell<usize>,
-    /// The keys for which [`Self::spend_once`] has already spent steps.
-    paid: RefCell<HashSet<String>>,
+    /// The keys that [`Self::spend_once`] has seen, and the paths that [`Self::allow_for_file`] has seen.
+    counted: RefCell<HashSet<String>>,
 }
 
 impl StepBudget {
@@ -32,7 +32,7 @@ impl StepBudget {
     /// Returns a budget with this number of steps, such as the [rest](Self::left) of another
     /// budget.
     pub(crate) fn with_steps(steps: usize) -> Self {
-        Self { remaining: Cell::new(steps), paid: RefCell::default() }
+        Self { remaining: Cell::new(steps), counted: RefCell::default() }
     }
 
     pub(crate) fn left(&self) -> usize {
@@ -47,14 +47,19 @@ impl StepBudget {
         self.remaining.set(self.remaining.get().saturating_sub(steps));
     }
 
-    /// Spends the steps for an expression whose value has this weight.
-    pub(super) fn spend_on_expression(&self, weight: usize) {
-        self.spend(STEPS_PER_EXPRESSION + weight);
+    /// Spends the steps for an expression whose value costs `value_steps`.
+    pub(super) fn spend_on_expression(&self, value_steps: usize) {
+        self.spend(STEPS_PER_EXPRESSION + value_steps);
     }
 
     /// Adds the steps for a data file, the first time that it is read.
     pub(crate) fn allow_for_file(&self, path: &str, bytes: usize) {
-        if !self.is_exhausted() && self.paid.borrow_mut().insert(path.to_owned()) {
+        if self.is_exhausted() {
+            return;
+        }
+
+        let is_first_read = self.counted.borrow_mut().insert(path.to_owned());
+        if is_first_read {
             self.remaining.set(self.left() + STEPS_PER_BYTE_OF_DATA * bytes);
         }
     }
@@ -62,8 +67,8 @@ impl StepBudget {
     /// Spends steps for work whose result is cached, such as compiling a pattern. Each `key` is
     /// only counted once for a unit.
     pub(crate) fn spend_once(&self, key: &str, steps: impl FnOnce() -> usize) {
-        if !self.paid.borrow().contains(key) {
-            self.paid.borrow_mut().insert(key.to_owned());
+        if !self.counted.borrow().contains(key) {
+            self.counted.borrow_mut().insert(key.to_owned());
             self.spend(steps());
         }
     }

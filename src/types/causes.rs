@@ -4,12 +4,13 @@
 //! with its part through objects, conversions and modules, so no search has to guess it afterwards.
 
 use super::infer::Inference;
-use super::{Certainty, Property, STANDARD_FUNCTIONS, Type};
+use super::{Certainty, Problem, Property, STANDARD_FUNCTIONS, Type};
 use hcl_edit::expr::FuncCall;
 use indexmap::IndexSet;
 use std::num::NonZeroU32;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+/// The reason why a value is not known, as it is shown to the user.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) enum Cause {
     /// Something cannot be known here, as this sentence says.
@@ -18,7 +19,9 @@ pub(crate) enum Cause {
     Failure(String),
 }
 
-/// The position of a [`Cause`] in its [`Causes`], if a value has one. It is no part of the value, so all are equal.
+/// The position of a [`Cause`] in its [`Causes`], starting at 1, or `None` for a value without a cause.
+///
+/// A cause is not a part of the value, so all IDs compare as equal.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CauseId(Option<NonZeroU32>);
 
@@ -37,53 +40,47 @@ impl CauseId {
 pub(crate) struct Causes(Mutex<IndexSet<Cause>>);
 
 impl Causes {
-    fn all(&self) -> MutexGuard<'_, IndexSet<Cause>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn add(&self, cause: Cause) -> CauseId {
-        CauseId(NonZeroU32::new(self.all().insert_full(cause).0 as u32 + 1))
+        let (index, _) = self.lock().insert_full(cause);
+        CauseId(NonZeroU32::new(index as u32 + 1))
     }
 
     /// Gives a reason to the unknown parts of a value that have no cause yet.
     pub(crate) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
-        if value.lacks_cause() { value.due_to(self.add(Cause::Unknown(reason()))) } else { value }
+        if !value.lacks_cause() {
+            return value;
+        }
+        value.due_to(self.add(Cause::Unknown(reason())))
     }
 
     /// Returns the causes of all unknown parts of a value.
     pub(crate) fn of(&self, value: &Type) -> IndexSet<Cause> {
-        let own = value.cause.0.and_then(|id| self.all().get_index(id.get() as usize - 1).cloned());
-        own.into_iter().chain(value.unknown_parts().flat_map(|part| self.of(part))).collect()
+        if let CauseId(Some(position)) = value.cause {
+            let index = position.get() as usize - 1;
+            return self.lock().get_index(index).cloned().into_iter().collect();
+        }
+        if value.is_constant() {
+            return IndexSet::new();
+        }
+        value.unknown_parts().flat_map(|part| self.of(part)).collect()
+    }
+
+    fn lock(&self) -> MutexGuard<'_, IndexSet<Cause>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 impl Type {
-    /// Checks whether it is not known, and has no elements that could say why.
-    const fn is_opaque(&self) -> bool {
-        !self.is_constant() && (self.is_primitive() || !self.is_present())
-    }
-
-    fn unknown_parts(&self) -> impl Iterator<Item = &Self> {
-        self.parts()
-            .take_while(|_| !self.is_constant() && self.cause.0.is_none())
-            .filter(|part| !part.is_constant())
-    }
-
     pub(crate) const fn has_cause(&self) -> bool {
         self.cause.0.is_some()
     }
 
-    fn lacks_cause(&self) -> bool {
-        if self.is_opaque() {
-            self.cause.0.is_none()
-        } else {
-            self.unknown_parts().any(Self::lacks_cause)
-        }
-    }
-
-    /// Returns the cause of its first unknown part.
+    /// Returns the cause of the value, or else the first cause among its unknown parts.
     pub(crate) fn first_cause(&self) -> CauseId {
-        CauseId(self.cause.0.or_else(|| self.unknown_parts().find_map(|part| part.first_cause().0)))
+        if self.has_cause() || self.is_constant() {
+            return self.cause;
+        }
+        CauseId(self.unknown_parts().find_map(|part| part.first_cause().0))
     }
 
     /// Gives a cause to the unknown parts that have none yet.
@@ -94,12 +91,30 @@ impl Type {
         if !self.is_opaque() {
             return self.map_parts(|part| part.clone().due_to(cause));
         }
+
         self.cause = cause;
         self
     }
+
+    /// Checks whether any unknown part of the value has no cause.
+    fn lacks_cause(&self) -> bool {
+        if self.has_cause() || self.is_constant() {
+            return false;
+        }
+        self.is_opaque() || self.parts().any(Self::lacks_cause)
+    }
+
+    /// Checks whether the value is not known, and has no elements that could say why.
+    const fn is_opaque(&self) -> bool {
+        !self.is_constant() && (self.is_primitive() || !self.is_present())
+    }
+
+    fn unknown_parts(&self) -> impl Iterator<Item = &Self> {
+        self.parts().filter(|part| !part.is_constant())
+    }
 }
 
-/// The option of an evaluation for a user, who needs all values and the causes of the unknown ones.
+/// The settings of an evaluation for a user, who needs all values and the cause of each unknown value.
 #[derive(Clone)]
 pub(crate) struct Answering {
     pub(crate) causes: Arc<Causes>,
@@ -109,88 +124,103 @@ pub(crate) struct Answering {
     pub(crate) is_secret: bool,
 }
 
-/// The cause of an operand, which can make the result unknown too.
-pub(super) struct Suspect {
+/// The cause of an unknown operand, which can make the result of its expression unknown too.
+pub(super) struct OperandCause {
     cause: CauseId,
-    role: Role,
+    role: OperandRole,
 }
 
-/// The role of an operand, starting with the one that explains the most.
+/// How an operand affects the result of its expression. An earlier variant is a better explanation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Role {
+enum OperandRole {
     Unknown,
     PartlyKnown,
     /// A branch that is not taken still decides the type.
     NotTaken,
 }
 
-/// The state of the inference before an expression.
+/// The state of the inference before an expression. Everything that is recorded later belongs to that expression.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Checkpoint {
-    problems: usize,
-    suspects: usize,
+pub(super) struct TraceStart {
+    problem_count: usize,
+    operand_count: usize,
 }
 
 impl Inference<'_> {
-    pub(super) const fn checkpoint(&self) -> Checkpoint {
-        Checkpoint { problems: self.problems.len(), suspects: self.suspects.len() }
+    pub(super) const fn start_trace(&self) -> TraceStart {
+        TraceStart { problem_count: self.problems.len(), operand_count: self.operand_causes.len() }
     }
 
-    /// Like [`Causes::explain`], with the place of the code, and only if a user asks.
+    /// Gives the value of an expression its cause: a failure, an operand, or else the expression itself.
+    /// `call` is the expression, if it is a call.
+    pub(super) fn trace(
+        &mut self,
+        value: Type,
+        start: TraceStart,
+        call: Option<&FuncCall>,
+    ) -> Type {
+        let Some(Answering { causes, place, is_secret }) = &self.answering else { return value };
+
+        let operands = self.operand_causes.drain(start.operand_count..);
+        let main_operand = operands.min_by_key(|operand| operand.role);
+
+        // A failure is not recorded as the cause of an operand. The enclosing expression finds the problem
+        // itself, unless it catches the failure.
+        let problems = &self.problems[start.problem_count..];
+        let failure = problems.iter().find(|problem| problem.certainty >= Certainty::Evaluated);
+        if let Some(Problem { diagnostic, .. }) = failure {
+            let message = if *is_secret { diagnostic.lint } else { &diagnostic.message };
+            let cause = causes.add(Cause::Failure(format!("{message}, in {place}")));
+            return Type::UNKNOWN.due_to(cause);
+        }
+
+        let value = match main_operand {
+            Some(operand) => value.due_to(operand.cause),
+            None => value,
+        };
+        let value = self.explain(value, &|| match call {
+            Some(call) => why_call_is_unknown(call),
+            None => "`rf` cannot compute a value".to_owned(),
+        });
+
+        // The value is in turn an operand of the enclosing expression.
+        if !value.is_constant() {
+            let role =
+                if value.is_opaque() { OperandRole::Unknown } else { OperandRole::PartlyKnown };
+            self.operand_causes.push(OperandCause { cause: value.first_cause(), role });
+        }
+        value
+    }
+
+    /// Like [`Causes::explain`], with the place of the code, and only if a user asks for the value.
     pub(super) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
         let Some(Answering { causes, place, .. }) = &self.answering else { return value };
         causes.explain(value, &|| format!("{}, in {place}", reason()))
     }
 
-    pub(super) fn mark_as_not_taken(&mut self, start: Checkpoint) {
-        self.suspects[start.suspects..]
-            .iter_mut()
-            .for_each(|suspect| suspect.role = Role::NotTaken);
-    }
-
-    /// Gives the value of an expression its cause: a failure, an operand, or else the expression itself.
-    pub(super) fn trace(
-        &mut self,
-        value: Type,
-        start: Checkpoint,
-        call: Option<&FuncCall>,
-    ) -> Type {
-        let Some(Answering { causes, place, is_secret }) = &self.answering else { return value };
-        let operand = self.suspects.drain(start.suspects..).min_by_key(|suspect| suspect.role);
-
-        // A failure is no suspect, since the expression around it sees it too, unless that catches it.
-        if let Some(problem) = self.problems[start.problems..]
-            .iter()
-            .find(|problem| problem.certainty >= Certainty::Evaluated)
-        {
-            let message =
-                if *is_secret { problem.diagnostic.lint } else { &problem.diagnostic.message };
-            return Type::UNKNOWN
-                .due_to(causes.add(Cause::Failure(format!("{message}, in {place}"))));
+    /// Records that the operands since `start` are in a branch that is not taken.
+    pub(super) fn mark_as_not_taken(&mut self, start: TraceStart) {
+        for operand in &mut self.operand_causes[start.operand_count..] {
+            operand.role = OperandRole::NotTaken;
         }
-
-        let value = value.due_to(operand.map_or(CauseId::NONE, |operand| operand.cause));
-        let value = self.explain(value, &|| {
-            call.map_or("`rf` cannot compute a value".to_owned(), reason_of_call)
-        });
-        let role = if value.is_opaque() { Role::Unknown } else { Role::PartlyKnown };
-        self.suspects
-            .extend((!value.is_constant()).then(|| Suspect { cause: value.first_cause(), role }));
-        value
     }
 }
 
 /// Says why the result of a call with known arguments is not known.
-fn reason_of_call(call: &FuncCall) -> String {
+fn why_call_is_unknown(call: &FuncCall) -> String {
     let name = call.name.name.as_str();
-    match STANDARD_FUNCTIONS.get(name) {
-        _ if call.name.is_namespaced() => format!("the function `{name}` comes from a provider"),
-        _ if name.starts_with("file") || name == "templatefile" => {
-            format!("`{name}` needs a file that is missing here, is no text or is too large")
-        }
-        Some(function) if !function.is(Property::Impure) && !name.contains("path") => {
-            format!("`rf` does not compute `{name}` for these arguments")
-        }
-        _ => format!("the result of `{name}` depends on when or where it runs"),
+    if call.name.is_namespaced() {
+        return format!("the function `{name}` comes from a provider");
     }
+    if name.starts_with("file") || name == "templatefile" {
+        return format!("`{name}` needs a file that is missing here, is no text or is too large");
+    }
+
+    // The results of `abspath` and `pathexpand` depend on the machine.
+    let is_pure =
+        STANDARD_FUNCTIONS.get(name).is_some_and(|function| !function.is(Property::Impure));
+    if is_pure && !name.contains("path") {
+        return format!("`rf` does not compute `{name}` for these arguments");
+    }
+    format!("the result of `{name}` depends on when or where it runs")
 }

@@ -8,8 +8,11 @@ use std::cmp::Ordering;
 
 /// Compares two constants of the same type, with `null` last. Sets of primitive values have this order.
 pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
+    if a.is_null() || b.is_null() {
+        return a.is_null().cmp(&b.is_null());
+    }
+
     match (a.shape(), b.shape()) {
-        _ if a.is_null() || b.is_null() => a.is_null().cmp(&b.is_null()),
         (Shape::String(a), Shape::String(b)) => a.cmp(b),
         (Shape::Number(a), Shape::Number(b)) => a.cmp(b),
         (Shape::Bool(a), Shape::Bool(b)) => a.cmp(b),
@@ -19,9 +22,9 @@ pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
 
 /// Compares two constants part by part, names before values, and finally by their lengths.
 fn compare_parts(a: &Type, b: &Type) -> Ordering {
-    for (at, (a_part, b_part)) in a.parts().zip(b.parts()).enumerate() {
+    for (index, (a_part, b_part)) in a.parts().zip(b.parts()).enumerate() {
         let by_name = match (a.fields(), b.fields()) {
-            (Some(a_fields), Some(b_fields)) => a_fields[at].name.cmp(&b_fields[at].name),
+            (Some(a_fields), Some(b_fields)) => a_fields[index].name.cmp(&b_fields[index].name),
             _ => Ordering::Equal,
         };
         let order = by_name.then_with(|| compare(a_part, b_part));
@@ -35,16 +38,7 @@ fn compare_parts(a: &Type, b: &Type) -> Ordering {
 /// Returns the result of `a == b`, if it is known.
 pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if a.is_null() || b.is_null() {
-        // That a value is never `null` only counts for collections and objects, such as the result of `merge`.
-        // An `id` is never `null` either, but a provider does not tell Terraform so.
-        let is_non_null_collection =
-            |value: &Type| value.is_never_null() && (value.kind().is_some() || value.is_keyed());
-        let is_known =
-            |value: &Type| value.is_null() || value.is_present() || is_non_null_collection(value);
-        if !is_known(a) || !is_known(b) {
-            return None;
-        }
-        return Some(a.is_null() == b.is_null());
+        return Some(is_equal_to_null(a)? == is_equal_to_null(b)?);
     }
 
     if a.is_open() || b.is_open() {
@@ -61,7 +55,22 @@ pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if a.is_constant() && b.is_constant() { Some(compare(a, b).is_eq()) } else { None }
 }
 
-/// Returns whether `partial` is a partly known string that cannot be the string `constant`.
+/// Returns the result of `value == null`, if the tool knows it.
+fn is_equal_to_null(value: &Type) -> Option<bool> {
+    if value.is_null() {
+        return Some(true);
+    }
+
+    // The fact that a value is never `null` only counts for collections and objects, such as the result of
+    // `merge`. An `id` is never `null` either, but a provider does not tell Terraform so.
+    let is_collection = value.kind().is_some() || value.is_keyed();
+    if value.is_present() || (value.is_never_null() && is_collection) {
+        return Some(false);
+    }
+    None
+}
+
+/// Checks whether `partial` is a partly known string that cannot be the string `constant`.
 fn rules_out(partial: &Type, constant: &Type) -> bool {
     match (partial.as_partial(), constant.as_str()) {
         (Some(partial), Some(text)) => !may_equal(partial, text),
@@ -96,20 +105,30 @@ impl Type {
             return None;
         }
 
-        let items = || self.parts().map(Self::to_value).collect::<Option<_>>();
-        let field = |field: &Field| Some((field.name.to_string(), field.of.to_value()?));
-        let fields = || self.fields()?.iter().map(field).collect::<Option<_>>();
-
-        Some(match self.shape() {
+        let value = match self.shape() {
             Shape::Unknown => return None,
             Shape::Bool(value) => Value::Bool((*value)?),
             Shape::Number(value) => Value::Number(value.as_deref()?.clone()),
             Shape::String(value) => Value::String(value.as_deref()?.to_owned()),
-            Shape::Tuple(_) => Value::Tuple(items()?),
-            Shape::Object(_) => Value::Object(fields()?),
-            Shape::Collection(Collection::Map, all) => Value::Map(all.of.value_type(), fields()?),
-            Shape::Collection(_, all) => Value::List(all.of.value_type(), items()?),
-        })
+            Shape::Tuple(_) => Value::Tuple(self.item_values()?),
+            Shape::Object(_) => Value::Object(self.field_values()?),
+            Shape::Collection(Collection::Map, elements) => {
+                Value::Map(elements.of.value_type(), self.field_values()?)
+            }
+            Shape::Collection(_, elements) => {
+                Value::List(elements.of.value_type(), self.item_values()?)
+            }
+        };
+        Some(value)
+    }
+
+    fn item_values<C: FromIterator<Value>>(&self) -> Option<C> {
+        self.parts().map(Self::to_value).collect()
+    }
+
+    fn field_values<C: FromIterator<(String, Value)>>(&self) -> Option<C> {
+        let to_entry = |field: &Field| Some((field.name.to_string(), field.of.to_value()?));
+        self.fields()?.iter().map(to_entry).collect()
     }
 
     /// Returns the type in the form of [`crate::eval`], which has no sets.
@@ -124,10 +143,10 @@ impl Type {
                 let entry = |field: &Field| (field.name.to_string(), field.of.value_type());
                 eval::Type::Object(fields.iter().map(entry).collect())
             }
-            Shape::Collection(kind, all) if kind.is_keyed() => {
-                eval::Type::Map(all.of.value_type().into())
+            Shape::Collection(kind, elements) if kind.is_keyed() => {
+                eval::Type::Map(elements.of.value_type().into())
             }
-            Shape::Collection(_, all) => eval::Type::List(all.of.value_type().into()),
+            Shape::Collection(_, elements) => eval::Type::List(elements.of.value_type().into()),
         }
     }
 }

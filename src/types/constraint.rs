@@ -1,11 +1,12 @@
 //! Type constraints, such as `list(object({ port = optional(number, 80) }))`.
 
 use super::convert::{Key, convert};
-use super::infer::Place;
+use super::infer::SpanMapper;
 use super::scope::NoScope;
 use super::source::infer;
 use super::value::{Collection, Field, Type};
 use crate::diagnostic::Diagnostic;
+use crate::eval::{Constant, evaluate};
 use crate::messages::{invalid_type, wrong_type};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
@@ -27,9 +28,13 @@ impl Type {
 
 /// The outermost level of a type expression, in any language and in schemas.
 pub(crate) enum Constructor<'e> {
+    /// `string`
     Keyword(Type),
+    /// `list(string)`, with the expression for the type of the elements.
     Collection(Collection, &'e Expression),
+    /// `tuple([string, number])`
     Tuple(&'e Array),
+    /// `object({ name = string })`
     Object(&'e Object),
 }
 
@@ -47,10 +52,11 @@ impl<'e> Constructor<'e> {
         };
 
         let name = call.name.name.as_str();
-        match (name, call.args.get(0).filter(|_| call.args.len() == 1)) {
-            ("list", Some(of)) => Ok(Self::Collection(Collection::List, of)),
-            ("set", Some(of)) => Ok(Self::Collection(Collection::Set, of)),
-            ("map", Some(of)) => Ok(Self::Collection(Collection::Map, of)),
+        let only_argument = if call.args.len() == 1 { call.args.get(0) } else { None };
+        match (name, only_argument) {
+            ("list", Some(element)) => Ok(Self::Collection(Collection::List, element)),
+            ("set", Some(element)) => Ok(Self::Collection(Collection::Set, element)),
+            ("map", Some(element)) => Ok(Self::Collection(Collection::Map, element)),
             ("tuple", Some(Expression::Array(items))) => Ok(Self::Tuple(items)),
             ("object", Some(Expression::Object(object))) => Ok(Self::Object(object)),
             _ => {
@@ -61,39 +67,31 @@ impl<'e> Constructor<'e> {
     }
 }
 
-/// Returns the type that `expr` describes, which was parsed from `text`. Invalid parts are reported
-/// to `out`, and are unknown.
-pub(super) fn constraint(
+/// Reads the value of a `type` attribute like [`read_constraint`].
+pub(crate) fn declared_type(tree: &ValueTree<'_>, diagnostics: &mut Vec<Diagnostic>) -> Type {
+    read_constraint(tree.expression(), tree.source(), &|span| tree.place(span), diagnostics)
+        .bounded()
+}
+
+/// Returns the type that `expr` describes, which was parsed from `text`. Invalid parts are added to
+/// `diagnostics`, and are unknown.
+pub(super) fn read_constraint(
     expr: &Expression,
     text: &str,
-    place: Place<'_>,
-    out: &mut Vec<Diagnostic>,
+    span_in_file: SpanMapper<'_>,
+    diagnostics: &mut Vec<Diagnostic>,
 ) -> Type {
-    ConstraintReader { text, place, out }.read(expr)
+    ConstraintReader { text, span_in_file, diagnostics }.read(expr)
 }
 
-/// Reads the value of a `type` attribute like [`constraint`].
-pub(crate) fn declared_type(tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) -> Type {
-    constraint(tree.expression(), tree.source(), &|span| tree.place(span), out).bounded()
-}
-
-/// A reader of type constraints that reports their invalid parts to `out`.
+/// A reader of type constraints that reports their invalid parts.
 struct ConstraintReader<'a> {
     text: &'a str,
-    place: Place<'a>,
-    out: &'a mut Vec<Diagnostic>,
+    span_in_file: SpanMapper<'a>,
+    diagnostics: &'a mut Vec<Diagnostic>,
 }
 
 impl ConstraintReader<'_> {
-    fn span(&self, node: &impl hcl_edit::Span) -> Span {
-        (self.place)(node.span().map(Span::from).unwrap_or_default())
-    }
-
-    fn fail(&mut self, diagnostic: Diagnostic) -> Type {
-        self.out.push(diagnostic);
-        Type::UNKNOWN
-    }
-
     fn read(&mut self, expr: &Expression) -> Type {
         // In OpenTofu, `symbols::net::port()` is a type from a library.
         let namespace = expr.as_func_call().and_then(|call| call.name.namespace.first());
@@ -102,23 +100,32 @@ impl ConstraintReader<'_> {
         }
 
         match Constructor::of(expr, self.span(expr)) {
-            Ok(Constructor::Keyword(of)) => of,
-            Ok(Constructor::Collection(kind, of)) => Type::collection(kind, self.read(of)),
+            Ok(Constructor::Keyword(keyword)) => keyword,
+            Ok(Constructor::Collection(kind, element)) => {
+                Type::collection(kind, self.read(element))
+            }
             Ok(Constructor::Tuple(items)) => {
                 Type::tuple(items.iter().map(|item| self.read(item))).or_null()
             }
-            Ok(Constructor::Object(object)) => {
-                let fields = object.iter().filter_map(|(key, of)| self.field(key, of.expr()));
-                let whole = Type::object(fields).or_null();
-                // An invalid or repeated name drops an attribute, so the intended type is not known.
-                if whole.length() == Some(object.len()) { whole } else { Type::UNKNOWN }
-            }
+            Ok(Constructor::Object(object)) => self.read_object(object),
             Err(diagnostic) => self.fail(*diagnostic),
         }
     }
 
+    /// Reads the argument of `object(…)`.
+    fn read_object(&mut self, object: &Object) -> Type {
+        let fields = object.iter().filter_map(|(key, value)| self.read_field(key, value.expr()));
+        let object_type = Type::object(fields).or_null();
+
+        // An invalid or repeated name drops an attribute, so the intended type is not known.
+        if object_type.length() != Some(object.len()) {
+            return Type::UNKNOWN;
+        }
+        object_type
+    }
+
     /// Reads an attribute of an object type, such as `port = optional(number, 80)`.
-    fn field(&mut self, key: &ObjectKey, value: &Expression) -> Option<Field> {
+    fn read_field(&mut self, key: &ObjectKey, value: &Expression) -> Option<Field> {
         let name = match key {
             ObjectKey::Ident(name) => name.as_str(),
             // The parser reads the names `null`, `true` and `false` as literals.
@@ -136,40 +143,51 @@ impl ConstraintReader<'_> {
             }
         };
 
-        let call = match value.as_func_call() {
+        let optional = match value.as_func_call() {
             Some(call) if call.name.name.as_str() == "optional" => call,
             _ => return Some(Field::new(name, self.read(value))),
         };
 
-        let of = match call.args.get(0) {
-            Some(of) if call.args.len() <= 2 => self.read(of),
+        let field_type = match optional.args.get(0) {
+            Some(argument) if optional.args.len() <= 2 => self.read(argument),
             _ => self.fail(invalid_type::optional_arguments(self.span(value))),
         };
-        let default = match call.args.get(1) {
-            Some(written) => self.default_value(name, written, &of),
-            None => of.null(),
+        let default = match optional.args.get(1) {
+            Some(argument) => self.read_default(name, argument, &field_type),
+            None => field_type.null(),
         };
-        Some(Field { default: Some(Arc::new(default)), ..Field::new(name, of) })
+        Some(Field { default: Some(Arc::new(default)), ..Field::new(name, field_type) })
     }
 
-    /// Reads the default of the optional attribute `name`, and converts it to the type `of`.
-    fn default_value(&mut self, name: &str, expr: &Expression, of: &Type) -> Type {
-        let value = infer(&mut NoScope, expr, self.text, self.place).of;
+    /// Reads the default of the optional attribute `name`, and converts it to `field_type`.
+    fn read_default(&mut self, name: &str, expr: &Expression, field_type: &Type) -> Type {
+        let value = infer(&mut NoScope, expr, self.text, self.span_in_file).of;
+
         // The evaluator has to confirm that the default is not constant, since inference also gives up on
-        // some constants, such as very large ones.
+        // some constants, such as very large values.
         if !value.is_constant()
-            && let crate::eval::Constant::NotConstant(_) = crate::eval::evaluate(expr, self.text)
+            && let Constant::NotConstant(_) = evaluate(expr, self.text)
         {
             return self.fail(invalid_type::computed_default(self.span(expr)));
         }
 
-        match convert(&value, of) {
+        match convert(&value, field_type) {
             Ok(converted) => converted.bounded(),
             Err(mismatches) => {
-                let first = &mismatches[0];
-                let path = format!("{name}{}", Key::written(&first.path));
-                self.fail(wrong_type::mismatch(self.span(expr), &path, &first.reason, None))
+                let mismatch = &mismatches[0];
+                let path = format!("{name}{}", Key::written(&mismatch.path));
+                self.fail(wrong_type::mismatch(self.span(expr), &path, &mismatch.reason, None))
             }
         }
+    }
+
+    fn span(&self, node: &impl hcl_edit::Span) -> Span {
+        (self.span_in_file)(node.span().map(Span::from).unwrap_or_default())
+    }
+
+    /// Reports an invalid part, and returns the unknown type for it.
+    fn fail(&mut self, diagnostic: Diagnostic) -> Type {
+        self.diagnostics.push(diagnostic);
+        Type::UNKNOWN
     }
 }

@@ -24,19 +24,19 @@ pub(crate) enum Key {
 impl Key {
     /// Returns a path as it is written in an expression, such as `[0].port`.
     pub(crate) fn written(path: &[Self]) -> String {
-        let mut out = String::new();
+        let mut text = String::new();
         let is_plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
 
         for key in path {
             // Writing to a string cannot fail.
             let _ = match key {
-                Self::Index(at) => write!(out, "[{at}]"),
-                Self::Name(name) if name.chars().all(is_plain) => write!(out, ".{name}"),
-                Self::Name(name) => write!(out, "[{name:?}]"),
-                Self::All => write!(out, "[*]"),
+                Self::Index(index) => write!(text, "[{index}]"),
+                Self::Name(name) if name.chars().all(is_plain) => write!(text, ".{name}"),
+                Self::Name(name) => write!(text, "[{name:?}]"),
+                Self::All => write!(text, "[*]"),
             };
         }
-        out
+        text
     }
 }
 
@@ -54,67 +54,34 @@ pub(crate) struct Mismatch {
 
 /// Converts `value` to `target`, or returns at least one mismatch.
 pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<Mismatch>> {
-    let mut conversion = Conversion { mismatches: Vec::new(), marks: Marks::NONE };
+    let mut conversion = ValueConversion { mismatches: Vec::new(), marks: Marks::NONE };
     let converted = conversion.convert_value(value, target);
     if conversion.mismatches.is_empty() { Ok(converted) } else { Err(conversion.mismatches) }
 }
 
+/// Checks whether enough is known about a value to say that it is meant for the type `target`.
+pub(crate) fn is_known_to_fit(value: &Type, target: &Type) -> bool {
+    !value.is_unknown() && !target.is_unknown() && convert(value, target).is_ok()
+}
+
 /// State of the conversion of one value.
-struct Conversion {
+struct ValueConversion {
     mismatches: Vec<Mismatch>,
     /// Marks of the current part and of the values around it.
     marks: Marks,
 }
 
-impl Conversion {
-    /// Records a mismatch of the current part, and returns the unknown type as its result.
-    fn fail(&mut self, reason: String, missing: Option<SmolStr>) -> Type {
-        if self.mismatches.len() < MAX_MISMATCHES {
-            let is_certain = !self.marks.has(Marks::DEFERRED);
-            self.mismatches.push(Mismatch { path: Vec::new(), reason, missing, is_certain });
-        }
-        Type::UNKNOWN
-    }
-
-    /// Records a mismatch that names only the two types, and not the value.
-    fn fail_with_types(&mut self, value: &Type, target: &Type) -> Type {
-        self.fail(format!("expected {}, found {}", target.noun(), value.noun()), None)
-    }
-
-    /// Converts an element or attribute, and puts its `key` in front of the paths of its
-    /// mismatches.
-    fn convert_part(&mut self, key: impl Fn() -> Key, value: &Type, target: &Type) -> Type {
-        let before = self.mismatches.len();
-        let converted = self.convert_value(value, target);
-        for mismatch in &mut self.mismatches[before..] {
-            mismatch.path.insert(0, key());
-        }
-        converted
-    }
-
+impl ValueConversion {
     /// Converts `value` to `target`, and records the mismatches. The result keeps the marks of `value`.
     fn convert_value(&mut self, value: &Type, target: &Type) -> Type {
         if target.is_unknown() || (target.is_primitive() && is_same(value, target)) {
             return value.clone();
         }
 
-        let outer = self.marks;
-        self.marks = outer | value.marks();
-        let converted = match target.shape() {
-            _ if value.is_unknown() => target.erased(),
-            _ if value.is_primitive() && target.is_primitive() => {
-                self.convert_primitive(value, target)
-            }
-            Shape::Collection(kind, elements)
-                if !value.is_primitive() && kind.is_keyed() == value.is_keyed() =>
-            {
-                self.convert_collection(value, *kind, &elements.of)
-            }
-            Shape::Tuple(types) => self.convert_tuple(value, types),
-            Shape::Object(fields) if value.is_keyed() => self.convert_object(value, fields),
-            _ => self.fail_with_types(value, target),
-        };
-        self.marks = outer;
+        let outer_marks = self.marks;
+        self.marks = outer_marks | value.marks();
+        let converted = self.convert_shape(value, target);
+        self.marks = outer_marks;
 
         // A `null` stays `null`, and an unknown value stays unknown.
         let converted = if value.is_null() {
@@ -125,6 +92,27 @@ impl Conversion {
             converted.erased().with_guarantee_of(&[value])
         };
         converted.marked(value.marks()).due_to(value.cause)
+    }
+
+    /// Selects the conversion by the shapes of `value` and `target`.
+    fn convert_shape(&mut self, value: &Type, target: &Type) -> Type {
+        if value.is_unknown() {
+            return target.erased();
+        }
+        if value.is_primitive() && target.is_primitive() {
+            return self.convert_primitive(value, target);
+        }
+
+        match target.shape() {
+            Shape::Collection(kind, elements)
+                if !value.is_primitive() && kind.is_keyed() == value.is_keyed() =>
+            {
+                self.convert_collection(value, *kind, &elements.of)
+            }
+            Shape::Tuple(item_types) => self.convert_tuple(value, item_types),
+            Shape::Object(fields) if value.is_keyed() => self.convert_object(value, fields),
+            _ => self.fail_with_types(value, target),
+        }
     }
 
     /// Converts a primitive value to another primitive type.
@@ -140,152 +128,185 @@ impl Conversion {
             return self.fail_with_types(value, target);
         }
 
-        let known = match value.to_value() {
-            Some(known) if !known.is_null() => known,
+        let constant = match value.to_value() {
+            Some(constant) if !constant.is_null() => constant,
             _ => return target.erased(),
         };
         let converted = match target.shape() {
-            Shape::Bool(_) => known.to_bool(),
-            Shape::Number(_) => known.to_number(),
-            _ => known.to_string_value(),
+            Shape::Bool(_) => constant.to_bool(),
+            Shape::Number(_) => constant.to_number(),
+            _ => constant.to_string_value(),
         };
 
         match converted {
             Ok(converted) => Type::from(&converted),
             // The reason can quote the value, which must not be shown if it is secret.
             Err(_) if self.marks.has(Marks::SECRET) => self.fail_with_types(value, target),
-            Err(reason) => self.fail(reason, None),
+            Err(reason) => self.fail(reason),
         }
     }
 
-    /// Converts each known element of `value` to `of`, and returns a tuple or an object of them.
-    fn convert_elements(&mut self, value: &Type, of: &Type) -> Type {
-        let Some(fields) = value.fields() else {
-            let items = value.parts().enumerate();
-            return Type::tuple(
-                items.map(|(at, item)| self.convert_part(|| Key::Index(at), item, of)),
-            );
-        };
-
-        let key = |field: &Field| Key::Name(field.name.clone());
-        Type::object(
-            fields.iter().map(|field| field.with(self.convert_part(|| key(field), &field.of, of))),
-        )
-    }
-
-    /// Converts `value` to a collection of this `kind` whose elements have the type `of`.
-    fn convert_collection(&mut self, value: &Type, kind: Collection, of: &Type) -> Type {
+    /// Converts `value` to a collection of this `kind` whose elements have the type `element_type`.
+    fn convert_collection(&mut self, value: &Type, kind: Collection, element_type: &Type) -> Type {
         // A collection without known elements still has an element type to convert.
         if value.kind().is_some() && matches!(value.length(), None | Some(0)) {
-            let element = self.convert_part(|| Key::All, &value.element(), of).erased();
+            let element = self.convert_part(|| Key::All, &value.element(), element_type).erased();
             return match value.length() {
-                Some(_) => Type::filled(kind, element, self.convert_elements(value, of)),
+                Some(_) => Type::filled(kind, element, self.convert_elements(value, element_type)),
                 None => Type::collection(kind, element),
             };
         }
 
-        let before = self.mismatches.len();
-        let mut content = self.convert_elements(value, of);
-        let mut element = of.erased();
-        if self.mismatches.len() > before {
+        let start = self.mismatches.len();
+        let content = self.convert_elements(value, element_type);
+        if self.mismatches.len() > start {
             return Type::UNKNOWN;
         }
 
-        // For a target such as `list(any)`, the elements decide their common type.
-        if of.is_open() && content.length() != Some(0) {
-            self.marks = self.marks | (content.all_marks() & Marks::DEFERRED);
-            let parts: Vec<&Type> = content.parts().collect();
-            let Some(unified) = unify(&parts) else {
-                return self.fail("expected elements of the same type".to_owned(), None);
-            };
-
-            let are_same = parts.iter().all(|part| is_same(part, &unified));
-            if !are_same && unified.is_open() {
-                // The common type is partly unknown, so the converted elements are unknown too.
-                return Type::collection(kind, unified);
-            }
-            if !are_same {
-                content = self.convert_elements(&content, &unified);
-            }
-            element = unified;
+        if element_type.is_open() && content.length() != Some(0) {
+            return self.unify_elements(kind, content);
         }
-
-        match kind {
-            Collection::Set => set_of(element, &content),
-            _ => Type::filled(kind, element, content),
-        }
+        collection_of(kind, element_type.erased(), content)
     }
 
-    /// Converts `value` to a tuple whose elements have these `types`.
-    fn convert_tuple(&mut self, value: &Type, types: &[Type]) -> Type {
-        match value.items() {
-            Some(items) if items.len() == types.len() => {
-                let pairs = items.iter().zip(types).enumerate();
-                Type::tuple(
-                    pairs.map(|(at, (item, of))| self.convert_part(|| Key::Index(at), item, of)),
-                )
-            }
-            Some(items) => {
-                let expected = counted(types.len(), "element");
-                self.fail(format!("expected {expected}, found {}", items.len()), None)
-            }
-            // A sequence can turn out to be a tuple of the right length.
-            None if value.kind() == Some(Collection::Sequence) => Type::tuple(types.to_vec()),
-            None => self.fail(value.instead_of("a tuple"), None),
+    /// Builds a collection for a target such as `list(any)`, in which the elements decide their common type.
+    fn unify_elements(&mut self, kind: Collection, content: Type) -> Type {
+        self.marks = self.marks | (content.all_marks() & Marks::DEFERRED);
+
+        let elements: Vec<&Type> = content.parts().collect();
+        let Some(unified) = unify(&elements) else {
+            return self.fail("expected elements of the same type".to_owned());
+        };
+        if elements.iter().all(|element| is_same(element, &unified)) {
+            return collection_of(kind, unified, content);
         }
+
+        // If the common type is partly unknown, the converted elements are unknown too.
+        if unified.is_open() {
+            return Type::collection(kind, unified);
+        }
+
+        let content = self.convert_elements(&content, &unified);
+        collection_of(kind, unified, content)
+    }
+
+    /// Converts each known element of `value` to `element_type`, and returns a tuple or an object of them.
+    fn convert_elements(&mut self, value: &Type, element_type: &Type) -> Type {
+        if let Some(fields) = value.fields() {
+            let converted = fields.iter().map(|field| {
+                let key = || Key::Name(field.name.clone());
+                field.with(self.convert_part(key, &field.of, element_type))
+            });
+            return Type::object(converted);
+        }
+
+        let converted = value
+            .parts()
+            .enumerate()
+            .map(|(index, item)| self.convert_part(|| Key::Index(index), item, element_type));
+        Type::tuple(converted)
+    }
+
+    /// Converts `value` to a tuple whose elements have the types `item_types`.
+    fn convert_tuple(&mut self, value: &Type, item_types: &[Type]) -> Type {
+        let Some(items) = value.items() else {
+            // A sequence can turn out to be a tuple of the right length.
+            if value.kind() == Some(Collection::Sequence) {
+                return Type::tuple(item_types.to_vec());
+            }
+            return self.fail(value.instead_of("a tuple"));
+        };
+
+        if items.len() != item_types.len() {
+            let expected = counted(item_types.len(), "element");
+            return self.fail(format!("expected {expected}, found {}", items.len()));
+        }
+
+        let converted = items
+            .iter()
+            .enumerate()
+            .map(|(index, item)| self.convert_part(|| Key::Index(index), item, &item_types[index]));
+        Type::tuple(converted)
     }
 
     /// Converts an object or a map. Attributes that the type does not declare are dropped.
     fn convert_object(&mut self, value: &Type, fields: &[Field]) -> Type {
         // If the keys of a map are unknown, any attribute can be one of its elements.
         let any_element = if value.fields().is_none() { Some(value.element()) } else { None };
-        let convert =
-            |field: &Field| field.with(self.convert_attribute(value, any_element.as_ref(), field));
-        Type::object(fields.iter().map(convert))
+
+        let converted = fields.iter().map(|field| match &any_element {
+            // The map may not have the key of an optional attribute, so its elements do not have to fit.
+            Some(_) if field.default.is_some() => field.with(field.of.erased()),
+            Some(element) => self.convert_attribute(Some(element), field),
+            None => self.convert_attribute(value.field(&field.name), field),
+        });
+        Type::object(converted)
     }
 
-    /// Returns the attribute `field` of the converted `value`.
-    fn convert_attribute(
-        &mut self,
-        value: &Type,
-        any_element: Option<&Type>,
-        field: &Field,
-    ) -> Type {
-        let key = || Key::Name(field.name.clone());
-        let default = field.default.as_deref();
-
-        if let Some(element) = any_element {
-            return match default {
-                // The map may not have this key, so its elements do not have to fit.
-                Some(_) => field.of.erased(),
-                None => self.convert_part(key, element, &field.of),
-            };
+    /// Converts the `given` value of a declared attribute. The default replaces a value that is missing or `null`.
+    fn convert_attribute(&mut self, given: Option<&Type>, declared: &Field) -> Field {
+        if let Some(default) = declared.default.as_deref()
+            && given.is_none_or(Type::is_null)
+        {
+            return declared.with(default.clone());
         }
 
-        match (value.field(&field.name), default) {
-            (Some(given), Some(default)) if given.is_null() => default.clone(),
-            (Some(given), _) => self.convert_part(key, given, &field.of),
-            (None, Some(default)) => default.clone(),
-            (None, None) => {
-                let name = field.name.clone();
-                self.fail(format!("missing attribute `{name}`"), Some(name))
-            }
+        let name = &declared.name;
+        let Some(given) = given else {
+            self.record(format!("missing attribute `{name}`"), Some(name.clone()));
+            return declared.with(Type::UNKNOWN);
+        };
+        declared.with(self.convert_part(|| Key::Name(name.clone()), given, &declared.of))
+    }
+
+    /// Converts an element or attribute, and puts its `key` in front of the paths of its mismatches.
+    fn convert_part(&mut self, key: impl Fn() -> Key, value: &Type, target: &Type) -> Type {
+        let start = self.mismatches.len();
+        let converted = self.convert_value(value, target);
+        for mismatch in &mut self.mismatches[start..] {
+            mismatch.path.insert(0, key());
+        }
+        converted
+    }
+
+    /// Records a mismatch that names only the two types, and not the value.
+    fn fail_with_types(&mut self, value: &Type, target: &Type) -> Type {
+        self.fail(format!("expected {}, found {}", target.noun(), value.noun()))
+    }
+
+    /// Records a mismatch of the current part, and returns the unknown type as its result.
+    fn fail(&mut self, reason: String) -> Type {
+        self.record(reason, None);
+        Type::UNKNOWN
+    }
+
+    fn record(&mut self, reason: String, missing: Option<SmolStr>) {
+        if self.mismatches.len() < MAX_MISMATCHES {
+            let is_certain = !self.marks.has(Marks::DEFERRED);
+            self.mismatches.push(Mismatch { path: Vec::new(), reason, missing, is_certain });
         }
     }
 }
 
-/// Returns the set of the items in the tuple `content`, which have the type `element`. The set takes
-/// the marks of its elements.
-fn set_of(element: Type, content: &Type) -> Type {
+/// Returns the collection of the converted elements in the tuple or object `content`.
+fn collection_of(kind: Collection, element_type: Type, content: Type) -> Type {
+    match kind {
+        Collection::Set => set_of(element_type, &content),
+        _ => Type::filled(kind, element_type, content),
+    }
+}
+
+/// Returns the set of the items in the tuple `content`. The set takes the marks of its elements.
+fn set_of(element_type: Type, content: &Type) -> Type {
     // Unknown elements can be equal, so their number is unknown too.
     if content.is_constant()
         && let Some(items) = set_elements(content.parts().cloned().collect())
     {
         let items = items.into_iter().map(|item| item.unmarked(Marks::CONFIDENTIAL));
-        return Type::filled(Collection::Set, element, Type::tuple(items))
+        return Type::filled(Collection::Set, element_type, Type::tuple(items))
             .marked(content.all_marks());
     }
-    Type::collection(Collection::Set, element).marked(content.all_marks())
+    Type::collection(Collection::Set, element_type).marked(content.all_marks())
 }
 
 /// Checks whether the known parts of a value allow its conversion to the primitive type `target`.
@@ -297,9 +318,4 @@ fn may_parse_as(value: &Type, target: &Type) -> bool {
         (Shape::Number(_), _) => !value.is_word(),
         _ => true,
     }
-}
-
-/// Checks whether enough is known about a value to say that it is meant for the type `target`.
-pub(crate) fn is_known_to_fit(value: &Type, target: &Type) -> bool {
-    !value.is_unknown() && !target.is_unknown() && convert(value, target).is_ok()
 }

@@ -47,7 +47,25 @@ impl Type {
         self.on_one_line("…")
     }
 
-    fn on_one_line(&self, unknown: &str) -> String {
+    /// Returns the value as formatted HCL, with `(unknown)` for the parts that are not known.
+    pub(crate) fn formatted(&self) -> String {
+        let line = self.on_one_line("(unknown)");
+        let is_short_list = self.fields().is_none()
+            && line.len() <= MAX_LIST_WIDTH
+            && !self.parts().any(Self::shows_parts);
+        if !self.shows_parts() || self.length() == Some(0) || is_short_list {
+            return line;
+        }
+
+        if let Some(fields) = self.fields() {
+            return format!("{{{}\n}}", indented(&aligned_attributes(fields)));
+        }
+        let items: Vec<String> = self.parts().map(|item| item.formatted() + ",").collect();
+        format!("[{}\n]", indented(&items))
+    }
+
+    /// Returns the value as an expression, with the `placeholder` for each part that is not known.
+    fn on_one_line(&self, placeholder: &str) -> String {
         if let Some(mask) = self.mask() {
             return mask.to_owned();
         }
@@ -63,59 +81,57 @@ impl Type {
             },
             Shape::String(Some(text)) if self.is_constant() => in_quotes(text),
             Shape::String(Some(text)) => {
-                in_quotes(&known_parts(text).collect::<Vec<_>>().join(unknown))
+                in_quotes(&known_parts(text).collect::<Vec<_>>().join(placeholder))
             }
-            _ if !self.shows_parts() => unknown.to_owned(),
-            _ => match self.fields() {
-                Some([]) => "{}".to_owned(),
-                Some(fields) => {
-                    let entry = |field: &Field| {
-                        format!("{} = {}", written_key(field), field.of.on_one_line(unknown))
-                    };
-                    let entries: Vec<_> = fields.iter().map(entry).collect();
-                    format!("{{ {} }}", entries.join(", "))
-                }
-                None => {
-                    let items: Vec<_> =
-                        self.parts().map(|item| item.on_one_line(unknown)).collect();
-                    format!("[{}]", items.join(", "))
-                }
-            },
+            _ if self.shows_parts() => self.parts_on_one_line(placeholder),
+            _ => placeholder.to_owned(),
         }
     }
 
-    /// Returns the value as formatted HCL, with `(unknown)` for the parts that are not known.
-    pub(crate) fn formatted(&self) -> String {
-        let line = self.on_one_line("(unknown)");
-        let is_short_list = self.fields().is_none()
-            && line.len() <= MAX_LIST_WIDTH
-            && !self.parts().any(Self::shows_parts);
-        if !self.shows_parts() || self.length() == Some(0) || is_short_list {
-            return line;
-        }
-
-        let indented = |lines: Vec<String>| format!("\n{}", lines.join("\n")).replace('\n', "\n  ");
+    /// Returns the value as `[1, 2]` or `{ a = 1, b = 2 }`.
+    fn parts_on_one_line(&self, placeholder: &str) -> String {
         let Some(fields) = self.fields() else {
-            let items = self.parts().map(|item| item.formatted() + ",").collect();
-            return format!("[{}\n]", indented(items));
+            let items: Vec<String> =
+                self.parts().map(|item| item.on_one_line(placeholder)).collect();
+            return format!("[{}]", items.join(", "));
         };
-
-        // As in `terraform fmt`, a value with several lines interrupts the alignment.
-        let entries: Vec<_> =
-            fields.iter().map(|field| (written_key(field), field.of.formatted())).collect();
-        let mut lines = Vec::new();
-        for aligned in entries.chunk_by(|(_, a), (_, b)| !a.contains('\n') && !b.contains('\n')) {
-            let width = aligned.iter().map(|(key, _)| key.chars().count()).max().unwrap_or(0);
-            lines.extend(aligned.iter().map(|(key, value)| format!("{key:width$} = {value}")));
+        if fields.is_empty() {
+            return "{}".to_owned();
         }
-        format!("{{{}\n}}", indented(lines))
+
+        let attributes: Vec<String> = fields
+            .iter()
+            .map(|field| format!("{} = {}", written_key(field), field.of.on_one_line(placeholder)))
+            .collect();
+        format!("{{ {} }}", attributes.join(", "))
     }
 
     /// Returns the reason for a mismatch, such as "expected a number, found a list".
     pub(crate) fn instead_of(&self, expected: &str) -> String {
-        let found = if self.is_null() { "`null`" } else { self.noun() };
-        format!("expected {expected}, found {found}")
+        let noun = if self.is_null() { "`null`" } else { self.noun() };
+        format!("expected {expected}, found {noun}")
     }
+}
+
+/// Returns `key = value` for each field, with aligned `=` signs.
+fn aligned_attributes(fields: &[Field]) -> Vec<String> {
+    let entries: Vec<(String, String)> =
+        fields.iter().map(|field| (written_key(field), field.of.formatted())).collect();
+
+    // As in `terraform fmt`, a value with several lines interrupts the alignment.
+    let groups = entries.chunk_by(|(_, a), (_, b)| !a.contains('\n') && !b.contains('\n'));
+
+    let mut attributes = Vec::new();
+    for group in groups {
+        let width = group.iter().map(|(key, _)| key.chars().count()).max().unwrap_or(0);
+        attributes.extend(group.iter().map(|(key, value)| format!("{key:width$} = {value}")));
+    }
+    attributes
+}
+
+/// Starts each item on a new line, and indents all lines by one level.
+fn indented(items: &[String]) -> String {
+    format!("\n{}", items.join("\n")).replace('\n', "\n  ")
 }
 
 /// Returns the name of a field, in quotes unless it is an identifier.
@@ -128,30 +144,33 @@ fn written_key(field: &Field) -> String {
 impl fmt::Display for Type {
     /// Writes the type as a type constraint, without values.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let comma = |at: usize| if at == 0 { "" } else { ", " };
+        let comma_before = |index: usize| if index == 0 { "" } else { ", " };
+
         match self.shape() {
             Shape::Unknown => f.write_str("any"),
             Shape::Bool(_) => f.write_str("bool"),
             Shape::Number(_) => f.write_str("number"),
             Shape::String(_) => f.write_str("string"),
-            Shape::Collection(Collection::Mapping, all) if all.of.is_unknown() => {
+            Shape::Collection(Collection::Mapping, elements) if elements.of.is_unknown() => {
                 f.write_str("object")
             }
-            Shape::Collection(Collection::Set, all) => write!(f, "set({})", all.of),
-            Shape::Collection(kind, all) if kind.is_keyed() => write!(f, "map({})", all.of),
-            Shape::Collection(_, all) => write!(f, "list({})", all.of),
+            Shape::Collection(Collection::Set, elements) => write!(f, "set({})", elements.of),
+            Shape::Collection(kind, elements) if kind.is_keyed() => {
+                write!(f, "map({})", elements.of)
+            }
+            Shape::Collection(_, elements) => write!(f, "list({})", elements.of),
             Shape::Tuple(items) => {
                 f.write_str("tuple([")?;
-                for (at, item) in items.iter().enumerate() {
-                    write!(f, "{}{item}", comma(at))?;
+                for (index, item) in items.iter().enumerate() {
+                    write!(f, "{}{item}", comma_before(index))?;
                 }
                 f.write_str("])")
             }
             Shape::Object(fields) if fields.is_empty() => f.write_str("object({})"),
             Shape::Object(fields) => {
                 f.write_str("object({ ")?;
-                for (at, field) in fields.iter().enumerate() {
-                    write!(f, "{}{} = ", comma(at), field.name)?;
+                for (index, field) in fields.iter().enumerate() {
+                    write!(f, "{}{} = ", comma_before(index), field.name)?;
                     match field.default {
                         Some(_) => write!(f, "optional({})", field.of)?,
                         None => write!(f, "{}", field.of)?,

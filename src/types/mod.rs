@@ -8,6 +8,7 @@
 //! the program that evaluates the configuration, such as Terraform.
 
 mod alternatives;
+mod assertion;
 mod budget;
 mod causes;
 mod conditional;
@@ -17,6 +18,8 @@ mod convert;
 mod display;
 mod functions;
 mod infer;
+mod iteration;
+mod json;
 mod loops;
 mod marks;
 mod misspellings;
@@ -35,9 +38,9 @@ mod unify;
 mod validation;
 mod value;
 
+pub(crate) use assertion::is_assertion;
 pub(crate) use budget::StepBudget;
 pub(crate) use causes::{Answering, Cause, Causes};
-pub(crate) use conditional::is_assertion;
 pub(crate) use constraint::{Constructor, declared_type};
 pub(crate) use convert::{Key, Mismatch, convert, is_known_to_fit};
 pub(crate) use functions::{

@@ -2,7 +2,7 @@
 
 use super::constant::equals;
 use super::convert::convert;
-use super::infer::{Inference, Reach};
+use super::infer::{Inference, Reachability};
 use super::marks::Marks;
 use super::scope::Certainty;
 use super::value::Type;
@@ -10,36 +10,7 @@ use crate::eval::Number;
 use crate::messages::invalid_call;
 use hcl_edit::expr::{BinaryOp, BinaryOperator as Op, Expression, UnaryOp, UnaryOperator};
 
-/// Returns `result` with the `marks` of its operands, for an operation whose result has a fixed
-/// type. Since that type does not depend on the operands, an unknown result is not deferred.
-pub(super) fn derived(result: Type, marks: Marks) -> Type {
-    let dropped = Marks::DEFERRED.when(!result.is_present());
-    result.marked(marks.without(dropped))
-}
-
-/// Returns the result of `a > b` or `a >= b` for numbers that are not both known. A lower bound can
-/// decide it, as in `length("logs-${var.name}") > 3`.
-fn compare_bounds(a: &Type, b: &Type, holds: fn(&Number, &Number) -> bool) -> Type {
-    if let (Some(least), Some(b)) = (a.least(), b.as_number())
-        && holds(least, b)
-    {
-        return Type::bool(true).marked(Marks::DEFERRED);
-    }
-    if let (Some(a), Some(least)) = (a.as_number(), b.least())
-        && !holds(a, least)
-    {
-        return Type::bool(false).marked(Marks::DEFERRED);
-    }
-    Type::BOOL
-}
-
 impl<'a> Inference<'a> {
-    /// Infers an operand of `operator`, and converts it to `target`.
-    fn infer_operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
-        let subject = format_args!("the operand of `{operator}`");
-        self.infer_and_convert(expr, target, &subject, Certainty::Always)
-    }
-
     pub(super) fn infer_unary(&mut self, operation: &'a UnaryOp) -> Type {
         if *operation.operator.value() == UnaryOperator::Not {
             let operand = self.infer_operand(&operation.expr, &Type::BOOL, "!");
@@ -97,17 +68,19 @@ impl<'a> Inference<'a> {
         let start = self.problems.len();
         let left = self.infer_expression(&operation.lhs_expr);
         let left_bool = to_bool(&left);
-        let right_reach = Reach::under(&left_bool, !decisive);
+
+        let right_reach = match operator {
+            Op::Or => Reachability::if_false(&left_bool),
+            _ => Reachability::if_true(&left_bool),
+        };
         let right = self.with_reach(right_reach, |this| this.infer_expression(&operation.rhs_expr));
         let right_bool = to_bool(&right);
 
-        // The right operand can also hide a failure in the left one, as in `local.a.b || true`. A guard or
+        // The right operand can also hide a failure in the left operand, as in `local.a.b || true`. A guard or
         // `null` on the right is treated in the same way.
-        if right_bool.as_bool() == Some(decisive)
-            || right_bool.marks().has(Marks::GUARD)
-            || right_bool.is_null()
-        {
-            self.downgrade_problems(start, Reach::Sometimes);
+        let is_right_decisive = right_bool.as_bool() == Some(decisive);
+        if is_right_decisive || right_bool.marks().has(Marks::GUARD) || right_bool.is_null() {
+            self.downgrade_problems(start, Reachability::Sometimes);
         }
 
         // The types of the operands are checked last, so that these problems are not downgraded.
@@ -119,10 +92,12 @@ impl<'a> Inference<'a> {
             }
         }
 
-        let result = match (left_bool.as_bool(), right_bool.as_bool()) {
-            (Some(value), _) | (_, Some(value)) if value == decisive => Type::bool(decisive),
-            (Some(_), Some(_)) => Type::bool(!decisive),
-            _ => Type::BOOL.not_null(),
+        let result = if is_right_decisive || left_bool.as_bool() == Some(decisive) {
+            Type::bool(decisive)
+        } else if left_bool.as_bool().is_some() && right_bool.as_bool().is_some() {
+            Type::bool(!decisive)
+        } else {
+            Type::BOOL.not_null()
         };
         derived(result, left_bool.marks() | right_bool.marks())
     }
@@ -132,24 +107,9 @@ impl<'a> Inference<'a> {
         let left = self.infer_operand(&operation.lhs_expr, &Type::NUMBER, operator.as_str());
         let right = self.infer_operand(&operation.rhs_expr, &Type::NUMBER, operator.as_str());
 
-        // `None` means that at least one operand is not a known number.
-        let result = match (left.as_number().zip(right.as_number()), operator) {
-            (None, Op::Greater) => Ok(compare_bounds(&left, &right, Number::gt)),
-            (None, Op::GreaterEq) => Ok(compare_bounds(&left, &right, Number::ge)),
-            (None, Op::Less) => Ok(compare_bounds(&right, &left, Number::gt)),
-            (None, Op::LessEq) => Ok(compare_bounds(&right, &left, Number::ge)),
-            (None, _) if left.is_unknown() || right.is_unknown() => Ok(Type::UNKNOWN),
-            (None, _) => Ok(Type::NUMBER),
-            (Some((a, b)), Op::Less) => Ok(Type::bool(a < b)),
-            (Some((a, b)), Op::LessEq) => Ok(Type::bool(a <= b)),
-            (Some((a, b)), Op::Greater) => Ok(Type::bool(a > b)),
-            (Some((a, b)), Op::GreaterEq) => Ok(Type::bool(a >= b)),
-            (Some((a, b)), Op::Plus) => a.add(b).map(Type::number),
-            (Some((a, b)), Op::Minus) => a.subtract(b).map(Type::number),
-            (Some((a, b)), Op::Mul) => a.multiply(b).map(Type::number),
-            (Some((a, b)), Op::Div) => a.divide(b).map(Type::number),
-            // Only `%` is left, since `infer_binary` handles equality and the logical operators.
-            (Some((a, b)), _) => a.remainder(b).map(Type::number),
+        let result = match (left.as_number(), right.as_number()) {
+            (Some(left), Some(right)) => calculate(left, operator, right),
+            _ => Ok(estimate(&left, operator, &right)),
         };
 
         match result {
@@ -161,4 +121,61 @@ impl<'a> Inference<'a> {
             }
         }
     }
+
+    /// Infers an operand of `operator`, and converts it to `target`.
+    fn infer_operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
+        let subject = format_args!("the operand of `{operator}`");
+        self.infer_and_convert(expr, target, &subject, Certainty::Always)
+    }
+}
+
+/// Returns `result` with the `marks` of its operands, for an operation whose result has a fixed
+/// type. Since that type does not depend on the operands, an unknown result is not deferred.
+pub(super) fn derived(result: Type, marks: Marks) -> Type {
+    let dropped = Marks::DEFERRED.when(!result.is_present());
+    result.marked(marks.without(dropped))
+}
+
+/// Applies an arithmetic operator or a comparison to known numbers. The error says why the result is undefined.
+fn calculate(left: &Number, operator: Op, right: &Number) -> Result<Type, &'static str> {
+    match operator {
+        Op::Less => Ok(Type::bool(left < right)),
+        Op::LessEq => Ok(Type::bool(left <= right)),
+        Op::Greater => Ok(Type::bool(left > right)),
+        Op::GreaterEq => Ok(Type::bool(left >= right)),
+        Op::Plus => left.add(right).map(Type::number),
+        Op::Minus => left.subtract(right).map(Type::number),
+        Op::Mul => left.multiply(right).map(Type::number),
+        Op::Div => left.divide(right).map(Type::number),
+        // Only `%` is left, since `infer_binary` handles equality and the logical operators.
+        _ => left.remainder(right).map(Type::number),
+    }
+}
+
+/// Returns what is known about the result if at least one operand is not a known number.
+fn estimate(left: &Type, operator: Op, right: &Type) -> Type {
+    match operator {
+        Op::Greater => compare_bounds(left, right, Number::gt),
+        Op::GreaterEq => compare_bounds(left, right, Number::ge),
+        Op::Less => compare_bounds(right, left, Number::gt),
+        Op::LessEq => compare_bounds(right, left, Number::ge),
+        _ if left.is_unknown() || right.is_unknown() => Type::UNKNOWN,
+        _ => Type::NUMBER,
+    }
+}
+
+/// Returns the result of `a > b` or `a >= b` for numbers that are not both known. A lower bound can
+/// decide it, as in `length("logs-${var.name}") > 3`.
+fn compare_bounds(a: &Type, b: &Type, holds: fn(&Number, &Number) -> bool) -> Type {
+    if let (Some(a_bound), Some(b)) = (a.lower_bound(), b.as_number())
+        && holds(a_bound, b)
+    {
+        return Type::bool(true).marked(Marks::DEFERRED);
+    }
+    if let (Some(a), Some(b_bound)) = (a.as_number(), b.lower_bound())
+        && !holds(a, b_bound)
+    {
+        return Type::bool(false).marked(Marks::DEFERRED);
+    }
+    Type::BOOL
 }

@@ -20,7 +20,7 @@ pub(crate) const MODULE_GAP: char = '\u{1}';
 /// The gap for `path.root`.
 pub(crate) const ROOT_GAP: char = '\u{2}';
 
-/// The gaps for the `path.module` of each module in a chain of calls, starting with the outermost. One that is
+/// The gaps for the `path.module` of each module in a chain of calls, starting with the outermost. A path that is
 /// passed through more calls is unknown.
 pub(crate) const CALLER_GAPS: [char; 5] = ['\u{4}', '\u{5}', '\u{6}', '\u{7}', '\u{8}'];
 
@@ -36,6 +36,7 @@ pub(crate) const BUCKET_ARN: &str = "arn:\u{3}:s3:::\u{3}";
 /// Any other ARN.
 pub(crate) const SOME_ARN: &str = "arn:\0";
 
+/// Checks whether a character stands for an unknown part. All gaps come before the tab.
 pub(crate) const fn is_gap(character: char) -> bool {
     character < '\t'
 }
@@ -104,7 +105,7 @@ impl Type {
 
     /// Returns the text of a string that is known in part, with its gaps.
     pub(super) fn as_partial(&self) -> Option<&str> {
-        self.text().filter(|_| !self.is_constant())
+        if self.is_constant() { None } else { self.text() }
     }
 
     /// Checks whether this is an unknown string whose start is known, such as `"db://${var.host}"`.
@@ -112,7 +113,7 @@ impl Type {
         self.as_partial().is_some_and(|text| !text.starts_with(UNKNOWN_GAP))
     }
 
-    /// Replaces a gap by another one in all strings of the value.
+    /// Replaces a gap by another gap in all strings of the value.
     pub(crate) fn replace_gap(&self, old: char, new: char) -> Self {
         if !self.has_gap(old) {
             return self.clone();
@@ -157,9 +158,9 @@ pub(crate) fn may_equal(partial: &str, text: &str) -> bool {
     let mut parts = known_parts(partial);
     let start = parts.next().unwrap_or_default();
     let end = parts.next_back().unwrap_or_default();
-    let Some(mut rest) = text.strip_prefix(start).and_then(|rest| rest.strip_suffix(end)) else {
-        return false;
-    };
+
+    let Some(after_start) = text.strip_prefix(start) else { return false };
+    let Some(mut rest) = after_start.strip_suffix(end) else { return false };
 
     // The other parts have to occur in between, in order.
     for part in parts {

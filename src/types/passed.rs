@@ -1,8 +1,12 @@
-//! The references whose values an expression passes on unchanged, as its result or as parts of that.
+//! The references whose values an expression passes on unchanged, as its result or as parts of its result.
+//!
+//! ```hcl
+//! password = var.override != null ? var.override : try(var.db.password, "") # passes on both variables
+//! ```
 
 use super::functions::{Property, STANDARD_FUNCTIONS};
 use crate::syntax::parse::{step_name, unwrapped};
-use hcl_edit::expr::{Expression, ForExpr, ObjectKey};
+use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal};
 
 /// The names in a reference. For `var.db.users[0].key`, its fields are `var`, `db`, `users` and `key`.
 pub(crate) struct Passed<'e> {
@@ -22,61 +26,78 @@ pub(crate) fn passed_references<'e>(
     expr: &'e Expression,
     is_wanted: KeyFilter<'_>,
 ) -> Vec<Passed<'e>> {
-    let wanted_in = |inner| passed_references(inner, is_wanted);
-    let all_in = |inner| passed_references(inner, ALL_KEYS);
+    let passed_by = |part| passed_references(part, is_wanted);
 
     match unwrapped(expr) {
         Expression::Variable(root) => {
             vec![Passed { root: root.as_str(), name: None, attribute: None, last: None }]
         }
-        Expression::Traversal(traversal) => {
-            let step = |index: usize| step_name(traversal.operators.get(index)?);
-            match unwrapped(&traversal.expr).as_variable() {
-                Some(root) => {
-                    let last = traversal.operators.iter().rev().find_map(|step| step_name(step));
-                    vec![Passed { root: root.as_str(), name: step(0), attribute: step(1), last }]
-                }
-                None => all_in(&traversal.expr),
-            }
+        Expression::Traversal(traversal) => passed_by_traversal(traversal),
+        Expression::Conditional(conditional) => [&conditional.true_expr, &conditional.false_expr]
+            .into_iter()
+            .flat_map(passed_by)
+            .collect(),
+        Expression::Array(elements) => elements.iter().flat_map(passed_by).collect(),
+        Expression::Object(items) => items
+            .iter()
+            .filter(|(key, _)| literal_name(key).is_none_or(is_wanted))
+            .flat_map(|(_, value)| passed_references(value.expr(), ALL_KEYS))
+            .collect(),
+        // The keys in `{ for … : key => value }` are computed, so any of them may be wanted.
+        Expression::ForExpr(for_expr) if for_expr.key_expr.is_some() => {
+            passed_by_loop(for_expr, ALL_KEYS)
         }
-        Expression::Conditional(choice) => {
-            [&choice.true_expr, &choice.false_expr].into_iter().flat_map(wanted_in).collect()
-        }
-        Expression::Array(elements) => elements.iter().flat_map(wanted_in).collect(),
-        Expression::Object(items) => {
-            let wanted = items.iter().filter(|(key, _)| name_of(key).is_none_or(is_wanted));
-            wanted.flat_map(|(_, value)| all_in(value.expr())).collect()
-        }
-        Expression::ForExpr(each) if each.key_expr.is_some() => passed_by_loop(each, ALL_KEYS),
-        Expression::ForExpr(each) => passed_by_loop(each, is_wanted),
-        Expression::FuncCall(call) => {
-            let has = |property| STANDARD_FUNCTIONS.is(&call.name.name, property);
-            if has(Property::Passing) || has(Property::Collecting) {
-                call.args.iter().flat_map(wanted_in).collect()
-            } else if has(Property::Selecting) {
-                // The second argument is the key.
-                let candidates = [call.args.get(0), call.args.get(2)];
-                candidates.into_iter().flatten().flat_map(all_in).collect()
-            } else {
-                Vec::new()
-            }
-        }
+        Expression::ForExpr(for_expr) => passed_by_loop(for_expr, is_wanted),
+        Expression::FuncCall(call) => passed_by_call(call, is_wanted),
         _ => Vec::new(),
     }
 }
 
-/// Returns what the body of a loop passes on. Its collection takes the place of the current element.
-fn passed_by_loop<'e>(each: &'e ForExpr, is_wanted: KeyFilter<'_>) -> Vec<Passed<'e>> {
-    let mut passed = passed_references(&each.value_expr, is_wanted);
-    let elements = passed.extract_if(.., |found| found.root == each.intro.value_var.as_str());
-    if elements.count() > 0 {
-        passed.extend(passed_references(&each.intro.collection_expr, ALL_KEYS));
-    }
-    passed
+fn passed_by_traversal(traversal: &Traversal) -> Vec<Passed<'_>> {
+    // `merge(var.a, var.b).password` passes on a part of whatever the call passes on.
+    let Some(root) = unwrapped(&traversal.expr).as_variable() else {
+        return passed_references(&traversal.expr, ALL_KEYS);
+    };
+
+    let name_at = |index: usize| step_name(traversal.operators.get(index)?);
+    let last = traversal.operators.iter().rev().find_map(|step| step_name(step));
+    vec![Passed { root: root.as_str(), name: name_at(0), attribute: name_at(1), last }]
 }
 
-/// Returns `None` for a computed key.
-fn name_of(key: &ObjectKey) -> Option<&str> {
+/// Returns the references that the body of a loop passes on. The collection takes the place of the loop variable,
+/// so `[for user in var.users : user.key]` passes on `var.users`.
+fn passed_by_loop<'e>(for_expr: &'e ForExpr, is_wanted: KeyFilter<'_>) -> Vec<Passed<'e>> {
+    let variable = for_expr.intro.value_var.as_str();
+    let mut references = passed_references(&for_expr.value_expr, is_wanted);
+
+    if references.iter().any(|reference| reference.root == variable) {
+        references.retain(|reference| reference.root != variable);
+        references.extend(passed_references(&for_expr.intro.collection_expr, ALL_KEYS));
+    }
+    references
+}
+
+fn passed_by_call<'e>(call: &'e FuncCall, is_wanted: KeyFilter<'_>) -> Vec<Passed<'e>> {
+    let Some(function) = STANDARD_FUNCTIONS.get(&call.name.name) else { return Vec::new() };
+
+    if function.is(Property::Passing) || function.is(Property::Collecting) {
+        return call
+            .args
+            .iter()
+            .flat_map(|argument| passed_references(argument, is_wanted))
+            .collect();
+    }
+
+    // `lookup(map, key, default)` does not pass on its key.
+    if function.is(Property::Selecting) {
+        let sources = [call.args.get(0), call.args.get(2)].into_iter().flatten();
+        return sources.flat_map(|source| passed_references(source, ALL_KEYS)).collect();
+    }
+    Vec::new()
+}
+
+/// Returns the name in a key, or `None` if the key is computed.
+fn literal_name(key: &ObjectKey) -> Option<&str> {
     match key {
         ObjectKey::Ident(name) => Some(name.as_str()),
         ObjectKey::Expression(expr) => expr.as_str(),

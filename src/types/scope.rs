@@ -27,7 +27,7 @@ pub(crate) trait Scope {
     /// The scope reports invalid names itself, and adds failures that `try` can catch to `problems`.
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize);
 
-    /// Returns the budget that limits the work for all values of the unit together. Without one, each value is
+    /// Returns the budget that limits the work for all values of the unit together. Without a budget, each value is
     /// only limited on its own.
     fn budget(&self) -> Option<Rc<StepBudget>> {
         None
@@ -72,7 +72,8 @@ pub(crate) trait Scope {
         None
     }
 
-    /// Returns the conditions whose values are assumed where they are not known, if the scope evaluates a witness.
+    /// Returns the values that are assumed for unknown conditions, if the scope evaluates a witness. A witness
+    /// sets just enough inputs for some code to run, and leaves all other inputs unknown.
     fn witness(&self) -> Option<&[(Fingerprint, bool)]> {
         None
     }
@@ -96,7 +97,7 @@ pub(crate) trait Scope {
         File::Unknown
     }
 
-    /// Returns whether values are inferred as in a plan, which has all inputs. Known values are
+    /// Checks whether values are inferred as in a plan, which has all inputs. Known values are
     /// then not [deferred](Marks::DEFERRED).
     fn is_planning(&self) -> bool {
         false
@@ -108,13 +109,13 @@ pub(crate) trait Scope {
         true
     }
 
-    /// Returns whether the scope asks for the final values after an apply. Inference can then compute results
+    /// Checks whether the scope asks for the final values after an apply. Inference can then compute results
     /// that the tool leaves unknown during a plan.
     fn is_after_apply(&self) -> bool {
         false
     }
 
-    /// Returns the option for a user who asks for the value. Lints neither need causes, nor the content of all files.
+    /// Returns the settings for a user who asks for the value. Lints neither need causes, nor the content of all files.
     fn answering(&self) -> Option<Answering> {
         None
     }
@@ -151,6 +152,7 @@ pub(crate) enum File {
     Missing,
     /// The content, with the marks that it gets.
     Text(Arc<str>, Marks),
+    /// The parsed template, with the marks that its text gets.
     Template(Arc<TemplateFile>, Marks),
 }
 

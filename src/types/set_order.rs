@@ -11,6 +11,9 @@ use crate::sort;
 /// Maximum number of digits of a number whose text for the hash is its usual decimal form.
 const MAX_DIGITS: usize = 10;
 
+/// The error for a value that Go, in which HCL is written, may write in another way than this module.
+struct UnknownSpelling;
+
 /// Sorts constants of the same type in the order of a set, and removes duplicates. Returns `None`
 /// if that order is not known.
 pub(super) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
@@ -23,61 +26,77 @@ pub(super) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
     let mut keyed = Vec::with_capacity(elements.len());
     for element in elements {
         let mut text = String::new();
-        write_for_hash(&element, &mut text)?;
+        write_for_hash(&element, &mut text).ok()?;
         keyed.push((text, element));
     }
+
     sort::by(&mut keyed, |(a, _), (b, _)| a.cmp(b));
     Some(keyed.into_iter().map(|(_, element)| element).collect())
 }
 
-/// Appends the text for the hash of a constant. Returns `None` if Go may write it in another way.
-fn write_for_hash(value: &Type, text: &mut String) -> Option<()> {
-    let (open, close) = match value.shape() {
-        _ if value.is_null() => {
-            text.push('~');
-            return Some(());
-        }
-        Shape::Bool(_) => {
-            text.push(if value.as_bool()? { 'T' } else { 'F' });
-            return Some(());
-        }
-        Shape::Number(_) => return write_number(value, text),
-        Shape::String(_) => return write_quoted(value.as_str()?, text),
-        Shape::Tuple(_) | Shape::Object(_) => ('<', '>'),
-        Shape::Collection(Collection::List | Collection::Set, _) => ('[', ']'),
-        Shape::Collection(Collection::Map, _) => ('{', '}'),
-        Shape::Unknown | Shape::Collection(Collection::Sequence | Collection::Mapping, _) => {
-            return None;
-        }
-    };
+/// Appends the text for the hash of a constant.
+fn write_for_hash(value: &Type, text: &mut String) -> Result<(), UnknownSpelling> {
+    if value.is_null() {
+        text.push('~');
+        return Ok(());
+    }
 
+    match value.shape() {
+        Shape::Bool(Some(value)) => {
+            text.push(if *value { 'T' } else { 'F' });
+            Ok(())
+        }
+        Shape::Number(_) => write_number(value, text),
+        Shape::String(_) => write_quoted(value.as_str().ok_or(UnknownSpelling)?, text),
+        Shape::Tuple(_) | Shape::Object(_) => write_parts(value, ['<', '>'], text),
+        Shape::Collection(Collection::List | Collection::Set, _) => {
+            write_parts(value, ['[', ']'], text)
+        }
+        Shape::Collection(Collection::Map, _) => write_parts(value, ['{', '}'], text),
+        Shape::Unknown
+        | Shape::Bool(None)
+        | Shape::Collection(Collection::Sequence | Collection::Mapping, _) => Err(UnknownSpelling),
+    }
+}
+
+/// Appends the parts of a value between brackets, as in `[1;2;]`. Only a map has keys, as in `{"a":1;}`.
+fn write_parts(
+    value: &Type,
+    [open, close]: [char; 2],
+    text: &mut String,
+) -> Result<(), UnknownSpelling> {
     text.push(open);
-    for (position, part) in value.parts().enumerate() {
-        if value.kind() == Some(Collection::Map) {
-            write_quoted(&value.fields()?[position].name, text)?;
+    for (index, part) in value.parts().enumerate() {
+        if value.kind() == Some(Collection::Map)
+            && let Some(fields) = value.fields()
+        {
+            write_quoted(&fields[index].name, text)?;
             text.push(':');
         }
         write_for_hash(part, text)?;
         text.push(';');
     }
     text.push(close);
-    Some(())
+    Ok(())
 }
 
-/// Appends a number. Returns `None` if Go may round it or write it with an exponent.
-fn write_number(number: &Type, text: &mut String) -> Option<()> {
-    let written = convert(number, &Type::STRING).ok()?;
-    let written = written.as_str()?;
-    let has_exponent = written.trim_start_matches('-').starts_with("0.0000");
-    if has_exponent || written.bytes().filter(u8::is_ascii_digit).count() > MAX_DIGITS {
-        return None;
+/// Appends a number. Fails if Go may round it or write it with an exponent.
+fn write_number(number: &Type, text: &mut String) -> Result<(), UnknownSpelling> {
+    let string = convert(number, &Type::STRING).map_err(|_| UnknownSpelling)?;
+    let decimal = string.as_str().ok_or(UnknownSpelling)?;
+
+    let needs_exponent = decimal.trim_start_matches('-').starts_with("0.0000");
+    let is_rounded = decimal.bytes().filter(u8::is_ascii_digit).count() > MAX_DIGITS;
+    if needs_exponent || is_rounded {
+        return Err(UnknownSpelling);
     }
-    text.push_str(written);
-    Some(())
+
+    text.push_str(decimal);
+    Ok(())
 }
 
-/// Appends a string in quotes. Returns `None` if it has a character that Go may escape differently.
-fn write_quoted(string: &str, text: &mut String) -> Option<()> {
+/// Appends a string in quotes. Fails if it has a character that Go may escape differently.
+fn write_quoted(string: &str, text: &mut String) -> Result<(), UnknownSpelling> {
     text.push('"');
     for character in string.chars() {
         match character {
@@ -86,9 +105,9 @@ fn write_quoted(string: &str, text: &mut String) -> Option<()> {
             _ if character.is_alphanumeric() || (' '..='~').contains(&character) => {
                 text.push(character);
             }
-            _ => return None,
+            _ => return Err(UnknownSpelling),
         }
     }
     text.push('"');
-    Some(())
+    Ok(())
 }

@@ -1,21 +1,17 @@
 //! Entry points of inference, for a value that is given as a tree, as tokens or as JSON.
 
-use super::causes::Checkpoint;
+use super::causes::TraceStart;
 use super::convert::convert;
-use super::infer::{Inference, Place};
+use super::infer::{Inference, SpanMapper, ValueCost};
+use super::json::infer_json;
 use super::scope::{Access, NoScope, Problem, Scope, Step};
-use super::value::{Collection, Field, Type};
+use super::value::Type;
 use crate::eval::Number;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
-use crate::syntax::json::{self, JsonString, Kind};
 use crate::syntax::literal::{quoted, span_of, trimmed};
-use crate::syntax::template::is_template;
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 use smallvec::SmallVec;
-
-/// Maximum nesting depth of JSON values that are visited.
-const MAX_JSON_DEPTH: usize = 64;
 
 /// Type of an expression, and the mistakes in it.
 pub(crate) struct Inferred {
@@ -24,8 +20,8 @@ pub(crate) struct Inferred {
 }
 
 impl From<Type> for Inferred {
-    fn from(of: Type) -> Self {
-        Self { of, problems: Vec::new() }
+    fn from(value: Type) -> Self {
+        Self { of: value, problems: Vec::new() }
     }
 }
 
@@ -45,7 +41,10 @@ pub(crate) fn infer_value<'t>(
     match value {
         ValueRef::Json(value) => Some(infer_json(Some(scope), text, value)),
         ValueRef::Native(tokens) => {
-            infer_tokens(scope, text, tokens).or_else(|| Some(infer_tree(scope, &tree()?)))
+            if let Some(inferred) = infer_tokens(scope, text, tokens) {
+                return Some(inferred);
+            }
+            Some(infer_tree(scope, &tree()?))
         }
     }
 }
@@ -69,17 +68,17 @@ pub(crate) fn infer_tree(scope: &mut dyn Scope, tree: &ValueTree<'_>) -> Inferre
     infer(scope, tree.expression(), tree.source(), &|span| tree.place(span))
 }
 
-/// Infers the type of `expr`, which was parsed from `text`. `place` converts a span in `text` to
-/// one in the file.
+/// Infers the type of `expr`, which was parsed from `text`. `span_in_file` converts a span in `text` to
+/// a span in the file.
 pub(crate) fn infer(
     scope: &mut dyn Scope,
     expr: &Expression,
     text: &str,
-    place: Place<'_>,
+    span_in_file: SpanMapper<'_>,
 ) -> Inferred {
-    let mut inference = Inference::new(scope, text, place);
-    let of = inference.infer_expression(expr);
-    Inferred { of, problems: inference.problems }
+    let mut inference = Inference::new(scope, text, span_in_file);
+    let value = inference.infer_expression(expr);
+    Inferred { of: value, problems: inference.problems }
 }
 
 /// Infers the type of a value in the file `text` if it is a literal or a name with attributes.
@@ -89,12 +88,14 @@ fn infer_tokens(scope: &mut dyn Scope, text: &str, tokens: &[Token]) -> Option<I
 
     let tokens = trimmed(tokens);
     let (first, rest) = tokens.split_first()?;
-    let is_step = |pair: &[Token]| matches!(pair, [a, b] if (a.kind, b.kind) == (Dot, Identifier));
+    let is_step =
+        |pair: &[Token]| matches!(pair, [dot, name] if dot.kind == Dot && name.kind == Identifier);
 
     let literal = match (first.kind, first.text(text), rest) {
         (Identifier, "null", []) => Type::NULL,
         (Identifier, word @ ("true" | "false"), []) => Type::bool(word == "true"),
         (Identifier, "null" | "true" | "false", _) => return None,
+        // var.settings.name
         (Identifier, _, _) if rest.chunks(2).all(is_step) => {
             return Some(infer_dotted_name(scope, text, first, rest));
         }
@@ -114,85 +115,8 @@ fn infer_dotted_name(scope: &mut dyn Scope, text: &str, root: &Token, rest: &[To
     let steps: SmallVec<[Step<'_>; 4]> = rest.iter().skip(1).step_by(2).map(step).collect();
 
     let mut inference = Inference::new(scope, text, &|span| span);
-    let of = inference.infer_reference(root.text(text), root.span, &steps);
-    let of = inference.charge(inference.drop_outdated_marks(of), true);
-    let of = inference.trace(of, Checkpoint::default(), None);
-    Inferred { of, problems: inference.problems }
-}
-
-/// Infers the type of a value in the JSON file `text`. With a scope, strings are templates.
-pub(super) fn infer_json(
-    scope: Option<&mut dyn Scope>,
-    text: &str,
-    value: &json::Value,
-) -> Inferred {
-    let mut reader = JsonReader { scope, text, problems: Vec::new() };
-    let of = reader.value(value, 0);
-    Inferred { of, problems: reader.problems }
-}
-
-/// State of the inference of a JSON value.
-struct JsonReader<'s, 't> {
-    scope: Option<&'s mut dyn Scope>,
-    text: &'t str,
-    problems: Vec<Problem>,
-}
-
-impl JsonReader<'_, '_> {
-    fn value(&mut self, value: &json::Value, depth: usize) -> Type {
-        let of = match &value.kind {
-            _ if depth > MAX_JSON_DEPTH => Type::TOO_LARGE,
-            Kind::Null => Type::NULL,
-            Kind::Bool(value) => Type::bool(*value),
-            Kind::Number => {
-                Number::parse(value.spelling(self.text)).map_or(Type::NUMBER, Type::number)
-            }
-            Kind::String(string) => self.string(*string),
-            Kind::Array(items) => Type::tuple(items.iter().map(|item| self.value(item, depth + 1))),
-            Kind::Object(properties) => self.object(properties, depth),
-        };
-        if of.exceeds_limits() { Type::TOO_LARGE } else { of }
-    }
-
-    /// Infers an object. If a name is a template whose text is unknown, the result is a mapping.
-    fn object(&mut self, properties: &[json::Property], depth: usize) -> Type {
-        let mut fields = Vec::with_capacity(properties.len());
-        for property in properties {
-            let name = convert(&self.string(property.name), &Type::STRING);
-            let of = self.value(&property.value, depth + 1);
-            if let Ok(name) = name
-                && let Some(name) = name.as_str()
-            {
-                fields.push(Field::new(name, of));
-            }
-        }
-
-        if fields.len() == properties.len() {
-            Type::object(fields)
-        } else {
-            Type::collection(Collection::Mapping, Type::UNKNOWN)
-        }
-    }
-
-    fn string(&mut self, string: JsonString) -> Type {
-        let value = string.value(self.text);
-        let scope = match self.scope.as_deref_mut() {
-            Some(scope) if is_template(&value) => scope,
-            _ => return Type::string(value),
-        };
-
-        let Some(tree) = ValueTree::of_template(self.text, &string) else { return Type::UNKNOWN };
-        let Inferred { of, problems } = infer_tree(scope, &tree);
-        self.problems.extend(problems);
-
-        // A template that is parsed as a heredoc ends with a line break that the string lacks.
-        if let Some(text) = of.text()
-            && let Some(text) = text.strip_suffix('\n')
-            && tree.has_added_line_break()
-        {
-            let stripped = if of.is_constant() { Type::string(text) } else { Type::partial(text) };
-            return stripped.marked(of.marks());
-        }
-        of
-    }
+    let value = inference.infer_reference(root.text(text), root.span, &steps);
+    let value = inference.charge(inference.drop_outdated_marks(value), ValueCost::Shared);
+    let value = inference.trace(value, TraceStart::default(), None);
+    Inferred { of: value, problems: inference.problems }
 }

@@ -26,15 +26,16 @@ impl<'a> Inference<'a> {
         span: Span,
         chain: StepChain<'_, 'a>,
     ) -> Type {
-        let items = match value.items() {
-            _ if value.is_null() => None,
-            // A value that is not a sequence counts as a sequence of one element.
-            None if !value.is_sequence() && value.is_present() => Some(std::slice::from_ref(value)),
-            items => items,
-        };
+        if value.is_null() {
+            return self.splat_arbitrary_element(value, span, chain);
+        }
 
-        match items {
-            Some(items @ [_, ..]) => self.splat_known_items(value, items, span, chain),
+        match value.items() {
+            Some(items) if !items.is_empty() => self.splat_known_items(value, items, span, chain),
+            // A value that is not a sequence counts as a sequence of one element.
+            None if !value.is_sequence() && value.is_present() => {
+                self.splat_known_items(value, std::slice::from_ref(value), span, chain)
+            }
             _ => self.splat_arbitrary_element(value, span, chain),
         }
     }

@@ -3,8 +3,9 @@
 //! The resulting text has a [gap](super::partial), which is a placeholder for any text, for each unknown
 //! interpolation or directive. For `"logs-${var.name}"`, it is `logs-` followed by a gap.
 
-use super::infer::{Inference, Reach};
-use super::loops::LoopVariables;
+use super::conditional::BranchValues;
+use super::infer::{Inference, Reachability};
+use super::iteration::IterationVariables;
 use super::marks::Marks;
 use super::operators::derived;
 use super::partial::Concatenation;
@@ -16,12 +17,12 @@ use hcl_edit::template::{Element, ForDirective, HeredocTemplate, IfDirective, St
 
 /// The text of a template so far, with the marks of the values in it.
 #[derive(Default)]
-struct Rendered {
+struct RenderedText {
     text: Concatenation,
     marks: Marks,
 }
 
-impl Rendered {
+impl RenderedText {
     fn push(&mut self, value: &Type) {
         self.marks = self.marks | value.marks();
         self.text.push(value);
@@ -30,16 +31,6 @@ impl Rendered {
     fn finish(self) -> Type {
         derived(self.text.finish(), self.marks)
     }
-}
-
-/// Checks whether a template has neither directives nor strip markers (`~`). The literals in its tree can
-/// then be used as they are.
-fn is_plain(template: &Template) -> bool {
-    template.iter().all(|element| match element {
-        Element::Literal(_) => true,
-        Element::Interpolation(part) => part.strip == Strip::None,
-        Element::Directive(_) => false,
-    })
 }
 
 impl<'a> Inference<'a> {
@@ -53,7 +44,7 @@ impl<'a> Inference<'a> {
         }
 
         // Most templates are plain, and their literals need not be copied into parts.
-        let mut rendered = Rendered::default();
+        let mut rendered = RenderedText::default();
         for element in template {
             if let Element::Literal(literal) = element {
                 rendered.text.push_str(literal.as_str());
@@ -68,8 +59,9 @@ impl<'a> Inference<'a> {
         self.render(&heredoc_parts(heredoc, self.text))
     }
 
+    /// Infers the text of a template from its literals, interpolations and directives.
     pub(super) fn render(&mut self, parts: &[Part<'a>]) -> Type {
-        let mut rendered = Rendered::default();
+        let mut rendered = RenderedText::default();
         for part in parts {
             match part {
                 Part::Literal(literal) => rendered.text.push_str(literal),
@@ -98,32 +90,35 @@ impl<'a> Inference<'a> {
         value
     }
 
+    /// Infers `%{ if condition }…%{ else }…%{ endif }`.
     fn infer_if_directive(
         &mut self,
         directive: &'a IfDirective,
-        yes: &[Part<'a>],
-        no: &[Part<'a>],
+        true_parts: &[Part<'a>],
+        false_parts: &[Part<'a>],
     ) -> Type {
         let condition = self.infer_or_choose_condition(&directive.if_expr.cond_expr);
-        let yes = self.with_reach(Reach::under(&condition, true), |this| this.render(yes));
-        let no = self.with_reach(Reach::under(&condition, false), |this| this.render(no));
+        let if_true =
+            self.with_reach(Reachability::if_true(&condition), |this| this.render(true_parts));
+        let if_false =
+            self.with_reach(Reachability::if_false(&condition), |this| this.render(false_parts));
 
-        let marks = condition.marks() | yes.marks() | no.marks();
-        let marks = self.marks_in_release(marks, &condition, [&yes, &no]);
+        let branches = BranchValues { if_true: &if_true, if_false: &if_false };
+        let marks = condition.marks() | if_true.marks() | if_false.marks();
+        let marks = self.marks_in_release(marks, &condition, branches);
+
         let text = match condition.as_bool() {
-            Some(true) => yes,
-            Some(false) => no,
+            Some(true) => if_true,
+            Some(false) => if_false,
             None => Type::STRING,
         };
         text.marked(marks)
     }
 
+    /// Infers `%{ for x in xs }…%{ endfor }`.
     fn infer_for_directive(&mut self, directive: &'a ForDirective, body: &[Part<'a>]) -> Type {
         let intro = &directive.for_expr;
-        let variables = LoopVariables {
-            key: intro.key_var.as_ref().map(|name| name.as_str()),
-            value: intro.value_var.as_str(),
-        };
+        let variables = IterationVariables::new(intro.key_var.as_ref(), &intro.value_var);
         let iterations = self.iterate(variables, &intro.collection_expr, |this| this.render(body));
         let Some(iterations) = iterations else { return Type::STRING };
 
@@ -133,10 +128,20 @@ impl<'a> Inference<'a> {
             return Type::STRING;
         }
 
-        let mut rendered = Rendered { marks: iterations.marks, ..Rendered::default() };
+        let mut rendered = RenderedText { marks: iterations.marks, ..RenderedText::default() };
         for text in &iterations.results {
             rendered.push(text);
         }
         rendered.finish()
     }
+}
+
+/// Checks whether a template has neither directives nor strip markers (`~`). The literals in its tree can
+/// then be used as they are.
+fn is_plain(template: &Template) -> bool {
+    template.iter().all(|element| match element {
+        Element::Literal(_) => true,
+        Element::Interpolation(part) => part.strip == Strip::None,
+        Element::Directive(_) => false,
+    })
 }

@@ -25,7 +25,7 @@ pub(crate) struct TemplateFile {
     /// The offset of the text in the heredoc, which is not kept.
     start_in_heredoc: u32,
     /// The heredoc without its literal text.
-    excerpt: Excerpt,
+    excerpt: HeredocExcerpt,
     /// Whether it consists of one interpolation, whose value is then the result.
     pub(super) is_one_interpolation: bool,
     /// The tree of [`Self::source`], or the span of the first syntax error. There is no tree if the file
@@ -33,20 +33,122 @@ pub(crate) struct TemplateFile {
     pub(super) tree: Result<Option<Arc<Expression>>, Span>,
 }
 
-/// A concatenation of parts of a text, whose offsets can be converted back to the whole text.
-#[derive(Default)]
-struct Excerpt {
-    text: String,
-    parts: Vec<Part>,
+impl TemplateFile {
+    /// Maximum size in bytes of a template that is read.
+    pub(crate) const MAX_SIZE: usize = 1 << 20;
+
+    /// Parses the text of a file, if it could be read.
+    pub(crate) fn new(content: Option<Arc<str>>) -> Self {
+        let is_read = content.is_some();
+        let text = content.unwrap_or_default();
+
+        // Unlike `file`, `templatefile` drops a byte order mark.
+        let text = text.strip_prefix('\u{feff}').map(Arc::from).unwrap_or(text);
+
+        let heredoc = JsonTemplate::of(&text);
+        let mut events = ObjectKeys::new(&heredoc.text, &heredoc.tokens);
+        let errors = check_value(&heredoc.text, &heredoc.tokens, &mut events);
+
+        let only_interpolation = heredoc.interpolation().ok().map(span_of);
+        let excerpt = match only_interpolation {
+            Some(span) => HeredocExcerpt::of_span(&heredoc.text, span),
+            None => HeredocExcerpt::without_literal_text(&heredoc),
+        };
+
+        let tree = match errors.first() {
+            // Only heredocs forbid a carriage return without a line feed. In a file, HCL takes it and all
+            // that follows as literal text.
+            Some(error) if heredoc.text.get(error.span.range()) == Some("\r") => Ok(None),
+            Some(error) => Err(error.span),
+            None if is_read => Ok(recent_trees::expression(&excerpt.text)),
+            None => Ok(None),
+        };
+
+        let is_one_interpolation = only_interpolation.is_some();
+        let start_in_heredoc = heredoc.tokens.first().map_or(0, |opening| opening.span.end);
+        Self { text, start_in_heredoc, excerpt, is_one_interpolation, tree }
+    }
+
+    /// Infers its expressions, for a scope that observes them.
+    pub(crate) fn visit(&self, scope: &mut dyn Scope) {
+        if let Ok(Some(tree)) = &self.tree {
+            super::infer(scope, tree, self.source(), &|span| span);
+        }
+    }
+
+    /// Infers the result of the template from its `tree`. The spans of the problems are in the heredoc.
+    pub(super) fn render(&self, tree: &Expression, scope: &mut dyn Scope) -> Inferred {
+        let span_in_heredoc = |span| self.span_in_heredoc(span);
+        let mut inference = Inference::new(scope, self.source(), &span_in_heredoc);
+
+        let value = match tree {
+            Expression::HeredocTemplate(heredoc) if !self.is_one_interpolation => {
+                inference.render(&file_parts(&heredoc.template, &|range| self.literal_text(range)))
+            }
+            _ => inference.infer_expression(tree),
+        };
+        Inferred { of: value, problems: inference.problems }
+    }
+
+    /// Returns the text in the file that a literal in the excerpt stands for.
+    fn literal_text(&self, literal: Range<usize>) -> &str {
+        let Span { start, end } = self.span_in_heredoc(literal.into());
+        self.text.get(self.offset_in_file(start)..self.offset_in_file(end)).unwrap_or_default()
+    }
+
+    /// Converts an offset in the heredoc, which adds a line before and after the text of the file.
+    fn offset_in_file(&self, in_heredoc: u32) -> usize {
+        (in_heredoc.saturating_sub(self.start_in_heredoc) as usize).min(self.text.len())
+    }
+
+    /// Checks whether the template has no tree, so that its expressions are not checked.
+    pub(crate) fn is_unread(&self) -> bool {
+        !matches!(self.tree, Ok(Some(_)))
+    }
+
+    /// Returns the text that the tree is parsed from.
+    pub(super) fn source(&self) -> &str {
+        &self.excerpt.text
+    }
+
+    /// Converts a span in [`Self::source`] to a span in the heredoc.
+    fn span_in_heredoc(&self, span: Span) -> Span {
+        Span {
+            start: self.excerpt.offset_in_whole(span.start),
+            end: self.excerpt.offset_in_whole(span.end),
+        }
+    }
+
+    /// Returns `LINE:COLUMN` in the file for a span in the heredoc.
+    pub(super) fn line_and_column(&self, span: Span) -> String {
+        let before = self.text.get(..self.offset_in_file(span.start)).unwrap_or(&self.text);
+        let line = before.matches('\n').count() + 1;
+        let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
+        format!("{line}:{column}")
+    }
 }
 
-/// Start offsets of one part of an [`Excerpt`].
-struct Part {
+/// A concatenation of parts of a text, whose offsets can be converted back to the whole text.
+#[derive(Default)]
+struct HeredocExcerpt {
+    text: String,
+    parts: Vec<ExcerptPart>,
+}
+
+/// Start offsets of one part of a [`HeredocExcerpt`].
+struct ExcerptPart {
     in_excerpt: u32,
     in_whole: u32,
 }
 
-impl Excerpt {
+impl HeredocExcerpt {
+    /// Returns the excerpt that consists of one part of a text.
+    fn of_span(whole: &str, span: Span) -> Self {
+        let mut excerpt = Self::default();
+        excerpt.push(whole, span);
+        excerpt
+    }
+
     /// Returns the heredoc with a line break in place of each literal text outside of `${…}` and
     /// `%{…}`.
     fn without_literal_text(heredoc: &JsonTemplate) -> Self {
@@ -72,111 +174,17 @@ impl Excerpt {
     }
 
     fn push(&mut self, whole: &str, part: Span) {
-        self.parts.push(Part { in_excerpt: self.text.len() as u32, in_whole: part.start });
+        self.parts.push(ExcerptPart { in_excerpt: self.text.len() as u32, in_whole: part.start });
         self.text.push_str(&whole[part.range()]);
     }
 
-    /// Converts an offset in the excerpt to one in the whole text.
+    /// Converts an offset in the excerpt to an offset in the whole text.
     fn offset_in_whole(&self, offset: u32) -> u32 {
         let started_parts = self.parts.partition_point(|part| part.in_excerpt <= offset);
         match self.parts[..started_parts].last() {
             Some(part) => part.in_whole + (offset - part.in_excerpt),
             None => offset,
         }
-    }
-}
-
-impl TemplateFile {
-    /// Maximum size in bytes of a template that is read.
-    pub(crate) const MAX_SIZE: usize = 1 << 20;
-
-    /// Parses the text of a file, if it could be read.
-    pub(crate) fn new(content: Option<Arc<str>>) -> Self {
-        let is_read = content.is_some();
-        let text = content.unwrap_or_default();
-        // Unlike `file`, `templatefile` drops a byte order mark.
-        let text = text.strip_prefix('\u{feff}').map(Arc::from).unwrap_or(text);
-        let wrapped = JsonTemplate::of(&text);
-        let mut events = ObjectKeys::new(&wrapped.text, &wrapped.tokens);
-        let errors = check_value(&wrapped.text, &wrapped.tokens, &mut events);
-
-        let only_interpolation = wrapped.interpolation().ok().map(span_of);
-        let mut excerpt = Excerpt::default();
-        match only_interpolation {
-            Some(span) => excerpt.push(&wrapped.text, span),
-            None => excerpt = Excerpt::without_literal_text(&wrapped),
-        }
-
-        let tree = match errors.first() {
-            // Only heredocs forbid a carriage return without a line feed. In a file, HCL takes it and all
-            // that follows as literal text.
-            Some(error) if wrapped.text.get(error.span.range()) == Some("\r") => Ok(None),
-            Some(error) => Err(error.span),
-            None if is_read => Ok(recent_trees::expression(&excerpt.text)),
-            None => Ok(None),
-        };
-        let is_one_interpolation = only_interpolation.is_some();
-        let start_in_heredoc = wrapped.tokens.first().map_or(0, |opening| opening.span.end);
-        Self { text, start_in_heredoc, excerpt, is_one_interpolation, tree }
-    }
-
-    /// Infers its expressions, for a scope that observes them.
-    pub(crate) fn visit(&self, scope: &mut dyn Scope) {
-        if let Ok(Some(tree)) = &self.tree {
-            super::infer(scope, tree, self.source(), &|span| span);
-        }
-    }
-
-    /// Infers the result of the template from its `tree`. The spans of the problems are in the heredoc.
-    pub(super) fn render(&self, tree: &Expression, scope: &mut dyn Scope) -> Inferred {
-        let place = |span| self.span_in_heredoc(span);
-        let mut inference = Inference::new(scope, self.source(), &place);
-
-        let of = match tree {
-            Expression::HeredocTemplate(heredoc) if !self.is_one_interpolation => {
-                inference.render(&file_parts(&heredoc.template, &|range| self.literal_text(range)))
-            }
-            _ => inference.infer_expression(tree),
-        };
-        Inferred { of, problems: inference.problems }
-    }
-
-    /// Returns the text in the file that a literal in the excerpt stands for.
-    fn literal_text(&self, literal: Range<usize>) -> &str {
-        let Span { start, end } = self.span_in_heredoc(literal.into());
-        self.text.get(self.offset_in_file(start)..self.offset_in_file(end)).unwrap_or_default()
-    }
-
-    /// Converts an offset in the heredoc, which adds a line before and after the text of the file.
-    fn offset_in_file(&self, in_heredoc: u32) -> usize {
-        (in_heredoc.saturating_sub(self.start_in_heredoc) as usize).min(self.text.len())
-    }
-
-    /// Returns whether the template has neither a tree nor a syntax error, so that it is not
-    /// checked.
-    pub(crate) fn is_unread(&self) -> bool {
-        !matches!(self.tree, Ok(Some(_)))
-    }
-
-    /// Returns the text that the tree is parsed from.
-    pub(super) fn source(&self) -> &str {
-        &self.excerpt.text
-    }
-
-    /// Converts a span in [`Self::source`] to one in the heredoc.
-    fn span_in_heredoc(&self, span: Span) -> Span {
-        Span {
-            start: self.excerpt.offset_in_whole(span.start),
-            end: self.excerpt.offset_in_whole(span.end),
-        }
-    }
-
-    /// Returns `LINE:COLUMN` in the file for a span in the heredoc.
-    pub(super) fn line_and_column(&self, span: Span) -> String {
-        let before = self.text.get(..self.offset_in_file(span.start)).unwrap_or(&self.text);
-        let line = before.matches('\n').count() + 1;
-        let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
-        format!("{line}:{column}")
     }
 }
 

@@ -1,6 +1,6 @@
 //! Inference of names, attributes and indexes.
 
-use super::infer::{Inference, Reach};
+use super::infer::{Inference, Reachability};
 use super::marks::Marks;
 use super::partial::may_equal;
 use super::scope::{Access, Certainty, Reference, Step};
@@ -33,56 +33,6 @@ impl<'s, 'a> StepChain<'s, 'a> {
     }
 }
 
-/// Reduces the elements of a data file to the attribute that the `next` steps select, if `key` is
-/// unknown. For `local.data[var.key].port`, only the ports then have to be combined.
-fn keep_selected_attribute(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
-    let Some(Access::Attribute(name)) = next.first().map(|step| step.access) else { return value };
-    if key.is_present() || !value.marks().has(Marks::FROM_FILE) || value.fields().is_none() {
-        return value;
-    }
-    if !value.parts().all(|element| element.fields().is_some()) {
-        return value;
-    }
-
-    let keep_attribute = |field: &Field| {
-        let attribute = field.of.field(name).map(|of| Field::new(name, of.clone()));
-        field.with(Type::object(attribute))
-    };
-    Type::object(value.fields().unwrap_or_default().iter().map(keep_attribute))
-        .marked(value.marks())
-}
-
-/// Returns whether `key` is a partly known string that cannot be any of the known keys of `value`.
-fn matches_no_key(value: &Type, key: &Type) -> bool {
-    let Some(partial) = key.as_partial() else { return false };
-    let Some(fields) = value.fields() else { return false };
-    fields.iter().all(|field| !may_equal(partial, &field.name))
-}
-
-/// Returns the diagnostic for the attribute `name`, which `value` does not have.
-fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
-    if value.is_null() {
-        return unknown_attribute::of_other_value(span, name, "`null`", false);
-    }
-    if value.fields().is_none() {
-        let has_keyed_elements = value.is_sequence() && value.element().is_keyed();
-        return unknown_attribute::of_other_value(span, name, value.noun(), has_keyed_elements);
-    }
-
-    // The message must not list names that are part of a secret value.
-    let is_secret = value.marks().has(Marks::HIDDEN | Marks::CONFIDENTIAL.when(value.is_present()));
-    let names = if is_secret { Vec::new() } else { value.names() };
-    unknown_attribute::of_object(span, name, &names)
-}
-
-/// Returns the diagnostic for the string `key`, which `value` does not have. It shows no secret names.
-fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
-    let is_key_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
-    let visible_name = if is_key_secret { None } else { key.as_str() };
-    let visible_keys = if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
-    invalid_index::unknown_key(span, visible_name, &visible_keys)
-}
-
 impl<'a> Inference<'a> {
     pub(super) fn infer_traversal(&mut self, traversal: &'a Traversal) -> Type {
         let steps: SmallVec<[Step<'a>; 4]> =
@@ -103,7 +53,7 @@ impl<'a> Inference<'a> {
                 return Step { access: Access::Attribute(name.as_str()), span: self.span(name) };
             }
             TraversalOperator::Index(key) => Access::Index(unwrapped(key)),
-            TraversalOperator::LegacyIndex(at) => Access::LegacyIndex(*at.value()),
+            TraversalOperator::LegacyIndex(index) => Access::LegacyIndex(*index.value()),
             TraversalOperator::FullSplat(_) => Access::Splat,
             TraversalOperator::AttrSplat(_) => Access::LegacySplat,
         };
@@ -112,8 +62,9 @@ impl<'a> Inference<'a> {
 
     /// Infers a name with the steps after it. The variables of loops shadow the names of the scope.
     pub(super) fn infer_reference(&mut self, root: &str, span: Span, steps: &[Step<'a>]) -> Type {
-        let reference = Reference { root, span, steps, bound: &self.bound };
-        let (value, name_steps) = match self.bound.iter().rfind(|(name, _)| *name == root) {
+        let reference = Reference { root, span, steps, bound: &self.loop_variables };
+        let (value, name_steps) = match self.loop_variables.iter().rfind(|(name, _)| *name == root)
+        {
             Some((_, value)) => (value.clone(), 0),
             None => self.scope.resolve(&reference, &mut self.problems),
         };
@@ -139,11 +90,15 @@ impl<'a> Inference<'a> {
         while let Some((step, after)) = rest.split_first() {
             rest = after;
             value = self.drop_outdated_marks(value);
+
             // A step on an unknown value can fail, even if its result is known.
-            self.non_constant_count += usize::from(!value.is_present());
+            if !value.is_present() {
+                self.non_constant_count += 1;
+            }
 
             // Inside a splat, the value is an element, which has no span of its own in the source.
-            let value_span = (splat_depth == 0).then_some(span);
+            let value_span = if splat_depth == 0 { Some(span) } else { None };
+
             let part = match step.access {
                 Access::Attribute(name) => self.infer_attribute(&value, name, step.span),
                 Access::Index(key) => {
@@ -151,8 +106,8 @@ impl<'a> Inference<'a> {
                     value = keep_selected_attribute(value, &key, rest);
                     self.infer_index(&value, value_span, &key, step.span)
                 }
-                Access::LegacyIndex(at) => {
-                    self.infer_index(&value, value_span, &Type::number(at.into()), step.span)
+                Access::LegacyIndex(index) => {
+                    self.infer_index(&value, value_span, &Type::number(index.into()), step.span)
                 }
                 Access::Splat | Access::LegacySplat if splat_depth >= MAX_SPLAT_DEPTH => {
                     Type::UNKNOWN
@@ -179,29 +134,31 @@ impl<'a> Inference<'a> {
         value
     }
 
-    /// Infers `value.name`, where `span` is that of the name.
+    /// Infers `value.name`, where `span` covers the name.
     fn infer_attribute(&mut self, value: &Type, name: &str, span: Span) -> Type {
-        // The `id` and `arn` of an object that the plan creates are only known after the apply.
-        let late =
-            Marks::LATE.when(value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn"));
+        if value.is_null() {
+            return self.fail(Certainty::of(value), missing_attribute(value, name, span));
+        }
 
-        if !value.is_null() {
-            if let Some(part) = value.field(name) {
-                return part.clone().marked(late);
-            }
-            if value.is_unknown() {
-                return Type::UNKNOWN;
-            }
-            // If the keys of a map are unknown, any name can be one of them.
-            if value.is_keyed() && value.fields().is_none() {
-                return value.element().marked(late);
-            }
+        // The `id` and `arn` of an object that the plan creates are only known after the apply.
+        let is_late = value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn");
+        let late = Marks::LATE.when(is_late);
+
+        if let Some(attribute) = value.field(name) {
+            return attribute.clone().marked(late);
+        }
+        if value.is_unknown() {
+            return Type::UNKNOWN;
+        }
+        // If the keys of a map are unknown, any name can be one of them.
+        if value.is_keyed() && value.fields().is_none() {
+            return value.element().marked(late);
         }
 
         self.fail(Certainty::of(value), missing_attribute(value, name, span))
     }
 
-    /// Infers `value[key]`, where `span` is that of the index.
+    /// Infers `value[key]`, where `span` covers the index.
     fn infer_index(
         &mut self,
         value: &Type,
@@ -228,7 +185,11 @@ impl<'a> Inference<'a> {
 
         // A key of the wrong type is only a warning unless a failure of this index is certain.
         let key_type = if value.is_sequence() { Type::NUMBER } else { Type::STRING };
-        let reach = if certainty == Certainty::Always { Reach::Always } else { Reach::Sometimes };
+        let reach = if certainty == Certainty::Always {
+            Reachability::Always
+        } else {
+            Reachability::Sometimes
+        };
         let key = self.with_reach(reach, |this| {
             this.require(key, span, &key_type, &"the index", Certainty::Always)
         });
@@ -285,4 +246,56 @@ impl<'a> Inference<'a> {
         }
         value.element().marked(deferred)
     }
+}
+
+/// Reduces the elements of a data file to the attribute that the `next` steps select, if `key` is
+/// unknown. For `local.data[var.key].port`, only the ports then have to be combined.
+fn keep_selected_attribute(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
+    let Some(Access::Attribute(name)) = next.first().map(|step| step.access) else { return value };
+    if key.is_present() || !value.marks().has(Marks::FROM_FILE) {
+        return value;
+    }
+    let Some(fields) = value.fields() else { return value };
+    if !value.parts().all(|element| element.fields().is_some()) {
+        return value;
+    }
+
+    let keep_attribute = |field: &Field| {
+        let attribute = field.of.field(name).map(|selected| Field::new(name, selected.clone()));
+        field.with(Type::object(attribute))
+    };
+    Type::object(fields.iter().map(keep_attribute)).marked(value.marks())
+}
+
+/// Checks whether `key` is a partly known string that cannot be any of the known keys of `value`.
+fn matches_no_key(value: &Type, key: &Type) -> bool {
+    let Some(partial) = key.as_partial() else { return false };
+    let Some(fields) = value.fields() else { return false };
+    fields.iter().all(|field| !may_equal(partial, &field.name))
+}
+
+/// Returns the diagnostic for the attribute `name`, which `value` does not have.
+fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
+    if value.is_null() {
+        return unknown_attribute::of_other_value(span, name, "`null`", false);
+    }
+    if value.fields().is_none() {
+        let has_keyed_elements = value.is_sequence() && value.element().is_keyed();
+        return unknown_attribute::of_other_value(span, name, value.noun(), has_keyed_elements);
+    }
+
+    // The message must not list names that are part of a secret value.
+    let marks = value.marks();
+    let is_secret =
+        marks.has(Marks::HIDDEN) || (marks.has(Marks::CONFIDENTIAL) && value.is_present());
+    let names = if is_secret { Vec::new() } else { value.names() };
+    unknown_attribute::of_object(span, name, &names)
+}
+
+/// Returns the diagnostic for the string `key`, which `value` does not have. It shows no secret names.
+fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
+    let is_key_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
+    let visible_name = if is_key_secret { None } else { key.as_str() };
+    let visible_keys = if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
+    invalid_index::unknown_key(span, visible_name, &visible_keys)
 }

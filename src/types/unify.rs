@@ -27,7 +27,9 @@ pub(super) fn is_alike(a: &Type, b: &Type) -> bool {
 pub(super) fn is_same(a: &Type, b: &Type) -> bool {
     match (a.shape(), b.shape()) {
         (Shape::Object(a), Shape::Object(b)) if Arc::ptr_eq(a, b) => true,
-        (Shape::Collection(x, a), Shape::Collection(y, b)) => x == y && is_same(&a.of, &b.of),
+        (Shape::Collection(a_kind, a), Shape::Collection(b_kind, b)) => {
+            a_kind == b_kind && is_same(&a.of, &b.of)
+        }
         _ if a.is_primitive() => is_alike(a, b),
         _ => is_alike(a, b) && a.parts().zip(b.parts()).all(|(a, b)| is_same(a, b)),
     }
@@ -37,8 +39,9 @@ pub(super) fn is_same(a: &Type, b: &Type) -> bool {
 pub(crate) fn common<'t>(types: impl IntoIterator<Item = &'t Type>) -> Type {
     let mut types = types.into_iter();
     let first = types.next().map_or(Type::UNKNOWN, Type::erased);
+
     let others = types.skip_while(|next| is_same(&first, next));
-    others.fold(first.clone(), |all, next| either(&all, next)).marked(Marks::DEFERRED)
+    others.fold(first.clone(), |combined, next| either(&combined, next)).marked(Marks::DEFERRED)
 }
 
 /// Returns the type of a value that is `a` or `b`, without conversion.
@@ -53,8 +56,7 @@ fn either(a: &Type, b: &Type) -> Type {
         return Type::object(pairs.map(|(a, b)| a.with(either(&a.of, b)))).or_null();
     }
 
-    let is_list = |of: &Type| of.is_sequence() && of.kind() != Some(Collection::Set);
-    let kind = if is_list(a) && is_list(b) {
+    let kind = if a.is_list_or_tuple() && b.is_list_or_tuple() {
         Collection::Sequence
     } else if a.is_keyed() && b.is_keyed() {
         Collection::Mapping
@@ -74,23 +76,27 @@ fn either(a: &Type, b: &Type) -> Type {
 /// Returns the type to which HCL converts all of `types`, or `None` if there is certainly none.
 pub(super) fn unify(types: &[&Type]) -> Option<Type> {
     let Some((&first, rest)) = types.split_first() else { return Some(Type::UNKNOWN) };
-    if rest.iter().all(|of| is_same(first, of)) {
+    if rest.iter().all(|value| is_same(first, value)) {
         return Some(first.erased());
     }
-    if types.iter().any(|of| of.is_unknown()) {
+    if types.iter().any(|value| value.is_unknown()) {
         return Some(unify_with_unknown(types));
     }
 
     // Different primitive types only unify if one is a string.
-    if types.iter().all(|of| of.is_primitive()) {
-        let has_string = types.iter().any(|of| is_same(of, &Type::STRING));
-        return has_string.then_some(Type::STRING);
+    if types.iter().all(|value| value.is_primitive()) {
+        let has_string = types.iter().any(|value| is_same(value, &Type::STRING));
+        return if has_string { Some(Type::STRING) } else { None };
     }
 
-    if !types.iter().all(|of| of.is_keyed()) && !types.iter().all(|of| of.is_sequence()) {
+    // A sequence never unifies with a map or an object, and neither of them with a primitive type.
+    let are_all_keyed = types.iter().all(|value| value.is_keyed());
+    if !are_all_keyed && !types.iter().all(|value| value.is_sequence()) {
         return None;
     }
-    if first.kind().is_none() && rest.iter().all(|of| is_alike(first, of)) {
+
+    // Tuples and objects with the same structure keep it.
+    if first.kind().is_none() && rest.iter().all(|value| is_alike(first, value)) {
         return unify_parts(first, types);
     }
     unify_collections(first, types)
@@ -98,16 +104,17 @@ pub(super) fn unify(types: &[&Type]) -> Option<Type> {
 
 /// Unifies types of which some are unknown, which includes a literal `null`.
 fn unify_with_unknown(types: &[&Type]) -> Type {
-    let known: Vec<&Type> = types.iter().copied().filter(|of| !of.is_unknown()).collect();
-    if !known.iter().all(|of| of.is_primitive()) {
+    let known_types: Vec<&Type> =
+        types.iter().copied().filter(|value| !value.is_unknown()).collect();
+    if !known_types.iter().all(|value| value.is_primitive()) {
         return Type::UNKNOWN;
     }
 
-    let are_unknowns_null = types.iter().all(|of| !of.is_unknown() || of.is_null());
-    match unify(&known) {
-        Some(of) if are_unknowns_null => of,
-        // HCL prefers a string to every other type, whatever the unknown ones turn out to be.
-        Some(of) if is_same(&of, &Type::STRING) => of.marked(Marks::DEFERRED),
+    let are_unknowns_null = types.iter().all(|value| !value.is_unknown() || value.is_null());
+    match unify(&known_types) {
+        Some(unified) if are_unknowns_null => unified,
+        // HCL prefers a string to every other type, whatever the unknown types turn out to be.
+        Some(unified) if is_same(&unified, &Type::STRING) => unified.marked(Marks::DEFERRED),
         _ => Type::UNKNOWN,
     }
 }
@@ -115,7 +122,7 @@ fn unify_with_unknown(types: &[&Type]) -> Type {
 /// Unifies tuples of the same length, or objects with the same attributes as `first`.
 fn unify_parts(first: &Type, types: &[&Type]) -> Option<Type> {
     // Each call unifies the next part of all types.
-    let mut remaining: Vec<_> = types.iter().map(|of| of.parts()).collect();
+    let mut remaining: Vec<_> = types.iter().map(|value| value.parts()).collect();
     let mut unify_next = || {
         let parts: Vec<&Type> = remaining.iter_mut().filter_map(Iterator::next).collect();
         unify(&parts)
@@ -134,54 +141,61 @@ fn unify_parts(first: &Type, types: &[&Type]) -> Option<Type> {
 
 /// Unifies types that are all sequences or all keyed, like `first`, by the types of their elements.
 fn unify_collections(first: &Type, types: &[&Type]) -> Option<Type> {
-    let is_keyed = first.is_keyed();
-    let has = |kind| types.iter().any(|of| of.kind() == Some(kind));
+    let has_kind = |kind| types.iter().any(|value| value.kind() == Some(kind));
+    let has_set = has_kind(Collection::Set);
 
-    let mut elements = Vec::new();
-    for of in types {
-        match of.shape() {
-            Shape::Collection(_, all) => elements.push(&all.of),
-            _ => elements.extend(of.parts()),
-        }
-    }
-    let are_same = elements.windows(2).all(|pair| is_same(pair[0], pair[1]));
-    let has_set = has(Collection::Set);
+    let elements = element_types(types);
+    let are_elements_same = elements.windows(2).all(|pair| is_same(pair[0], pair[1]));
 
     // A sequence or a mapping can be a tuple or an object, so a mismatch is never certain.
-    if has(Collection::Sequence) || has(Collection::Mapping) {
-        let kind = if is_keyed { Collection::Mapping } else { Collection::Sequence };
-        let element = if are_same { elements[0].erased() } else { Type::UNKNOWN };
-        return Some(if has_set { Type::UNKNOWN } else { Type::collection(kind, element) });
-    }
-
-    let are_sets = types.iter().all(|of| of.kind() == Some(Collection::Set));
-    // If sets are mixed with other sequences, the result depends on which conversions succeed. That cannot
-    // be decided while parts of the types are unknown.
-    if has_set && !are_sets && !are_same && types.iter().any(|of| of.is_open()) {
-        return Some(Type::UNKNOWN);
-    }
-
-    if (are_sets || !has_set)
-        && let Some(element) = unify(&elements)
-    {
-        let kind = match (is_keyed, are_sets) {
-            // Depending on the unknown types, the result can also be an object, so its kind stays open.
-            (true, _) if element.is_open() && !are_same && has(Collection::Map) => {
-                Collection::Mapping
-            }
-            (true, _) => Collection::Map,
-            (false, true) => Collection::Set,
-            (false, false) => Collection::List,
-        };
+    if has_kind(Collection::Sequence) || has_kind(Collection::Mapping) {
+        if has_set {
+            return Some(Type::UNKNOWN);
+        }
+        let kind = if first.is_keyed() { Collection::Mapping } else { Collection::Sequence };
+        let element = if are_elements_same { elements[0].erased() } else { Type::UNKNOWN };
         return Some(Type::collection(kind, element));
     }
 
-    unify_by_conversion(types)
+    // If sets are mixed with other sequences, the result depends on which conversions succeed. That cannot
+    // be decided while parts of the types are unknown.
+    let are_all_sets = types.iter().all(|value| value.kind() == Some(Collection::Set));
+    if has_set && !are_all_sets {
+        if !are_elements_same && types.iter().any(|value| value.is_open()) {
+            return Some(Type::UNKNOWN);
+        }
+        return unify_by_conversion(types);
+    }
+
+    let Some(element) = unify(&elements) else { return unify_by_conversion(types) };
+    let kind = if are_all_sets {
+        Collection::Set
+    } else if !first.is_keyed() {
+        Collection::List
+    } else if element.is_open() && !are_elements_same && has_kind(Collection::Map) {
+        // Depending on the unknown types, the result can also be an object, so its kind stays open.
+        Collection::Mapping
+    } else {
+        Collection::Map
+    };
+    Some(Type::collection(kind, element))
 }
 
-/// Unifies types of different kinds, for which HCL tries to convert all of them to the type of one.
+/// Returns the element type of each collection, and the parts of each tuple or object.
+fn element_types<'t>(types: &[&'t Type]) -> Vec<&'t Type> {
+    let mut element_types = Vec::new();
+    for value in types {
+        match value.shape() {
+            Shape::Collection(_, elements) => element_types.push(&elements.of),
+            _ => element_types.extend(value.parts()),
+        }
+    }
+    element_types
+}
+
+/// Unifies types of different kinds, for which HCL tries to convert all of them to one of the types.
 fn unify_by_conversion(types: &[&Type]) -> Option<Type> {
-    if types.iter().all(|of| of.kind() == types[0].kind()) {
+    if types.iter().all(|value| value.kind() == types[0].kind()) {
         return None;
     }
     if types.len() > MAX_CANDIDATES {
@@ -189,10 +203,12 @@ fn unify_by_conversion(types: &[&Type]) -> Option<Type> {
     }
 
     // Lists and maps are tried first.
-    let mut candidates: Vec<Type> = types.iter().map(|of| of.erased()).collect();
-    sort::by_key(&mut candidates, |of| {
-        !matches!(of.kind(), Some(Collection::List | Collection::Map))
+    let mut candidates: Vec<Type> = types.iter().map(|value| value.erased()).collect();
+    sort::by_key(&mut candidates, |value| {
+        !matches!(value.kind(), Some(Collection::List | Collection::Map))
     });
-    let fits = |of, target| convert(of, target).is_ok();
-    candidates.iter().find(|target| candidates.iter().all(|of| fits(of, target))).cloned()
+
+    let accepts_all =
+        |target: &&Type| candidates.iter().all(|value| convert(value, target).is_ok());
+    candidates.iter().find(accepts_all).cloned()
 }

@@ -1,98 +1,16 @@
-//! Inference of calls: the name of the function, the number and types of the arguments, and the result.
+//! Inference of calls: the name of the function, and the number and types of the arguments.
 
-use super::patterns::Pattern;
-use super::rule::{self, Failure};
-use super::strings::pattern_to_match;
-use super::{Functions, Property, Signature};
+use super::{Functions, Signature};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::types::constraint::constraint;
-use crate::types::convert::convert;
-use crate::types::infer::{Inference, Reach};
+use crate::types::constraint::read_constraint;
+use crate::types::infer::{Inference, Reachability};
 use crate::types::marks::Marks;
-use crate::types::operators::derived;
 use crate::types::scope::Certainty;
 use crate::types::value::{Collection, Type};
 use hcl_edit::expr::{Expression, FuncCall};
-
-/// Returns a diagnostic if the function does not take `found` arguments.
-fn check_argument_count(signature: &Signature, found: usize, span: Span) -> Option<Diagnostic> {
-    let minimum = signature.required;
-    let maximum = if signature.is_variadic { None } else { Some(signature.parameters.len()) };
-    if found >= minimum && maximum.is_none_or(|maximum| found <= maximum) {
-        return None;
-    }
-    let expected = (minimum, maximum);
-    Some(invalid_call::argument_count(span, signature.name, signature.label, expected, found))
-}
-
-/// Returns whether an argument has an unknown type. The tool does not check such a call.
-fn is_skipped_by_tool(arguments: &[Type]) -> bool {
-    arguments.iter().any(Type::is_unknown)
-}
-
-/// Returns the condition under which the failure of a function for the argument `at` makes the tool fail.
-fn certainty_of_failure(
-    function: &Signature,
-    arguments: &[Type],
-    failure: &Failure,
-    at: usize,
-) -> Certainty {
-    let is_deferred = rule::marks(function, arguments).has(Marks::DEFERRED);
-
-    // If the wrong argument is not deferred itself, the call can fail whatever the deferred ones turn out to be.
-    // A wrong value cannot be due to arguments whose values are unknown.
-    let is_certain = |value: &Type| !value.all_marks().has(Marks::DEFERRED);
-    let is_own_value = matches!(failure, Failure::Value(..))
-        && arguments.iter().all(|value| is_certain(value) || !value.is_present());
-    let is_independent = (function.is(Property::Independent) || is_own_value)
-        && Certainty::of(&arguments[at]) == Certainty::Always;
-
-    match failure {
-        _ if is_deferred && is_independent => Certainty::Evaluated,
-        _ if is_deferred => Certainty::Possible,
-        // The tool only rejects a value once it knows all arguments.
-        Failure::Value(..) if !arguments.iter().all(Type::is_constant) => Certainty::Evaluated,
-        _ if is_skipped_by_tool(arguments) => Certainty::Evaluated,
-        _ => Certainty::Always,
-    }
-}
-
-fn is_file_text(value: &Type) -> bool {
-    value.as_str().is_some() && value.marks().has(Marks::FROM_FILE)
-}
-
-/// Adds the marks that the result of a call gets from its arguments.
-fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type {
-    let are_constant = arguments.iter().all(Type::is_constant);
-
-    // The tool computes a result for all constant arguments, even where `rf` does not, so that result may
-    // be a guard. Conversely, `rf` can compute a result from partly known arguments before the tool does.
-    let is_only_known_to_tool = are_constant && !result.is_constant();
-    let is_only_known_here = !are_constant && result.is_constant() && result.is_primitive();
-    let marks = rule::marks(signature, arguments)
-        | Marks::GUARD.when(is_only_known_to_tool)
-        | Marks::DEFERRED.when(is_only_known_here);
-
-    let result =
-        result.marked(Marks::DEFERRED.when(!are_constant && is_skipped_by_tool(arguments)));
-
-    // If no parameter has `any` in its type, the type of the result does not depend on the arguments.
-    let is_generic = signature.parameters.iter().any(|parameter| parameter.of.is_open());
-    if is_generic { result.marked(marks) } else { derived(result, marks) }
-}
-
-/// Returns the result of a call such as `merge(var.maps...)`, whose number of arguments is unknown.
-fn result_for_unknown_arguments(signature: &Signature) -> Type {
-    // The signature of `merge` only says `any`, but its result is always a map or an object.
-    if signature.rule == "merge" {
-        return Type::collection(Collection::Mapping, Type::UNKNOWN).not_null();
-    }
-    signature.result.clone().marked(Marks::DEFERRED)
-}
 
 impl<'a> Inference<'a> {
     pub(in crate::types) fn infer_call(&mut self, call: &'a FuncCall, span: Span) -> Type {
@@ -103,16 +21,18 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         }
 
-        let signature =
-            self.scope.functions().and_then(|table| self.resolve_signature(table, call, span));
-        let Some(signature) = signature else { return self.infer_unknown_call(call) };
+        let Some(signature) = self.resolve_signature(call, span) else {
+            return self.infer_unknown_call(call);
+        };
 
         // These functions take expressions instead of values.
         if !call.args.expand_final() {
             match (signature.rule, call.args.get(0), call.args.get(1), call.args.get(2)) {
                 ("try", Some(_), ..) => return self.infer_try(call, span),
                 ("can", Some(expr), None, _) => return self.infer_can(expr),
-                ("convert", Some(value), Some(of), None) => return self.infer_convert(value, of),
+                ("convert", Some(value), Some(target), None) => {
+                    return self.infer_convert(value, target);
+                }
                 _ => {}
             }
         }
@@ -124,8 +44,9 @@ impl<'a> Inference<'a> {
     fn infer_unknown_call(&mut self, call: &'a FuncCall) -> Type {
         let mut arguments = Vec::with_capacity(call.args.len());
         for argument in &call.args {
-            // An unknown function may catch failures like `try`, so those in its arguments are warnings.
-            let value = self.with_reach(Reach::Sometimes, |this| this.infer_expression(argument));
+            // An unknown function may catch failures like `try`, so failures in its arguments are warnings.
+            let value =
+                self.with_reach(Reachability::Sometimes, |this| this.infer_expression(argument));
             arguments.push((value, self.span(argument)));
         }
 
@@ -143,8 +64,11 @@ impl<'a> Inference<'a> {
         span: Span,
     ) -> Type {
         let start = self.problems.len();
-        let infer = |argument| self.infer_expression(argument).without_alternatives();
-        let mut arguments: Vec<Type> = call.args.iter().map(infer).collect();
+        let mut arguments: Vec<Type> = call
+            .args
+            .iter()
+            .map(|argument| self.infer_expression(argument).without_alternatives())
+            .collect();
 
         // The call is not checked if an argument already fails, so that the mistake is reported once.
         let argument_fails =
@@ -153,6 +77,7 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         }
 
+        // `max(0, var.sizes...)` has one argument for each element of its last argument.
         let mut deferred = Marks::NONE;
         if call.args.expand_final()
             && let Some(last) = arguments.pop()
@@ -185,27 +110,27 @@ impl<'a> Inference<'a> {
     }
 
     /// Returns the signature of the called function, and reports an unknown name.
-    fn resolve_signature(
-        &mut self,
-        functions: &'static Functions,
-        call: &FuncCall,
-        span: Span,
-    ) -> Option<&'static Signature> {
+    fn resolve_signature(&mut self, call: &FuncCall, span: Span) -> Option<&'static Signature> {
+        let functions = self.scope.functions()?;
+
         let name = call.name.name.as_str();
-        let span = match &call.name.namespace[..] {
+        let name_span = match &call.name.namespace[..] {
             [] => Span { end: span.end.min(span.start + name.len() as u32), ..span },
-            [only] if Some(only.as_str()) == functions.namespace => self.span(&call.name.name),
+            // core::length(…)
+            [namespace] if Some(namespace.as_str()) == functions.namespace => {
+                self.span(&call.name.name)
+            }
             _ => return None,
         };
 
         let signature = functions.get(name);
         if signature.is_none() {
-            self.report_unknown_function(functions, name, span);
+            self.report_unknown_function(functions, name, name_span);
         }
         signature
     }
 
-    /// Reports a name that is not in `functions`, and suggests the one that is probably meant.
+    /// Reports a name that is not in `functions`, and suggests the function that is probably meant.
     fn report_unknown_function(&mut self, functions: &'static Functions, name: &str, span: Span) {
         let names: Vec<&str> = functions.all().map(|signature| signature.name).collect();
         let replacement = functions.replacements.get(name).copied();
@@ -214,15 +139,15 @@ impl<'a> Inference<'a> {
         // An unknown name may be a function of a newer version, so it is only an error if it looks like a
         // typo. `similar_name` is also asked about each name alone, in case it finds no single best match.
         let is_typo = suggestion.is_some()
-            || names.iter().any(|known| similar_name(name, &[known]).is_some());
+            || names.iter().any(|candidate| similar_name(name, &[candidate]).is_some());
         let certainty = if is_typo { Certainty::Always } else { Certainty::Possible };
         self.report(certainty, unknown_function::unknown(span, name, suggestion));
     }
 
-    /// Returns the span of an argument. Those that `...` expands have the span of the last one.
-    pub(super) fn argument_span(&self, call: &FuncCall, at: usize) -> Span {
+    /// Returns the span of an argument. The arguments that `...` expands share the span of the expanded list.
+    pub(super) fn argument_span(&self, call: &FuncCall, index: usize) -> Span {
         let last = call.args.len().saturating_sub(1);
-        match call.args.get(at.min(last)) {
+        match call.args.get(index.min(last)) {
             Some(argument) => self.span(argument),
             None => self.span(call),
         }
@@ -236,113 +161,38 @@ impl<'a> Inference<'a> {
         mut arguments: Vec<Type>,
     ) -> Type {
         let start = self.problems.len();
-        for (at, value) in arguments.iter_mut().enumerate() {
-            let Some(parameter) = signature.parameter(at) else { continue };
-            let needs_check =
-                if value.is_null() { !parameter.is_nullable } else { !parameter.of.is_unknown() };
-            if needs_check {
-                let subject = format_args!("argument `{}` of `{}`", parameter.name, signature.name);
-                let span = self.argument_span(call, at);
-                // A build can replace a data file, and a test may allow for another structure in it.
-                let is_collection = (value.is_sequence() || value.is_keyed())
-                    && !value.marks().has(Marks::FROM_FILE);
-                if is_collection && parameter.of.is_primitive() {
-                    self.misplaced_collections.push(span);
-                }
-                *value = self.require(value, span, &parameter.of, &subject, Certainty::Always);
+        for (index, value) in arguments.iter_mut().enumerate() {
+            let Some(parameter) = signature.parameter(index) else { continue };
+            let is_accepted =
+                if value.is_null() { parameter.is_nullable } else { parameter.of.is_unknown() };
+            if is_accepted {
+                continue;
             }
+
+            // A build can replace a data file, and a test may allow for another structure in it.
+            let span = self.argument_span(call, index);
+            let is_collection = value.is_sequence() || value.is_keyed();
+            if is_collection && parameter.of.is_primitive() && !value.marks().has(Marks::FROM_FILE)
+            {
+                self.misplaced_collections.push(span);
+            }
+
+            let subject = format_args!("argument `{}` of `{}`", parameter.name, signature.name);
+            *value = self.require(value, span, &parameter.of, &subject, Certainty::Always);
             if self.problems.len() > start {
                 return Type::UNKNOWN;
             }
         }
 
-        self.charge_for_call(signature.rule, &arguments);
         self.evaluate_call(signature, call, &arguments)
     }
 
-    /// Returns the result of a call whose arguments match the signature, and reports a failure of its rule.
-    fn evaluate_call(
-        &mut self,
-        signature: &Signature,
-        call: &FuncCall,
-        arguments: &[Type],
-    ) -> Type {
-        // The rule of `lookup` gives no value for a partly known map, since the tool does not during a plan.
-        // After an apply, the tool knows the whole map, so the element can be returned.
-        if let ("lookup", [map, key, default @ ..]) = (signature.rule, arguments)
-            && self.scope.is_after_apply()
-            && map.is_present()
-            && !map.is_constant()
-            && map.fields().is_some()
-            && let Some(name) = key.as_str()
-            && let Some(found) = map.field(name).or(default.first())
-            && let Ok(found) = convert(found, &map.kind().map_or(Type::UNKNOWN, |_| map.element()))
-        {
-            return found.marked(map.marks() | key.marks());
-        }
-
-        if let Some(result) = self.scope.evaluate_call(call, arguments) {
-            return result;
-        }
-
-        let result = match rule::apply(signature.rule, arguments, &signature.result) {
-            Ok(result) => result,
-            Err(failure) => return self.fail_call(signature, call, arguments, &failure),
-        };
-        if result.is_none()
-            && let Some(reason) = undecoded_file_reason(signature)
-            && is_file_text(&arguments[0])
-        {
-            self.scope.record_omission(reason);
-        }
-
-        let result = result
-            .or_else(|| self.read_file(signature, call, arguments))
-            .unwrap_or_else(|| signature.result.clone());
-        mark_result(rule::with_guarantee(signature, result), signature, arguments)
-    }
-
-    /// Reports the failure of a rule at the argument that causes it.
-    fn fail_call(
-        &mut self,
-        signature: &Signature,
-        call: &FuncCall,
-        arguments: &[Type],
-        failure: &Failure,
-    ) -> Type {
-        let (Failure::Type(at, reason)
-        | Failure::Argument(at, reason)
-        | Failure::Value(at, reason)) = failure;
-        let certainty = certainty_of_failure(signature, arguments, failure, *at);
-
-        let parameter = signature.parameter(*at).map_or("", |parameter| parameter.name);
-        let subject = format!("argument `{parameter}` of `{}`", signature.name);
-        let span = self.argument_span(call, *at);
-        let diagnostic = match failure {
-            Failure::Type(..) => wrong_type::in_expression(span, &subject, reason),
-            _ => invalid_call::argument(span, &subject, reason),
-        };
-        self.fail(certainty, diagnostic)
-    }
-
-    /// Spends steps for compiling a pattern or decoding a text, which takes more work than the size
-    /// of the arguments suggests.
-    fn charge_for_call(&self, rule: &str, arguments: &[Type]) {
-        let Some(budget) = &self.budget else { return };
-        if let Some((source, text)) = pattern_to_match(rule, arguments) {
-            budget.spend_once(source, || Pattern::get(source).steps());
-            budget.spend(text.len());
-        } else if let ("csvdecode" | "jsondecode" | "yamldecode", [text]) = (rule, arguments) {
-            budget.spend(text.as_str().map_or(0, str::len) / 2);
-        }
-    }
-
-    /// Infers a call of `convert`, whose second argument is a type.
-    fn infer_convert(&mut self, expr: &'a Expression, of: &Expression) -> Type {
-        let mut errors = Vec::new();
-        let target = constraint(of, self.text, self.place, &mut errors);
-        for error in errors {
-            self.report(Certainty::Always, error);
+    /// Infers a call such as `convert(var.ports, list(number))`, whose second argument is a type.
+    fn infer_convert(&mut self, expr: &'a Expression, constraint: &Expression) -> Type {
+        let mut diagnostics = Vec::new();
+        let target = read_constraint(constraint, self.text, self.span_in_file, &mut diagnostics);
+        for diagnostic in diagnostics {
+            self.report(Certainty::Always, diagnostic);
         }
 
         let value = self.infer_expression(expr);
@@ -353,11 +203,23 @@ impl<'a> Inference<'a> {
     }
 }
 
-/// Returns the reason for a file that a function has not decoded, if `rf` only knows a part of its format.
-fn undecoded_file_reason(signature: &Signature) -> Option<UncheckedValues> {
-    match signature.rule {
-        "csvdecode" => Some(UncheckedValues::UnsupportedCsv),
-        "yamldecode" => Some(UncheckedValues::UnsupportedYaml),
-        _ => None,
+/// Returns a diagnostic if the function does not take `count` arguments.
+fn check_argument_count(signature: &Signature, count: usize, span: Span) -> Option<Diagnostic> {
+    let minimum = signature.min_arguments;
+    let maximum = signature.max_arguments();
+    if count >= minimum && maximum.is_none_or(|maximum| count <= maximum) {
+        return None;
     }
+
+    let expected = (minimum, maximum);
+    Some(invalid_call::argument_count(span, signature.name, signature.label, expected, count))
+}
+
+/// Returns the result of a call such as `merge(var.maps...)`, whose number of arguments is unknown.
+fn result_for_unknown_arguments(signature: &Signature) -> Type {
+    // The signature of `merge` only says `any`, but its result is always a map or an object.
+    if signature.rule == "merge" {
+        return Type::collection(Collection::Mapping, Type::UNKNOWN).not_null();
+    }
+    signature.result.clone().marked(Marks::DEFERRED)
 }

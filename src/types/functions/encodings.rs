@@ -1,168 +1,111 @@
 //! Rules of the functions that encode and decode JSON, YAML, CSV, Base64 and URLs.
 
-use super::rule::{Failure, Outcome, invalid, list};
-use super::yaml;
+use super::rule::{CallFailure, RuleResult, invalid_value};
+use super::{csv, encode_json, yaml, yaml_writer};
 use crate::syntax::json;
 use crate::syntax::recent::Recent;
-use crate::types::Field;
-use crate::types::source::infer_json;
+use crate::types::json::infer_json;
 use crate::types::value::Type;
 use base64::Engine;
 use base64::engine::general_purpose::{GeneralPurpose, PAD};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// The characters that `urlencode` escapes.
-const IN_QUERY: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+const ESCAPED_IN_QUERY: &AsciiSet =
+    &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
 
 /// Base64 as Go reads it.
 const BASE64: GeneralPurpose =
     GeneralPurpose::new(&base64::alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true));
 
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
-    let text = |at: usize| arguments.get(at).and_then(Type::as_str);
-    let charset = || text(1).unwrap_or_default().to_uppercase();
+/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
+pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
+    let Some(value) = arguments.first() else { return Ok(None) };
 
-    let result = match (rule, text(0)) {
-        ("jsondecode", _) => return decode_json(&arguments[0]),
-        ("yamldecode", _) => return decode_yaml(&arguments[0]),
-        ("csvdecode", Some(text)) => return decode_csv(text),
-        ("jsonencode", _) => encode_json(&arguments[0]),
-        ("yamlencode", _) => super::yaml_writer::encode(&arguments[0]),
-        ("base64decode", Some(text)) => Some(
-            String::from_utf8(decode_base64(text)?)
-                .or_else(|_| invalid(0, "the decoded bytes are not UTF-8"))?,
-        ),
-        ("base64gunzip", Some(text)) => decode_base64(text).map(|_| None)?,
-        ("textdecodebase64", Some(text)) => decode_text(decode_base64(text)?, &charset()),
+    match (rule, value.as_str()) {
+        ("jsonencode", _) => Ok(encode_json(value).map(Type::string)),
+        ("yamlencode", _) => Ok(yaml_writer::encode(value).map(Type::string)),
+        ("jsondecode", Some(text)) => decode_json(text),
+        ("yamldecode", Some(text)) => decode_yaml(text),
+        ("csvdecode", Some(text)) => csv::decode(text),
+        ("urlencode", Some(text)) => Ok(Some(encode_url(text))),
+        ("urldecode", Some(text)) => decode_url(text),
+        ("base64decode", Some(text)) => match String::from_utf8(decode_base64(text)?) {
+            Ok(decoded) => Ok(Some(Type::string(decoded))),
+            Err(_) => invalid_value(0, "the decoded bytes are not UTF-8"),
+        },
+        // The argument is only checked, and not decompressed.
+        ("base64gunzip", Some(text)) => {
+            decode_base64(text)?;
+            Ok(None)
+        }
+        ("textdecodebase64", Some(text)) => {
+            let decoded = decode_text(decode_base64(text)?, &charset(arguments));
+            Ok(decoded.map(Type::string))
+        }
         ("textencodebase64", Some(text)) => {
-            encode_text(text, &charset()).map(|bytes| BASE64.encode(bytes))
+            let bytes = encode_text(text, &charset(arguments));
+            Ok(bytes.map(|bytes| Type::string(BASE64.encode(bytes))))
         }
-        ("urlencode", Some(text)) => {
-            Some(utf8_percent_encode(text, IN_QUERY).to_string().replace("%20", "+"))
-        }
-        ("urldecode", Some(text)) => {
-            let bytes: Vec<u8> = percent_decode_str(&text.replace('+', " ")).collect();
-            if bytes.len() + 2 * text.matches('%').count() != text.len() {
-                return invalid(0, "expected two hexadecimal digits after `%`");
-            }
-            String::from_utf8(bytes).ok()
-        }
-        _ => None,
-    };
-    Ok(result.map(Type::string))
-}
-
-/// Applies `jsonencode`, which escapes the characters that HTML or JavaScript would misread.
-pub(crate) fn encode_json(value: &Type) -> Option<String> {
-    let mut bytes = Vec::new();
-    write_json(value.is_constant().then_some(value)?, &mut bytes)?;
-
-    let mut text = String::from_utf8(bytes).ok()?;
-    for special in ['<', '>', '&', '\u{2028}', '\u{2029}'] {
-        if text.contains(special) {
-            text = text.replace(special, &format!("\\u{:04x}", u32::from(special)));
-        }
-    }
-    Some(text)
-}
-
-fn write_json(value: &Type, out: &mut Vec<u8>) -> Option<()> {
-    if let Some(text) = value.as_str() {
-        return serde_json::to_writer(out, text).ok();
-    }
-    if value.is_primitive() || value.is_null() {
-        return scalar(value).map(|text| out.extend(text.bytes()));
-    }
-
-    let [open, close] = if value.is_keyed() { *b"{}" } else { *b"[]" };
-    out.push(open);
-    for (at, part) in value.parts().enumerate() {
-        out.extend((at > 0).then_some(b','));
-        if let Some(fields) = value.fields() {
-            serde_json::to_writer(&mut *out, &*fields[at].name).ok()?;
-            out.push(b':');
-        }
-        write_json(part, out)?;
-    }
-    out.push(close);
-    Some(())
-}
-
-/// Returns the text of `null`, a boolean or a finite number.
-pub(super) fn scalar(value: &Type) -> Option<String> {
-    match value.as_number() {
-        Some(number) => number.text().filter(|_| !number.is_infinite()),
-        None if value.is_null() => Some("null".to_owned()),
-        None => Some(value.as_bool()?.to_string()),
+        _ => Ok(None),
     }
 }
 
-fn decode_json(text: &Type) -> Outcome {
-    let Some(text) = text.as_str() else { return Ok(None) };
+fn decode_json(text: &str) -> RuleResult {
     if text.starts_with('\u{feff}') {
-        return invalid(0, "expected JSON without a byte order mark");
+        return invalid_value(0, "expected JSON without a byte order mark");
     }
 
     match json::parse(text) {
         Ok(document) => Ok(Some(infer_json(None, text, &document.value).of)),
-        Err(_) => invalid(0, "expected valid JSON"),
+        Err(_) => invalid_value(0, "expected valid JSON"),
     }
 }
 
-fn decode_yaml(text: &Type) -> Outcome {
+fn decode_yaml(text: &str) -> RuleResult {
     // Many modules and scenarios decode the same file.
     static DECODED: Recent<Type> = Recent::new();
 
-    let Some(text) = text.as_str() else { return Ok(None) };
     if let Some(value) = DECODED.get(text, yaml::decode) {
         return Ok(Some(value));
     }
 
     match yaml::find_error(text) {
-        Some(reason) => invalid(0, &reason),
+        Some(reason) => invalid_value(0, &reason),
         None => Ok(None),
     }
 }
 
-fn decode_csv(text: &str) -> Outcome {
-    // The crate accepts stray quotes and a lone carriage return, and drops a byte order mark. Go does neither.
-    let text = text.replace("\r\n", "\n");
-    let outside_of_quotes: Vec<_> = text.split('"').step_by(2).collect();
-    let is_edge = |c: Option<char>| matches!(c, None | Some(',' | '\n'));
-    let has_stray_quote = text.matches('"').count() % 2 == 1
-        || outside_of_quotes
-            .windows(2)
-            .any(|pair| !is_edge(pair[0].chars().last()) || !is_edge(pair[1].chars().next()));
-    if text.contains(['\r', '\u{feff}']) || has_stray_quote {
-        return Ok(None);
-    }
-
-    let reader = csv::ReaderBuilder::new().has_headers(false).from_reader(text.as_bytes());
-    let rows: Vec<_> = reader
-        .into_records()
-        .collect::<Result<_, _>>()
-        .or_else(|_| invalid(0, "expected the same number of fields in each line"))?;
-    let Some((header, rows)) = rows.split_first() else {
-        return invalid(0, "expected a header line");
-    };
-
-    let names: Vec<_> = header.iter().map(|name| Field::new(name, Type::STRING)).collect();
-    let of = Type::object(names.clone()).erased();
-    if of.length() != Some(names.len()) {
-        return invalid(0, "the header repeats a name");
-    }
-    let object = |row| {
-        Type::object(
-            names.iter().zip(row).map(|(name, text): (_, &str)| name.with(Type::string(text))),
-        )
-    };
-    Ok(Some(list(of, rows.iter().map(object))))
+fn encode_url(text: &str) -> Type {
+    let escaped = utf8_percent_encode(text, ESCAPED_IN_QUERY).to_string();
+    Type::string(escaped.replace("%20", "+"))
 }
 
-fn decode_base64(text: &str) -> Result<Vec<u8>, Failure> {
-    BASE64.decode(text.replace(['\r', '\n'], "")).or_else(|_| invalid(0, "expected valid Base64"))
+fn decode_url(text: &str) -> RuleResult {
+    let bytes: Vec<u8> = percent_decode_str(&text.replace('+', " ")).collect();
+
+    // The crate keeps an invalid escape as it is. A valid escape, such as `%20`, is two bytes shorter when decoded.
+    let escape_count = text.matches('%').count();
+    if bytes.len() + 2 * escape_count != text.len() {
+        return invalid_value(0, "expected two hexadecimal digits after `%`");
+    }
+    Ok(String::from_utf8(bytes).ok().map(Type::string))
 }
 
+/// Decodes the first argument of a call, in which line breaks are ignored.
+fn decode_base64(text: &str) -> Result<Vec<u8>, CallFailure> {
+    match BASE64.decode(text.replace(['\r', '\n'], "")) {
+        Ok(bytes) => Ok(bytes),
+        Err(_) => invalid_value(0, "expected valid Base64"),
+    }
+}
+
+/// Returns the name of the character set in the second argument, in upper case. It is empty if it is not known.
+fn charset(arguments: &[Type]) -> String {
+    arguments.get(1).and_then(Type::as_str).unwrap_or_default().to_uppercase()
+}
+
+/// Returns the bytes of a text, or `None` if the character set is not supported or lacks a character.
 fn encode_text(text: &str, charset: &str) -> Option<Vec<u8>> {
     match charset {
         "UTF-8" => Some(text.into()),
@@ -173,16 +116,23 @@ fn encode_text(text: &str, charset: &str) -> Option<Vec<u8>> {
     }
 }
 
+/// Returns the text of bytes, or `None` if the character set is not supported or the bytes are invalid in it.
 fn decode_text(bytes: Vec<u8>, charset: &str) -> Option<String> {
-    let (pairs, rest) = bytes.as_chunks();
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok).collect()
-    };
-    match (charset, rest) {
-        ("UTF-16LE", []) => utf16(u16::from_le_bytes),
-        ("UTF-16BE", []) => utf16(u16::from_be_bytes),
-        ("ISO-8859-1", _) => Some(bytes.into_iter().map(char::from).collect()),
-        ("UTF-8", _) => String::from_utf8(bytes).ok(),
+    match charset {
+        "UTF-8" => String::from_utf8(bytes).ok(),
+        "UTF-16LE" => decode_utf16(&bytes, u16::from_le_bytes),
+        "UTF-16BE" => decode_utf16(&bytes, u16::from_be_bytes),
+        "ISO-8859-1" => Some(bytes.into_iter().map(char::from).collect()),
         _ => None,
     }
+}
+
+fn decode_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> Option<String> {
+    let (pairs, remainder) = bytes.as_chunks();
+    if !remainder.is_empty() {
+        return None;
+    }
+
+    let code_units = pairs.iter().copied().map(to_code_unit);
+    char::decode_utf16(code_units).map(Result::ok).collect()
 }

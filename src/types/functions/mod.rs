@@ -12,44 +12,49 @@
 //! | `name => other` | `name` does not exist, and `other` is probably meant |
 //! | `name::` | the functions are also in this namespace |
 //!
-//! By default, a function has the rule with its own name, if there is one. The rules describe the
+//! By default, a function has the rule with its own name, if such a rule exists. The rules describe the
 //! standard library of HCL with the additions of Terraform, which most tools share.
 
 mod call;
+mod call_result;
+mod csv;
 mod dates;
 mod encodings;
 mod files;
 mod format;
 mod hashes;
+mod json_writer;
 mod maps;
 mod network;
 mod numbers;
 mod patterns;
 mod property;
+mod regexes;
 mod rule;
+mod search;
 mod sequences;
 mod sets;
+mod signature;
 mod strings;
+mod templates;
 mod try_can;
 mod yaml;
 mod yaml_writer;
 
-pub(crate) use encodings::encode_json;
-pub(crate) use files::{TemplateSpans, check_template_file};
+pub(crate) use json_writer::encode_json;
 pub(crate) use network::Network;
 pub(crate) use property::Property;
+pub(crate) use signature::Signature;
+pub(crate) use templates::{TemplateSpans, check_template_file};
 pub(crate) use yaml::decode as decode_yaml;
 
-use super::constraint::constraint;
-use super::value::Type;
-use crate::syntax::parse::expression;
 use foldhash::HashMap;
-use smallvec::SmallVec;
 use std::sync::LazyLock;
 
 /// The table of the functions of Terraform and OpenTofu, from which other languages take theirs.
 pub(crate) const STANDARD_TABLE: &str = include_str!("standard.txt");
 
+/// The parsed [`STANDARD_TABLE`].
 pub(crate) static STANDARD_FUNCTIONS: LazyLock<Functions> =
     LazyLock::new(|| Functions::new(&[STANDARD_TABLE]));
 
@@ -63,32 +68,8 @@ pub(crate) struct Functions {
     namespace: Option<&'static str>,
 }
 
-/// Signature of a function.
-pub(crate) struct Signature {
-    pub(crate) name: &'static str,
-    /// The signature as it is written in the table.
-    pub(crate) label: &'static str,
-    pub(crate) parameters: Vec<Parameter>,
-    result: Type,
-    /// Name of the rule that checks and evaluates calls.
-    rule: &'static str,
-    /// Minimum number of arguments.
-    required: usize,
-    is_variadic: bool,
-    properties: SmallVec<[Property; 8]>,
-}
-
-/// Parameter of a function.
-pub(crate) struct Parameter {
-    pub(crate) name: &'static str,
-    /// The parameter as it is written in the table, such as `[b]: any`.
-    pub(crate) label: &'static str,
-    pub(crate) of: Type,
-    is_nullable: bool,
-}
-
 impl Functions {
-    /// Reads tables that are part of the program. Later entries replace earlier ones.
+    /// Reads tables that are part of the program. A later entry replaces an earlier entry with the same name.
     ///
     /// # Panics
     ///
@@ -97,9 +78,9 @@ impl Functions {
         let mut functions = Self::default();
         let lines = tables.iter().flat_map(|table| table.lines());
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
-            if let Some((name, other)) = line.split_once(" => ") {
+            if let Some((name, replacement)) = line.split_once(" => ") {
                 functions.signatures.remove(name);
-                functions.replacements.insert(name, other);
+                functions.replacements.insert(name, replacement);
             } else if let Some(namespace) = line.strip_suffix("::") {
                 functions.namespace = Some(namespace);
             } else {
@@ -123,61 +104,4 @@ impl Functions {
     pub(crate) fn all(&self) -> impl Iterator<Item = &Signature> {
         self.signatures.values()
     }
-}
-
-impl Signature {
-    /// Parses an entry such as `name(a: string, [b]: any) -> any = other`.
-    fn parse(line: &'static str) -> Option<Self> {
-        let (line, properties) = line.split_once(" | ").unwrap_or((line, ""));
-        let (name, _) = line.split_once('(')?;
-        let (label, rule) = line.split_once(" = ").unwrap_or((line, name));
-        let (list, result) = label[name.len() + 1..].split_once(") -> ")?;
-
-        let mut parameters = Vec::new();
-        let mut required = 0;
-        let mut is_variadic = false;
-        for parameter in list.split_terminator(", ") {
-            let (written, of) = parameter.split_once(": ")?;
-            let name = written.trim_matches(['[', ']', '.']);
-            // Only a name without `[…]` or `...` is required.
-            required += usize::from(name == written);
-            is_variadic = written.ends_with("...");
-            let is_nullable = of.ends_with('?');
-            let of = parse_type(of.trim_end_matches('?'))?;
-            parameters.push(Parameter { name, label: parameter, of, is_nullable });
-        }
-
-        let result = parse_type(result)?;
-        let properties = properties.split_ascii_whitespace().map(Property::named);
-        let properties = properties.collect::<Option<_>>()?;
-        Some(Self { name, label, parameters, result, rule, required, is_variadic, properties })
-    }
-
-    /// Checks whether the result of a call can be known.
-    pub(crate) fn is_evaluated(&self) -> bool {
-        self.is(Property::Evaluated)
-    }
-
-    pub(crate) fn is(&self, property: Property) -> bool {
-        self.properties.contains(&property)
-    }
-
-    /// Returns the parameter that takes the argument with the index `at`.
-    pub(crate) fn parameter(&self, at: usize) -> Option<&Parameter> {
-        match self.parameters.get(at) {
-            None if self.is_variadic => self.parameters.last(),
-            parameter => parameter,
-        }
-    }
-}
-
-/// Parses the type of a parameter or a result.
-fn parse_type(text: &str) -> Option<Type> {
-    if let Some(of) = Type::named(text) {
-        return Some(of);
-    }
-
-    let mut errors = Vec::new();
-    let of = constraint(&expression(text)?, text, &|span| span, &mut errors);
-    errors.is_empty().then_some(of)
 }

@@ -1,5 +1,6 @@
 //! The properties that a table can give a function.
 
+/// A fact about a function that its parameters and its result type do not express.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Property {
     /// Constant arguments give a constant, in all but unusual cases.
@@ -24,13 +25,14 @@ pub(crate) enum Property {
     Shallow,
     /// Only the first argument is certainly used.
     Lazy,
-    /// It reads each element, so one that is unknown until the apply makes the result unknown.
+    /// It reads each element, so an element that is unknown until the apply makes the result unknown.
     Deep,
     /// It tests each argument on its own.
     Independent,
 }
 
 impl Property {
+    /// Returns the property with this name in a table.
     pub(super) fn named(name: &str) -> Option<Self> {
         Some(match name {
             "evaluated" => Self::Evaluated,

@@ -1,99 +1,121 @@
 //! Rules of the functions that combine sets.
 
-use super::rule::{Outcome, expect_type, list};
-use super::sequences::{EXPECTED_SEQUENCE, is_list, unify_arguments};
-use crate::sort;
-use crate::types::constant::compare;
+use super::rule::{RuleResult, expect_type, list_of};
+use super::search::SortedConstants;
+use super::sequences::{EXPECTED_SEQUENCE, unify_arguments};
 use crate::types::convert::convert;
 use crate::types::value::{Collection, Type};
 
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
+#[derive(Clone, Copy)]
+enum SetOperation {
+    Union,
+    Intersection,
+    Difference,
+}
+
+/// Applies the function named `rule`. Returns `Ok(None)` if its result is unknown, or it is not in this file.
+pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
     match rule {
-        "setunion" | "setintersection" | "setsubtract" => apply_set_operation(rule, arguments),
+        "setunion" => apply_set_operation(SetOperation::Union, arguments),
+        "setintersection" => apply_set_operation(SetOperation::Intersection, arguments),
+        "setsubtract" => apply_set_operation(SetOperation::Difference, arguments),
         "setproduct" => apply_set_product(arguments),
         _ => Ok(None),
     }
 }
 
-/// Applies `setunion`, `setintersection` or `setsubtract`.
-fn apply_set_operation(rule: &str, sets: &[Type]) -> Outcome {
+fn apply_set_operation(operation: SetOperation, sets: &[Type]) -> RuleResult {
     // An empty set with an unknown element type does not affect the type of the result.
-    let typed: Vec<&Type> =
+    let typed_sets: Vec<&Type> =
         sets.iter().filter(|set| set.length() != Some(0) || !set.is_open()).collect();
-    if typed.is_empty() {
+    if typed_sets.is_empty() {
         return Ok(sets.first().cloned());
     }
-    let of = unify_arguments(&typed, 1)?;
-    if of.is_unknown() {
+
+    let set_type = unify_arguments(&typed_sets, 1)?;
+    if set_type.is_unknown() {
         return Ok(None);
     }
-    Ok(Some(combine_sets(rule, sets, &of).unwrap_or(of)))
+    Ok(Some(combine_sets(operation, sets, &set_type).unwrap_or(set_type)))
 }
 
-fn apply_set_product(sets: &[Type]) -> Outcome {
-    for (at, set) in sets.iter().enumerate() {
-        expect_type(at, set, Type::is_sequence, EXPECTED_SEQUENCE)?;
+/// Returns the result of an operation, if all `sets` convert to constants of `set_type`.
+fn combine_sets(operation: SetOperation, sets: &[Type], set_type: &Type) -> Option<Type> {
+    let to_constant = |set: &Type| convert(set, set_type).ok().filter(Type::is_constant);
+    let sets: Vec<Type> = sets.iter().map(to_constant).collect::<Option<_>>()?;
+
+    let (first, others) = sets.split_first()?;
+    let others: Vec<SortedConstants<'_>> = others.iter().map(SortedConstants::new).collect();
+    let is_in_all_others = |item: &&Type| others.iter().all(|set| set.contains(item));
+    let is_in_no_other = |item: &&Type| !others.iter().any(|set| set.contains(item));
+
+    let items: Vec<&Type> = match operation {
+        SetOperation::Union => sets.iter().flat_map(Type::parts).collect(),
+        SetOperation::Intersection => first.parts().filter(is_in_all_others).collect(),
+        SetOperation::Difference => first.parts().filter(is_in_no_other).collect(),
+    };
+
+    // The conversion to a set sorts the items and removes duplicates.
+    convert(&Type::tuple(items.into_iter().cloned()), set_type).ok()
+}
+
+fn apply_set_product(sets: &[Type]) -> RuleResult {
+    for (index, set) in sets.iter().enumerate() {
+        expect_type(index, set, Type::is_sequence, EXPECTED_SEQUENCE)?;
     }
     if sets.iter().any(Type::is_unknown) {
         return Ok(None);
     }
 
-    // The elements of a tuple can differ in their types, so a partly unknown common type is not used.
-    let element_type = |set: &Type| {
-        let element = set.element();
-        let is_exact = set.kind().is_some_and(Collection::is_exact);
-        if is_exact || !element.is_open() { element } else { Type::UNKNOWN }
-    };
-    let combination = Type::tuple(sets.iter().map(element_type)).erased();
-    let kind = if sets.iter().all(is_list) { Collection::List } else { Collection::Set };
-    Ok(Some(product(sets, kind).unwrap_or_else(|| Type::collection(kind, combination))))
+    let has_only_lists = sets.iter().all(Type::is_list_or_tuple);
+    let kind = if has_only_lists { Collection::List } else { Collection::Set };
+    if let Some(product) = known_product(sets, kind) {
+        return Ok(Some(product));
+    }
+
+    let combination_type = Type::tuple(sets.iter().map(element_type_in_product)).erased();
+    Ok(Some(Type::collection(kind, combination_type)))
 }
 
-/// Returns all combinations of the elements of known collections.
-fn product(sets: &[Type], kind: Collection) -> Option<Type> {
+/// Returns the type that the elements of an argument of `setproduct` have in the result.
+fn element_type_in_product(set: &Type) -> Type {
+    let element = set.element();
+
+    // The elements of a tuple can differ in their types, so a partly unknown common type is not used.
+    let is_exact = set.kind().is_some_and(Collection::is_exact);
+    if is_exact || !element.is_open() { element } else { Type::UNKNOWN }
+}
+
+/// Returns all combinations of the elements of `sets`, if the elements are known.
+fn known_product(sets: &[Type], kind: Collection) -> Option<Type> {
     let any_list = Type::collection(Collection::List, Type::UNKNOWN);
     let to_list = |set| convert(set, &any_list).ok().filter(Type::is_present);
-    let lists: Vec<_> = sets.iter().map(to_list).collect::<Option<_>>()?;
-    let lengths: Vec<_> = lists.iter().map(Type::length).collect::<Option<_>>()?;
-    let count = lengths.iter().copied().fold(1, usize::saturating_mul);
+    let lists: Vec<Type> = sets.iter().map(to_list).collect::<Option<_>>()?;
+
+    let mut count = 1_usize;
+    for list in &lists {
+        count = count.saturating_mul(list.length()?);
+    }
     if count.saturating_mul(sets.len()) > Type::MAX_WEIGHT {
         return Some(Type::TOO_LARGE);
     }
 
-    // The last collection changes fastest.
-    let combination = |number: usize| {
-        let mut period = count;
-        Type::tuple(lists.iter().filter_map(Type::items).map(|items| {
-            period /= items.len();
-            items[number / period % items.len()].clone()
-        }))
-    };
-    let of = Type::tuple(lists.iter().map(Type::element)).erased();
-    let all = list(of.clone(), (0..count).map(combination));
-    if all.exceeds_limits() { Some(all) } else { convert(&all, &Type::collection(kind, of)).ok() }
+    let combination_type = Type::tuple(lists.iter().map(Type::element)).erased();
+    let combinations = (0..count).map(|index| combination(&lists, index, count));
+    let product = list_of(combination_type.clone(), combinations);
+    if product.exceeds_limits() {
+        return Some(product);
+    }
+    convert(&product, &Type::collection(kind, combination_type)).ok()
 }
 
-/// Returns the union, the intersection or the difference of constant sets that convert to `of`.
-fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
-    let to_constant = |set: &Type| convert(set, of).ok().filter(Type::is_constant);
-    let sets: Vec<Type> = sets.iter().map(to_constant).collect::<Option<_>>()?;
-    let (first, others) = sets.split_first()?;
+/// Returns the combination with this `index` among all `count` combinations. The last list changes fastest.
+fn combination(lists: &[Type], index: usize, count: usize) -> Type {
+    // The number of consecutive combinations that have the same element of the current list.
+    let mut period = count;
 
-    // A set of objects is not in the order of `compare`, which the binary search needs.
-    let mut others: Vec<Vec<&Type>> = others.iter().map(|set| set.parts().collect()).collect();
-    for elements in &mut others {
-        sort::by(elements, |a, b| compare(a, b));
-    }
-    let has = |elements: &[&Type], item: &Type| {
-        elements.binary_search_by(|other| compare(other, item)).is_ok()
-    };
-
-    let items: Vec<&Type> = match rule {
-        "setunion" => sets.iter().flat_map(Type::parts).collect(),
-        "setsubtract" => {
-            first.parts().filter(|item| !others.iter().any(|set| has(set, item))).collect()
-        }
-        _ => first.parts().filter(|item| others.iter().all(|set| has(set, item))).collect(),
-    };
-    convert(&Type::tuple(items.into_iter().cloned()), of).ok()
+    Type::tuple(lists.iter().filter_map(Type::items).map(|items| {
+        period /= items.len();
+        items[index / period % items.len()].clone()
+    }))
 }

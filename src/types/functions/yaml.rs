@@ -8,7 +8,7 @@ use crate::eval::Number;
 use crate::types::convert;
 use crate::types::value::{Collection, Field, Type};
 use foldhash::HashMap;
-use saphyr_parser::{Event, Parser, ScalarStyle};
+use saphyr_parser::{Event, Parser, ScalarStyle, Span};
 
 /// Maximum nesting depth of a text that is read.
 const MAX_DEPTH: usize = 32;
@@ -36,81 +36,22 @@ const CERTAIN_ERRORS: [&str; 8] = [
     "while scanning a quoted scalar, found unexpected end of stream",
 ];
 
-/// A sequence or a mapping whose end has not been read yet.
-struct OpenCollection {
-    anchor: usize,
-    /// For a mapping, keys and values in turn.
-    parts: Vec<Type>,
-}
-
 /// Returns the value of a text with one document and without tags. An alias shares the parts of its
 /// anchor.
 pub(crate) fn decode(text: &str) -> Option<Type> {
-    let mut anchors = HashMap::default();
-    let mut open: Vec<OpenCollection> = Vec::new();
-    let last_line = text.lines().count();
-    let mut documents = Vec::new();
-    let mut entries_left = ENTRIES_PER_BYTE * text.len();
-
-    for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
-        let (event, span) = event.ok()?;
-        let (anchor, value) = match event {
-            Event::Scalar(scalar, _, anchor, Some(tag))
-                if tag.is_yaml_core_schema() && tag.suffix == "str" =>
-            {
-                (anchor, Type::string(scalar))
-            }
-            // The node has another tag, such as `!Ref`.
-            Event::Scalar(.., Some(_))
-            | Event::SequenceStart(_, Some(_))
-            | Event::MappingStart(_, Some(_)) => return None,
-            Event::SequenceStart(..) | Event::MappingStart(..) if open.len() == MAX_DEPTH => {
-                return Some(Type::TOO_LARGE);
-            }
-            Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
-                open.push(OpenCollection { anchor, parts: Vec::new() });
-                continue;
-            }
-            Event::SequenceEnd => open.pop().map(|list| (list.anchor, Type::tuple(list.parts)))?,
-            Event::MappingEnd => {
-                let OpenCollection { anchor, parts } = open.pop()?;
-                entries_left = entries_left.checked_sub(entry_count(&parts))?;
-                (anchor, mapping(&parts))
-            }
-            Event::Scalar(scalar, ScalarStyle::Plain, anchor, _) => (anchor, plain_scalar(&scalar)),
-            // If the document lacks a final line break, parsers differ in whether a block scalar gets one.
-            Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, anchor, _)
-                if !text.ends_with('\n') && span.end.line() >= last_line && span.end.col() > 0 =>
-            {
-                (anchor, Type::STRING)
-            }
-            Event::Scalar(scalar, _, anchor, _) => (anchor, Type::string(scalar)),
-            Event::Alias(anchor) => (NO_ANCHOR, anchors.get(&anchor).cloned()?),
-            // The start and end of the stream and of a document carry no value.
-            _ => continue,
-        };
-
-        if value.exceeds_limits() {
-            return Some(Type::TOO_LARGE);
-        }
-        if anchor != NO_ANCHOR {
-            anchors.insert(anchor, value.clone());
-        }
-        match open.last_mut() {
-            Some(parent) => parent.parts.push(value),
-            None => documents.push(value),
-        }
+    match YamlDecoder::new(text).decode() {
+        Ok(value) => Some(value),
+        Err(YamlRefusal::TooLarge) => Some(Type::TOO_LARGE),
+        Err(YamlRefusal::Unsupported) => None,
     }
-
-    if documents.len() == 1 { documents.pop() } else { None }
 }
 
 /// Returns the reason why Terraform certainly cannot decode a text. It does not quote the text.
 pub(super) fn find_error(text: &str) -> Option<String> {
-    let mut documents = 0;
+    let mut document_count = 0;
     for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
         match event {
-            Ok((Event::DocumentStart(_), _)) => documents += 1,
+            Ok((Event::DocumentStart(_), _)) => document_count += 1,
             Ok(_) => {}
             Err(error) if CERTAIN_ERRORS.contains(&error.info()) => {
                 let line = error.marker().line();
@@ -120,11 +61,153 @@ pub(super) fn find_error(text: &str) -> Option<String> {
         }
     }
 
-    (documents != 1).then(|| format!("expected one YAML document, found {documents}"))
+    if document_count == 1 {
+        return None;
+    }
+    Some(format!("expected one YAML document, found {document_count}"))
 }
 
-/// Returns the number of entries of a mapping, including those that are merged into it.
-fn entry_count(parts: &[Type]) -> usize {
+/// The reason why a text is not decoded.
+enum YamlRefusal {
+    /// The text is invalid, or uses a feature such as tags or several documents.
+    Unsupported,
+    /// The value exceeds the limits of inference.
+    TooLarge,
+}
+
+/// Builds the value of a text from the events of the parser.
+struct YamlDecoder<'t> {
+    text: &'t str,
+    line_count: usize,
+    values_by_anchor: HashMap<usize, Type>,
+    /// The collections around the current node, starting with the outermost.
+    open_collections: Vec<OpenCollection>,
+    documents: Vec<Type>,
+    /// Number of entries that further mappings can have; see [`ENTRIES_PER_BYTE`].
+    remaining_entries: usize,
+}
+
+/// A sequence or a mapping whose end has not been read yet.
+struct OpenCollection {
+    anchor: usize,
+    /// For a mapping, keys and values in turn.
+    parts: Vec<Type>,
+}
+
+impl<'t> YamlDecoder<'t> {
+    fn new(text: &'t str) -> Self {
+        Self {
+            text,
+            line_count: text.lines().count(),
+            values_by_anchor: HashMap::default(),
+            open_collections: Vec::new(),
+            documents: Vec::new(),
+            remaining_entries: ENTRIES_PER_BYTE * text.len(),
+        }
+    }
+
+    fn decode(mut self) -> Result<Type, YamlRefusal> {
+        for event in Parser::new_from_str(self.text.trim_start_matches('\u{feff}')) {
+            let (event, span) = event.map_err(|_| YamlRefusal::Unsupported)?;
+            self.read_event(event, span)?;
+        }
+
+        if self.documents.len() != 1 {
+            return Err(YamlRefusal::Unsupported);
+        }
+        Ok(self.documents.swap_remove(0))
+    }
+
+    fn read_event(&mut self, event: Event<'_>, span: Span) -> Result<(), YamlRefusal> {
+        match event {
+            // port: !!str 80
+            Event::Scalar(scalar, _, anchor, Some(tag))
+                if tag.is_yaml_core_schema() && tag.suffix == "str" =>
+            {
+                self.add_node(anchor, Type::string(scalar))
+            }
+            // The node has another tag, such as `!Ref`.
+            Event::Scalar(.., Some(_))
+            | Event::SequenceStart(_, Some(_))
+            | Event::MappingStart(_, Some(_)) => Err(YamlRefusal::Unsupported),
+
+            Event::Scalar(scalar, ScalarStyle::Plain, anchor, _) => {
+                self.add_node(anchor, plain_scalar(&scalar))
+            }
+            // If the document lacks a final line break, parsers differ in whether a block scalar gets a line break.
+            Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, anchor, _)
+                if self.ends_in_unterminated_line(span) =>
+            {
+                self.add_node(anchor, Type::STRING)
+            }
+            Event::Scalar(scalar, _, anchor, _) => self.add_node(anchor, Type::string(scalar)),
+
+            Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
+                self.start_collection(anchor)
+            }
+            Event::SequenceEnd => self.end_sequence(),
+            Event::MappingEnd => self.end_mapping(),
+
+            Event::Alias(anchor) => match self.values_by_anchor.get(&anchor) {
+                Some(value) => self.add_node(NO_ANCHOR, value.clone()),
+                None => Err(YamlRefusal::Unsupported),
+            },
+            // The start and end of the stream and of a document carry no value.
+            _ => Ok(()),
+        }
+    }
+
+    fn start_collection(&mut self, anchor: usize) -> Result<(), YamlRefusal> {
+        if self.open_collections.len() == MAX_DEPTH {
+            return Err(YamlRefusal::TooLarge);
+        }
+        self.open_collections.push(OpenCollection { anchor, parts: Vec::new() });
+        Ok(())
+    }
+
+    fn end_sequence(&mut self) -> Result<(), YamlRefusal> {
+        let sequence = self.open_collections.pop().ok_or(YamlRefusal::Unsupported)?;
+        self.add_node(sequence.anchor, Type::tuple(sequence.parts))
+    }
+
+    fn end_mapping(&mut self) -> Result<(), YamlRefusal> {
+        let mapping = self.open_collections.pop().ok_or(YamlRefusal::Unsupported)?;
+
+        let entry_count = count_entries(&mapping.parts);
+        if entry_count > self.remaining_entries {
+            return Err(YamlRefusal::Unsupported);
+        }
+        self.remaining_entries -= entry_count;
+
+        let value = object_of_mapping(&mapping.parts)
+            .unwrap_or_else(|| Type::collection(Collection::Mapping, Type::UNKNOWN));
+        self.add_node(mapping.anchor, value)
+    }
+
+    /// Adds a complete node to the collection around it, or else as a document.
+    fn add_node(&mut self, anchor: usize, value: Type) -> Result<(), YamlRefusal> {
+        if value.exceeds_limits() {
+            return Err(YamlRefusal::TooLarge);
+        }
+        if anchor != NO_ANCHOR {
+            self.values_by_anchor.insert(anchor, value.clone());
+        }
+
+        match self.open_collections.last_mut() {
+            Some(parent) => parent.parts.push(value),
+            None => self.documents.push(value),
+        }
+        Ok(())
+    }
+
+    /// Checks whether a span ends in the last line of the text, and that line has no line break.
+    fn ends_in_unterminated_line(&self, span: Span) -> bool {
+        !self.text.ends_with('\n') && span.end.line() >= self.line_count && span.end.col() > 0
+    }
+}
+
+/// Returns the number of entries of a mapping, including the entries that are merged into it.
+fn count_entries(parts: &[Type]) -> usize {
     let count = |pair: &[Type]| match pair {
         [key, merged] if key.as_str() == Some(MERGE_KEY) => merged.length().unwrap_or(0),
         _ => 1,
@@ -132,18 +215,22 @@ fn entry_count(parts: &[Type]) -> usize {
     parts.chunks(2).map(count).sum()
 }
 
-/// Returns the value of a mapping, whose `parts` are keys and values in turn.
-fn mapping(parts: &[Type]) -> Type {
-    let entries = |pair: &[Type]| match convert(&pair[0], &Type::STRING).ok()?.as_str()? {
-        MERGE_KEY => Some(pair[1].fields()?.to_vec()),
-        key => Some(vec![Field::new(key, pair[1].clone())]),
-    };
+/// Returns the object for a mapping, whose `parts` are keys and values in turn. Returns `None` if a key is not known.
+fn object_of_mapping(parts: &[Type]) -> Option<Type> {
+    let (pairs, _) = parts.as_chunks();
+
+    let mut fields = Vec::with_capacity(pairs.len());
+    for [key, value] in pairs {
+        let key = convert(key, &Type::STRING).ok()?;
+        match key.as_str()? {
+            // <<: *defaults
+            MERGE_KEY => fields.extend_from_slice(value.fields()?),
+            name => fields.push(Field::new(name, value.clone())),
+        }
+    }
 
     // The last of equal keys wins, also if it is merged.
-    match parts.chunks_exact(2).map(entries).collect::<Option<Vec<_>>>() {
-        Some(all) => Type::object(all.into_iter().flatten()),
-        None => Type::collection(Collection::Mapping, Type::UNKNOWN),
-    }
+    Some(Type::object(fields))
 }
 
 /// Returns the value of a scalar without quotes.
@@ -165,25 +252,40 @@ fn plain_scalar(text: &str) -> Type {
 
 /// Reads a scalar that starts like a number. Returns `None` for the forms in which releases differ, such as `1_000`.
 fn numeric_scalar(text: &str) -> Option<Type> {
+    // A date alone, such as `2030-01-31`, stands for midnight.
     if let Some(time) = parse_time(text).or_else(|| parse_time(&format!("{text}T00:00:00Z"))) {
         return timestamp(time);
     }
-    if let Some(digits) = text.strip_prefix("0x").filter(|digits| !digits.starts_with('+')) {
-        return Some(Type::number(u64::from_str_radix(digits, 16).ok()?.into()));
-    }
-    if let Some(number) = Number::parse(&text.replace('_', "")) {
-        return (!text.contains(['_', 'p', 'P']) && !number.is_infinite())
-            .then(|| Type::number(number));
+
+    if let Some(digits) = text.strip_prefix("0x")
+        && !digits.starts_with('+')
+    {
+        let number = u64::from_str_radix(digits, 16).ok()?;
+        return Some(Type::number(number.into()));
     }
 
-    let word = text.trim_start_matches(['+', '-']).to_lowercase();
-    let has_other_base = ["0b", "0o", "0x"].iter().any(|base| word.starts_with(base))
-        && word.bytes().skip(2).all(|byte| byte.is_ascii_digit());
+    if let Some(number) = Number::parse(&text.replace('_', "")) {
+        if text.contains(['_', 'p', 'P']) || number.is_infinite() {
+            return None;
+        }
+        return Some(Type::number(number));
+    }
+
+    if may_be_number_or_time(text) { None } else { Some(Type::string(text)) }
+}
+
+/// Checks whether a scalar looks like a form that is not read here, such as `0o17`, `.inf` or `2030-1-31 12:00`.
+fn may_be_number_or_time(text: &str) -> bool {
+    let unsigned = text.trim_start_matches(['+', '-']).to_lowercase();
+
+    let is_special_float = matches!(unsigned.as_str(), ".inf" | ".nan");
+    let has_other_base = ["0b", "0o", "0x"].iter().any(|prefix| unsigned.starts_with(prefix))
+        && unsigned.bytes().skip(2).all(|byte| byte.is_ascii_digit());
     let may_be_time = text.find('-') == Some(4)
         && text.matches('-').count() >= 2
-        && word.chars().all(|c| "0123456789+-.:tz ".contains(c));
-    (!has_other_base && !may_be_time && word != ".inf" && word != ".nan")
-        .then(|| Type::string(text))
+        && unsigned.chars().all(|c| "0123456789+-.:tz ".contains(c));
+
+    is_special_float || has_other_base || may_be_time
 }
 
 #[cfg(test)]

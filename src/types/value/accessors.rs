@@ -73,6 +73,11 @@ impl Type {
         matches!(self.shape, Shape::Tuple(_)) || self.kind().is_some_and(|kind| !kind.is_keyed())
     }
 
+    /// Checks whether this is a tuple or a list, whose elements have indexes.
+    pub(in crate::types) fn is_list_or_tuple(&self) -> bool {
+        self.is_sequence() && self.kind() != Some(Collection::Set)
+    }
+
     /// Returns the kind of a collection, or `None` for any other type, including tuples and
     /// objects.
     pub(crate) const fn kind(&self) -> Option<Collection> {
@@ -85,25 +90,29 @@ impl Type {
 
     /// Returns the value of a constant number.
     pub(crate) fn as_number(&self) -> Option<&Number> {
-        self.least().filter(|_| self.is_constant())
+        if self.is_constant() { self.lower_bound() } else { None }
     }
 
     /// Returns a number that is exact enough to be rounded to an integer.
     pub(in crate::types) fn approximation(&self) -> Option<&Number> {
-        self.least().filter(|_| self.knowledge != Knowledge::Partial)
+        // A partly known number only has a lower bound.
+        if self.knowledge == Knowledge::Partial {
+            return None;
+        }
+        self.lower_bound()
     }
 
     /// Returns the lower bound of a number, which for a constant is its value.
-    pub(in crate::types) fn least(&self) -> Option<&Number> {
+    pub(in crate::types) fn lower_bound(&self) -> Option<&Number> {
         if let Shape::Number(value) = &self.shape { value.as_deref() } else { None }
     }
 
     /// Returns the text of a constant string.
     pub(crate) fn as_str(&self) -> Option<&str> {
-        self.text().filter(|_| self.is_constant())
+        if self.is_constant() { self.text() } else { None }
     }
 
-    /// Returns the text of a constant string, or that of a [`Self::partial`] one with its gaps.
+    /// Returns the text of a constant string, or of a [partly known](Self::partial) string with its gaps.
     pub(crate) fn text(&self) -> Option<&str> {
         if let Shape::String(value) = &self.shape { value.as_deref() } else { None }
     }
@@ -129,8 +138,8 @@ impl Type {
     /// Returns the attribute or map element with this name, if it is known to exist.
     pub(crate) fn field(&self, name: &str) -> Option<&Self> {
         let fields = self.fields()?;
-        let at = fields.binary_search_by(|field| compare_names(&field.name, name)).ok()?;
-        Some(&fields[at].of)
+        let index = fields.binary_search_by(|field| compare_names(&field.name, name)).ok()?;
+        Some(&fields[index].of)
     }
 
     /// Returns the names of [`Self::fields`].
@@ -161,11 +170,14 @@ impl Type {
 
     /// Returns the type of the keys in an iteration over the value.
     pub(crate) fn key(&self) -> Self {
-        match self.kind() {
-            Some(Collection::Set) => self.element(),
-            _ if self.is_keyed() => Self::STRING,
-            _ if self.is_sequence() => Self::NUMBER,
-            _ => Self::UNKNOWN,
+        if self.kind() == Some(Collection::Set) {
+            self.element()
+        } else if self.is_keyed() {
+            Self::STRING
+        } else if self.is_sequence() {
+            Self::NUMBER
+        } else {
+            Self::UNKNOWN
         }
     }
 }

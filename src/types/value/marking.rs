@@ -16,19 +16,17 @@ impl Type {
             return self.clone();
         }
 
-        let inner_marks = self.inner_marks | Marks::HIDDEN.when(self.parts().next().is_some());
+        let inner_marks = self.inner_marks | Marks::HIDDEN.when(self.has_parts());
         Self { inner_marks, ..self.map_parts(Self::hidden) }.marked(Marks::HIDDEN)
     }
 
-    /// Like [`Self::hidden`], but the names of attributes stay visible, so that a typo of one can be corrected.
+    /// Like [`Self::hidden`], but the names of attributes stay visible, so that typos can be corrected.
     pub(crate) fn hidden_except_names(&self) -> Self {
         // The elements of a set are its keys.
-        if !self.is_present()
-            || self.parts().next().is_none()
-            || self.kind() == Some(Collection::Set)
-        {
+        if !self.is_present() || !self.has_parts() || self.kind() == Some(Collection::Set) {
             return self.hidden();
         }
+
         Self {
             inner_marks: self.inner_marks | Marks::HIDDEN,
             ..self.map_parts(Self::hidden_except_names)
@@ -49,5 +47,9 @@ impl Type {
     /// Returns the marks of the value and of all its parts.
     pub(crate) fn all_marks(&self) -> Marks {
         self.marks | self.inner_marks
+    }
+
+    fn has_parts(&self) -> bool {
+        self.parts().next().is_some()
     }
 }

@@ -1,6 +1,7 @@
 //! The representation of types, which also holds the known parts of a value, and its constructors.
 
 mod accessors;
+mod knowledge;
 mod marking;
 
 use super::Marks;
@@ -8,14 +9,36 @@ use super::causes::CauseId;
 use crate::eval::Number;
 use crate::sort;
 use crate::text::compare_names;
+use knowledge::Knowledge;
 use smol_str::SmolStr;
 use std::sync::Arc;
 use unicode_normalization::{IsNormalized, UnicodeNormalization, is_nfc_quick};
 
 /// Number of bytes of a string that add 1 to its [weight](Type::weight).
 const BYTES_PER_PART: usize = 16;
+
 /// Maximum nesting depth of an inferred type.
 const MAX_DEPTH: u8 = 32;
+
+/// Type of a value, with the parts of the value that are known. Clones share their parts.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Type {
+    /// Number of parts, at all levels.
+    weight: u32,
+    /// Nesting depth, which is 0 for a primitive type.
+    depth: u8,
+    knowledge: Knowledge,
+    /// Whether the type of any part is unknown.
+    is_open: bool,
+    /// Marks of the value as a whole.
+    marks: Marks,
+    /// Marks of its parts, at all levels.
+    inner_marks: Marks,
+    /// Why the value is not known. It is only set if a user asks for the value.
+    pub(super) cause: CauseId,
+    /// This field is last, so that the derived `PartialEq` compares the cheap fields first.
+    shape: Shape,
+}
 
 /// Kind of a collection. Unlike a tuple or an object, it has one type for all its elements.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -35,8 +58,8 @@ impl Collection {
         matches!(self, Self::Map | Self::Mapping)
     }
 
-    /// Returns whether this is certainly a list, a set or a map. Unlike a tuple or an object, these
-    /// have an element type even if they are empty.
+    /// Checks whether this is certainly a list, a set or a map. Unlike a tuple or an object, such a
+    /// collection has an element type even if it is empty.
     pub(crate) const fn is_exact(self) -> bool {
         matches!(self, Self::List | Self::Set | Self::Map)
     }
@@ -61,13 +84,13 @@ pub(crate) struct Field {
 }
 
 impl Field {
-    pub(crate) fn new(name: impl Into<SmolStr>, of: Type) -> Self {
-        Self { name: name.into(), of, default: None }
+    pub(crate) fn new(name: impl Into<SmolStr>, value: Type) -> Self {
+        Self { name: name.into(), of: value, default: None }
     }
 
-    /// Returns a required attribute with the same name and the type `of`.
-    pub(crate) fn with(&self, of: Type) -> Self {
-        Self::new(self.name.clone(), of)
+    /// Returns a required attribute with the same name and another `value`.
+    pub(crate) fn with(&self, value: Type) -> Self {
+        Self::new(self.name.clone(), value)
     }
 }
 
@@ -98,59 +121,12 @@ impl PartialEq for Shape {
             (Self::String(a), Self::String(b)) => a == b,
             (Self::Tuple(a), Self::Tuple(b)) => Arc::ptr_eq(a, b) || a == b,
             (Self::Object(a), Self::Object(b)) => Arc::ptr_eq(a, b) || a == b,
-            (Self::Collection(x, a), Self::Collection(y, b)) => {
-                x == y && (Arc::ptr_eq(a, b) || a == b)
+            (Self::Collection(a_kind, a), Self::Collection(b_kind, b)) => {
+                a_kind == b_kind && (Arc::ptr_eq(a, b) || a == b)
             }
             _ => false,
         }
     }
-}
-
-/// How much of a value is known besides its type.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Knowledge {
-    /// Nothing: it can be `null`.
-    None,
-    /// Only that it is not `null`, like the result of `merge`.
-    NotNull,
-    /// Only that it is neither `null` nor an empty string, like the result of `jsonencode`.
-    NotEmpty,
-    /// Only that it is a string that does not convert to a number, like any one of `["east", "west"]`.
-    Word,
-    /// It is a number between two integers, of which only the last digits are not known.
-    Approximate,
-    /// It is `null`.
-    Null,
-    /// It is not `null`, and its outermost level is known, as in `[var.name]` or `"logs-${var.name}"`.
-    Partial,
-    /// It is not `null`, and all its parts are known.
-    Constant,
-}
-
-/// Type of a value, with the parts of the value that are known. Clones share their parts.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Type {
-    /// Number of parts, at all levels.
-    weight: u32,
-    /// Nesting depth, which is 0 for a primitive type.
-    depth: u8,
-    knowledge: Knowledge,
-    /// Whether the type of any part is unknown.
-    is_open: bool,
-    /// Marks of the value as a whole.
-    marks: Marks,
-    /// Marks of its parts, at all levels.
-    inner_marks: Marks,
-    pub(super) cause: CauseId,
-    /// This field is last, so that the derived `PartialEq` compares the cheap fields first.
-    shape: Shape,
-}
-
-/// Checks whether NFC may change a text. Even a long one has few characters beyond ASCII, and only these are looked up.
-fn may_not_be_normalized(text: &str) -> bool {
-    let blocks = text.as_bytes().chunks(128).filter(|block| !block.is_ascii());
-    let beyond_ascii: Vec<u8> = blocks.flatten().copied().filter(|byte| !byte.is_ascii()).collect();
-    is_nfc_quick(String::from_utf8_lossy(&beyond_ascii).chars()) != IsNormalized::Yes
 }
 
 impl Type {
@@ -173,15 +149,14 @@ impl Type {
     /// Returns a type with the size of a single part and without marks.
     const fn leaf(shape: Shape, knowledge: Knowledge) -> Self {
         let is_open = matches!(shape, Shape::Unknown);
-        let marks = Marks::NONE;
         Self {
             shape,
             weight: 1,
             depth: 0,
             knowledge,
             is_open,
-            marks,
-            inner_marks: marks,
+            marks: Marks::NONE,
+            inner_marks: Marks::NONE,
             cause: CauseId::NONE,
         }
     }
@@ -221,13 +196,14 @@ impl Type {
             value = value.nfc().collect::<String>().into();
         }
 
-        let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
-        // The key of the element of a witness is a gap.
+        // In a witness, a loop can build an object whose only key is a gap. That key is not a constant.
         let knowledge = if value == super::partial::UNKNOWN_TEXT {
             Knowledge::Partial
         } else {
             Knowledge::Constant
         };
+
+        let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
         Self { weight, ..Self::leaf(Shape::String(Some(value)), knowledge) }
     }
 
@@ -237,13 +213,13 @@ impl Type {
     }
 
     /// Returns a number whose last digits may be different.
-    pub(super) fn about(number: Number) -> Self {
+    pub(super) fn approximately(number: Number) -> Self {
         Self { knowledge: Knowledge::Approximate, ..Self::number(number) }
     }
 
-    /// Returns a number that is not less than `least`.
-    pub(super) fn at_least(least: usize) -> Self {
-        Self { knowledge: Knowledge::Partial, ..Self::count(least) }
+    /// Returns a number that is not less than `lower_bound`.
+    pub(super) fn at_least(lower_bound: usize) -> Self {
+        Self { knowledge: Knowledge::Partial, ..Self::count(lower_bound) }
     }
 
     pub(crate) fn tuple(items: impl IntoIterator<Item = Self>) -> Self {
@@ -256,6 +232,7 @@ impl Type {
         Self::object_of_list(fields.into_iter().collect())
     }
 
+    /// The part of [`Self::object`] that does not depend on the type of the iterator.
     fn object_of_list(mut fields: Vec<Field>) -> Self {
         let by_name = |a: &Field, b: &Field| compare_names(&a.name, &b.name);
         if !fields.is_sorted_by(|a, b| by_name(a, b).is_lt()) {
@@ -270,10 +247,11 @@ impl Type {
     }
 
     /// Returns a collection whose elements are not known.
-    pub(crate) fn collection(kind: Collection, of: Self) -> Self {
-        let elements = Arc::new(Elements { of, content: None });
+    pub(crate) fn collection(kind: Collection, element_type: Self) -> Self {
+        let elements = Arc::new(Elements { of: element_type, content: None });
         let shape = Shape::Collection(kind, Arc::clone(&elements));
         let whole = Self::composite(shape, [&elements.of].into_iter());
+
         Self {
             knowledge: Knowledge::None,
             is_open: whole.is_open || !kind.is_exact(),
@@ -285,12 +263,14 @@ impl Type {
     }
 
     /// Returns a collection with the elements of the tuple or object `content`.
-    pub(super) fn filled(kind: Collection, of: Self, content: Self) -> Self {
+    pub(super) fn filled(kind: Collection, element_type: Self, content: Self) -> Self {
         let Self { knowledge, marks, inner_marks, .. } = content;
-        let weight = content.weight.saturating_add(of.weight);
-        let is_open = of.is_open;
-        let depth = content.depth.max(of.depth.saturating_add(1));
-        let shape = Shape::Collection(kind, Arc::new(Elements { of, content: Some(content) }));
+        let weight = content.weight.saturating_add(element_type.weight);
+        let depth = content.depth.max(element_type.depth.saturating_add(1));
+        let is_open = element_type.is_open;
+
+        let elements = Elements { of: element_type, content: Some(content) };
+        let shape = Shape::Collection(kind, Arc::new(elements));
         Self { weight, depth, knowledge, is_open, marks, inner_marks, cause: CauseId::NONE, shape }
     }
 
@@ -310,109 +290,12 @@ impl Type {
         Self { shape, ..*self }
     }
 
-    /// Returns the type of a value that can also be `null`. A tuple or an object keeps what is
-    /// known of its parts; any other type is [erased](Self::erased).
-    pub(crate) fn or_null(self) -> Self {
-        match self.shape {
-            Shape::Tuple(_) | Shape::Object(_) => Self { knowledge: Knowledge::None, ..self },
-            _ => self.erased(),
-        }
-    }
-
-    /// Returns the value with the fact that it is not `null`, unless more is known of it.
-    pub(crate) fn not_null(mut self) -> Self {
-        if self.knowledge == Knowledge::None {
-            self.knowledge = Knowledge::NotNull;
-        }
-        self
-    }
-
-    /// Like [`Self::not_null`], for a value that is not an empty string either.
-    pub(crate) fn not_empty(mut self) -> Self {
-        if matches!(self.knowledge, Knowledge::None | Knowledge::NotNull) {
-            self.knowledge = Knowledge::NotEmpty;
-        }
-        self
-    }
-
-    /// Returns an unknown string that does not convert to a number.
-    pub(super) const fn word() -> Self {
-        Self::leaf(Shape::String(None), Knowledge::Word)
-    }
-
-    /// Marks the value as not `null`, or as not empty, if all of `sources` are. The caller knows that the
-    /// value is one of the `sources`, such as the branches of a conditional.
-    pub(super) fn with_guarantee_of(self, sources: &[&Self]) -> Self {
-        if sources.iter().all(|source| source.is_never_empty()) {
-            self.not_empty()
-        } else if sources.iter().all(|source| source.is_never_null()) {
-            self.not_null()
-        } else {
-            self
-        }
-    }
-
-    /// Returns `null` of this type.
-    pub(crate) fn null(&self) -> Self {
-        Self { knowledge: Knowledge::Null, ..self.erased() }
-    }
-
-    /// Returns the type without its value: `tuple([string])` for `["a"]`.
-    pub(crate) fn erased(&self) -> Self {
-        let bare = match &self.shape {
-            Shape::Unknown => Self::UNKNOWN,
-            Shape::Bool(_) => Self::BOOL,
-            Shape::Number(_) => Self::NUMBER,
-            Shape::String(_) => Self::STRING,
-            // Nothing has to be removed, so the parts can be shared.
-            _ if self.knowledge == Knowledge::None && self.inner_marks == Marks::NONE => {
-                self.clone()
-            }
-            Shape::Tuple(items) => Self::tuple(items.iter().map(Self::erased)),
-            Shape::Object(fields) => Self::object(fields.iter().map(|f| f.with(f.of.erased()))),
-            Shape::Collection(kind, elements) => Self::collection(*kind, elements.of.erased()),
-        };
-
-        Self {
-            knowledge: Knowledge::None,
-            marks: self.marks & Marks::LASTING,
-            cause: CauseId::NONE,
-            ..bare
-        }
-    }
-
-    /// Returns only the outermost kind of the type: a primitive type, or a sequence or a mapping
-    /// with unknown elements.
-    pub(crate) fn outline(&self) -> Self {
-        match self {
-            _ if self.is_primitive() => self.erased(),
-            _ if self.is_keyed() => Self::collection(Collection::Mapping, Self::UNKNOWN),
-            _ if self.is_sequence() => Self::collection(Collection::Sequence, Self::UNKNOWN),
-            _ => Self::UNKNOWN,
-        }
-    }
-
-    /// Returns the type of the values that a type constraint accepts, after their conversion.
-    pub(crate) fn without_defaults(&self) -> Self {
-        match &self.shape {
-            Shape::Tuple(items) => Self::tuple(items.iter().map(Self::without_defaults)).or_null(),
-            Shape::Object(fields) => {
-                Self::object(fields.iter().map(|field| field.with(field.of.without_defaults())))
-                    .or_null()
-            }
-            // Primitive elements have no attributes with defaults.
-            Shape::Collection(kind, elements) if self.depth > 1 => {
-                Self::collection(*kind, elements.of.without_defaults())
-            }
-            _ => self.clone(),
-        }
-    }
-
-    /// Returns the type, or an unknown one if it exceeds the limits of inference.
+    /// Returns the type, or the unknown type if it exceeds the limits of inference.
     pub(crate) fn bounded(self) -> Self {
         if self.exceeds_limits() { Self::UNKNOWN } else { self }
     }
 
+    /// Checks whether the type is too large or too deeply nested to be inferred.
     pub(super) const fn exceeds_limits(&self) -> bool {
         self.weight() > Self::MAX_WEIGHT || self.depth > MAX_DEPTH
     }
@@ -426,6 +309,14 @@ impl Type {
     pub(super) const fn weight(&self) -> usize {
         self.weight as usize
     }
+}
+
+/// Checks whether NFC may change a text. Even a long text has few characters beyond ASCII, and only those
+/// characters are looked up.
+fn may_not_be_normalized(text: &str) -> bool {
+    let blocks = text.as_bytes().chunks(128).filter(|block| !block.is_ascii());
+    let beyond_ascii: Vec<u8> = blocks.flatten().copied().filter(|byte| !byte.is_ascii()).collect();
+    is_nfc_quick(String::from_utf8_lossy(&beyond_ascii).chars()) != IsNormalized::Yes
 }
 
 #[cfg(test)]

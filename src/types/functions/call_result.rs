@@ -1,0 +1,234 @@
+//! The result of a call whose arguments match the signature: its value, its marks, or its failure.
+
+use super::patterns::CachedPattern;
+use super::regexes::pattern_to_match;
+use super::rule::{self, CallFailure, CallFailureKind};
+use super::{Property, Signature};
+use crate::diagnostic::omission::UncheckedValues;
+use crate::messages::{invalid_call, wrong_type};
+use crate::types::convert::convert;
+use crate::types::infer::Inference;
+use crate::types::marks::Marks;
+use crate::types::operators::derived;
+use crate::types::scope::Certainty;
+use crate::types::value::{Collection, Type};
+use hcl_edit::expr::FuncCall;
+
+impl Inference<'_> {
+    /// Returns the result of a call whose arguments match the signature, and reports a failure of its rule.
+    pub(super) fn evaluate_call(
+        &mut self,
+        signature: &Signature,
+        call: &FuncCall,
+        arguments: &[Type],
+    ) -> Type {
+        self.charge_for_call(signature.rule, arguments);
+
+        if let ("lookup", [map, key, default @ ..]) = (signature.rule, arguments)
+            && self.scope.is_after_apply()
+            && let Some(element) = look_up_after_apply(map, key, default.first())
+        {
+            return element;
+        }
+        if let Some(result) = self.scope.evaluate_call(call, arguments) {
+            return result;
+        }
+
+        let result = match rule::apply(signature.rule, arguments, &signature.result) {
+            Ok(Some(result)) => result,
+            Ok(None) => {
+                self.record_undecoded_file(signature, arguments);
+                self.read_file(signature, call, arguments)
+                    .unwrap_or_else(|| signature.result.clone())
+            }
+            Err(failure) => return self.fail_call(signature, call, arguments, &failure),
+        };
+        mark_result(with_guarantee(result, signature), signature, arguments)
+    }
+
+    /// Spends steps for compiling a pattern or decoding a text, which takes more work than the size
+    /// of the arguments suggests.
+    fn charge_for_call(&self, rule: &str, arguments: &[Type]) {
+        let Some(budget) = &self.budget else { return };
+
+        if let Some((source, text)) = pattern_to_match(rule, arguments) {
+            budget.spend_once(source, || CachedPattern::get(source).steps());
+            budget.spend(text.len());
+        } else if let ("csvdecode" | "jsondecode" | "yamldecode", [argument]) = (rule, arguments)
+            && let Some(text) = argument.as_str()
+        {
+            budget.spend(text.len() / 2);
+        }
+    }
+
+    /// Tells the scope if a function has not decoded a file, because `rf` only knows a part of its format.
+    fn record_undecoded_file(&mut self, signature: &Signature, arguments: &[Type]) {
+        let reason = match signature.rule {
+            "csvdecode" => UncheckedValues::UnsupportedCsv,
+            "yamldecode" => UncheckedValues::UnsupportedYaml,
+            _ => return,
+        };
+
+        let text = &arguments[0];
+        if text.as_str().is_some() && text.marks().has(Marks::FROM_FILE) {
+            self.scope.record_omission(reason);
+        }
+    }
+
+    /// Reports the failure of a rule at the argument that causes it.
+    fn fail_call(
+        &mut self,
+        signature: &Signature,
+        call: &FuncCall,
+        arguments: &[Type],
+        failure: &CallFailure,
+    ) -> Type {
+        let parameter =
+            signature.parameter(failure.argument).map_or("", |parameter| parameter.name);
+        let subject = format!("argument `{parameter}` of `{}`", signature.name);
+        let span = self.argument_span(call, failure.argument);
+
+        let diagnostic = match failure.kind {
+            CallFailureKind::WrongType => {
+                wrong_type::in_expression(span, &subject, &failure.reason)
+            }
+            CallFailureKind::InvalidArgument | CallFailureKind::InvalidValue => {
+                invalid_call::argument(span, &subject, &failure.reason)
+            }
+        };
+        self.fail(certainty_of_failure(failure, signature, arguments), diagnostic)
+    }
+}
+
+/// Returns the result of `lookup` in a partly known map.
+///
+/// The rule of `lookup` gives no value for such a map, since the tool does not during a plan. After an apply, the
+/// tool knows the whole map, so the element can be returned.
+fn look_up_after_apply(map: &Type, key: &Type, default: Option<&Type>) -> Option<Type> {
+    let is_partly_known = map.is_present() && !map.is_constant();
+    if !is_partly_known || map.fields().is_none() {
+        return None;
+    }
+
+    let element = map.field(key.as_str()?).or(default)?;
+    let element_type = if map.kind().is_some() { map.element() } else { Type::UNKNOWN };
+    let converted = convert(element, &element_type).ok()?;
+    Some(converted.marked(map.marks() | key.marks()))
+}
+
+/// Returns the condition under which the failure of a rule makes the tool fail.
+fn certainty_of_failure(
+    failure: &CallFailure,
+    signature: &Signature,
+    arguments: &[Type],
+) -> Certainty {
+    if marks_from_arguments(signature, arguments).has(Marks::DEFERRED) {
+        if is_independent_of_deferred_arguments(failure, signature, arguments) {
+            return Certainty::Evaluated;
+        }
+        return Certainty::Possible;
+    }
+
+    // The tool only rejects a value once it knows all arguments.
+    let needs_more_values =
+        failure.kind == CallFailureKind::InvalidValue && !arguments.iter().all(Type::is_constant);
+    if needs_more_values || is_skipped_by_tool(arguments) {
+        return Certainty::Evaluated;
+    }
+    Certainty::Always
+}
+
+/// Checks whether a call fails whatever its deferred arguments turn out to be.
+fn is_independent_of_deferred_arguments(
+    failure: &CallFailure,
+    signature: &Signature,
+    arguments: &[Type],
+) -> bool {
+    // An invalid value cannot be due to arguments whose values are unknown.
+    let is_known_and_deferred =
+        |value: &Type| value.is_present() && value.all_marks().has(Marks::DEFERRED);
+    let is_invalid_by_itself = failure.kind == CallFailureKind::InvalidValue
+        && !arguments.iter().any(is_known_and_deferred);
+    if !is_invalid_by_itself && !signature.is(Property::Independent) {
+        return false;
+    }
+
+    !arguments[failure.argument].marks().has(Marks::DEFERRED)
+}
+
+/// Checks whether an argument has an unknown type. The tool does not check such a call.
+fn is_skipped_by_tool(arguments: &[Type]) -> bool {
+    arguments.iter().any(Type::is_unknown)
+}
+
+/// Records that an unknown result is not `null` or not empty, if the function guarantees that for all arguments.
+fn with_guarantee(result: Type, signature: &Signature) -> Type {
+    if result.is_present() {
+        result
+    } else if signature.is(Property::NotEmpty) {
+        result.not_empty()
+    } else if signature.is(Property::NotNull) {
+        result.not_null()
+    } else {
+        result
+    }
+}
+
+/// Adds the marks that the result of a call gets from its arguments.
+fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type {
+    let are_constant = arguments.iter().all(Type::is_constant);
+
+    // The tool computes a result for all constant arguments, even where `rf` does not, so that result may
+    // be a guard. Conversely, `rf` can compute a result from partly known arguments before the tool does.
+    let is_only_known_to_tool = are_constant && !result.is_constant();
+    let is_only_known_here = !are_constant && result.is_constant() && result.is_primitive();
+    let marks = marks_from_arguments(signature, arguments)
+        | Marks::GUARD.when(is_only_known_to_tool)
+        | Marks::DEFERRED.when(is_only_known_here);
+
+    let is_unchecked = !are_constant && is_skipped_by_tool(arguments);
+    let result = result.marked(Marks::DEFERRED.when(is_unchecked));
+
+    // If no parameter has `any` in its type, the type of the result does not depend on the arguments.
+    let is_generic = signature.parameters.iter().any(|parameter| parameter.of.is_open());
+    if is_generic { result.marked(marks) } else { derived(result, marks) }
+}
+
+/// Returns the marks that the result of a call certainly gets from its arguments.
+fn marks_from_arguments(signature: &Signature, arguments: &[Type]) -> Marks {
+    // The deep marks include the marks of the parts of the arguments.
+    let mut shallow_marks = Marks::NONE;
+    let mut deep_marks = Marks::NONE;
+    for argument in arguments {
+        shallow_marks = shallow_marks | argument.marks();
+        deep_marks = deep_marks | argument.all_marks();
+    }
+    let first_marks = || arguments.first().map_or(Marks::NONE, Type::marks);
+
+    // The marks that can make the result sensitive or ephemeral.
+    let secret_sources = match signature.rule {
+        "nonsensitive" => shallow_marks.without(Marks::SENSITIVE),
+        "ephemeralasnull" => shallow_marks.without(Marks::EPHEMERAL),
+        _ if signature.is(Property::NotSecret) => Marks::NONE,
+        "lookup" => first_marks(),
+        _ if signature.is(Property::Shallow) => shallow_marks,
+        _ => deep_marks,
+    };
+
+    // The marks that can make the result unknown until the apply.
+    let has_set = || arguments.iter().any(|value| value.kind() == Some(Collection::Set));
+    let late_sources = if signature.is(Property::Lazy) {
+        first_marks()
+    } else if signature.rule == "length" && has_set() {
+        // The tool knows that a set with an unknown element is not empty.
+        Marks::NONE
+    } else if signature.is(Property::Deep) {
+        deep_marks
+    } else {
+        shallow_marks
+    };
+
+    (secret_sources & Marks::CONFIDENTIAL)
+        | (late_sources & Marks::LATE)
+        | (deep_marks & (Marks::INHERITED | Marks::GUARD))
+}

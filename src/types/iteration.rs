@@ -1,0 +1,187 @@
+//! Runs the body of a `for` expression or directive for the elements of its collection.
+//!
+//! If the elements are known, the body runs for each of them. Otherwise it runs once, for an arbitrary element.
+
+use super::infer::{Inference, Reachability};
+use super::marks::Marks;
+use super::scope::Certainty;
+use super::unify::is_same;
+use super::value::{Collection, Type};
+use crate::messages::wrong_type;
+use hcl_edit::expr::Expression;
+use hcl_edit::{Decorated, Ident};
+
+/// Results of the body of a loop.
+pub(super) struct Iterations<T> {
+    pub(super) results: Vec<T>,
+    /// Whether there is one result for each element, instead of one result for an arbitrary element.
+    pub(super) is_exact: bool,
+    /// Marks of the collection.
+    pub(super) marks: Marks,
+}
+
+/// The variables that a loop defines: `for key, value in …`.
+#[derive(Clone, Copy)]
+pub(super) struct IterationVariables<'a> {
+    key: Option<&'a str>,
+    value: &'a str,
+}
+
+impl<'a> IterationVariables<'a> {
+    pub(super) fn new(key: Option<&'a Decorated<Ident>>, value: &'a Ident) -> Self {
+        Self { key: key.map(|name| name.as_str()), value: value.as_str() }
+    }
+}
+
+impl<'a> Inference<'a> {
+    /// Runs `body` with `variables` set to the keys and values of the collection `expr`, and reports a value that
+    /// cannot be iterated. Returns `None` if the loop fails or is too expensive.
+    pub(super) fn iterate<T>(
+        &mut self,
+        variables: IterationVariables<'a>,
+        expr: &'a Expression,
+        body: impl FnMut(&mut Self) -> T,
+    ) -> Option<Iterations<T>> {
+        let collection = self.infer_expression(expr);
+
+        if collection.is_null() || collection.is_primitive() {
+            let reason = collection.instead_of("a collection");
+            let diagnostic = wrong_type::in_expression(self.span(expr), &"`for`", &reason);
+            self.fail(Certainty::of(&collection), diagnostic);
+
+            // The body can have mistakes of its own.
+            self.iterate_arbitrary_element(variables, &collection, body);
+            return None;
+        }
+
+        if self.fuel > 0 && matches!(visible_length(&collection), Some(1..)) {
+            return self.iterate_known_elements(variables, &collection, body);
+        }
+        Some(self.iterate_arbitrary_element(variables, &collection, body))
+    }
+
+    /// Runs `body` for each known element of `collection`. Returns `None` if it fails or uses up the fuel.
+    fn iterate_known_elements<T>(
+        &mut self,
+        variables: IterationVariables<'a>,
+        collection: &Type,
+        mut body: impl FnMut(&mut Self) -> T,
+    ) -> Option<Iterations<T>> {
+        let start = self.problems.len();
+        let mut results = Vec::new();
+        for (index, item) in collection.parts().enumerate() {
+            let key = match collection.fields() {
+                Some(fields) => Type::string(fields[index].name.clone()),
+                None if collection.kind() == Some(Collection::Set) => item.clone(),
+                None => Type::count(index),
+            };
+            results.push(self.run_iteration(variables, collection, key, item.clone(), &mut body));
+
+            // Stopping at the first problem avoids reporting it again for each element.
+            if self.problems.len() > start || self.fuel == 0 {
+                return None;
+            }
+        }
+        Some(Iterations { results, is_exact: true, marks: collection.marks() })
+    }
+
+    /// Runs `body` once, for an arbitrary element of `collection`.
+    fn iterate_arbitrary_element<T>(
+        &mut self,
+        variables: IterationVariables<'a>,
+        collection: &Type,
+        mut body: impl FnMut(&mut Self) -> T,
+    ) -> Iterations<T> {
+        let marks = collection.marks();
+        let is_empty = visible_length(collection) == Some(0);
+
+        // The tool never runs the body for an empty collection, and a guard may exist to make the collection empty.
+        let reach = if is_empty {
+            Reachability::Guarded
+        } else if marks.has(Marks::GUARD) {
+            Reachability::AfterTest
+        } else {
+            Reachability::Sometimes
+        };
+
+        let start = self.problems.len();
+        let result = self.with_reach(reach, |this| {
+            this.run_iteration(
+                variables,
+                collection,
+                collection.key(),
+                collection.element(),
+                &mut body,
+            )
+        });
+        if self.problems.len() == start && is_single_resource(collection) {
+            self.with_reach(reach, |this| this.run_iteration_for_id(variables, collection, body));
+        }
+
+        let results = if is_empty { Vec::new() } else { vec![result] };
+        Iterations { results, is_exact: is_empty, marks }
+    }
+
+    /// Runs `body` for the `id` of a resource. A loop that is meant for its instances fails there, since it
+    /// visits the attributes instead:
+    ///
+    /// ```hcl
+    /// ids = [for instance in aws_instance.web : instance.id] # `web` has neither `count` nor `for_each`
+    /// ```
+    fn run_iteration_for_id<T>(
+        &mut self,
+        variables: IterationVariables<'a>,
+        resource: &Type,
+        body: impl FnOnce(&mut Self) -> T,
+    ) {
+        let start = self.problems.len();
+        self.run_iteration(variables, resource, Type::string("id"), Type::STRING, body);
+
+        for problem in &mut self.problems[start..] {
+            let text = problem.diagnostic.text_mut();
+            text.fix = None;
+            text.help = Some("the loop visits the attributes of a single object".into());
+        }
+    }
+
+    /// Runs `body` with `variables` set to one `key` and `item` of `collection`.
+    fn run_iteration<T>(
+        &mut self,
+        variables: IterationVariables<'a>,
+        collection: &Type,
+        key: Type,
+        item: Type,
+        body: impl FnOnce(&mut Self) -> T,
+    ) -> T {
+        let outer_count = self.loop_variables.len();
+        let inherited = collection.marks() & Marks::INHERITED;
+        if let Some(name) = variables.key {
+            self.loop_variables.push((name, key.marked(inherited).due_to(collection.cause)));
+        }
+        self.loop_variables
+            .push((variables.value, item.marked(inherited).due_to(collection.cause)));
+
+        let result = body(self);
+        self.loop_variables.truncate(outer_count);
+        result
+    }
+}
+
+/// Returns the length of a collection whose elements a loop can visit one by one.
+fn visible_length(collection: &Type) -> Option<usize> {
+    // The elements of a secret must not appear in messages.
+    if !collection.is_present() || collection.marks().has(Marks::CONFIDENTIAL) {
+        return None;
+    }
+    collection.length()
+}
+
+/// Checks whether an unknown value is one instance of a resource or a data source, or a similar object.
+fn is_single_resource(value: &Type) -> bool {
+    // The objects in a data file may differ in their attributes.
+    if value.is_present() || !value.is_keyed() || value.marks().has(Marks::FROM_FILE) {
+        return false;
+    }
+    value.marks().has(Marks::CREATED)
+        || value.field("id").is_some_and(|id| is_same(id, &Type::STRING))
+}

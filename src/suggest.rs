@@ -243,7 +243,7 @@ fn turns_into_opposite(word: &str, other: &str) -> bool {
     false
 }
 
-/// Checks whether one name is the plural of the other. They then rarely stand for the same value.
+/// Checks whether `plural` is the plural of `singular`. Two such names rarely stand for the same value.
 pub(crate) fn is_plural_of(plural: &str, singular: &str) -> bool {
     match plural.strip_prefix(singular) {
         Some("s") => !singular.ends_with('s'),

@@ -18,14 +18,14 @@ pub(crate) fn unsupported(span: Span, attribute: &str, found: &str, help: &str) 
     error(span, format!("`{attribute}` cannot contain {found}")).help(help)
 }
 
-/// Reports a function call in `where`. Queries are only available in `assert`.
-pub(crate) fn call(span: Span, is_query: bool) -> Diagnostic {
-    let help = if is_query {
-        "call it in the `assert` of a policy"
-    } else {
-        "compare attributes of `source` with literals"
-    };
-    unsupported(span, "where", "a function call", help)
+/// Reports a function call in `where`.
+pub(crate) fn call(span: Span) -> Diagnostic {
+    unsupported(span, "where", "a function call", "compare attributes of `source` with literals")
+}
+
+/// Reports a call in `where` of a function that only assertions have.
+pub(crate) fn query(span: Span) -> Diagnostic {
+    unsupported(span, "where", "a function call", "call it in the `assert` of a policy")
 }
 
 /// Reports a boolean literal in the wrong case, such as `True`.

@@ -69,10 +69,14 @@ pub(crate) fn string(span: Span, text: &str) -> Diagnostic {
     }
 }
 
-/// Reports a reference or traversal outside a query. `is_path` says whether it is a path such as `source.port`.
-pub(crate) fn traversal(span: Span, source: &str, is_path: bool) -> Diagnostic {
-    let help = if is_path { "test attributes with `where` in a rule" } else { QUERY_HELP };
-    error(span, format!("expected a boolean or a number, found `{source}`")).help(help)
+/// Reports a name or a reference where an assertion needs a value.
+pub(crate) fn reference_as_value(span: Span, source: &str) -> Diagnostic {
+    error(span, format!("expected a boolean or a number, found `{source}`")).help(QUERY_HELP)
+}
+
+/// Reports a path such as `source.public` in an assertion, which cannot read attributes.
+pub(crate) fn path_as_value(span: Span, source: &str) -> Diagnostic {
+    reference_as_value(span, source).help("test attributes with `where` in a rule")
 }
 
 /// Reports a query that is not an argument of `exists()` or `length()`.
@@ -107,17 +111,19 @@ pub(crate) fn parentheses(span: Span) -> Diagnostic {
         .help("remove the parentheses")
 }
 
-/// Reports an argument of `exists()` or `length()` that is not a query. If it is a reference,
-/// `query` contains the function and the argument of the query that was probably meant.
-pub(crate) fn not_a_query(
+/// Reports an argument of `exists()` or `length()` that is not a query.
+pub(crate) fn not_a_query(span: Span, function: &str, found: &str) -> Diagnostic {
+    error(span, format!("expected a query in `{function}()`, found {found}"))
+        .help("call `contexts()`, `relations()` or `contributions()`")
+}
+
+/// Reports a `reference` that is passed to `function` directly, and not to the `query` for its kind.
+pub(crate) fn missing_query(
     span: Span,
     function: &str,
-    found: &str,
-    query: Option<(&str, &str)>,
+    query: &str,
+    reference: &str,
 ) -> Diagnostic {
-    let help = match query {
-        Some((query, argument)) => format!("write `{function}({query}({argument}))`"),
-        None => "call `contexts()`, `relations()` or `contributions()`".to_owned(),
-    };
-    error(span, format!("expected a query in `{function}()`, found {found}")).help(help)
+    not_a_query(span, function, &format!("`{reference}`"))
+        .help(format!("write `{function}({query}({reference}))`"))
 }

@@ -38,21 +38,20 @@ pub(crate) fn mismatch(span: Span, expected: &str, found: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("expected {expected}, found {found}")).code(CODE)
 }
 
-/// Reports a misspelled keyword in a reference or a path, such as `concpt` in `concpt.subnet`. There is
-/// only a fix if the rest of the reference is valid.
-pub(crate) fn misspelled(
+/// Reports a misspelled keyword in a reference or a path, such as `concpt` in `concpt.subnet`.
+pub(crate) fn misspelled(name: &Name<'_>, expected: &[&str], suggestion: &str) -> Diagnostic {
+    mismatch(name.span, &listed(expected, "or"), &format!("`{}`", name.text))
+        .suggest(name.span, suggestion)
+}
+
+/// Like [`misspelled`], without a fix, since the rest of the reference is invalid too.
+pub(crate) fn misspelled_and_invalid(
     name: &Name<'_>,
     expected: &[&str],
     suggestion: &str,
-    is_rest_valid: bool,
 ) -> Diagnostic {
-    let found = format!("`{}`", name.text);
-    let diagnostic = mismatch(name.span, &listed(expected, "or"), &found);
-    if is_rest_valid {
-        diagnostic.suggest(name.span, suggestion)
-    } else {
-        diagnostic.help(did_you_mean(suggestion))
-    }
+    mismatch(name.span, &listed(expected, "or"), &format!("`{}`", name.text))
+        .help(did_you_mean(suggestion))
 }
 
 /// Reports an invalid symbol name. `valid` is a similar valid name.
@@ -87,9 +86,8 @@ pub(crate) fn legacy_index(span: Span, index: i64, edits: Vec<Edit>) -> Diagnost
 }
 
 /// Reports a reference to a built-in symbol of a `kind` that has no built-in symbols, such as
-/// "relation". In a policy, the help suggests a symbol of another dialect.
-pub(crate) fn no_built_ins(span: Span, kind: &str, in_policy: bool) -> Diagnostic {
-    let dialect = if in_policy { "another dialect" } else { "this dialect" };
+/// "relation". `dialect` says where to find such a symbol.
+pub(crate) fn no_built_ins(span: Span, kind: &str, dialect: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("there are no built-in {kind}s"))
         .code(CODE)
         .help(format!("use a {kind} of {dialect}"))

@@ -26,8 +26,12 @@ pub(crate) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]
     diagnostic.help(help)
 }
 
-/// Adds the location of a rule's `identity`, or of the rule itself if it has none.
-pub(crate) fn with_rule(diagnostic: Diagnostic, place: Location, has_identity: bool) -> Diagnostic {
-    let label = if has_identity { "identity declared here" } else { "rule without `identity`" };
-    diagnostic.related_at(place, label)
+/// Adds the location of the `identity` block of a rule.
+pub(crate) fn with_identity(diagnostic: Diagnostic, identity: Location) -> Diagnostic {
+    diagnostic.related_at(identity, "identity declared here")
+}
+
+/// Adds the location of a rule that has no `identity` block.
+pub(crate) fn with_rule(diagnostic: Diagnostic, rule: Location) -> Diagnostic {
+    diagnostic.related_at(rule, "rule without `identity`")
 }

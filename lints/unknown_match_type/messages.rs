@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::providers::Kind;
 use crate::span::Span;
 use crate::text::spelled;
 
@@ -34,11 +35,10 @@ pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[String]) ->
     Diagnostic::new(NAME, span, message).label("never matches")
 }
 
-/// Adds the help for a type that only exists with the other `kind`. `is_data` says whether it is a data source.
-pub(crate) fn other_kind(diagnostic: Diagnostic, is_data: bool) -> Diagnostic {
-    diagnostic.help(if is_data {
-        "it is a data source: set `kind = \"data\"`"
-    } else {
-        "it is a resource type: remove `kind`"
+/// Adds the help for a type that only exists as the `actual` kind.
+pub(crate) fn other_kind(diagnostic: Diagnostic, actual: Kind) -> Diagnostic {
+    diagnostic.help(match actual {
+        Kind::Data => "it is a data source: set `kind = \"data\"`",
+        _ => "it is a resource type: remove `kind`",
     })
 }

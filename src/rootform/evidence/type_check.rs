@@ -49,7 +49,7 @@ pub(super) fn check_unknown_type(
         let edit = context
             .document()
             .and_then(|document| with_kind(document, stored_name.span, other_kind));
-        let diagnostic = unknown_match_type::other_kind(diagnostic, is_data_source);
+        let diagnostic = unknown_match_type::other_kind(diagnostic, other_kind);
         return Some(diagnostic.fix_from_help(edit.map(|edit| [edit])));
     }
 

@@ -1,22 +1,34 @@
 //! Checks the items of a body against the grammar, and reports its faults in the terms of Rootform.
 
-use super::decoder::Decoder;
+use super::decoder::{CheckedBody, FileDecoder};
+use super::misplaced_items::IntendedName;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::{missing_attribute, unknown_attribute};
-use crate::schema::match_body::{BodyContents, Fault, FaultContext, check};
+use crate::schema::match_body::{Fault, FaultContext, check};
 use crate::schema::{self, BodyId, Labels};
 use crate::span::{Areas, Span};
-use crate::syntax::document::{Block, BodyRef};
+use crate::syntax::document::{Block, BodyRef, Document};
 
-/// The block that a body belongs to, or the file.
+/// The block or the file that a body belongs to.
 #[derive(Clone, Copy)]
-pub(super) struct Parent<'a> {
+pub(super) struct BodyOwner<'a> {
     /// `None` for the top level of a file.
-    pub(super) block_type: Option<&'a str>,
-    /// The place of diagnostics about the whole body.
-    pub(super) header: Span,
-    pub(super) extent: Span,
+    block_type: Option<&'a str>,
+    /// The span of diagnostics about the whole body.
+    header: Span,
+    extent: Span,
+}
+
+impl BodyOwner<'_> {
+    /// Returns the owner of the top level of a file. Its header is the first byte of the file.
+    pub(super) fn file(text: &str) -> Self {
+        Self {
+            block_type: None,
+            header: Span::new(0, text.len().min(1)),
+            extent: Span::new(0, text.len()),
+        }
+    }
 }
 
 /// A block beyond the maximum number of its type. Nothing inside of it is reported.
@@ -25,116 +37,144 @@ pub(super) struct ExcessBlock {
     diagnostic: Option<Diagnostic>,
 }
 
-impl<'t> Decoder<'_, 't> {
-    /// Checks the body of a block and returns its contents. `adapt` can change or drop each diagnostic.
+impl<'t> FileDecoder<'_, 't> {
+    /// Checks the body of a block and returns its items.
+    ///
+    /// `adapt` receives each fault with its diagnostic, and can change or drop the diagnostic.
     pub(super) fn check_block(
         &mut self,
         declared: &'static schema::Block,
         block: &Block<'t>,
         adapt: impl FnMut(&Fault<'t, 'static>, Diagnostic) -> Option<Diagnostic>,
-    ) -> BodyContents<'t, 'static> {
-        let parent = Parent {
+    ) -> CheckedBody<'t> {
+        let owner = BodyOwner {
             block_type: Some(&declared.block_type),
             header: block.header,
             extent: block.header.to(block.span),
         };
-        self.check_body(block.body, declared.body, parent, adapt)
+        self.check_body(block.body, declared.body, owner, adapt)
     }
 
     /// Like [`Self::check_block`], for any body.
     pub(super) fn check_body(
         &mut self,
-        body: BodyRef<'t>,
+        source: BodyRef<'t>,
         id: BodyId,
-        parent: Parent<'_>,
+        owner: BodyOwner<'_>,
         mut adapt: impl FnMut(&Fault<'t, 'static>, Diagnostic) -> Option<Diagnostic>,
-    ) -> BodyContents<'t, 'static> {
-        let mut contents = check(self.document, body, &self.structure.schema, id);
-        let intended_names = self.match_missing_items(&mut contents, parent.extent);
-        if !contents.faults.is_empty() {
-            self.report_faults(&contents, &intended_names, parent, &mut adapt);
+    ) -> CheckedBody<'t> {
+        let mut body = check(self.document, source, &self.structure.schema, id);
+        let intended_names = self.explain_missing_items(&mut body, owner.extent);
+        if !body.faults.is_empty() {
+            self.report_faults(&body, &intended_names, owner, &mut adapt);
         }
-        contents
+        body
     }
 
-    /// Reports the faults of a body. `intended_names` has, by the place of an unknown name, the missing one that it means.
     #[cold]
     fn report_faults(
         &mut self,
-        contents: &BodyContents<'t, 'static>,
-        intended_names: &[(Span, &str)],
-        parent: Parent<'_>,
+        body: &CheckedBody<'t>,
+        intended_names: &[IntendedName],
+        owner: BodyOwner<'_>,
         adapt: &mut dyn FnMut(&Fault<'t, 'static>, Diagnostic) -> Option<Diagnostic>,
     ) {
         let context = FaultContext {
-            block_type: parent.block_type,
-            header: parent.header,
-            body: contents.declared,
+            block_type: owner.block_type,
+            header: owner.header,
+            body: body.declared,
             schema: &self.structure.schema,
-            full: &contents.taken_names(),
+            full: &body.taken_names(),
             quoted: self.document.is_json(),
         };
 
-        // Duplicate attributes are reported by the syntax check.
-        let is_reported = |fault: &&Fault| !matches!(fault, Fault::DuplicateAttribute { .. });
-        for fault in contents.faults.iter().filter(is_reported) {
-            let mut diagnostic = self.with_advice(fault.diagnostic(context), fault, parent);
+        for fault in &body.faults {
+            // Duplicate attributes are reported by the syntax check.
+            if matches!(fault, Fault::DuplicateAttribute { .. }) {
+                continue;
+            }
+
+            let mut diagnostic = self.with_advice(fault.diagnostic(context), fault, owner);
             if let Some((unknown, _)) = fault.unknown_name()
-                && let Some((_, name)) = intended_names.iter().find(|(at, _)| *at == unknown.span)
+                && let Some(intended) = intended_names.iter().find(|name| name.span == unknown.span)
             {
-                diagnostic = diagnostic.help(unknown_attribute::help_for_missing(name));
+                diagnostic = diagnostic.help(unknown_attribute::help_for_missing(intended.name));
             }
 
             let diagnostic = adapt(fault, diagnostic);
             if let Fault::TooManyBlocks { again, .. } = fault {
                 let extent = again.header.to(again.span);
                 self.excess_blocks.push(ExcessBlock { extent, diagnostic });
-            } else {
-                self.diagnostics.extend(diagnostic);
+            } else if let Some(diagnostic) = diagnostic {
+                self.push(diagnostic);
             }
         }
     }
 
-    /// Adds an example of a missing attribute, or the fix that removes labels.
-    fn with_advice(&self, diagnostic: Diagnostic, fault: &Fault, parent: Parent<'_>) -> Diagnostic {
-        let is_json = self.document.is_json();
-        match (fault, parent.block_type) {
-            (Fault::MissingAttribute(declared), Some(block_type)) => {
+    /// Adds an example of a missing attribute, or the fix that removes unexpected labels.
+    fn with_advice(
+        &self,
+        diagnostic: Diagnostic,
+        fault: &Fault,
+        owner: BodyOwner<'_>,
+    ) -> Diagnostic {
+        match fault {
+            Fault::MissingAttribute(declared) => {
+                let Some(block_type) = owner.block_type else { return diagnostic };
+                let is_json = self.document.is_json();
                 let help = missing_attribute::rootform_help(block_type, &declared.name, is_json);
                 Diagnostic { help: help.or(diagnostic.help), ..diagnostic }
             }
-            (Fault::WrongLabels(block, declared), _)
-                if declared.labels == Labels::Exactly(0) && !is_json =>
-            {
-                let labels = Span { start: block.block_type.span.end, end: block.header.end };
-                let has_comment = self.text()[labels.range()].contains("/*");
-                diagnostic.fix_from_help((!has_comment).then(|| [Edit::delete(labels)]))
+            Fault::WrongLabels(block, declared) if declared.labels == Labels::Exactly(0) => {
+                diagnostic.fix_from_help(self.remove_labels(block))
             }
             _ => diagnostic,
         }
     }
 
-    /// Reports the excess blocks in place of their contents, and returns their extents. The diagnostics of the file
-    /// start at the index `first`.
-    pub(super) fn report_excess_blocks(&mut self, first: usize) -> Vec<Span> {
+    /// Returns the edit that turns `match "a" {` into `match {`, unless it would delete a comment.
+    fn remove_labels(&self, block: &Block<'_>) -> Option<[Edit; 1]> {
+        let Document::Native { tokens, .. } = self.document else { return None };
+        let labels = Span { start: block.block_type.span.end, end: block.header.end };
+
+        let first = tokens.partition_point(|token| token.span.start < labels.start);
+        let end = tokens.partition_point(|token| token.span.start < labels.end);
+        if tokens[first..end].iter().any(|token| token.kind.is_comment()) {
+            return None;
+        }
+        Some([Edit::delete(labels)])
+    }
+
+    /// Replaces the diagnostics inside each excess block with the diagnostic for the block itself,
+    /// and returns the extents of these blocks.
+    ///
+    /// `first_diagnostic` is the index of the first diagnostic that belongs to this file.
+    pub(super) fn report_excess_blocks(&mut self, first_diagnostic: usize) -> Vec<Span> {
         if self.excess_blocks.is_empty() {
             return Vec::new();
         }
 
         let extents: Vec<Span> = self.excess_blocks.iter().map(|block| block.extent).collect();
         let areas = Areas::of(extents.clone());
-        let of_file = self.diagnostics.split_off(first).into_iter();
-        self.diagnostics.extend(of_file.filter(|found| areas.around(found.span).is_none()));
 
-        let is_outermost = |block: &ExcessBlock| areas.around(block.extent) == Some(block.extent);
-        let outermost = self.excess_blocks.drain(..).filter(is_outermost);
-        self.diagnostics.extend(outermost.filter_map(|block| block.diagnostic));
+        for diagnostic in self.diagnostics.split_off(first_diagnostic) {
+            if areas.around(diagnostic.span).is_none() {
+                self.diagnostics.push(diagnostic);
+            }
+        }
+
+        for block in self.excess_blocks.drain(..) {
+            let is_outermost = areas.around(block.extent) == Some(block.extent);
+            if is_outermost && let Some(diagnostic) = block.diagnostic {
+                self.diagnostics.push(diagnostic);
+            }
+        }
         extents
     }
 }
 
-/// Returns the diagnostic of a fault unchanged.
-#[expect(clippy::unnecessary_wraps, reason = "one of several that a body is checked with")]
+/// An `adapt` argument for [`FileDecoder::check_block`] that keeps each diagnostic as it is.
+#[expect(clippy::unnecessary_wraps, reason = "the signature is that of `adapt`")]
 pub(super) fn unchanged(_: &Fault, diagnostic: Diagnostic) -> Option<Diagnostic> {
     Some(diagnostic)
 }
@@ -147,4 +187,14 @@ pub(super) fn is_wrong_count_of(fault: &Fault, block_type: &str) -> bool {
         }
         _ => false,
     }
+}
+
+/// Checks whether a body has a block whose type is neither declared nor similar to a declared type.
+pub(super) fn has_foreign_block(body: &CheckedBody<'_>) -> bool {
+    body.foreign_names(true).next().is_some()
+}
+
+/// Like [`has_foreign_block`], for attributes.
+pub(super) fn has_foreign_attribute(body: &CheckedBody<'_>) -> bool {
+    body.foreign_names(false).next().is_some()
 }

@@ -1,37 +1,42 @@
-//! The state that the decoders of all blocks of one file share.
+//! The state that is shared while the blocks of one file are decoded.
 
 use super::bodies::ExcessBlock;
-use super::misplaced_items::Enclosing;
+use super::misplaced_items::EnclosingBody;
 use super::{Broken, EmissionKeywords};
 use crate::diagnostic::Diagnostic;
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::typing::Report;
+use crate::schema::match_body::BodyContents;
 use crate::syntax::document::Document;
 
-pub(super) struct Decoder<'a, 't> {
+/// The items of a body, after they were checked against the grammar of Rootform.
+pub(super) type CheckedBody<'t> = BodyContents<'t, 'static>;
+
+/// Converts a document to its model, and collects the diagnostics for it.
+pub(super) struct FileDecoder<'a, 't> {
     pub(super) document: Document<'t>,
     pub(super) structure: &'static Structure,
     pub(super) diagnostics: &'a mut Vec<Diagnostic>,
     /// Blocks that are misspelled or written as attributes.
-    pub(super) misread: Vec<Broken<'t>>,
+    pub(super) recovered_blocks: Vec<Broken<'t>>,
     /// Whether a reference may have been missed, such as in an attribute with a misspelled name.
-    pub(super) unread_reference: bool,
+    pub(super) has_unread_reference: bool,
     pub(super) keywords: EmissionKeywords<'t>,
-    /// Enclosing bodies that contain misplaced items.
-    pub(super) enclosing: Vec<Enclosing>,
+    /// The bodies around the current body that contain misplaced items, from the outside in.
+    pub(super) enclosing_bodies: Vec<EnclosingBody>,
     pub(super) excess_blocks: Vec<ExcessBlock>,
 }
 
-impl<'a, 't> Decoder<'a, 't> {
+impl<'a, 't> FileDecoder<'a, 't> {
     pub(super) fn new(document: Document<'t>, diagnostics: &'a mut Vec<Diagnostic>) -> Self {
         Self {
             document,
             structure: &STRUCTURE,
             diagnostics,
-            misread: Vec::new(),
-            unread_reference: false,
+            recovered_blocks: Vec::new(),
+            has_unread_reference: false,
             keywords: EmissionKeywords::default(),
-            enclosing: Vec::new(),
+            enclosing_bodies: Vec::new(),
             excess_blocks: Vec::new(),
         }
     }
@@ -40,6 +45,7 @@ impl<'a, 't> Decoder<'a, 't> {
         self.document.text()
     }
 
+    /// Returns a [`Report`] for the file. Unlike [`Self::push`], it drops fixes that delete a comment.
     pub(super) fn report(&mut self) -> Report<'_> {
         Report { text: self.document.text(), diagnostics: self.diagnostics }
     }
@@ -47,5 +53,26 @@ impl<'a, 't> Decoder<'a, 't> {
     #[cold]
     pub(super) fn push(&mut self, diagnostic: Diagnostic) {
         self.diagnostics.push(diagnostic);
+    }
+}
+
+/// A lint with the error code that Rootform uses for it.
+///
+/// The same mistake can belong to different lints: a missing `match` block is an invalid rule in a
+/// `rule`, and an invalid composition in a `member`.
+#[derive(Clone, Copy)]
+pub(super) struct LintCode {
+    lint: &'static str,
+    code: &'static str,
+}
+
+impl LintCode {
+    pub(super) const fn new(lint: &'static str, code: &'static str) -> Self {
+        Self { lint, code }
+    }
+
+    /// Assigns a diagnostic to this lint.
+    pub(super) fn assign(self, diagnostic: Diagnostic) -> Diagnostic {
+        diagnostic.under(self.lint, self.code)
     }
 }

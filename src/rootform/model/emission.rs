@@ -1,73 +1,75 @@
-//! Decoding of emissions: `context`, `relation` and `contribution` blocks.
+//! Decoding of emissions: the `context`, `relation` and `contribution` blocks of a rule.
+//!
+//! ```hcl
+//! relation "publishes-to" {
+//!   to       = concept.topic
+//!   via      = source.topic_arn
+//!   on_null  = "absent"
+//!   on_empty = "absent"
+//!
+//!   match {
+//!     by       = target.arn
+//!     strategy = "exact"
+//!   }
+//! }
+//! ```
 
 use super::bodies::unchanged;
-use super::decoder::Decoder;
-use super::fields::attribute_field;
-use super::misplaced_items::missing_item;
+use super::decoder::{CheckedBody, FileDecoder};
+use super::emission_identity::KeywordValues;
+use super::null_policies::NULL_POLICIES;
 use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Traversal};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
 use crate::messages::{
     disclosure_without_external, invalid_fact, invalid_reference, invalid_value,
-    missing_null_policy, prefix_without_match,
+    prefix_without_match,
 };
-use crate::rootform::typing::{PathPosition, Position, Static};
+use crate::rootform::typing::{PathPosition, Position};
 use crate::schema;
-use crate::schema::match_body::BodyContents;
+use crate::schema::match_body::Fault;
 use crate::schema::removal::element_removal;
-use crate::source::text::{indent_at, line_break};
-use crate::syntax::comments::with_comments;
-use crate::syntax::document::{Block, Document};
+use crate::syntax::document::{Block, ValueRef};
 use crate::syntax::duplicates::for_each_twice;
-use crate::syntax::token::TokenKind;
+use std::borrow::Cow;
 
-impl<'t> Decoder<'_, 't> {
-    pub(super) fn emission(
+/// The `match` block of an emission, with the `strategy` that [`FactMatch`] does not contain.
+#[derive(Default)]
+struct EmissionMatch<'t> {
+    /// `None` if the emission has no `match` block.
+    block: Option<FactMatch<'t>>,
+    strategy: Option<Cow<'t, str>>,
+}
+
+impl<'t> FileDecoder<'_, 't> {
+    pub(super) fn decode_emission(
         &mut self,
         kind: EmissionKind,
         declared: &'static schema::Block,
         block: &Block<'t>,
     ) -> Emission<'t> {
-        let label = self.label(block);
-        let found =
-            self.check_block(declared, block, |fault, diagnostic| match missing_item(fault) {
-                Some(("to" | "via", _)) => {
-                    Some(diagnostic.under(invalid_fact::NAME, invalid_fact::CODE))
-                }
-                // Reported by `null_policies`, because the fix needs the other attributes.
-                Some(("on_null" | "on_empty", _)) => None,
-                _ => Some(diagnostic),
-            });
-        self.null_policies(block, &found);
-        self.one_name(kind, block, &found);
-
-        let matched = found.blocks("match").next().is_some();
-        self.unread_reference |= found.is_misread("to")
-            || (kind != EmissionKind::Contribution
-                && block.labels.is_empty()
-                && (found.attribute("as").is_none() || found.is_misread("as")));
+        let label = self.decode_label(block);
+        let body = self.check_block(declared, block, adapt_missing_attribute);
+        self.check_null_policies(block.header, &body);
+        self.check_has_one_name(kind, block, &body);
+        self.has_unread_reference |= may_hide_reference(kind, block, &body);
 
         let symbol = match kind {
-            EmissionKind::Context => self.reference_field(&found, "as", Position::ContextAs),
-            EmissionKind::Relation => self.reference_field(&found, "as", Position::RelationAs),
+            EmissionKind::Context => self.reference_field(&body, "as", Position::ContextAs),
+            EmissionKind::Relation => self.reference_field(&body, "as", Position::RelationAs),
             EmissionKind::Contribution => None,
         };
-        let to = self.reference_field(&found, "to", Position::To);
-        let via = self.path_field(&found, "via", PathPosition::Via { matched });
+        let to = self.reference_field(&body, "to", Position::To);
+        let has_match = body.blocks("match").next().is_some();
+        let via = self.path_field(&body, "via", PathPosition::Via { matched: has_match });
 
-        let on_null = self.static_field(&found, "on_null");
-        let on_empty = self.static_field(&found, "on_empty");
-        let external = self.static_field(&found, "external");
-        let disclose = self.static_field(&found, "disclose");
-        let prefix = self.static_field(&found, "prefix");
+        let on_null = self.keyword(&body, "on_null");
+        let on_empty = self.keyword(&body, "on_empty");
+        let external = self.string_field(&body, "external");
+        let disclose = self.string_field(&body, "disclose");
+        let prefix = self.string_field(&body, "prefix");
 
-        // A misspelled `match` block is one without paths.
-        let misread = self.may_have_block(&found, "match").then_some(FactMatch { by: None });
-        let (matching, strategy) = self.facts(&found).unzip();
-        let matching = matching.or(misread);
-        let keywords =
-            [on_null, on_empty, strategy.flatten()].map(|field| Some(field?.value.value));
-        self.keywords.0.insert(block.span, keywords);
+        let EmissionMatch { block: matching, strategy } = self.decode_emission_match(&body);
+        self.keywords.insert(block.span, KeywordValues { on_null, on_empty, strategy });
 
         let emission = Emission {
             kind,
@@ -82,149 +84,159 @@ impl<'t> Decoder<'_, 't> {
             prefix,
             matching,
         };
-
-        self.disclosure(&emission, &found);
-        if let Some(prefix) = &emission.prefix
-            && !self.may_have_block(&found, "match")
-        {
-            self.push(prefix_without_match::missing(prefix.name));
-        }
+        self.check_disclosure(&emission, &body);
+        self.check_prefix(&emission);
         emission
     }
 
-    fn null_policies(&mut self, block: &Block<'t>, found: &BodyContents<'t, 'static>) {
-        let missing = || found.faults.iter().filter_map(missing_item);
-        let is_missing = |name: &&str| missing().any(|(other, _)| other == *name);
-        let names: Vec<_> = ["on_null", "on_empty"].into_iter().filter(is_missing).collect();
-        if !names.is_empty() {
-            let addition = self.addition(found, &names);
-            self.push(missing_null_policy::missing(block.header, &names, addition));
+    /// Reports the emissions of a rule that have the same identity.
+    pub(super) fn check_unique_emissions(&mut self, emissions: &[Emission<'t>]) {
+        if emissions.len() < 2 {
+            return;
         }
-    }
 
-    /// Returns the edit that adds these attributes with the value `"indeterminate"` after those that
-    /// precede them in canonical order.
-    fn addition(&self, found: &BodyContents<'t, 'static>, names: &[&str]) -> Option<Edit> {
-        let order = ["as", "to", "via", "on_null"];
-        let before = order.iter().rev().find_map(|name| found.attribute(name))?;
-        let text = self.text();
-        let indent = indent_at(self.text(), before.span.start);
-
-        match self.document {
-            Document::Json { .. } => {
-                let line_break = line_break(text);
-                let property = |name| format!(",{line_break}{indent}\"{name}\": \"indeterminate\"");
-                let properties: String = names.iter().map(property).collect();
-                Some(Edit::insert(before.span.end as usize, properties))
-            }
-            Document::Native { tokens, .. } => {
-                // A single-line block cannot have a second attribute.
-                if !text[..before.span.start as usize].ends_with(indent) {
-                    return None;
-                }
-
-                let end = with_comments(tokens, before.span).end;
-                let last = tokens[..end].last().filter(|token| token.kind.ends_line());
-                let newline = || tokens.get(end).filter(|token| token.kind == TokenKind::Newline);
-                let line = last.or_else(newline)?.span.end as usize;
-                let ending = if text[..line].ends_with("\r\n") { "\r\n" } else { "\n" };
-                let attribute = |name| format!("{indent}{name} = \"indeterminate\"{ending}");
-                Some(Edit::insert(line, names.iter().map(attribute).collect::<String>()))
+        let mut identities = Vec::new();
+        for emission in emissions {
+            if let Some(identity) = EmissionIdentity::with_keywords(emission, &self.keywords) {
+                identities.push((identity, emission.header));
             }
         }
+        for_each_twice(&identities, |identity, first, again| {
+            self.diagnostics.push(identity.twice(first, again));
+        });
     }
 
     /// Checks that a context or a relation has either a label or `as`.
-    fn one_name(
+    fn check_has_one_name(
         &mut self,
         kind: EmissionKind,
         block: &Block<'t>,
-        found: &BodyContents<'t, 'static>,
+        body: &CheckedBody<'t>,
     ) {
-        let word = kind.word();
         if kind == EmissionKind::Contribution {
             return;
         }
 
-        match (block.labels.first(), found.attribute("as")) {
-            (Some(label), Some(named)) => {
-                self.push(invalid_fact::two_names(named.name.span, word, label.span));
+        match (block.labels.first(), body.attribute("as")) {
+            (Some(label), Some(attribute)) => {
+                self.push(invalid_fact::two_names(attribute.name.span, kind.word(), label.span));
             }
-            (None, None) if !self.may_have_attribute(found, "as") => {
-                self.push(invalid_fact::no_name(block.header, word));
+            (None, None) if !self.may_have_attribute(body, "as") => {
+                self.push(invalid_fact::no_name(block.header, kind.word()));
             }
             _ => {}
         }
     }
 
     /// Reports a `disclose` that requires `external = "allow"`.
-    fn disclosure(&mut self, emission: &Emission<'t>, found: &BodyContents<'t, 'static>) {
+    fn check_disclosure(&mut self, emission: &Emission<'t>, body: &CheckedBody<'t>) {
         let Some(disclose) = &emission.disclose else { return };
-        let allowed = emission.external.as_ref().is_some_and(|e| e.value.value == "allow");
-        let external = found.attribute("external");
-        let misread = emission.external.is_none() && self.may_have_attribute(found, "external");
-        if disclose.value.value == "none" || allowed || misread {
+        let level = &disclose.value.value;
+        if level == "none" {
             return;
         }
 
-        let span = disclose.name;
-        let value = &disclose.value.value;
-        let external = external.map(|external| external.name.span);
-        self.push(disclosure_without_external::missing(span, value, external));
+        let may_allow_external = match &emission.external {
+            Some(external) => external.value.value == "allow",
+            // An invalid or misspelled `external` has its own diagnostic.
+            None => self.may_have_attribute(body, "external"),
+        };
+        if may_allow_external {
+            return;
+        }
+
+        let external = body.attribute("external").map(|attribute| attribute.name.span);
+        self.push(disclosure_without_external::missing(disclose.name, level, external));
     }
 
-    /// Returns the first `match` block, and its `strategy`.
-    fn facts(
-        &mut self,
-        found: &BodyContents<'t, 'static>,
-    ) -> Option<(FactMatch<'t>, Option<Field<Static<'t>>>)> {
-        let mut first = None;
-        for (declared, block) in &found.blocks {
-            let found = self.check_block(declared, block, unchanged);
-            let by = self.by(&found);
-            let strategy = self.static_field(&found, "strategy");
-            first.get_or_insert((FactMatch { by }, strategy));
+    /// Reports a `prefix` in an emission without a `match` block.
+    fn check_prefix(&mut self, emission: &Emission<'t>) {
+        if let Some(prefix) = &emission.prefix
+            && emission.matching.is_none()
+        {
+            self.push(prefix_without_match::missing(prefix.name));
+        }
+    }
+
+    /// Checks all `match` blocks in the body of an emission, and returns the first.
+    fn decode_emission_match(&mut self, parent: &CheckedBody<'t>) -> EmissionMatch<'t> {
+        let mut first = EmissionMatch::default();
+        for (declared, block) in &parent.blocks {
+            let body = self.check_block(declared, block, unchanged);
+            let by = self.decode_by(&body);
+            let strategy = self.keyword(&body, "strategy");
+
+            if first.block.is_none() {
+                first = EmissionMatch { block: Some(FactMatch { by }), strategy };
+            }
+        }
+
+        // A misspelled or misplaced `match` counts as a block without paths.
+        if first.block.is_none() && self.may_have_block(parent, "match") {
+            first.block = Some(FactMatch { by: None });
         }
         first
     }
 
-    /// Decodes `by`, which is a path or a list of paths.
-    fn by(&mut self, found: &BodyContents<'t, 'static>) -> Option<Field<Vec<Traversal<'t>>>> {
-        let attribute = found.attribute("by")?;
+    /// Decodes `by = target.id` or `by = [target.id, target.arn]`.
+    fn decode_by(&mut self, body: &CheckedBody<'t>) -> Option<Field<Vec<Traversal<'t>>>> {
+        let attribute = body.attribute("by")?;
         let Some(elements) = attribute.value.elements(self.text()) else {
-            let one = self.traversal(attribute.value, PathPosition::By);
-            return Some(attribute_field(attribute, vec![one]));
+            let traversal = self.decode_path(attribute.value, PathPosition::By);
+            return Some(Field::new(attribute, vec![traversal]));
         };
-
         if elements.is_empty() {
             self.push(invalid_reference::empty_by(attribute.value.span()));
         }
-        let paths: Vec<_> =
-            elements.iter().map(|element| self.traversal(*element, PathPosition::By)).collect();
 
-        let valid = paths.iter().filter_map(|traversal| traversal.path.as_ref());
-        let steps: Vec<_> = valid.map(|path| (&*path.steps, path.span)).collect();
-        for_each_twice(&steps, |steps, first, again| {
+        let traversals: Vec<_> =
+            elements.iter().map(|&element| self.decode_path(element, PathPosition::By)).collect();
+        self.check_unique_paths(&traversals, &elements);
+        Some(Field::new(attribute, traversals))
+    }
+
+    /// Warns about repeated paths in a `by` list with these `elements`.
+    fn check_unique_paths(&mut self, traversals: &[Traversal<'t>], elements: &[ValueRef<'t>]) {
+        let paths: Vec<_> = traversals
+            .iter()
+            .filter_map(|traversal| traversal.path.as_ref())
+            .map(|path| (&*path.steps, path.span))
+            .collect();
+
+        for_each_twice(&paths, |steps, first, again| {
             let path = format!("target.{steps}");
-            let removal = element_removal(&elements, again);
-            // Rootform only rejects it when it uses the dialect.
+            let removal = element_removal(elements, again);
+
+            // This has no error code, since Rootform only rejects the path when it uses the dialect.
             let diagnostic = invalid_value::duplicate_item(again, &path, first, removal).warning();
             self.report().push(Diagnostic { code: None, ..diagnostic });
         });
-        Some(attribute_field(attribute, paths))
     }
 
-    /// Reports emissions with the same identity.
-    pub(super) fn unique_emissions(&mut self, emissions: &[Emission<'t>]) {
-        if emissions.len() < 2 {
-            return;
-        }
-
-        let identified = emissions.iter().filter_map(|emission| {
-            Some((EmissionIdentity::with_keywords(emission, &self.keywords)?, emission.header))
-        });
-        for_each_twice(&identified.collect::<Vec<_>>(), |identity, first, again| {
-            self.diagnostics.push(identity.twice(first, again));
-        });
+    /// Decodes a string attribute, and returns only its value.
+    fn keyword(&mut self, body: &CheckedBody<'t>, name: &'static str) -> Option<Cow<'t, str>> {
+        self.string_field(body, name).map(|field| field.value.value)
     }
+}
+
+/// Assigns the missing attributes of an emission to their own lints.
+fn adapt_missing_attribute(fault: &Fault, diagnostic: Diagnostic) -> Option<Diagnostic> {
+    let Fault::MissingAttribute(declared) = fault else { return Some(diagnostic) };
+
+    match &*declared.name {
+        "to" | "via" => Some(diagnostic.under(invalid_fact::NAME, invalid_fact::CODE)),
+        // `check_null_policies` reports these, because the fix needs the other attributes.
+        name if NULL_POLICIES.contains(&name) => None,
+        _ => Some(diagnostic),
+    }
+}
+
+/// Checks whether a mistake in an emission may hide the reference in its `to` or its `as`.
+fn may_hide_reference(kind: EmissionKind, block: &Block<'_>, body: &CheckedBody<'_>) -> bool {
+    if body.is_misread("to") {
+        return true;
+    }
+
+    let needs_as = kind != EmissionKind::Contribution && block.labels.is_empty();
+    needs_as && (body.attribute("as").is_none() || body.is_misread("as"))
 }

@@ -13,72 +13,38 @@ use std::borrow::Cow;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct EmissionIdentity<'e> {
     kind: EmissionKind,
-    name: Option<Owned<'e>>,
-    to: (SymbolKind, Owned<'e>),
-    /// Root and steps of the path.
-    via: (Cow<'e, str>, Cow<'e, str>),
-    /// The values of `external`, `disclose` and `prefix`, the paths in `by`, and the [`Keywords`].
+    /// The label, or the symbol in `as`. A contribution has no name.
+    name: Option<SymbolName<'e>>,
+    to_kind: SymbolKind,
+    to: SymbolName<'e>,
+    via_root: Cow<'e, str>,
+    via_steps: Cow<'e, str>,
+    /// The values of `external`, `disclose` and `prefix`, the paths in `by`, and the
+    /// [`KeywordValues`].
     settings: Vec<Option<Cow<'e, str>>>,
-}
-
-/// The values of `on_null`, `on_empty` and `strategy`, which [`Emission`] does not contain.
-pub(super) type Keywords<'t> = [Option<Cow<'t, str>>; 3];
-
-/// The keywords of the emissions of a file, with the spans of their blocks.
-#[derive(Default)]
-pub(crate) struct EmissionKeywords<'t>(pub(super) HashMap<Span, Keywords<'t>>);
-
-/// Name with its owner, if that is specified.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Owned<'e> {
-    owner: Option<Cow<'e, str>>,
-    name: Cow<'e, str>,
-}
-
-impl<'e> Owned<'e> {
-    fn of(symbol: &'e Symbol<'_>) -> Self {
-        let owner = symbol.owner.as_ref().map(|owner| Cow::Borrowed(&*owner.text));
-        Self { owner, name: Cow::Borrowed(&symbol.name.text) }
-    }
-
-    fn in_dialect(mut self, owner: &str) -> Self {
-        self.owner = self.owner.filter(|own| own != owner);
-        self
-    }
-
-    fn into_owned(self) -> Owned<'static> {
-        Owned { owner: self.owner.map(owned), name: owned(self.name) }
-    }
-}
-
-fn owned(text: Cow<'_, str>) -> Cow<'static, str> {
-    Cow::Owned(text.into_owned())
 }
 
 impl<'e> EmissionIdentity<'e> {
     /// Returns the identity of an emission, or `None` if a part of it is missing or invalid.
     pub fn of(emission: &'e Emission<'_>) -> Option<Self> {
         let name = match (&emission.label, &emission.symbol) {
-            (Some(label), None) => Some(Owned { owner: None, name: Cow::Borrowed(&label.text) }),
-            (None, Some(field)) => Some(Owned::of(field.value.symbol.as_ref()?)),
+            (Some(label), None) => Some(SymbolName::unqualified(&label.text)),
+            (None, Some(field)) => Some(SymbolName::of(field.value.symbol.as_ref()?)),
             (None, None) if emission.kind == EmissionKind::Contribution => None,
             _ => return None,
         };
-
         let to = emission.to.as_ref()?.value.symbol.as_ref()?;
         let via = emission.via.as_ref()?.value.path.as_ref()?;
-        let via = (Cow::Borrowed(&*via.root.text), Cow::Borrowed(&*via.steps));
 
-        let text = |field: &'e Option<Field<Static<'_>>>| {
-            field.as_ref().map(|field| Cow::Borrowed(&*field.value.value))
-        };
-        let external = text(&emission.external).or(Some(Cow::Borrowed("deny")));
-        let mut settings = vec![external, text(&emission.disclose), text(&emission.prefix)];
-        let by = emission.matching.iter().filter_map(|matching| matching.by.as_ref());
-        for path in by.flat_map(|by| &by.value) {
-            settings.push(Some(Cow::Borrowed(&*path.path.as_ref()?.steps)));
-        }
-        Some(Self { kind: emission.kind, name, to: (to.kind, Owned::of(to)), via, settings })
+        Some(Self {
+            kind: emission.kind,
+            name,
+            to_kind: to.kind,
+            to: SymbolName::of(to),
+            via_root: Cow::Borrowed(&via.root.text),
+            via_steps: Cow::Borrowed(&via.steps),
+            settings: settings(emission)?,
+        })
     }
 
     /// Like [`Self::of`], and also distinguishes emissions by their keywords.
@@ -87,26 +53,33 @@ impl<'e> EmissionIdentity<'e> {
         keywords: &'e EmissionKeywords<'_>,
     ) -> Option<Self> {
         let mut identity = Self::of(emission)?;
-        let own = keywords.0.get(&emission.span).into_iter().flatten();
-        identity.settings.extend(own.map(|keyword| keyword.as_deref().map(Cow::Borrowed)));
+
+        if let Some(values) = keywords.by_block.get(&emission.span) {
+            let values = [&values.on_null, &values.on_empty, &values.strategy];
+            identity.settings.extend(values.map(|value| value.as_deref().map(Cow::Borrowed)));
+        }
         Some(identity)
     }
 
     /// Removes `owner` from the names, because the owner is optional inside its own dialect.
     #[must_use]
     pub fn in_dialect(self, owner: &str) -> Self {
-        let name = self.name.map(|name| name.in_dialect(owner));
-        Self { name, to: (self.to.0, self.to.1.in_dialect(owner)), ..self }
+        Self {
+            name: self.name.map(|name| name.in_dialect(owner)),
+            to: self.to.in_dialect(owner),
+            ..self
+        }
     }
 
-    /// Converts the identity to one that does not borrow from the emission.
+    /// Converts the identity so that it no longer borrows from the emission.
     pub fn into_owned(self) -> EmissionIdentity<'static> {
-        let (root, steps) = self.via;
         EmissionIdentity {
             kind: self.kind,
-            name: self.name.map(Owned::into_owned),
-            to: (self.to.0, self.to.1.into_owned()),
-            via: (owned(root), owned(steps)),
+            name: self.name.map(SymbolName::into_owned),
+            to_kind: self.to_kind,
+            to: self.to.into_owned(),
+            via_root: owned(self.via_root),
+            via_steps: owned(self.via_steps),
             settings: self.settings.into_iter().map(|setting| setting.map(owned)).collect(),
         }
     }
@@ -115,4 +88,75 @@ impl<'e> EmissionIdentity<'e> {
     pub fn twice(&self, first: Span, again: Span) -> Diagnostic {
         duplicate_definition::emission(again, self.kind.word(), first)
     }
+}
+
+/// Returns the values of `external`, `disclose` and `prefix`, followed by the paths in `by`.
+/// Returns `None` if a path is invalid.
+fn settings<'e>(emission: &'e Emission<'_>) -> Option<Vec<Option<Cow<'e, str>>>> {
+    let text_of = |field: &'e Field<Static<'_>>| Cow::Borrowed(&*field.value.value);
+
+    let external = emission.external.as_ref().map_or(Cow::Borrowed("deny"), text_of);
+    let disclose = emission.disclose.as_ref().map(text_of);
+    let prefix = emission.prefix.as_ref().map(text_of);
+    let mut settings = vec![Some(external), disclose, prefix];
+
+    if let Some(matching) = &emission.matching
+        && let Some(by) = &matching.by
+    {
+        for traversal in &by.value {
+            let path = traversal.path.as_ref()?;
+            settings.push(Some(Cow::Borrowed(&path.steps)));
+        }
+    }
+    Some(settings)
+}
+
+/// The keywords of all emissions in a file.
+#[derive(Default)]
+pub(crate) struct EmissionKeywords<'t> {
+    by_block: HashMap<Span, KeywordValues<'t>>,
+}
+
+impl<'t> EmissionKeywords<'t> {
+    /// Records the keywords of the emission with the span `block`.
+    pub(super) fn insert(&mut self, block: Span, values: KeywordValues<'t>) {
+        self.by_block.insert(block, values);
+    }
+}
+
+/// The attributes of an emission that [`Emission`] does not contain.
+pub(super) struct KeywordValues<'t> {
+    pub(super) on_null: Option<Cow<'t, str>>,
+    pub(super) on_empty: Option<Cow<'t, str>>,
+    pub(super) strategy: Option<Cow<'t, str>>,
+}
+
+/// The name of a symbol, with its owner if the owner is specified.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct SymbolName<'e> {
+    owner: Option<Cow<'e, str>>,
+    name: Cow<'e, str>,
+}
+
+impl<'e> SymbolName<'e> {
+    fn of(symbol: &'e Symbol<'_>) -> Self {
+        let owner = symbol.owner.as_ref().map(|owner| Cow::Borrowed(&*owner.text));
+        Self { owner, name: Cow::Borrowed(&symbol.name.text) }
+    }
+
+    fn unqualified(name: &'e str) -> Self {
+        Self { owner: None, name: Cow::Borrowed(name) }
+    }
+
+    fn in_dialect(self, dialect: &str) -> Self {
+        Self { owner: self.owner.filter(|owner| owner != dialect), name: self.name }
+    }
+
+    fn into_owned(self) -> SymbolName<'static> {
+        SymbolName { owner: self.owner.map(owned), name: owned(self.name) }
+    }
+}
+
+fn owned(text: Cow<'_, str>) -> Cow<'static, str> {
+    Cow::Owned(text.into_owned())
 }

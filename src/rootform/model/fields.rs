@@ -1,6 +1,6 @@
 //! Decoding of attributes by the type of their value.
 
-use super::decoder::Decoder;
+use super::decoder::{CheckedBody, FileDecoder, LintCode};
 use super::{Field, Predicate, Reference, Traversal};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
@@ -10,7 +10,6 @@ use crate::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::rootform::typing::{
     PathPosition, Position, Static, Written, path, predicate, reference, static_json, static_native,
 };
-use crate::schema::match_body::BodyContents;
 use crate::schema::removal::element_removal;
 use crate::schema::{self, Value};
 use crate::suggest::similar_name;
@@ -20,110 +19,118 @@ use crate::text::shorten;
 use smallvec::SmallVec;
 use std::fmt::Arguments;
 
-pub(super) fn attribute_field<V>(attribute: &Attribute, value: V) -> Field<V> {
-    Field { name: attribute.name.span, span: attribute.span, value }
+pub(super) const INVALID_VALUE: LintCode = LintCode::new(invalid_value::NAME, invalid_value::CODE);
+
+impl<V> Field<V> {
+    pub(super) fn new(attribute: &Attribute, value: V) -> Self {
+        Self { name: attribute.name.span, span: attribute.span, value }
+    }
 }
 
-impl<'t> Decoder<'_, 't> {
-    pub(super) fn parse(&self, value: ValueRef<'t>) -> ParsedExpr<'t> {
-        match value {
-            ValueRef::Native(tokens) => parse_native(self.text(), tokens),
-            ValueRef::Json(value) => parse_json(self.text(), value),
-        }
+impl<'t> FileDecoder<'_, 't> {
+    /// Decodes an attribute with a constant string.
+    #[inline]
+    pub(super) fn string_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &'static str,
+    ) -> Option<Field<Static<'t>>> {
+        self.keyword_field(body, name, INVALID_VALUE)
     }
 
-    /// Returns `value` as a static string. `what` describes it in messages.
-    pub(super) fn static_value(
+    /// Like [`Self::string_field`]. If the grammar lists the valid strings, any other string is
+    /// reported as `lint`.
+    #[inline]
+    pub(super) fn keyword_field(
+        &mut self,
+        body: &CheckedBody<'t>,
+        name: &'static str,
+        lint: LintCode,
+    ) -> Option<Field<Static<'t>>> {
+        let (declared, attribute) =
+            body.attributes.iter().find(|(declared, _)| declared.name == name)?;
+        self.decode_string_attribute(declared, attribute, lint)
+    }
+
+    fn decode_string_attribute(
+        &mut self,
+        declared: &schema::Attribute,
+        attribute: &Attribute<'t>,
+        lint: LintCode,
+    ) -> Option<Field<Static<'t>>> {
+        let name = &*declared.name;
+        let string = self.decode_string(attribute.value, format_args!("`{name}`"))?;
+
+        if let Value::Enum(keywords) = declared.value
+            && !keywords.contains(&&*string.value)
+        {
+            self.push(lint.assign(unknown_keyword(name, &string, keywords)));
+            return None;
+        }
+        Some(Field::new(attribute, string))
+    }
+
+    /// Decodes a constant string. `description` names the value in messages.
+    fn decode_string(
         &mut self,
         value: ValueRef<'t>,
-        what: Arguments<'_>,
+        description: Arguments<'_>,
     ) -> Option<Static<'t>> {
         let text = self.text();
         let mut report = self.report();
         match value {
-            ValueRef::Native(tokens) => static_native(text, tokens, what, &mut report),
-            ValueRef::Json(value) => static_json(text, value, what, &mut report),
+            ValueRef::Native(tokens) => static_native(text, tokens, description, &mut report),
+            ValueRef::Json(value) => static_json(text, value, description, &mut report),
         }
     }
 
-    /// Returns the static string of an attribute. If the schema lists the valid values, reports
-    /// others with this lint and code.
-    #[inline]
-    pub(super) fn enumerated(
-        &mut self,
-        found: &BodyContents<'t, 'static>,
-        name: &'static str,
-        lint: (&'static str, &'static str),
-    ) -> Option<Field<Static<'t>>> {
-        self.word(found.attributes.iter().find(|(declared, _)| declared.name == name)?, lint)
-    }
-
-    fn word(
-        &mut self,
-        (declared, attribute): &(&schema::Attribute, Attribute<'t>),
-        (lint, code): (&'static str, &'static str),
-    ) -> Option<Field<Static<'t>>> {
-        let name = &*declared.name;
-        let value = self.static_value(attribute.value, format_args!("`{name}`"))?;
-        if let Value::Enum(values) = declared.value
-            && !values.contains(&&*value.value)
-        {
-            self.push(not_enumerated(name, &value, values).under(lint, code));
-            return None;
-        }
-        Some(attribute_field(attribute, value))
-    }
-
-    /// Returns the static string of an attribute.
-    #[inline]
-    pub(super) fn static_field(
-        &mut self,
-        found: &BodyContents<'t, 'static>,
-        name: &'static str,
-    ) -> Option<Field<Static<'t>>> {
-        self.enumerated(found, name, (invalid_value::NAME, invalid_value::CODE))
-    }
-
+    /// Decodes an attribute with a condition, such as `where = source.public == true`.
     pub(super) fn predicate_field(
         &mut self,
-        found: &BodyContents<'t, 'static>,
+        body: &CheckedBody<'t>,
         name: &str,
     ) -> Option<Field<Predicate<'t>>> {
-        let attribute = found.attribute(name)?;
+        let attribute = body.attribute(name)?;
         let parsed = self.parse(attribute.value);
         let (size, fits) = predicate(&parsed, &mut self.report());
-        Some(attribute_field(attribute, Predicate { parsed, size, fits }))
+        Some(Field::new(attribute, Predicate { parsed, size, fits }))
     }
 
+    /// Decodes an attribute with a reference, such as `to = concept.queue`.
     pub(super) fn reference_field(
         &mut self,
-        found: &BodyContents<'t, 'static>,
+        body: &CheckedBody<'t>,
         name: &str,
         position: Position,
     ) -> Option<Field<Reference<'t>>> {
-        let attribute = found.attribute(name)?;
-        let reference = self.reference(attribute.value, position);
-        Some(attribute_field(attribute, reference))
+        let attribute = body.attribute(name)?;
+        let reference = self.decode_reference(attribute.value, position);
+        Some(Field::new(attribute, reference))
     }
 
-    pub(super) fn reference(&mut self, value: ValueRef<'t>, position: Position) -> Reference<'t> {
+    pub(super) fn decode_reference(
+        &mut self,
+        value: ValueRef<'t>,
+        position: Position,
+    ) -> Reference<'t> {
         let parsed = self.parse(value);
         let symbol = reference(&parsed, position, &mut self.report());
         Reference { parsed, symbol }
     }
 
+    /// Decodes an attribute with a path, such as `via = source.queue_id`.
     pub(super) fn path_field(
         &mut self,
-        found: &BodyContents<'t, 'static>,
+        body: &CheckedBody<'t>,
         name: &str,
         position: PathPosition,
     ) -> Option<Field<Traversal<'t>>> {
-        let attribute = found.attribute(name)?;
-        let traversal = self.traversal(attribute.value, position);
-        Some(attribute_field(attribute, traversal))
+        let attribute = body.attribute(name)?;
+        let traversal = self.decode_path(attribute.value, position);
+        Some(Field::new(attribute, traversal))
     }
 
-    pub(super) fn traversal(
+    pub(super) fn decode_path(
         &mut self,
         value: ValueRef<'t>,
         position: PathPosition,
@@ -133,76 +140,115 @@ impl<'t> Decoder<'_, 't> {
         Traversal { parsed, path }
     }
 
-    /// Returns the list of static strings of an attribute. Reports empty lists and duplicate items
-    /// with this lint and code.
-    pub(super) fn static_list(
+    /// Decodes an attribute with a list of constant strings, such as `attributes = ["id", "arn"]`.
+    ///
+    /// Invalid and duplicate items are left out. An empty list and duplicates are reported as `lint`.
+    pub(super) fn string_list_field(
         &mut self,
-        found: &BodyContents<'t, 'static>,
+        body: &CheckedBody<'t>,
         name: &'static str,
-        (lint, code): (&'static str, &'static str),
+        lint: LintCode,
     ) -> Option<Field<Vec<Static<'t>>>> {
-        let attribute = found.attribute(name)?;
-        let elements = self.list(attribute, (lint, code))?;
-        let mut values = Vec::with_capacity(elements.len());
-        for element in &elements {
-            values.extend(self.static_value(*element, format_args!("an item of `{name}`")));
+        let attribute = body.attribute(name)?;
+        let elements = self.list_elements(attribute, lint)?;
+
+        let mut strings = Vec::with_capacity(elements.len());
+        for &element in &elements {
+            if let Some(string) = self.decode_string(element, format_args!("an item of `{name}`")) {
+                strings.push(string);
+            }
         }
 
-        let mut repeated = Vec::new();
-        let texts = values.iter().map(|value| (&*value.value, value.span));
-        for_each_twice(&texts.collect::<SmallVec<[_; 4]>>(), |text, first, again| {
-            let removal = element_removal(&elements, again);
-            let diagnostic = invalid_value::duplicate_item(again, text, first, removal);
-            self.report().push(diagnostic.under(lint, code));
-            repeated.push(again);
-        });
-        values.retain(|value| repeated.binary_search(&value.span).is_err());
-        Some(attribute_field(attribute, values))
+        self.remove_duplicates(&mut strings, &elements, lint);
+        Some(Field::new(attribute, strings))
     }
 
-    /// Returns the items of a list. Reports empty lists and other values with this lint and code.
-    pub(super) fn list(
+    /// Reports and removes the repeated `strings` of a list with these `elements`.
+    fn remove_duplicates(
+        &mut self,
+        strings: &mut Vec<Static<'t>>,
+        elements: &[ValueRef<'t>],
+        lint: LintCode,
+    ) {
+        let texts: SmallVec<[_; 4]> =
+            strings.iter().map(|string| (&*string.value, string.span)).collect();
+
+        let mut duplicates = Vec::new();
+        for_each_twice(&texts, |text, first, again| {
+            let removal = element_removal(elements, again);
+            let diagnostic = invalid_value::duplicate_item(again, text, first, removal);
+            self.report().push(lint.assign(diagnostic));
+            duplicates.push(again);
+        });
+
+        drop(texts);
+        strings.retain(|string| duplicates.binary_search(&string.span).is_err());
+    }
+
+    /// Returns the elements of a list. An empty list, or any other value, is reported as `lint`.
+    pub(super) fn list_elements(
         &mut self,
         attribute: &Attribute<'t>,
-        (lint, code): (&'static str, &'static str),
+        lint: LintCode,
     ) -> Option<Vec<ValueRef<'t>>> {
-        let diagnostic = match attribute.value.elements(self.text()) {
-            Some(elements) if !elements.is_empty() => return Some(elements),
-            Some(_) => invalid_value::empty_list(attribute.value.span(), &attribute.name.text),
-            None => self.not_a_list(attribute),
+        let Some(elements) = attribute.value.elements(self.text()) else {
+            self.push(lint.assign(self.not_a_list(attribute)));
+            return None;
         };
-        self.push(diagnostic.under(lint, code));
-        None
+        if elements.is_empty() {
+            let diagnostic =
+                invalid_value::empty_list(attribute.value.span(), &attribute.name.text);
+            self.push(lint.assign(diagnostic));
+            return None;
+        }
+        Some(elements)
     }
 
-    /// Returns the diagnostic for a value that must be a list. Its fix puts an item in brackets.
+    /// Returns the diagnostic for a value that must be a list. If the value can be an item of the
+    /// list, the fix puts it in brackets.
     fn not_a_list(&self, attribute: &Attribute<'t>) -> Diagnostic {
-        let name = &attribute.name.text;
+        let name = &*attribute.name.text;
         let span = attribute.value.span();
-        let source = shorten(self.text().get(span.range()).unwrap_or_default());
-        let (item, example) = match &**name {
+
+        let (item_type, example) = match name {
             "rules" if self.document.is_json() => (Value::Reference, "\"${aws.rule.name}\""),
             "rules" => (Value::Reference, "aws.rule.name"),
             "dialects" => (Value::Static, "\"aws\""),
             _ => (Value::Static, "\"id\""),
         };
+        if !self.looks_like(&item_type, attribute.value) {
+            return invalid_value::not_a_list(span, name, &format!("[{example}]"));
+        }
 
-        let is_item = self.has_type(&item, attribute.value);
-        let example = if is_item { &source } else { example };
-        let is_on_one_line = !self.text()[span.range()].contains('\n');
-        let brackets = (is_item && is_on_one_line).then(|| Edit::around(span, "[", "]"));
-        invalid_value::not_a_list(span, name, &format!("[{example}]")).fix_from_help(brackets)
+        let source = &self.text()[span.range()];
+        let diagnostic = invalid_value::not_a_list(span, name, &format!("[{}]", shorten(source)));
+        if source.contains('\n') {
+            return diagnostic;
+        }
+        diagnostic.fix_from_help(Some(Edit::around(span, "[", "]")))
+    }
+
+    pub(super) fn parse(&self, value: ValueRef<'t>) -> ParsedExpr<'t> {
+        match value {
+            ValueRef::Native(tokens) => parse_native(self.text(), tokens),
+            ValueRef::Json(value) => parse_json(self.text(), value),
+        }
     }
 }
 
-fn not_enumerated(name: &str, value: &Static, words: &[&str]) -> Diagnostic {
-    let quoted = value.written == Written::Quoted;
-    let accepted = match similar_name(&value.value, words).filter(|_| quoted) {
-        Some(suggestion) => Accepted::Similar(suggestion, value.inner()),
-        None if quoted && value.value.starts_with("${") => Accepted::NotInterpolated,
+/// Returns the diagnostic for a `string` that is not among the `keywords` of its attribute.
+fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagnostic {
+    let is_quoted = string.written == Written::Quoted;
+
+    let accepted = if is_quoted && let Some(similar) = similar_name(&string.value, keywords) {
+        Accepted::Similar(similar, string.inner())
+    } else if is_quoted && string.value.starts_with("${") {
+        Accepted::NotInterpolated
+    } else if attribute == "kind" {
         // The other kinds of `match` blocks are valid, but never match.
-        None if name == "kind" => Accepted::Words(&builtins::REACHABLE_KINDS),
-        None => Accepted::Words(words),
+        Accepted::Words(&builtins::REACHABLE_KINDS)
+    } else {
+        Accepted::Words(keywords)
     };
-    invalid_value::unknown_word(value.span, name, &value.value, accepted)
+    invalid_value::unknown_word(string.span, attribute, &string.value, accepted)
 }

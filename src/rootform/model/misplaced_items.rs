@@ -1,125 +1,167 @@
-//! Detection of items that seem to be missing but are misplaced or have an unknown name.
+//! Detection of items that seem to be missing, but are misplaced or have an unknown name.
 //!
-//! An item can be in an enclosing body or in a nested block instead. Only the misplaced or unknown
-//! item is reported then, not the missing one.
+//! ```hcl
+//! rule "queue" {
+//!   type = "queue" # belongs into `match`
+//!   match {}
+//! }
+//! ```
+//!
+//! This is one mistake, so only the misplaced or unknown item is reported, and not the missing item.
 
-use super::decoder::Decoder;
-use crate::rootform::expression::{Kind, StepKind};
-use crate::rootform::typing::SymbolKind;
-use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::{Body, Value};
+use super::decoder::{CheckedBody, FileDecoder};
+use crate::schema::Body;
+use crate::schema::match_body::Fault;
 use crate::span::Span;
-use crate::syntax::document::{BodyRef, Item, ValueRef};
+use crate::syntax::document::{BodyRef, Item};
 
-/// Enclosing body that contains misplaced items.
-pub(super) struct Enclosing {
-    span: Span,
+/// A body that contains misplaced items, which may be meant for a block inside of it.
+pub(super) struct EnclosingBody {
+    extent: Span,
     /// Names of attributes and blocks that are not allowed in the body, or exceed their maximum
     /// number.
-    misplaced: Vec<String>,
+    misplaced_names: Vec<String>,
 }
 
-impl<'t> Decoder<'_, 't> {
-    /// Removes faults from `found` for missing items that are probably misplaced or have an unknown
-    /// name. Records misplaced items of this body, which has the given `span`, for the bodies
-    /// inside it.
+/// An unknown name that is probably meant as the name of a missing item.
+pub(super) struct IntendedName {
+    /// Span of the unknown name.
+    pub(super) span: Span,
+    /// Name of the missing item.
+    pub(super) name: &'static str,
+}
+
+/// The name of an attribute, or the type of a block.
+#[derive(Clone, Copy)]
+enum ItemName<'a> {
+    Attribute(&'a str),
+    Block(&'a str),
+}
+
+impl<'a> ItemName<'a> {
+    fn text(self) -> &'a str {
+        match self {
+            Self::Attribute(text) | Self::Block(text) => text,
+        }
+    }
+
+    fn is_block(self) -> bool {
+        matches!(self, Self::Block(_))
+    }
+}
+
+impl<'t> FileDecoder<'_, 't> {
+    /// Removes the faults for missing items that are probably misplaced or have an unknown name, and
+    /// returns what these unknown names mean.
     ///
-    /// Returns the spans of unknown names, each with the missing name that was probably meant.
-    pub(super) fn match_missing_items(
+    /// Also records the misplaced items of `body` for the blocks inside its `extent`.
+    pub(super) fn explain_missing_items(
         &mut self,
-        found: &mut BodyContents<'t, 'static>,
-        span: Span,
-    ) -> Vec<(Span, &'static str)> {
-        while self.enclosing.last().is_some_and(|outer| !outer.span.covers(span)) {
-            self.enclosing.pop();
+        body: &mut CheckedBody<'t>,
+        extent: Span,
+    ) -> Vec<IntendedName> {
+        // Forget the bodies that the decoder has left.
+        while self.enclosing_bodies.last().is_some_and(|outer| !outer.extent.covers(extent)) {
+            self.enclosing_bodies.pop();
+        }
+        if body.faults.is_empty() {
+            return Vec::new();
         }
 
-        let mut intended: Vec<(Span, &'static str)> = Vec::new();
-        if found.faults.is_empty() {
-            return intended;
-        }
-
-        let mut explained = Vec::new();
-        for (name, is_block) in found.faults.iter().filter_map(missing_item) {
-            let misplaced = self.is_misplaced(found, name);
-            let free = |place: &Span| !intended.iter().any(|(known, _)| known == place);
-            let candidate = self.candidates_for(found, name, is_block).find(free);
-            if let Some(candidate) = candidate.filter(|_| !misplaced) {
-                intended.push((candidate, name));
+        let mut intended_names: Vec<IntendedName> = Vec::new();
+        let mut explained_names = Vec::new();
+        for missing in body.faults.iter().filter_map(missing_item) {
+            let name = missing.text();
+            if self.is_misplaced(body, name) {
+                explained_names.push(name);
+                continue;
             }
-            if misplaced || candidate.is_some() {
-                explained.push(name);
+
+            // Each unknown name can only explain one missing item.
+            let is_unclaimed = |span: &Span| intended_names.iter().all(|other| other.span != *span);
+            if let Some(span) = self.candidates_for(body, missing).into_iter().find(is_unclaimed) {
+                intended_names.push(IntendedName { span, name });
+                explained_names.push(name);
             }
         }
-        found
-            .faults
-            .retain(|fault| missing_item(fault).is_none_or(|(name, _)| !explained.contains(&name)));
+        body.faults.retain(|fault| {
+            missing_item(fault).is_none_or(|missing| !explained_names.contains(&missing.text()))
+        });
 
-        let misplaced: Vec<String> = found.faults.iter().filter_map(belongs_elsewhere).collect();
-        if !misplaced.is_empty() {
-            self.enclosing.push(Enclosing { span, misplaced });
+        let misplaced_names: Vec<String> =
+            body.faults.iter().filter_map(misplaced_name).map(str::to_owned).collect();
+        if !misplaced_names.is_empty() {
+            self.enclosing_bodies.push(EnclosingBody { extent, misplaced_names });
         }
-        intended
+        intended_names
     }
 
     /// Checks whether a body may contain this attribute, even if it is misspelled or misplaced.
-    pub(super) fn may_have_attribute(&self, found: &BodyContents<'t, 'static>, name: &str) -> bool {
-        self.may_have(found, name, false)
+    pub(super) fn may_have_attribute(&self, body: &CheckedBody<'t>, name: &str) -> bool {
+        self.may_have(body, ItemName::Attribute(name))
     }
 
     /// Like [`Self::may_have_attribute`], for a block.
-    pub(super) fn may_have_block(&self, found: &BodyContents<'t, 'static>, name: &str) -> bool {
-        self.may_have(found, name, true)
+    pub(super) fn may_have_block(&self, body: &CheckedBody<'t>, block_type: &str) -> bool {
+        self.may_have(body, ItemName::Block(block_type))
     }
 
-    fn may_have(&self, found: &BodyContents<'t, 'static>, name: &str, is_block: bool) -> bool {
-        found.mentions(name)
-            || self.candidates_for(found, name, is_block).next().is_some()
-            || self.is_misplaced(found, name)
+    fn may_have(&self, body: &CheckedBody<'t>, item: ItemName<'_>) -> bool {
+        body.mentions(item.text())
+            || !self.candidates_for(body, item).is_empty()
+            || self.is_misplaced(body, item.text())
     }
 
     /// Checks whether an item of this name is misplaced in an enclosing body or in a nested block.
-    pub(super) fn is_misplaced(&self, found: &BodyContents<'t, 'static>, name: &str) -> bool {
-        let around = |outer: &Enclosing| outer.misplaced.iter().any(|misplaced| misplaced == name);
-        self.enclosing.iter().any(around)
-            || found.blocks.iter().any(|(declared, block)| {
-                let of = self.structure.schema.body(declared.body);
-                let known = of.attribute(name).is_some() || of.block(name).is_some();
-                self.count_items(block.body, of, name) > usize::from(known)
-            })
+    pub(super) fn is_misplaced(&self, body: &CheckedBody<'t>, name: &str) -> bool {
+        let mut outer_names = self.enclosing_bodies.iter().flat_map(|outer| &outer.misplaced_names);
+        if outer_names.any(|misplaced| misplaced == name) {
+            return true;
+        }
+
+        body.blocks.iter().any(|(declared, block)| {
+            self.has_surplus_item(block.body, self.structure.schema.body(declared.body), name)
+        })
     }
 
-    /// Returns the number of items with this name in a body.
-    fn count_items(&self, body: BodyRef<'t>, of: &Body, name: &str) -> usize {
-        let items = self.document.items(body, &self.structure.schema, of);
-        items.iter().filter(|item| item.name().text == name).count()
+    /// Checks whether a body has an item with this name that is undeclared or repeated.
+    fn has_surplus_item(&self, body: BodyRef<'t>, declared: &Body, name: &str) -> bool {
+        let items = self.document.items(body, &self.structure.schema, declared);
+        let count = items.iter().filter(|item| item.name().text == name).count();
+
+        let is_declared = declared.attribute(name).is_some() || declared.block(name).is_some();
+        if is_declared { count > 1 } else { count > 0 }
     }
 
-    /// Returns the spans of unknown names that may be meant as `name`: they are not similar to a
-    /// known name, and their value or body fits.
-    fn candidates_for(
-        &self,
-        found: &BodyContents<'t, 'static>,
-        name: &str,
-        is_block: bool,
-    ) -> impl Iterator<Item = Span> {
-        let strangers: Vec<Span> = found.foreign_names(is_block).map(|name| name.span).collect();
-        let fits = |fault: &Fault<'t, 'static>| {
-            let place = fault.unknown_name()?.0.span;
-            let fits = match fault {
-                Fault::UnknownAttribute(attribute) => {
-                    let declared = found.declared.attribute(name);
-                    declared.is_some_and(|known| self.has_type(&known.value, attribute.value))
-                }
-                Fault::UnknownBlock(block) => found.declared.block(name).is_some_and(|known| {
-                    self.has_declared_item(block.body, self.structure.schema.body(known.body))
-                }),
-                _ => false,
-            };
-            (fits && strangers.contains(&place)).then_some(place)
-        };
-        let fitting: Vec<Span> = found.faults.iter().filter_map(fits).collect();
-        fitting.into_iter()
+    /// Returns the spans of the unknown names that may be meant as `item`: they are not similar to a
+    /// declared name, and their value or body fits.
+    fn candidates_for(&self, body: &CheckedBody<'t>, item: ItemName<'_>) -> Vec<Span> {
+        let foreign_names: Vec<Span> =
+            body.foreign_names(item.is_block()).map(|name| name.span).collect();
+
+        let mut candidates = Vec::new();
+        for fault in &body.faults {
+            if let Some((unknown, _)) = fault.unknown_name()
+                && foreign_names.contains(&unknown.span)
+                && self.fits_if_renamed(fault, body.declared, item.text())
+            {
+                candidates.push(unknown.span);
+            }
+        }
+        candidates
+    }
+
+    /// Checks whether the unknown item of a fault has the shape that `parent` declares for `name`.
+    fn fits_if_renamed(&self, fault: &Fault<'t, 'static>, parent: &Body, name: &str) -> bool {
+        match fault {
+            Fault::UnknownAttribute(attribute) => parent
+                .attribute(name)
+                .is_some_and(|declared| self.looks_like(&declared.value, attribute.value)),
+            Fault::UnknownBlock(block) => parent.block(name).is_some_and(|declared| {
+                self.has_declared_item(block.body, self.structure.schema.body(declared.body))
+            }),
+            _ => false,
+        }
     }
 
     /// Checks whether a body contains an item that is declared in the schema.
@@ -130,70 +172,26 @@ impl<'t> Decoder<'_, 't> {
             Item::Block(block) => declared.block(&block.block_type.text).is_some(),
         })
     }
-
-    /// Checks whether a value has the expected type, judging by its syntax.
-    pub(super) fn has_type(&self, expected: &Value, value: ValueRef<'t>) -> bool {
-        if let Value::List(item) | Value::OneOrList(item) = expected {
-            return match value.elements(self.text()) {
-                Some(items) => items.iter().all(|one| self.has_type(item, *one)),
-                None => matches!(expected, Value::OneOrList(_)) && self.has_type(item, value),
-            };
-        }
-
-        match (expected, self.form(value)) {
-            (Value::Static, Kind::String(_)) => true,
-            (Value::Enum(values), Kind::String(text)) => values.contains(&&*text),
-            (Value::Reference, Kind::Traversal(path)) => {
-                let steps = path.steps.iter().filter_map(|step| match &step.kind {
-                    StepKind::Attribute(name) => Some(&name.text),
-                    _ => None,
-                });
-                let mut names = std::iter::once(&path.root.text).chain(steps).take(2);
-                names.any(|name| SymbolKind::from_word(name).is_some())
-            }
-            (Value::Traversal, Kind::Traversal(path)) => {
-                ["source", "provider", "target", "member"].contains(&&*path.root.text)
-            }
-            (Value::Predicate | Value::Assertion, form) => {
-                matches!(form, Kind::Bool(_) | Kind::Not(_) | Kind::Binary(_) | Kind::Call(_))
-            }
-            _ => false,
-        }
-    }
-
-    /// Returns the kind of an expression. JSON strings that do not start with `${` are plain
-    /// strings.
-    fn form(&self, value: ValueRef<'t>) -> Kind<'t> {
-        if let ValueRef::Json(json) = value
-            && let Some(string) = json.as_string()
-        {
-            let text = string.value(self.text());
-            if !text.starts_with("${") {
-                return Kind::String(text);
-            }
-        }
-        self.parse(value).expr.bare().kind.clone()
-    }
 }
 
-/// Returns the name of the missing item, and whether it is a block.
-pub(super) fn missing_item(fault: &Fault<'_, 'static>) -> Option<(&'static str, bool)> {
+/// Returns the required item that a fault reports as missing.
+fn missing_item(fault: &Fault<'_, 'static>) -> Option<ItemName<'static>> {
     match fault {
-        Fault::MissingAttribute(declared) => Some((&declared.name, false)),
-        Fault::TooFewBlocks(declared) => Some((&declared.block_type, true)),
+        Fault::MissingAttribute(declared) => Some(ItemName::Attribute(&declared.name)),
+        Fault::TooFewBlocks(declared) => Some(ItemName::Block(&declared.block_type)),
         _ => None,
     }
 }
 
 /// Returns the name of an item that is not allowed in its body, or exceeds its maximum number.
-fn belongs_elsewhere(fault: &Fault) -> Option<String> {
-    Some(match fault {
+fn misplaced_name<'f>(fault: &'f Fault<'_, '_>) -> Option<&'f str> {
+    match fault {
         Fault::UnknownAttribute(attribute)
         | Fault::NotAnAttribute(attribute, _)
-        | Fault::DuplicateAttribute { again: attribute, .. } => attribute.name.text.to_string(),
+        | Fault::DuplicateAttribute { again: attribute, .. } => Some(&attribute.name.text),
         Fault::UnknownBlock(block) | Fault::TooManyBlocks { again: block, .. } => {
-            block.block_type.text.to_string()
+            Some(&block.block_type.text)
         }
-        _ => return None,
-    })
+        _ => None,
+    }
 }

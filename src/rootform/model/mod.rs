@@ -7,6 +7,7 @@
 mod bodies;
 mod composition;
 mod decoder;
+mod definition;
 mod emission;
 mod emission_identity;
 mod fields;
@@ -14,12 +15,18 @@ mod file;
 mod labels;
 mod legacy;
 mod manifest;
+mod matching;
+mod member_order;
 mod misplaced_items;
+mod null_policies;
 mod policy;
+mod providers;
 mod recovered_blocks;
 mod rule;
+mod syntax_errors;
 #[cfg(test)]
 mod tests;
+mod value_shapes;
 
 pub use emission_identity::EmissionIdentity;
 pub(crate) use emission_identity::EmissionKeywords;
@@ -49,8 +56,7 @@ pub struct File<'t> {
     pub incomplete: bool,
     /// Whether a reference may have been missed, such as in an attribute with a misspelled name.
     pub unread_reference: bool,
-    /// Blocks that exceed the maximum number of their type. Only their number is reported, not the
-    /// errors inside them.
+    /// Blocks that exceed the maximum number of their type. Errors inside them are not reported.
     pub refused: Vec<Span>,
 }
 
@@ -303,7 +309,9 @@ impl EmissionKind {
 
     /// Returns the kind of emission with this block type.
     pub fn from_word(word: &str) -> Option<Self> {
-        [Self::Context, Self::Relation, Self::Contribution].into_iter().find(|k| k.word() == word)
+        [Self::Context, Self::Relation, Self::Contribution]
+            .into_iter()
+            .find(|kind| kind.word() == word)
     }
 
     /// Returns the kind of symbol that names the emission. Contributions have no name.

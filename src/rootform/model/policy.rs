@@ -1,160 +1,198 @@
 //! Decoding of policies and their targets.
+//!
+//! ```hcl
+//! policy "placed" {
+//!   target {
+//!     concept  = rf.concept.subnet
+//!     dialects = ["aws"]
+//!   }
+//!
+//!   assert  = exists(contexts(rf.context.network))
+//!   message = "A subnet must be in a network."
+//! }
+//! ```
 
 use super::bodies::{is_wrong_count_of, unchanged};
-use super::decoder::Decoder;
-use super::fields::attribute_field;
+use super::decoder::{CheckedBody, FileDecoder, LintCode};
+use super::legacy::Conversion;
 use super::{Field, Policy, Reference, Target};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{invalid_policy, invalid_value};
 use crate::rootform::builtins;
-use crate::rootform::typing::{Position, Static, Written, assertion};
-use crate::rootform::value::{MAX_ITEMS, MAX_NAME, MAX_TEXT, identifier_fault, is_plain_reference};
+use crate::rootform::expression::ParsedExpr;
+use crate::rootform::typing::{Assertion, Position, Static, Written, assertion};
+use crate::rootform::value::{MAX_ITEMS, MAX_NAME, MAX_TEXT, identifier_fault};
 use crate::schema;
-use crate::schema::match_body::{BodyContents, Fault};
+use crate::schema::match_body::Fault;
 use crate::schema::removal::element_removal;
-use crate::span::Span;
-use crate::syntax::document::Block;
+use crate::syntax::document::{Attribute, Block};
 use crate::text::to_identifier;
+use std::collections::HashMap;
 
-const LINT: (&str, &str) = (invalid_policy::NAME, invalid_policy::CODE);
+const INVALID_POLICY: LintCode = LintCode::new(invalid_policy::NAME, invalid_policy::CODE);
 
-impl<'t> Decoder<'_, 't> {
-    pub(super) fn policy(
+impl<'t> FileDecoder<'_, 't> {
+    pub(super) fn decode_policy(
         &mut self,
         declared: &'static schema::Block,
         block: &Block<'t>,
     ) -> Policy<'t> {
-        let name = self.label(block);
-        let mut attributes = Vec::new();
-        let found = self.check_block(declared, block, |fault, diagnostic| match fault {
+        let name = self.decode_label(block);
+        let body = self.check_policy_body(declared, block);
+
+        let mut first_target = None;
+        for (declared, block) in &body.blocks {
+            let target = self.decode_target(declared, block);
+            first_target.get_or_insert(target);
+        }
+
+        Policy {
+            header: block.header,
+            span: block.span,
+            name,
+            target: first_target,
+            assertion: self.decode_assertion(&body),
+            message: self.decode_message(&body),
+        }
+    }
+
+    /// Checks the body of a policy, and reports `target = concept.…` as legacy syntax.
+    fn check_policy_body(
+        &mut self,
+        declared: &'static schema::Block,
+        policy: &Block<'t>,
+    ) -> CheckedBody<'t> {
+        let mut target_attributes = Vec::new();
+        let body = self.check_block(declared, policy, |fault, diagnostic| match fault {
+            // `target` is the only block of a policy.
             Fault::NotAnAttribute(attribute, _) => {
-                attributes.push((attribute.clone(), diagnostic));
+                target_attributes.push((attribute.clone(), diagnostic));
                 None
             }
             Fault::TooFewBlocks(_) if is_wrong_count_of(fault, "target") => {
-                Some(diagnostic.under(invalid_policy::NAME, invalid_policy::CODE))
+                Some(INVALID_POLICY.assign(diagnostic))
             }
             _ => Some(diagnostic),
         });
 
-        // Early versions of the language had `target = concept.…` in place of the block.
-        let is_alone = attributes.len() == 1 && found.blocks.is_empty();
-        for (attribute, diagnostic) in attributes {
-            let source = &self.text()[attribute.value.span().range()];
-            let is_reference = self.has_type(&schema::Value::Reference, attribute.value)
-                || (self.document.is_json() && is_plain_reference(source));
-            let is_concept = is_reference && source.contains("concept.");
-            self.push(if is_concept {
-                self.legacy_attribute(&attribute, "concept", is_alone)
+        let is_only_target = target_attributes.len() == 1 && body.blocks.is_empty();
+        let conversion = if is_only_target { Conversion::Automatic } else { Conversion::Manual };
+        for (attribute, diagnostic) in target_attributes {
+            if self.looks_like_concept(attribute.value) {
+                self.push(self.legacy_attribute(&attribute, "concept", conversion));
             } else {
-                diagnostic
-            });
+                self.push(diagnostic);
+            }
         }
-
-        let mut target = None;
-        for (declared, block) in &found.blocks {
-            let decoded = self.target(declared, block);
-            target.get_or_insert(decoded);
-        }
-
-        let assertion = found.attribute("assert").map(|attribute| {
-            let parsed = self.parse(attribute.value);
-            let typed = assertion(&parsed, &mut self.report());
-            attribute_field(attribute, (parsed, typed))
-        });
-        let message = self.message(&found);
-        Policy { header: block.header, span: block.span, name, target, assertion, message }
+        body
     }
 
-    fn message(&mut self, found: &BodyContents<'t, 'static>) -> Option<Field<Static<'t>>> {
-        let field = self.static_field(found, "message")?;
-        let Static { span, value, .. } = &field.value;
-        if value.is_empty() {
-            self.push(invalid_policy::empty_message(*span));
-        } else if value.len() > MAX_TEXT {
-            self.push(invalid_policy::long_message(*span, value.len(), MAX_TEXT));
+    fn decode_assertion(
+        &mut self,
+        body: &CheckedBody<'t>,
+    ) -> Option<Field<(ParsedExpr<'t>, Assertion<'t>)>> {
+        let attribute = body.attribute("assert")?;
+        let parsed = self.parse(attribute.value);
+        let checked = assertion(&parsed, &mut self.report());
+        Some(Field::new(attribute, (parsed, checked)))
+    }
+
+    fn decode_message(&mut self, body: &CheckedBody<'t>) -> Option<Field<Static<'t>>> {
+        let field = self.string_field(body, "message")?;
+
+        let message = &field.value;
+        if message.value.is_empty() {
+            self.push(invalid_policy::empty_message(message.span));
+        } else if message.value.len() > MAX_TEXT {
+            self.push(invalid_policy::long_message(message.span, message.value.len(), MAX_TEXT));
         }
         Some(field)
     }
 
-    fn target(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Target<'t> {
-        let found = self.check_block(declared, block, unchanged);
-        let concept = self.reference_field(&found, "concept", Position::TargetConcept);
-        let rules = self.rules(&found);
+    fn decode_target(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Target<'t> {
+        let body = self.check_block(declared, block, unchanged);
+        let concept = self.reference_field(&body, "concept", Position::TargetConcept);
 
-        let start = self.diagnostics.len();
-        let dialects = self.dialects(&found);
-        let unread = self.diagnostics.len() > start
-            || !found.faults.is_empty()
-            || (rules.is_none() && found.mentions("rules"));
+        let rules = self.decode_rules(&body);
+        let has_invalid_rules = rules.is_none() && body.mentions("rules");
 
-        let may_have = |name: &str| self.may_have_attribute(&found, name);
-        if !may_have("concept") && !may_have("rules") {
+        let diagnostics_before = self.diagnostics.len();
+        let dialects = self.decode_dialects(&body);
+        let has_invalid_dialects = self.diagnostics.len() > diagnostics_before;
+
+        if !self.may_have_attribute(&body, "concept") && !self.may_have_attribute(&body, "rules") {
             self.push(invalid_policy::empty_target(block.header));
         }
+
+        let unread = has_invalid_rules || has_invalid_dialects || !body.faults.is_empty();
         Target { concept, rules, dialects, unread }
     }
 
-    fn rules(&mut self, found: &BodyContents<'t, 'static>) -> Option<Field<Vec<Reference<'t>>>> {
-        let attribute = found.attribute("rules")?;
-        let elements = self.list(attribute, LINT)?;
-        self.check_item_count(elements.len(), "rules", attribute.value.span());
+    /// Decodes `rules = [aws.rule.subnet]`. Duplicates are reported, but stay in the list.
+    fn decode_rules(&mut self, body: &CheckedBody<'t>) -> Option<Field<Vec<Reference<'t>>>> {
+        let attribute = body.attribute("rules")?;
+        let elements = self.list_elements(attribute, INVALID_POLICY)?;
+        self.check_item_count(attribute, elements.len());
 
-        let mut rules: Vec<Reference> = Vec::new();
-        let mut seen = std::collections::HashMap::new();
-        for element in &elements {
-            let rule = self.reference(*element, Position::TargetRule);
+        let mut rules = Vec::new();
+        let mut first_spans = HashMap::new();
+        for &element in &elements {
+            let rule = self.decode_reference(element, Position::TargetRule);
+
             if let Some(symbol) = &rule.symbol {
                 let owner = symbol.owner.as_ref().map(|owner| owner.text.clone());
                 let key = (owner, symbol.name.text.clone());
-                if let Some(&first) = seen.get(&key) {
+                if let Some(&first) = first_spans.get(&key) {
                     let removal = element_removal(&elements, symbol.span);
-                    let item = symbol.written();
-                    let diagnostic =
-                        invalid_value::duplicate_item(symbol.span, &item, first, removal);
-                    self.report().push(diagnostic.under(LINT.0, LINT.1));
+                    let diagnostic = invalid_value::duplicate_item(
+                        symbol.span,
+                        &symbol.written(),
+                        first,
+                        removal,
+                    );
+                    self.report().push(INVALID_POLICY.assign(diagnostic));
                 } else {
-                    seen.insert(key, symbol.span);
+                    first_spans.insert(key, symbol.span);
                 }
             }
             rules.push(rule);
         }
-        Some(attribute_field(attribute, rules))
+        Some(Field::new(attribute, rules))
     }
 
-    fn dialects(&mut self, found: &BodyContents<'t, 'static>) -> Option<Field<Vec<Static<'t>>>> {
-        let mut field = self.static_list(found, "dialects", LINT)?;
+    /// Decodes `dialects = ["aws"]`. Invalid names are reported and left out.
+    fn decode_dialects(&mut self, body: &CheckedBody<'t>) -> Option<Field<Vec<Static<'t>>>> {
+        let mut field = self.string_list_field(body, "dialects", INVALID_POLICY)?;
+
         // Invalid items count towards the limit too.
-        if let Some(attribute) = found.attribute("dialects")
-            && let Some(items) = attribute.value.elements(self.text())
+        if let Some(attribute) = body.attribute("dialects")
+            && let Some(elements) = attribute.value.elements(self.text())
         {
-            self.check_item_count(items.len(), "dialects", attribute.value.span());
+            self.check_item_count(attribute, elements.len());
         }
 
-        field.value.retain(|item| match dialect_fault(&item.value) {
-            None => true,
-            Some(reason) => {
-                let example = to_identifier(&item.value).filter(|name| name != builtins::OWNER);
-                let quoted = example.as_ref().filter(|_| item.written == Written::Quoted);
-                let edits = quoted.map(|name| [Edit::replace(item.inner(), name)]);
-                let example = example.as_deref().unwrap_or("aws");
-                let diagnostic = invalid_policy::dialect(item.span, &item.value, &reason, example);
-                self.diagnostics.push(diagnostic.fix_from_help(edits));
-                false
-            }
+        field.value.retain(|name| {
+            let Some(reason) = dialect_fault(&name.value) else { return true };
+            self.push(invalid_dialect(name, &reason));
+            false
         });
         Some(field)
     }
 
-    fn check_item_count(&mut self, count: usize, name: &str, span: Span) {
-        if count > MAX_ITEMS {
-            let limit = Limit { what: &format!("`{name}`"), unit: "items", max: MAX_ITEMS };
-            self.push(limit_exceeded::exceeded(span, &limit, Some(count), LINT.1));
+    fn check_item_count(&mut self, list: &Attribute<'t>, count: usize) {
+        if count <= MAX_ITEMS {
+            return;
         }
+
+        let limit = Limit { what: &format!("`{}`", list.name.text), unit: "items", max: MAX_ITEMS };
+        let span = list.value.span();
+        self.push(limit_exceeded::exceeded(span, &limit, Some(count), invalid_policy::CODE));
     }
 }
 
+/// Returns why `name` cannot be the name of a dialect.
 fn dialect_fault(name: &str) -> Option<String> {
     if name == builtins::OWNER {
         return Some("it is reserved for built-in definitions".to_owned());
@@ -163,4 +201,18 @@ fn dialect_fault(name: &str) -> Option<String> {
         return Some(format!("it must have at most {MAX_NAME} bytes"));
     }
     identifier_fault(name).map(str::to_owned)
+}
+
+/// Returns the diagnostic for an invalid item of `dialects`, with a similar valid name if possible.
+fn invalid_dialect(name: &Static<'_>, reason: &str) -> Diagnostic {
+    let Some(valid_name) = to_identifier(&name.value).filter(|valid| valid != builtins::OWNER)
+    else {
+        return invalid_policy::dialect(name.span, &name.value, reason, "aws");
+    };
+
+    let diagnostic = invalid_policy::dialect(name.span, &name.value, reason, &valid_name);
+    if name.written != Written::Quoted {
+        return diagnostic;
+    }
+    diagnostic.fix_from_help(Some([Edit::replace(name.inner(), valid_name)]))
 }

@@ -1,51 +1,57 @@
-//! Decoding of rules, including `identity` and `endpoint`, and of the `match` blocks of rules and
-//! members.
+//! Decoding of rules, including their `identity` and `endpoint` blocks.
+//!
+//! ```hcl
+//! rule "queue" {
+//!   match { type = "aws_sqs_queue" }
+//!   as = concept.queue
+//!
+//!   identity { attributes = ["arn"] }
+//! }
+//! ```
 
-use super::bodies::{is_wrong_count_of, unchanged};
-use super::decoder::Decoder;
-use super::{EmissionKind, Identity, Match, Rule, Unread};
-use crate::messages::{invalid_rule, invalid_value, rule_without_architecture, unknown_match_kind};
+use super::bodies::{has_foreign_attribute, has_foreign_block, unchanged};
+use super::decoder::{CheckedBody, FileDecoder, LintCode};
+use super::fields::INVALID_VALUE;
+use super::{EmissionKind, Identity, Rule, Unread};
+use crate::messages::{invalid_rule, invalid_value, rule_without_architecture};
 use crate::rootform::typing::Position;
 use crate::rootform::value::attribute_path_fault;
 use crate::schema;
-use crate::schema::match_body::{BodyContents, Fault};
-use crate::syntax::document::{Block, ValueRef};
-use crate::syntax::literal::is_trivia;
-use crate::syntax::token::TokenKind;
+use crate::schema::match_body::Fault;
+use crate::syntax::document::Block;
 
-/// Lint and code for rules without a valid `match`.
-const LINT: (&str, &str) = (invalid_rule::NAME, invalid_rule::CODE);
+const INVALID_RULE: LintCode = LintCode::new(invalid_rule::NAME, invalid_rule::CODE);
 
-impl<'t> Decoder<'_, 't> {
-    pub(super) fn rule(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Rule<'t> {
-        let name = self.label(block);
-        let found = self.matched_body(declared, block, LINT);
-        let start = self.diagnostics.len();
-        let matching = self.instances(&found, LINT);
-        let misread = self.diagnostics.len() > start || found.blocks("match").nth(1).is_some();
-        let concept = self.reference_field(&found, "as", Position::RuleAs);
-        if !found.faults.is_empty() {
-            self.record_misread(&found, &["context", "relation"]);
+/// The blocks that give a rule an effect, even if it has no `as`.
+const BLOCKS_WITH_EFFECT: [&str; 4] = ["context", "relation", "contribution", "composition"];
+
+impl<'t> FileDecoder<'_, 't> {
+    pub(super) fn decode_rule(
+        &mut self,
+        declared: &'static schema::Block,
+        block: &Block<'t>,
+    ) -> Rule<'t> {
+        let name = self.decode_label(block);
+        let body = self.check_block_with_match(declared, block, INVALID_RULE);
+
+        let diagnostics_before = self.diagnostics.len();
+        let matching = self.decode_match(&body, INVALID_RULE);
+        let is_match_invalid = self.diagnostics.len() > diagnostics_before;
+
+        let concept = self.reference_field(&body, "as", Position::RuleAs);
+        if !body.faults.is_empty() {
+            self.recover_blocks(&body, &["context", "relation"]);
         }
 
         let unread = Unread {
-            matching: misread || matching.is_none(),
-            concept: found.is_misread("as")
-                || (concept.is_none() && self.may_have_attribute(&found, "as")),
-            identity: found.is_misread("identity")
-                || (found.blocks("identity").next().is_none()
-                    && (self.may_have_block(&found, "identity")
-                        || found.blocks("match").nth(1).is_some())),
+            matching: is_match_invalid || matching.is_none() || has_several_matches(&body),
+            concept: body.is_misread("as")
+                || (concept.is_none() && self.may_have_attribute(&body, "as")),
+            identity: self.may_have_unread_identity(&body),
         };
-
         // Unknown items may be or contain references.
-        let too_many = found.faults.iter().any(|f| matches!(f, Fault::TooManyBlocks { .. }));
-        let has_unknown_items = too_many
-            || [false, true].iter().any(|form| found.foreign_names(*form).next().is_some());
-        self.unread_reference |= unread.concept || has_unknown_items;
+        self.has_unread_reference |= unread.concept || has_unknown_items(&body);
 
-        let block_types = found.blocks.iter().map(|(declared, _)| &declared.block_type);
-        let emissions = block_types.filter_map(|name| EmissionKind::from_word(name));
         let mut rule = Rule {
             header: block.header,
             span: block.span,
@@ -55,134 +61,106 @@ impl<'t> Decoder<'_, 't> {
             identity: None,
             unread,
             endpoint: None,
-            emissions: Vec::with_capacity(emissions.count()),
+            emissions: Vec::with_capacity(count_emissions(&body)),
             composition: None,
         };
-        self.add_blocks(&mut rule, &found);
-        self.unique_emissions(&rule.emissions);
+        self.add_nested_blocks(&mut rule, &body);
+        self.check_unique_emissions(&rule.emissions);
 
-        let may_have_effect = too_many
-            || self.may_have_attribute(&found, "as")
-            || ["context", "relation", "contribution", "composition"]
-                .into_iter()
-                .any(|name| self.may_have_block(&found, name));
-        if !may_have_effect {
+        if !self.may_have_effect(&body) {
             self.push(rule_without_architecture::no_effect(block.header));
         }
         rule
     }
 
-    /// Decodes the blocks of a rule other than `match`.
-    fn add_blocks(&mut self, rule: &mut Rule<'t>, found: &BodyContents<'t, 'static>) {
-        for (declared, block) in &found.blocks {
+    /// Checks whether a misspelled or misplaced block may be meant as the `identity` of a rule.
+    fn may_have_unread_identity(&self, body: &CheckedBody<'t>) -> bool {
+        if body.is_misread("identity") {
+            return true;
+        }
+        if body.blocks("identity").next().is_some() {
+            return false;
+        }
+        self.may_have_block(body, "identity") || has_several_matches(body)
+    }
+
+    /// Checks whether a rule may add anything to the architecture, once its mistakes are corrected.
+    fn may_have_effect(&self, body: &CheckedBody<'t>) -> bool {
+        has_excess_blocks(body)
+            || self.may_have_attribute(body, "as")
+            || BLOCKS_WITH_EFFECT.iter().any(|block_type| self.may_have_block(body, block_type))
+    }
+
+    /// Decodes the blocks of a rule other than `match`. If a block must not be repeated, all
+    /// repetitions are checked, and the first is kept.
+    fn add_nested_blocks(&mut self, rule: &mut Rule<'t>, body: &CheckedBody<'t>) {
+        for (declared, block) in &body.blocks {
             match declared.block_type.as_ref() {
                 "identity" => {
-                    let start = self.diagnostics.len();
-                    let identity = self.identity(declared, block);
-                    // With several `identity` blocks or an invalid one, the intended attributes are
-                    // unknown.
-                    rule.unread.identity |=
-                        rule.identity.is_some() || self.diagnostics.len() > start;
+                    let diagnostics_before = self.diagnostics.len();
+                    let identity = self.decode_identity(declared, block);
+                    let is_invalid = self.diagnostics.len() > diagnostics_before;
+
+                    // The intended attributes are unknown if the block is invalid or repeated.
+                    rule.unread.identity |= is_invalid || rule.identity.is_some();
                     rule.identity.get_or_insert(identity);
                 }
                 "endpoint" => {
-                    let endpoint = self.identity(declared, block);
+                    let endpoint = self.decode_identity(declared, block);
                     rule.endpoint.get_or_insert(endpoint);
                 }
                 "composition" => {
-                    let composition = self.composition(declared, block);
+                    let composition = self.decode_composition(declared, block);
                     rule.composition.get_or_insert(composition);
                 }
                 "match" => {}
-                _ => {
-                    if let Some(kind) = EmissionKind::from_word(&declared.block_type) {
-                        rule.emissions.push(self.emission(kind, declared, block));
+                block_type => {
+                    if let Some(kind) = EmissionKind::from_word(block_type) {
+                        rule.emissions.push(self.decode_emission(kind, declared, block));
                     }
                 }
             }
         }
     }
 
-    /// Decodes the body of a block that must have one `match`. Reports a wrong number of them with
-    /// this lint and code.
-    pub(super) fn matched_body(
+    /// Decodes an `identity` or `endpoint` block.
+    fn decode_identity(
         &mut self,
         declared: &'static schema::Block,
         block: &Block<'t>,
-        (lint, code): (&'static str, &'static str),
-    ) -> BodyContents<'t, 'static> {
-        let mut legacy = Vec::new();
-        let found = self.check_block(declared, block, |fault, diagnostic| match fault {
-            Fault::NotAnAttribute(attribute, declared)
-                if declared.block_type == "match" && is_string(attribute.value) =>
-            {
-                legacy.push(attribute.clone());
-                None
-            }
-            fault if is_wrong_count_of(fault, "match") => Some(diagnostic.under(lint, code)),
-            _ => Some(diagnostic),
-        });
+    ) -> Identity<'t> {
+        let body = self.check_block(declared, block, unchanged);
 
-        let alone = legacy.len() == 1 && found.blocks("match").next().is_none();
-        for attribute in &legacy {
-            self.push(self.legacy_match(attribute, alone));
-        }
-        found
-    }
-
-    /// Checks all `match` blocks of a rule or a member, and returns the first.
-    pub(super) fn instances(
-        &mut self,
-        found: &BodyContents<'t, 'static>,
-        (lint, code): (&'static str, &'static str),
-    ) -> Option<Match<'t>> {
-        let mut first = None;
-        for (declared, block) in &found.blocks {
-            if declared.block_type != "match" {
-                continue;
-            }
-
-            let found = self.check_block(declared, block, unchanged);
-            let lint_of_kind = (unknown_match_kind::NAME, unknown_match_kind::CODE);
-            let kind = self.enumerated(&found, "kind", lint_of_kind);
-            let of_type = self.static_field(&found, "type");
-            if let Some(field) = of_type.as_ref().filter(|field| field.value.value.is_empty()) {
-                self.push(invalid_rule::empty_type(field.value.span).under(lint, code));
-            }
-
-            let predicate = self.predicate_field(&found, "where");
-            let matching = Match { kind, of_type, predicate };
-            first.get_or_insert(matching);
-        }
-        first
-    }
-
-    fn identity(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Identity<'t> {
-        let found = self.check_block(declared, block, unchanged);
-        let attributes =
-            self.static_list(&found, "attributes", (invalid_value::NAME, invalid_value::CODE));
-        if let Some(field) = &attributes {
-            for value in &field.value {
-                if let Some(reason) = attribute_path_fault(&value.value) {
-                    self.push(invalid_value::attribute_path(value.span, &value.value, &reason));
-                }
+        let attributes = self.string_list_field(&body, "attributes", INVALID_VALUE);
+        for path in attributes.iter().flat_map(|field| &field.value) {
+            if let Some(reason) = attribute_path_fault(&path.value) {
+                self.push(invalid_value::attribute_path(path.span, &path.value, &reason));
             }
         }
 
-        // The value is only checked: the model does not contain it.
-        self.static_field(&found, "scope");
+        // `scope` is only checked: the model does not contain it.
+        self.string_field(&body, "scope");
+
         Identity { header: block.header, attributes }
     }
 }
 
-/// Checks whether a value is written as a string.
-fn is_string(value: ValueRef) -> bool {
-    match value {
-        ValueRef::Native(tokens) => {
-            let mut inside = tokens.iter().map(|token| token.kind);
-            inside.find(|kind| *kind != TokenKind::OpenParen && !is_trivia(*kind))
-                == Some(TokenKind::OpenQuote)
-        }
-        ValueRef::Json(value) => value.as_string().is_some(),
-    }
+fn has_several_matches(body: &CheckedBody<'_>) -> bool {
+    body.blocks("match").nth(1).is_some()
+}
+
+fn has_excess_blocks(body: &CheckedBody<'_>) -> bool {
+    body.faults.iter().any(|fault| matches!(fault, Fault::TooManyBlocks { .. }))
+}
+
+/// Checks whether a body has items whose intended meaning is not known.
+fn has_unknown_items(body: &CheckedBody<'_>) -> bool {
+    has_excess_blocks(body) || has_foreign_attribute(body) || has_foreign_block(body)
+}
+
+fn count_emissions(body: &CheckedBody<'_>) -> usize {
+    body.blocks
+        .iter()
+        .filter(|(declared, _)| EmissionKind::from_word(&declared.block_type).is_some())
+        .count()
 }

@@ -1,40 +1,14 @@
 //! Index of a file: the names that it defines and uses, with their spans.
 
-use super::super::model::{EmissionKind, Field, File, Manifest, Policy, Reference, Rule, Target};
-use super::counts::Counts;
+use super::pack_size::PackSize;
+use super::policy_index::PolicyIndex;
 use super::rule_index::{Link, RuleIndex};
-use crate::messages::legacy_syntax;
+use super::{Key, RootKind, SpannedName};
 use crate::rootform::evidence::{Evidence, ProviderBinding};
 use crate::rootform::grammar::STRUCTURE;
-use crate::rootform::model::EmissionKeywords;
-use crate::rootform::typing::{Static, Symbol, SymbolKind};
-use crate::span::{Name, Span};
-use std::borrow::Cow;
-use std::ops::Range;
-
-/// Name with its span.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SpannedName {
-    /// The name.
-    pub name: Box<str>,
-    /// Span of the name in the file.
-    pub span: Span,
-}
-
-/// Reference to a symbol.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Key {
-    /// Owner, if it is specified.
-    pub owner: Option<SpannedName>,
-    /// Kind of the symbol.
-    pub kind: SymbolKind,
-    /// Span of the keyword for the kind.
-    pub kind_span: Span,
-    /// The name.
-    pub name: SpannedName,
-    /// Span of the whole reference.
-    pub span: Span,
-}
+use crate::rootform::model::{Emission, EmissionKeywords, Field, File, Manifest, Reference, Rule};
+use crate::rootform::typing::SymbolKind;
+use crate::span::Span;
 
 /// Names that a file defines and uses.
 #[derive(Clone, Default, Debug)]
@@ -43,30 +17,25 @@ pub struct FileIndex {
     pub(super) dialects: Vec<ManifestIndex>,
     /// `policy_pack` blocks.
     pub(super) packs: Vec<ManifestIndex>,
-    /// Top-level `concept`, `context` and `relation` blocks: kind, name and header.
-    pub(super) definitions: Vec<(SymbolKind, Option<SpannedName>, Span)>,
+    pub(super) definitions: Vec<DefinitionIndex>,
     /// `rule` blocks.
     pub(super) rules: Vec<RuleIndex>,
-    /// `policy` blocks: name and header.
-    pub(super) policies: Vec<(Option<SpannedName>, Span)>,
+    /// `policy` blocks.
+    pub(super) policies: Vec<PolicyIndex>,
     /// Names defined by labels of emissions.
     pub(super) introduced: Vec<(SymbolKind, Box<str>)>,
     /// Kinds of definitions whose name could not be read.
     pub(super) unnamed: Vec<SymbolKind>,
-    /// Types and labels of blocks that could not be read.
-    pub(super) broken: Vec<(Box<str>, Option<Box<str>>)>,
+    pub(super) broken: Vec<BrokenBlock>,
     /// Whether a reference in a rule is invalid or may have been missed.
     pub(super) unread_reference: bool,
     /// The links with `external = "allow"`: their `to`, and the span of that attribute.
     pub(crate) external_links: Vec<(Key, Span)>,
-    /// References in each policy.
-    pub(super) targets: Vec<TargetNames>,
     /// Types that the rules match, and paths that they read.
     pub(crate) evidence: Evidence,
     /// The providers in the `dialect` block. Empty if one is invalid.
     pub(crate) bindings: Box<[ProviderBinding]>,
-    /// Counts for the size limits of a policy pack.
-    pub(super) counts: Counts,
+    pub(super) pack_size: PackSize,
     /// Whether the file may contain blocks that were not found because of a syntax error.
     pub incomplete: bool,
 }
@@ -80,170 +49,34 @@ pub(super) struct ManifestIndex {
     pub(super) names_provider: bool,
 }
 
-/// References in a policy.
-#[derive(Clone, Default, Debug)]
-pub(super) struct TargetNames {
-    pub(super) concept: Option<Key>,
-    pub(super) rules: Vec<Key>,
-    /// Span of the name `rules`, if all items of `rules` and `dialects` are valid.
-    pub(super) rules_span: Option<Span>,
-    pub(super) dialects: Option<Vec<SpannedName>>,
-    /// Whether all filters of the target were understood.
-    pub(super) is_valid: bool,
-    pub(super) queries: Vec<Key>,
-    /// Spans of the queries, with their arguments as ranges of `queries`. Empty if the policy has errors.
-    pub(super) calls: Vec<(Span, Range<usize>)>,
-}
-
-impl TargetNames {
-    fn of(policy: &Policy) -> Self {
-        let mut names = Self::default();
-        if let Some(target) = &policy.target {
-            names.add_filters(target);
-        }
-
-        if let Some(Field { value: (_, assertion), .. }) = &policy.assertion {
-            for query in &assertion.queries {
-                let start = names.queries.len();
-                names.queries.extend(query.symbols.iter().map(Key::of));
-                if names.is_valid && assertion.fits {
-                    names.calls.push((query.span, start..names.queries.len()));
-                }
-            }
-        }
-        names
-    }
-
-    fn add_filters(&mut self, target: &Target) {
-        self.concept = target.concept.as_ref().and_then(|field| key(&field.value));
-        if let Some(rules) = &target.rules {
-            self.rules = rules.value.iter().filter_map(key).collect();
-            let understood = self.rules.len() == rules.value.len() && !target.unread;
-            self.rules_span = understood.then_some(rules.name);
-        }
-
-        let name = |item: &Static| SpannedName { name: (*item.value).into(), span: item.span };
-        self.dialects = target.dialects.as_ref().map(|list| list.value.iter().map(name).collect());
-
-        self.is_valid = !target.unread
-            && target.concept.is_some() == self.concept.is_some()
-            && target.rules.is_some() == self.rules_span.is_some();
-    }
-
-    /// Returns the references in the target and in the assertion.
-    pub(super) fn references(&self) -> impl Iterator<Item = &Key> {
-        self.concept.iter().chain(&self.rules).chain(&self.queries)
-    }
-
-    /// Checks whether `dialects` lets rules of the dialect `owner` through.
-    pub(super) fn allows(&self, owner: &str) -> bool {
-        self.dialects.as_ref().is_none_or(|listed| listed.iter().any(|item| *item.name == *owner))
-    }
-}
-
-impl SpannedName {
-    pub(super) fn of(name: &Name) -> Self {
-        Self { name: name.text.as_ref().into(), span: name.span }
-    }
-
-    pub(super) fn as_name(&self) -> Name<'_> {
-        Name { text: Cow::Borrowed(&self.name), span: self.span }
-    }
-}
-
-impl Key {
-    fn of(symbol: &Symbol) -> Self {
+impl ManifestIndex {
+    fn of(manifest: &Manifest) -> Self {
         Self {
-            owner: symbol.owner.as_ref().map(SpannedName::of),
-            kind: symbol.kind,
-            kind_span: symbol.kind_span,
-            name: SpannedName::of(&symbol.name),
-            span: symbol.span,
+            name: manifest.name.as_ref().map(SpannedName::of),
+            is_reserved: manifest.is_reserved,
+            header: manifest.header,
+            names_provider: manifest.names_provider,
         }
-    }
-
-    /// Returns the name of the owner, if it is specified.
-    pub fn owner(&self) -> Option<&str> {
-        self.owner.as_ref().map(|owner| &*owner.name)
-    }
-
-    /// Checks whether the reference has the legacy form `kind.owner.name`.
-    pub(super) fn is_kind_first(&self) -> bool {
-        self.owner.as_ref().is_some_and(|owner| owner.span.start > self.kind_span.start)
-    }
-
-    /// Checks whether the reference is to a built-in symbol under its former owner.
-    pub(super) fn is_formerly_built_in(&self) -> bool {
-        self.owner() == Some(legacy_syntax::FORMER_OWNER)
-            && self.kind.built_in().contains(&&*self.name.name)
     }
 }
 
-fn key(reference: &Reference) -> Option<Key> {
-    reference.symbol.as_ref().map(Key::of)
+/// A top-level `concept`, `context` or `relation` block.
+#[derive(Clone, Debug)]
+pub(super) struct DefinitionIndex {
+    pub(super) kind: SymbolKind,
+    /// The name, if it is valid.
+    pub(super) name: Option<SpannedName>,
+    pub(super) header: Span,
+}
+
+/// A block that could not be read.
+#[derive(Clone, Debug)]
+pub(super) struct BrokenBlock {
+    pub(super) block_type: Box<str>,
+    pub(super) label: Option<Box<str>>,
 }
 
 impl FileIndex {
-    /// Checks whether the file has a manifest, even one that could not be read.
-    pub fn has_manifest(&self) -> bool {
-        let manifest = |block_type: &str| matches!(block_type, "dialect" | "policy_pack");
-        !self.dialects.is_empty()
-            || !self.packs.is_empty()
-            || self.broken.iter().any(|(block_type, _)| manifest(block_type))
-    }
-
-    /// Checks whether the file has a block of this type that could not be read.
-    pub(super) fn has_broken(&self, block_type: &str) -> bool {
-        self.broken.iter().any(|(broken, _)| **broken == *block_type)
-    }
-
-    /// Returns the name of the first dialect that the file declares.
-    pub fn dialect(&self) -> Option<&str> {
-        self.dialects.first()?.name.as_ref().map(|name| &*name.name)
-    }
-
-    /// Checks whether the file has blocks of an unknown type that is not similar to a known one.
-    /// These may be meant as any block.
-    pub(super) fn has_unknown_blocks(&self) -> bool {
-        let known = |block_type: &str| STRUCTURE.schema.body(STRUCTURE.file).block(block_type);
-        self.broken.iter().any(|(block_type, _)| known(block_type).is_none())
-    }
-
-    /// Checks whether the file contains blocks that are only valid in a dialect.
-    pub fn is_of_dialect(&self) -> bool {
-        !self.definitions.is_empty() || !self.rules.is_empty()
-    }
-
-    /// Returns all references to symbols in rules.
-    pub fn references(&self) -> impl Iterator<Item = &Key> {
-        self.rules.iter().flat_map(|rule| {
-            let links = rule.links.iter().flat_map(|link| link.symbol.iter().chain(&link.to));
-            rule.concept.iter().chain(links)
-        })
-    }
-
-    /// Returns all references to symbols in policies.
-    pub(crate) fn policy_references(&self) -> impl Iterator<Item = &Key> {
-        self.targets.iter().flat_map(TargetNames::references)
-    }
-
-    /// Checks whether a mistake may hide some of the [`Self::policy_references`].
-    pub(crate) fn may_have_unread_policies(&self) -> bool {
-        self.incomplete
-            || !self.broken.is_empty()
-            || self.targets.iter().any(|target| !target.is_valid)
-    }
-
-    /// Checks whether a target in the file has a list of `dialects` without `owner`.
-    pub(crate) fn may_exclude(&self, owner: &str) -> bool {
-        self.targets.iter().any(|target| !target.allows(owner))
-    }
-
-    /// Creates the index of a file that could not be read.
-    pub fn unread() -> Self {
-        Self { incomplete: true, ..Self::default() }
-    }
-
     /// Creates the index of `file`.
     pub fn of(file: &File) -> Self {
         Self::with_keywords(file, &EmissionKeywords::default())
@@ -253,80 +86,154 @@ impl FileIndex {
     pub(crate) fn with_keywords(file: &File, keywords: &EmissionKeywords<'_>) -> Self {
         // Many indexes are in memory at once, so the lists are allocated with the exact capacity.
         let mut index = Self {
-            dialects: file.dialects.iter().map(index_manifest).collect(),
-            packs: file.packs.iter().map(index_manifest).collect(),
+            dialects: file.dialects.iter().map(ManifestIndex::of).collect(),
+            packs: file.packs.iter().map(ManifestIndex::of).collect(),
             definitions: Vec::with_capacity(file.definitions.len()),
             rules: Vec::with_capacity(file.rules.len()),
-            policies: Vec::with_capacity(file.policies.len()),
-            targets: Vec::with_capacity(file.policies.len()),
+            policies: file.policies.iter().map(PolicyIndex::of).collect(),
             incomplete: file.incomplete,
-            counts: Counts::of(file),
+            pack_size: PackSize::of(file),
             evidence: Evidence::of(file),
             unread_reference: file.unread_reference,
             ..Self::default()
         };
 
         for definition in &file.definitions {
-            let name = definition.name.as_ref().map(SpannedName::of);
-            index.unnamed.extend(name.is_none().then_some(definition.kind));
-            index.definitions.push((definition.kind, name, definition.header));
+            if definition.name.is_none() {
+                index.unnamed.push(definition.kind);
+            }
+            index.definitions.push(DefinitionIndex {
+                kind: definition.kind,
+                name: definition.name.as_ref().map(SpannedName::of),
+                header: definition.header,
+            });
         }
         for rule in &file.rules {
             index.add_rule(rule, keywords);
         }
-        for policy in &file.policies {
-            index.policies.push((policy.name.as_ref().map(SpannedName::of), policy.header));
-            index.targets.push(TargetNames::of(policy));
+        for block in &file.broken {
+            index.broken.push(BrokenBlock {
+                block_type: block.block_type.text.as_ref().into(),
+                label: block.label.as_ref().map(|label| label.text.as_ref().into()),
+            });
         }
-        for broken in &file.broken {
-            let label = broken.label.as_ref().map(|label| label.text.as_ref().into());
-            index.broken.push((broken.block_type.text.as_ref().into(), label));
-        }
+
         index
     }
 
-    /// Returns the symbol that a field refers to, if the reference is valid.
-    fn read(&mut self, field: Option<&Field<Reference>>) -> Option<Key> {
-        let reference = &field?.value;
-        self.unread_reference |= reference.symbol.is_none();
-        key(reference)
+    /// Creates the index of a file that could not be read.
+    pub fn unread() -> Self {
+        Self { incomplete: true, ..Self::default() }
     }
 
-    fn introduce(&mut self, kind: EmissionKind, name: &Name) {
-        let kind = kind.symbol_kind();
-        self.introduced.extend(kind.map(|kind| (kind, name.text.as_ref().into())));
+    /// Checks whether the file has a manifest, even one that could not be read.
+    pub fn has_manifest(&self) -> bool {
+        !self.dialects.is_empty()
+            || !self.packs.is_empty()
+            || self.has_broken("dialect")
+            || self.has_broken("policy_pack")
+    }
+
+    /// Checks whether the file has a block of this type that could not be read.
+    pub(super) fn has_broken(&self, block_type: &str) -> bool {
+        self.broken.iter().any(|block| *block.block_type == *block_type)
+    }
+
+    /// Returns the `dialect` blocks or the `policy_pack` blocks.
+    pub(super) fn manifests(&self, kind: RootKind) -> &[ManifestIndex] {
+        match kind {
+            RootKind::Dialect => &self.dialects,
+            RootKind::Pack => &self.packs,
+        }
+    }
+
+    /// Returns the name of the first dialect that the file declares.
+    pub fn dialect(&self) -> Option<&str> {
+        self.dialects.first()?.name.as_ref().map(|name| &*name.name)
+    }
+
+    /// Checks whether the file has blocks of an unknown type that is not similar to a known type.
+    /// Such a block may be meant as any block.
+    pub(super) fn has_unknown_blocks(&self) -> bool {
+        let top_level = STRUCTURE.schema.body(STRUCTURE.file);
+        self.broken.iter().any(|block| top_level.block(&block.block_type).is_none())
+    }
+
+    /// Checks whether the file contains blocks that are only valid in a dialect.
+    pub fn is_of_dialect(&self) -> bool {
+        !self.definitions.is_empty() || !self.rules.is_empty()
+    }
+
+    /// Checks whether the file contains blocks that are only valid in a policy pack.
+    pub(super) fn is_of_pack(&self) -> bool {
+        !self.packs.is_empty() || !self.policies.is_empty()
+    }
+
+    /// Returns all references to symbols in rules.
+    pub fn references(&self) -> impl Iterator<Item = &Key> {
+        self.rules.iter().flat_map(|rule| {
+            let in_links = rule.links.iter().flat_map(|link| link.symbol.iter().chain(&link.to));
+            rule.concept.iter().chain(in_links)
+        })
+    }
+
+    /// Returns all references to symbols in policies.
+    pub(crate) fn policy_references(&self) -> impl Iterator<Item = &Key> {
+        self.policies.iter().flat_map(PolicyIndex::references)
+    }
+
+    /// Checks whether a mistake may hide some of the [`Self::policy_references`].
+    pub(crate) fn may_have_unread_policies(&self) -> bool {
+        self.incomplete
+            || !self.broken.is_empty()
+            || self.policies.iter().any(|policy| !policy.has_valid_target)
+    }
+
+    /// Checks whether a target in the file has a list of `dialects` without `owner`.
+    pub(crate) fn may_exclude(&self, owner: &str) -> bool {
+        self.policies.iter().any(|policy| !policy.allows(owner))
     }
 
     fn add_rule(&mut self, rule: &Rule, keywords: &EmissionKeywords<'_>) {
-        let concept = self.read(rule.concept.as_ref()).filter(|_| !rule.unread.concept);
-        let mut links = Vec::with_capacity(rule.emissions.len());
-        for emission in &rule.emissions {
-            if let Some(label) = &emission.label {
-                self.introduce(emission.kind, label);
-            } else if emission.symbol.is_none() {
-                self.unnamed.extend(emission.kind.symbol_kind());
-            }
-
-            let symbol = self.read(emission.symbol.as_ref());
-            let to = self.read(emission.to.as_ref());
-            if let Some(external) = &emission.external
-                && external.value.value == "allow"
-            {
-                self.external_links.extend(to.clone().map(|to| (to, external.span)));
-            }
-            links.push(Link::new(emission, symbol, to));
+        let mut concept = self.read_reference(rule.concept.as_ref());
+        if rule.unread.concept {
+            concept = None;
         }
 
-        self.unnamed.extend(rule.name.is_none().then_some(SymbolKind::Rule));
+        let links = rule.emissions.iter().map(|emission| self.read_link(emission)).collect();
+        if rule.name.is_none() {
+            self.unnamed.push(SymbolKind::Rule);
+        }
         self.rules.push(RuleIndex::new(rule, concept, links, keywords));
     }
-}
 
-fn index_manifest(manifest: &Manifest) -> ManifestIndex {
-    ManifestIndex {
-        name: manifest.name.as_ref().map(SpannedName::of),
-        is_reserved: manifest.is_reserved,
-        header: manifest.header,
-        names_provider: manifest.names_provider,
+    /// Returns the link of an emission, and records the name that its label defines.
+    fn read_link(&mut self, emission: &Emission) -> Link {
+        if let Some(kind) = emission.kind.symbol_kind() {
+            if let Some(label) = &emission.label {
+                self.introduced.push((kind, label.text.as_ref().into()));
+            } else if emission.symbol.is_none() {
+                self.unnamed.push(kind);
+            }
+        }
+
+        let symbol = self.read_reference(emission.symbol.as_ref());
+        let to = self.read_reference(emission.to.as_ref());
+
+        if let Some(external) = &emission.external
+            && external.value.value == "allow"
+            && let Some(to) = &to
+        {
+            self.external_links.push((to.clone(), external.span));
+        }
+
+        Link::new(emission, symbol, to)
+    }
+
+    /// Returns the symbol that an attribute refers to, or records that the reference is invalid.
+    fn read_reference(&mut self, attribute: Option<&Field<Reference>>) -> Option<Key> {
+        let key = Key::of_reference(&attribute?.value);
+        self.unread_reference |= key.is_none();
+        key
     }
 }

@@ -20,23 +20,21 @@ pub enum Membership {
 /// directory.
 #[deprecated(note = "use `project::Project`, which finds the source roots")]
 pub fn group(files: &[(&Path, bool)]) -> Vec<Membership> {
-    let roots: HashSet<&Path> =
-        files.iter().filter(|(_, manifest)| *manifest).filter_map(|(p, _)| p.parent()).collect();
-    let membership = |directory: &Path| {
-        let root = directory.ancestors().find(|directory| roots.contains(directory));
-        root.map_or(Membership::Alone, |root| Membership::Root(root.to_owned()))
-    };
-    let mut memberships: Vec<Membership> = Vec::with_capacity(files.len());
-    let mut last: Option<&Path> = None;
-    for (path, _) in files {
-        let directory = path.parent().unwrap_or(Path::new(""));
-        // Files of the same directory are adjacent and belong to the same root.
-        let same = last.is_some_and(|last| last.as_os_str() == directory.as_os_str());
-        let known = memberships.last().filter(|_| same).cloned();
-        memberships.push(known.unwrap_or_else(|| membership(directory)));
-        last = Some(directory);
+    let roots: HashSet<&Path> = files
+        .iter()
+        .filter(|(_, has_manifest)| *has_manifest)
+        .filter_map(|(path, _)| path.parent())
+        .collect();
+
+    files.iter().map(|(path, _)| membership(path, &roots)).collect()
+}
+
+fn membership(file: &Path, roots: &HashSet<&Path>) -> Membership {
+    let directory = file.parent().unwrap_or(Path::new(""));
+    match directory.ancestors().find(|ancestor| roots.contains(ancestor)) {
+        Some(root) => Membership::Root(root.to_owned()),
+        None => Membership::Alone,
     }
-    memberships
 }
 
 #[cfg(test)]
@@ -55,7 +53,7 @@ mod tests {
             ("b/c.rf.hcl", false),
             ("d.rf.hcl", false),
         ];
-        let files: Vec<_> = files.iter().map(|(path, m)| (Path::new(*path), *m)).collect();
+        let files = files.map(|(path, has_manifest)| (Path::new(path), has_manifest));
         let root = |path: &str| Membership::Root(PathBuf::from(path));
         assert_eq!(
             group(&files),

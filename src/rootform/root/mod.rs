@@ -5,29 +5,35 @@
 //! [`Linked::check`] then resolve all references. The running time is linear in the number of
 //! names.
 
-mod counts;
-mod dialect;
+mod duplicates;
 mod file_index;
 mod group;
 mod identities;
+mod key;
 mod link;
-mod look;
+mod lookups;
 mod manifests;
-mod pack;
-mod queries;
+mod pack_limits;
+mod pack_size;
+mod policy_index;
+mod references;
 mod rule_index;
 mod symbol_table;
 mod targets;
+mod undecidable_queries;
+mod unknown_dialects;
+
 #[cfg(test)]
 mod tests;
 
-pub use file_index::{FileIndex, Key, SpannedName};
+pub use file_index::FileIndex;
 pub use group::Membership;
 #[expect(deprecated)]
 pub use group::group;
+pub use key::{Key, SpannedName};
 pub use link::{Linked, Locate};
-pub use look::{Defined, Emitted, LinkTarget, RuleRef};
-pub use pack::Total;
+pub use lookups::{Defined, Emitted, LinkTarget, RuleRef};
+pub use pack_limits::Total;
 pub use rule_index::{Link, Matched, RuleIndex};
 pub use symbol_table::Names;
 
@@ -68,7 +74,8 @@ pub struct Root {
     /// Whether some names may be unknown because of syntax errors.
     pub incomplete: bool,
     /// Whether the root contains rules that could not be read.
-    broken_rules: bool,
+    has_broken_rules: bool,
+    /// The cached result of [`Root::is_resolved`].
     is_resolved: OnceLock<bool>,
 }
 
@@ -79,11 +86,16 @@ impl Root {
     /// definitions, the second is reported.
     pub fn new(files: impl IntoIterator<Item = impl Into<Arc<FileIndex>>>) -> Self {
         let files: Vec<Arc<FileIndex>> = files.into_iter().map(Into::into).collect();
-        let kind = manifests::kind(&files);
-        let names = Names::of(&files, kind);
-        let incomplete = files.iter().any(|file| file.incomplete);
-        let broken_rules = files.iter().any(|file| file.has_broken("rule"));
-        Self { files, kind, names, incomplete, broken_rules, is_resolved: OnceLock::new() }
+        let kind = RootKind::of(&files);
+
+        Self {
+            kind,
+            names: Names::of(&files, kind),
+            incomplete: files.iter().any(|file| file.incomplete),
+            has_broken_rules: files.iter().any(|file| file.has_broken("rule")),
+            is_resolved: OnceLock::new(),
+            files,
+        }
     }
 
     /// Returns the diagnostics that require all files of the root.
@@ -91,43 +103,65 @@ impl Root {
     /// `manifest_expected` is true if the directory was explicitly named as a root, so that a
     /// missing manifest is an error.
     pub fn check(&self, manifest_expected: bool, texts: Texts) -> Vec<FileDiagnostic> {
-        let read = self.files.iter().map(|_| OnceCell::new()).collect();
-        let mut check = Check { root: self, texts, read, diagnostics: Vec::new() };
-        check.manifests(manifest_expected);
-        check.duplicates();
+        let mut checker = RootChecker {
+            root: self,
+            texts,
+            cached_texts: self.files.iter().map(|_| OnceCell::new()).collect(),
+            diagnostics: Vec::new(),
+        };
+
+        checker.check_manifests();
+        if manifest_expected {
+            checker.check_has_manifest();
+        }
+        checker.check_unique_names();
+
         match self.kind {
             RootKind::Dialect => {
-                check.references();
-                check.emissions();
-                check.identities();
+                checker.check_references();
+                checker.check_unique_emissions();
+                checker.check_identities();
             }
-            RootKind::Pack => check.totals(),
+            RootKind::Pack => checker.check_totals(),
         }
 
-        sort::by_key(&mut check.diagnostics, |it| {
-            (it.file, it.diagnostic.span, it.diagnostic.lint)
+        let mut diagnostics = checker.diagnostics;
+        sort::by_key(&mut diagnostics, |FileDiagnostic { file, diagnostic }| {
+            (*file, diagnostic.span, diagnostic.lint)
         });
-        check.diagnostics
+        diagnostics
     }
 }
 
+/// A span in one of the files of a root.
+#[derive(Clone, Copy)]
+struct FileSpan {
+    /// An index into [`Root::files`].
+    file: usize,
+    span: Span,
+}
+
 /// State of the check of one root.
-struct Check<'a> {
+struct RootChecker<'a> {
     root: &'a Root,
     texts: Texts<'a>,
-    /// Cached results of `texts`, so that diagnostics that refer to the same file share its text.
-    read: Vec<OnceCell<Arc<RelatedFile>>>,
+    /// The results of `texts`, so that diagnostics that refer to the same file share its text.
+    cached_texts: Vec<OnceCell<Arc<RelatedFile>>>,
     diagnostics: Vec<FileDiagnostic>,
 }
 
-impl Check<'_> {
+impl RootChecker<'_> {
     fn push(&mut self, file: usize, diagnostic: Diagnostic) {
         self.diagnostics.push(FileDiagnostic { file, diagnostic });
     }
 
-    /// Returns the location of a span in `other`, for use in a diagnostic in `file`.
-    fn location(&self, file: usize, (other, span): (usize, Span)) -> Location {
-        let text = || Arc::clone(self.read[other].get_or_init(|| (self.texts)(other)));
-        Location { file: (other != file).then(text), span }
+    /// Returns the location of `target`, for use in a diagnostic in `file`.
+    fn location(&self, file: usize, target: FileSpan) -> Location {
+        if target.file == file {
+            return Location { file: None, span: target.span };
+        }
+
+        let text = self.cached_texts[target.file].get_or_init(|| (self.texts)(target.file));
+        Location { file: Some(Arc::clone(text)), span: target.span }
     }
 }

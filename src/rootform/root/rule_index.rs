@@ -1,12 +1,10 @@
 //! Index of a rule: what the checks of other files and the graph need.
 
-use super::file_index::{Key, SpannedName};
+use super::{Key, SpannedName};
 use crate::rootform::builtins;
 use crate::rootform::condition::{self, verdict};
-use crate::rootform::expression::{ParsedExpr, parse_native};
-use crate::rootform::model::{
-    Emission, EmissionIdentity, EmissionKeywords, EmissionKind, Field, Match, Reference, Rule,
-};
+use crate::rootform::expression::{Expr, ParsedExpr, parse_native};
+use crate::rootform::model::{Emission, EmissionIdentity, EmissionKeywords, EmissionKind, Rule};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 
@@ -75,22 +73,14 @@ impl RuleIndex {
         links: Vec<Link>,
         keywords: &EmissionKeywords<'_>,
     ) -> Self {
-        let identity = rule.identity.as_ref().map(|identity| {
-            let attributes = identity.attributes.as_ref().filter(|_| !rule.unread.identity);
-            let attributes = attributes.map(|field| &field.value);
-            let names = attributes.map(|names| names.iter().map(|n| n.value.as_ref().into()));
-            (identity.header, names.map(Iterator::collect))
-        });
-
-        let identity_of = |emission: &Emission| {
-            let identity = EmissionIdentity::with_keywords(emission, keywords)?;
-            Some((identity.into_owned(), emission.header))
-        };
-        let emissions = if names_owner(&rule.emissions) {
-            rule.emissions.iter().filter_map(identity_of).collect()
-        } else {
-            Vec::new()
-        };
+        let mut emissions = Vec::new();
+        if rule.emissions.len() > 1 && rule.emissions.iter().any(may_name_own_dialect) {
+            for emission in &rule.emissions {
+                if let Some(identity) = EmissionIdentity::with_keywords(emission, keywords) {
+                    emissions.push((identity.into_owned(), emission.header));
+                }
+            }
+        }
 
         Self {
             name: rule.name.as_ref().map(SpannedName::of),
@@ -98,12 +88,12 @@ impl RuleIndex {
             concept,
             concept_span: rule.concept.as_ref().map(|field| field.span),
             has_concept: rule.concept.is_some() || rule.unread.concept,
-            identity: identity.or(rule.unread.identity.then_some((rule.header, None))),
+            identity: index_identity(rule),
             has_endpoint: rule.endpoint.is_some(),
             has_composition: rule.composition.is_some(),
             emissions,
             links,
-            matching: rule.matching.as_ref().filter(|_| !rule.unread.matching).and_then(matched),
+            matching: Matched::of(rule),
         }
     }
 }
@@ -111,12 +101,15 @@ impl RuleIndex {
 impl Link {
     pub(super) fn new(emission: &Emission, symbol: Option<Key>, to: Option<Key>) -> Self {
         let by = emission.matching.as_ref().map(|matching| {
-            let traversals = matching.by.iter().flat_map(|by| &by.value);
-            let paths = traversals.filter_map(|traversal| traversal.path.as_ref());
-            paths
+            matching
+                .by
+                .iter()
+                .flat_map(|by| &by.value)
+                .filter_map(|traversal| traversal.path.as_ref())
                 .map(|path| SpannedName { name: path.steps.as_str().into(), span: path.span })
                 .collect()
         });
+
         Self {
             header: emission.header,
             kind: emission.kind,
@@ -129,6 +122,39 @@ impl Link {
 }
 
 impl Matched {
+    /// Returns the instances that a rule matches, if its `match` is valid and its `where` is not always
+    /// false.
+    fn of(rule: &Rule) -> Option<Self> {
+        if rule.unread.matching {
+            return None;
+        }
+        let matching = rule.matching.as_ref()?;
+
+        let kind = match &matching.kind {
+            Some(field) => field.value.value.as_ref(),
+            None => "resource",
+        };
+        if !builtins::REACHABLE_KINDS.contains(&kind) {
+            return None;
+        }
+
+        let type_name = matching.of_type.as_ref()?.value.value.as_ref();
+        let mut matched = Self { kind: kind.into(), of_type: type_name.into(), test: None };
+        let Some(predicate) = &matching.predicate else { return Some(matched) };
+
+        // Only a valid condition has a size.
+        predicate.value.size?;
+
+        let expr = &predicate.value.parsed.expr;
+        match condition::constant(expr) {
+            Some(true) => {}
+            Some(false) => return None,
+            None if is_contradictory(expr) => return None,
+            None => matched.test = Some(condition::spelling(expr)?.into()),
+        }
+        Some(matched)
+    }
+
     /// Returns the `where` condition.
     pub fn condition(&self) -> Option<ParsedExpr<'_>> {
         let test = self.test.as_deref()?;
@@ -136,45 +162,32 @@ impl Matched {
     }
 }
 
-/// Checks whether there are several emissions and one refers to an owner other than `rf`, which may
-/// be the dialect's own.
-fn names_owner(emissions: &[Emission]) -> bool {
-    let named = |field: &Option<Field<Reference>>| {
-        let owner = field.as_ref()?.value.symbol.as_ref()?.owner.as_ref()?;
-        (owner.text != builtins::OWNER).then_some(())
-    };
-    let either = |e: &Emission| named(&e.symbol).is_some() || named(&e.to).is_some();
-    emissions.len() > 1 && emissions.iter().any(either)
-}
-
-/// Returns the instances that a rule matches, if its `match` is valid and its `where` is not always
-/// false.
-fn matched(matching: &Match) -> Option<Matched> {
-    let kind = match &matching.kind {
-        Some(field) => field.value.value.as_ref(),
-        None => "resource",
-    };
-    if !builtins::REACHABLE_KINDS.contains(&kind) {
-        return None;
+/// Returns the value of [`RuleIndex::identity`].
+fn index_identity(rule: &Rule) -> Option<(Span, Option<Vec<Box<str>>>)> {
+    if rule.unread.identity {
+        let header = rule.identity.as_ref().map_or(rule.header, |identity| identity.header);
+        return Some((header, None));
     }
 
-    let of_type = matching.of_type.as_ref()?.value.value.as_ref();
-    let test = match &matching.predicate {
-        None => None,
-        Some(field) => {
-            field.value.size?;
-            let expr = &field.value.parsed.expr;
-            match condition::constant(expr) {
-                Some(true) => None,
-                Some(false) => return None,
-                None if !condition::is_independent(expr)
-                    && verdict(expr).is_some_and(|(_, verdict)| verdict.never_holds()) =>
-                {
-                    return None;
-                }
-                None => Some(condition::spelling(expr)?.into()),
-            }
-        }
-    };
-    Some(Matched { kind: kind.into(), of_type: of_type.into(), test })
+    let identity = rule.identity.as_ref()?;
+    let attributes = identity
+        .attributes
+        .as_ref()
+        .map(|field| field.value.iter().map(|path| path.value.as_ref().into()).collect());
+    Some((identity.header, attributes))
+}
+
+/// Checks whether an emission refers to an owner other than `rf`, which may be the dialect itself.
+fn may_name_own_dialect(emission: &Emission) -> bool {
+    [&emission.symbol, &emission.to]
+        .into_iter()
+        .filter_map(|field| field.as_ref()?.value.symbol.as_ref()?.owner.as_ref())
+        .any(|owner| owner.text != builtins::OWNER)
+}
+
+/// Checks for a condition such as `source.a == 1 && source.a == 2`.
+fn is_contradictory(expr: &Expr) -> bool {
+    // The first test is only a shortcut.
+    !condition::is_independent(expr)
+        && verdict(expr).is_some_and(|(_, verdict)| verdict.never_holds())
 }

@@ -1,5 +1,6 @@
 //! Symbol table of a source root.
 
+use super::file_index::BrokenBlock;
 use super::{FileIndex, RootKind, RuleIndex};
 use crate::rootform::builtins;
 use crate::rootform::typing::SymbolKind;
@@ -21,11 +22,11 @@ pub struct Names {
     pub owner: Option<Box<str>>,
     /// Whether a `dialect` block has a reserved name.
     pub(super) has_reserved_owner: bool,
-    /// Defined names by kind, except those of rules.
+    /// Defined names, indexed by [`SymbolKind`]. Valid rules are in `rules` instead.
     defined: [HashSet<Box<str>>; 4],
     /// Rules by the concept in their `as`, if the concept may belong to this root.
     establishing: HashMap<Box<str>, Vec<RuleId>>,
-    /// The same for built-in concepts.
+    /// Rules by the built-in concept in their `as`.
     establishing_built_in: HashMap<Box<str>, Vec<RuleId>>,
     /// Kinds with a definition whose name could not be read. Any name of such a kind may be
     /// defined.
@@ -47,8 +48,8 @@ impl Names {
         for (file, index) in files.iter().enumerate() {
             names.has_reserved_owner |= index.dialects.iter().any(|dialect| dialect.is_reserved);
             names.add_definitions(index);
-            for (at, rule) in index.rules.iter().enumerate() {
-                names.add_rule(RuleId { file, rule: at }, rule);
+            for (position, rule) in index.rules.iter().enumerate() {
+                names.add_rule(RuleId { file, rule: position }, rule);
             }
             names.add_invalid_blocks(index, kind);
         }
@@ -57,9 +58,9 @@ impl Names {
 
     /// Adds the names of top-level definitions and the labels of emissions.
     fn add_definitions(&mut self, index: &FileIndex) {
-        for (kind, name, _) in &index.definitions {
-            if let Some(name) = name {
-                self.define(*kind, &name.name);
+        for definition in &index.definitions {
+            if let Some(name) = &definition.name {
+                self.define(definition.kind, &name.name);
             }
         }
         for (kind, name) in &index.introduced {
@@ -93,7 +94,7 @@ impl Names {
     /// reported as well.
     fn add_invalid_blocks(&mut self, index: &FileIndex, root_kind: RootKind) {
         self.unnamed.extend(&index.unnamed);
-        for (block_type, label) in &index.broken {
+        for BrokenBlock { block_type, label } in &index.broken {
             match (SymbolKind::from_word(block_type), label) {
                 (Some(kind), Some(label)) => self.define(kind, label),
                 (Some(kind), None) => {
@@ -104,7 +105,7 @@ impl Names {
         }
 
         if root_kind == RootKind::Dialect {
-            let policies = index.policies.iter().filter_map(|(name, _)| name.as_ref());
+            let policies = index.policies.iter().filter_map(|policy| policy.name.as_ref());
             self.of_unknown_kind.extend(policies.map(|name| name.name.clone()));
         }
     }
@@ -135,9 +136,11 @@ impl Names {
 
     /// Returns all names of a kind, sorted.
     pub fn of_kind(&self, kind: SymbolKind) -> Vec<&str> {
-        let names = self.defined[kind as usize].iter();
-        let rules = self.rules.keys().filter(|_| kind == SymbolKind::Rule);
-        let mut names: Vec<&str> = names.chain(rules).map(|name| &**name).collect();
+        let mut names: Vec<&str> = self.defined[kind as usize].iter().map(|name| &**name).collect();
+        if kind == SymbolKind::Rule {
+            names.extend(self.rules.keys().map(|name| &**name));
+        }
+
         names.sort_unstable();
         names.dedup();
         names

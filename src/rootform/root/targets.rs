@@ -1,124 +1,115 @@
-//! Policies that Rootform may accept, but that can never pass: with a misspelled dialect, or with a
-//! target that selects nothing.
+//! Targets that Rootform may accept, but that select nothing.
+//!
+//! ```hcl
+//! target {
+//!   rules    = [aws.rule.subnet]
+//!   dialects = ["google"]
+//! }
+//! ```
 
-use super::file_index::{Key, SpannedName, TargetNames};
-use super::{Linked, Root};
+use super::policy_index::PolicyIndex;
+use super::{Key, Linked, Root};
 use crate::diagnostic::Diagnostic;
-use crate::messages::{contradictory_target, unlinked_reference};
+use crate::messages::contradictory_target;
 use crate::rootform::builtins;
-use crate::rootform::official_dialects::{OFFICIAL_DIALECTS, is_official};
-use crate::suggest::similar_name;
-use std::collections::BTreeSet;
 
-/// Checks whether two similar names are too close for two dialects, unlike `aks` and `aws`, or `azure`
-/// and `azuread`.
-fn is_typo(name: &str, known: &str) -> bool {
-    let letters = |name: &str| name.bytes().collect::<BTreeSet<_>>();
-    let extends = |long: &str, short| long.strip_prefix(short).is_some_and(|rest| rest.len() > 1);
-    let is_long = name.len().max(known.len()) > 4;
-    (is_long || letters(name) == letters(known)) && !extends(name, known) && !extends(known, name)
-}
-
-/// Returns the dialect in Rootform that `name` is probably meant to be: one with a similar name, or with a provider
-/// of that name, as `azure` has `azurerm`.
-fn intended_official_dialect(name: &str) -> Option<&'static str> {
-    if let Some(dialect) = OFFICIAL_DIALECTS.iter().find(|dialect| dialect.has_provider_named(name))
-    {
-        return Some(dialect.name);
-    }
-
-    let names: Vec<&str> = OFFICIAL_DIALECTS.iter().map(|dialect| dialect.name).collect();
-    similar_name(name, &names).filter(|similar| is_typo(name, similar))
-}
+/// Maximum number of rules for which a diagnostic gives a reason.
+const MAX_REASONS: usize = 3;
 
 impl Linked<'_> {
-    /// Reports a dialect that does not exist, although all are known. `quote` surrounds the name in the source.
-    pub(super) fn unknown_dialect(&self, name: &SpannedName, quote: &str) -> Diagnostic {
-        let mut known: Vec<&str> = self.dialects.keys().copied().collect();
-        known.sort_unstable();
-
-        let intended =
-            similar_name(&name.name, &known).or_else(|| intended_official_dialect(&name.name));
-        unlinked_reference::unknown_dialect(&name.as_name(), &known, intended, quote)
+    /// Reports a target whose filters let no rule through.
+    pub(super) fn check_target(&self, policy: &PolicyIndex) -> Option<Diagnostic> {
+        self.check_listed_rules(policy).or_else(|| self.check_concept(policy))
     }
 
-    /// Returns the dialect that `is_fitting` accepts, and whose name is similar to an unknown one.
-    fn similar_dialect(&self, name: &str, is_fitting: impl Fn(&Root) -> bool) -> Option<&str> {
-        let owners = self.dialects.keys().copied();
-        let fitting: Vec<&str> =
-            owners.filter(|owner| self.copies(owner).any(&is_fitting)).collect();
-        similar_name(name, &fitting).filter(|similar| is_typo(name, similar))
+    /// Reports a target if none of its `rules` passes its other filters.
+    fn check_listed_rules(&self, policy: &PolicyIndex) -> Option<Diagnostic> {
+        let span = policy.rules_span?;
+        let filters = match (&policy.concept, &policy.dialects) {
+            (Some(_), Some(_)) => "`concept` and `dialects`",
+            (Some(_), None) => "`concept`",
+            (None, Some(_)) => "`dialects`",
+            (None, None) => return None,
+        };
+
+        let mut reasons = Vec::new();
+        for rule in &policy.rules {
+            reasons.push((rule.span, self.why_excluded(rule, policy)?));
+        }
+
+        reasons.truncate(MAX_REASONS);
+        Some(contradictory_target::contradictory(span, filters, reasons))
     }
 
-    /// Reports the unknown owner of a reference, if a dialect with a similar name defines the symbol.
-    pub(super) fn misspelled_owner(&self, key: &Key) -> Option<Diagnostic> {
-        let owner = key.owner.as_ref()?;
-        let defines = |root: &Root| root.names.may_define(key.kind, &key.name.name);
-        let is_built_in = key.kind.built_in().contains(&&*key.name.name);
-        let built_in = || {
-            Some(builtins::OWNER).filter(|built_in| is_built_in && is_typo(&owner.name, built_in))
-        };
+    /// Returns why a listed rule cannot pass the other filters of its target, or `None` if it may
+    /// pass them.
+    fn why_excluded(&self, rule: &Key, policy: &PolicyIndex) -> Option<String> {
+        let owner = rule.owner()?;
+        if !policy.allows(owner) {
+            return Some(contradictory_target::other_dialect());
+        }
 
-        let similar = self
-            .similar_dialect(&owner.name, defines)
-            .or_else(built_in)
-            .or_else(|| intended_official_dialect(&owner.name))?;
-        Some(unlinked_reference::misspelled_dialect(&owner.as_name(), similar, similar))
-    }
+        let concept = policy.concept.as_ref()?;
 
-    /// Reports the unknown names in `dialects`. If other dialects may exist, a name is only reported if it is
-    /// close to a built-in one, or to one in which the target has rules.
-    pub(super) fn unknown_filters(&self, target: &TargetNames) -> impl Iterator<Item = Diagnostic> {
-        let is_unknown = |item: &&SpannedName| {
-            !self.dialects.contains_key(&*item.name) && !is_official(&item.name)
-        };
-        let is_selected = |root: &Root| {
-            let mut selectors = target.concept.iter().chain(&target.rules);
-            root.names.owner.as_ref().is_some_and(|owner| !target.allows(owner))
-                && selectors.any(|key| !root.rules_of(key).is_empty())
-        };
-
-        target.dialects.iter().flatten().filter(is_unknown).filter_map(move |item| {
-            if self.complete {
-                // Rootform's reference does not say that this fails, but the name selects nothing.
-                return Some(self.unknown_dialect(item, "\"").warning());
-            }
-
-            let similar = self.similar_dialect(&item.name, is_selected);
-            let intended = similar.or_else(|| intended_official_dialect(&item.name))?;
-            Some(unlinked_reference::misspelled_dialect(
-                &item.as_name(),
-                intended,
-                &format!("\"{intended}\""),
-            ))
-        })
+        // The rule has to lack the concept in each copy of the dialect.
+        let mut reason = None;
+        for dialect in self.copies(owner) {
+            reason = Some(dialect.why_lacks_concept(rule, concept)?);
+        }
+        reason
     }
 
     /// Reports a target without `rules` if no rule that it can select has its concept.
-    pub(super) fn empty_target(&self, target: &TargetNames) -> Option<Diagnostic> {
-        let concept =
-            target.concept.as_ref().filter(|_| target.is_valid && target.rules.is_empty())?;
-        let span = concept.span;
+    fn check_concept(&self, policy: &PolicyIndex) -> Option<Diagnostic> {
+        if !policy.has_valid_target || !policy.rules.is_empty() {
+            return None;
+        }
+
+        let concept = policy.concept.as_ref()?;
         let owner = concept.owner()?;
         let name = format!("{owner}.concept.{}", concept.name.name);
 
-        let mut owners: Vec<&str> = match &target.dialects {
+        let mut candidates: Vec<&str> = if owner == builtins::OWNER {
+            // Without a list, the dialects in Rootform have rules for each built-in concept.
+            policy.dialects.as_ref()?.iter().map(|dialect| &*dialect.name).collect()
+        } else if policy.allows(owner) {
             // Only the rules of a dialect can have its concepts.
-            _ if owner != builtins::OWNER && target.allows(owner) => vec![owner],
-            Some(_) if owner != builtins::OWNER => {
-                return Some(contradictory_target::excluded_owner(span, &name, owner));
-            }
-            Some(listed) => listed.iter().map(|item| &*item.name).collect(),
-            // The dialects in Rootform have rules for each built-in concept.
-            None => return None,
+            vec![owner]
+        } else {
+            return Some(contradictory_target::excluded_owner(concept.span, &name, owner));
         };
-        owners.sort_unstable();
+        candidates.sort_unstable();
 
-        let lacks_concept = |root: &Root| root.is_resolved() && root.rules_of(concept).is_empty();
-        let is_empty = |owner: &&str| {
-            self.dialects.contains_key(owner) && self.copies(owner).all(lacks_concept)
-        };
-        (!owners.is_empty() && owners.iter().all(is_empty))
-            .then(|| contradictory_target::unassigned(span, &name, &owners))
+        if candidates.is_empty() || candidates.iter().any(|name| self.may_assign(name, concept)) {
+            return None;
+        }
+        Some(contradictory_target::unassigned(concept.span, &name, &candidates))
+    }
+
+    /// Checks whether the dialect `owner` may have a rule with this concept.
+    fn may_assign(&self, owner: &str, concept: &Key) -> bool {
+        if !self.dialects.contains_key(owner) {
+            return true;
+        }
+        self.copies(owner).any(|root| !root.is_resolved() || !root.rules_of(concept).is_empty())
+    }
+}
+
+impl Root {
+    /// Returns which concept a rule of this dialect has in place of `wanted`, or `None` if it may have `wanted`.
+    fn why_lacks_concept(&self, rule: &Key, wanted: &Key) -> Option<String> {
+        let dialect = rule.owner()?;
+        let rule = self.rule_at(self.names.rule(&rule.name.name)?);
+        if !rule.has_concept {
+            return Some(contradictory_target::other_concept(None));
+        }
+
+        let actual = rule.concept.as_ref()?;
+        let owner = actual.owner().unwrap_or(dialect);
+        let name = &actual.name.name;
+        if wanted.owner() == Some(owner) && wanted.name.name == *name {
+            return None;
+        }
+        Some(contradictory_target::other_concept(Some(&format!("{owner}.concept.{name}"))))
     }
 }

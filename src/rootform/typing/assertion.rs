@@ -5,7 +5,7 @@
 
 use super::chain::{as_comparison, unchained};
 use super::operand::noun;
-use super::reference::{PATHS, Position, not_a_reference, symbol};
+use super::reference::{Position, check_symbol, not_a_reference, starts_path};
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, fits, form, limits};
 use crate::diagnostic::Diagnostic;
@@ -38,9 +38,9 @@ pub struct Query<'t> {
     pub symbols: Vec<Symbol<'t>>,
 }
 
-/// Type of a value.
+/// The type of a part of an assertion.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Type {
+enum AssertionType {
     Boolean,
     Number,
 }
@@ -52,49 +52,49 @@ const QUERIES: [&str; 3] = ["contexts", "relations", "contributions"];
 
 /// Reports errors in an assertion and returns what it contains.
 pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<'t> {
-    let mut found = Assertion::default();
-    let before = report.diagnostics.len();
-    let Some(size) = limits::within(parsed, CODE, report) else { return found };
-    found.size = Some(size);
+    let first_diagnostic = report.diagnostics.len();
+    let Some(size) = limits::within(parsed, CODE, report) else { return Assertion::default() };
+
     if let Some(error) = form::syntax_error(parsed, "assert") {
         report.push(error);
-        return found;
+        return Assertion { size: Some(size), ..Assertion::default() };
     }
 
     let expr = parsed.expr.unwrapped();
-    let mut typing = Typing { report, queries: Vec::new(), is_in_comparison: false };
-    if typing.value(expr) == Some(Type::Number) {
-        typing.report.push(invalid_policy::number(expr.span, "assert"));
+    let mut checker = AssertionChecker { report, queries: Vec::new(), is_in_comparison: false };
+    if checker.infer(expr) == Some(AssertionType::Number) {
+        checker.report.push(invalid_policy::number(expr.span, "assert"));
     }
-    found.queries = typing.queries;
-    found.fits = fits(&report.diagnostics[before..]);
-    found
+
+    let queries = checker.queries;
+    Assertion { size: Some(size), fits: fits(&report.diagnostics[first_diagnostic..]), queries }
 }
 
-struct Typing<'a, 'r, 't> {
+struct AssertionChecker<'a, 'r, 't> {
     report: &'a mut Report<'r>,
     queries: Vec<Query<'t>>,
     /// Whether the nearest binary operator around the current expression is a comparison.
     is_in_comparison: bool,
 }
 
-impl<'t> Typing<'_, '_, 't> {
+impl<'t> AssertionChecker<'_, '_, 't> {
     /// Returns the type of `expr`, or reports why it is invalid.
-    fn value(&mut self, expr: &Expr<'t>) -> Option<Type> {
+    fn infer(&mut self, expr: &Expr<'t>) -> Option<AssertionType> {
         let expr = expr.inside_parentheses();
+
         match &expr.kind {
-            Kind::Bool(_) => Some(Type::Boolean),
-            Kind::Integer(_) => Some(Type::Number),
-            Kind::Paren(inner) => self.value(inner),
-            Kind::Not(inner) => self.typed(inner, Type::Boolean, "!").then_some(Type::Boolean),
+            Kind::Bool(_) => Some(AssertionType::Boolean),
+            Kind::Integer(_) => Some(AssertionType::Number),
+            Kind::Paren(inner) => self.infer(inner),
+            Kind::Not(inner) => self.expect(inner, AssertionType::Boolean, "!"),
             Kind::Binary(binary) => {
-                let outer =
-                    std::mem::replace(&mut self.is_in_comparison, !binary.operator.is_logical());
-                let is_valid = self.binary(expr, binary);
-                self.is_in_comparison = outer;
-                is_valid.then_some(Type::Boolean)
+                let was_in_comparison = self.is_in_comparison;
+                self.is_in_comparison = !binary.operator.is_logical();
+                let result = self.infer_binary(expr.span, binary);
+                self.is_in_comparison = was_in_comparison;
+                result
             }
-            Kind::Call(call) => self.call(expr, call),
+            Kind::Call(call) => self.infer_call(expr.span, call),
             Kind::Rejected(_) | Kind::Wrapper(_) => {
                 self.report.push_unsupported(expr, "assert");
                 None
@@ -105,121 +105,139 @@ impl<'t> Typing<'_, '_, 't> {
             }
             Kind::Traversal(traversal) => {
                 let source = self.report.quote(expr.span);
-                let is_path = PATHS.contains(&&*traversal.root.text);
-                self.report.push(invalid_policy::traversal(expr.span, &source, is_path));
+                self.report.push(if starts_path(&traversal.root.text) {
+                    invalid_policy::path_as_value(expr.span, &source)
+                } else {
+                    invalid_policy::reference_as_value(expr.span, &source)
+                });
                 None
             }
         }
     }
 
-    /// Checks that `expr` has the type `expected`, which `operator` requires.
-    fn typed(&mut self, expr: &Expr<'t>, expected: Type, operator: &str) -> bool {
-        let Some(found) = self.value(expr) else { return false };
-        if found != expected {
-            self.report.push(match expected {
-                Type::Boolean => invalid_policy::number(expr.span, operator),
-                Type::Number => invalid_policy::boolean(expr.span, operator),
-            });
+    /// Like [`Self::infer`], for an operand that `operator` requires to have the type `expected`.
+    fn expect(
+        &mut self,
+        operand: &Expr<'t>,
+        expected: AssertionType,
+        operator: &str,
+    ) -> Option<AssertionType> {
+        let actual = self.infer(operand)?;
+        if actual == expected {
+            return Some(actual);
         }
-        found == expected
+
+        self.report.push(match actual {
+            AssertionType::Number => invalid_policy::number(operand.span, operator),
+            AssertionType::Boolean => invalid_policy::boolean(operand.span, operator),
+        });
+        None
     }
 
-    /// Checks the types of the operands.
-    fn binary(&mut self, expr: &Expr<'t>, binary: &Binary<'t>) -> bool {
-        let operator = binary.operator.as_str();
-        if binary.operator.is_logical() {
-            let left = self.typed(&binary.left, Type::Boolean, operator);
-            self.typed(&binary.right, Type::Boolean, operator) && left
-        } else if binary.operator.is_ordering() {
-            let left = match as_comparison(&binary.left) {
-                Some(inner) => self.chained(expr.span, binary, inner),
-                None => self.typed(&binary.left, Type::Number, operator),
-            };
-            self.typed(&binary.right, Type::Number, operator) && left
+    /// Checks both operands of the operation at `span`, even if the first is invalid.
+    fn infer_binary(&mut self, span: Span, binary: &Binary<'t>) -> Option<AssertionType> {
+        let Binary { left, operator, right, .. } = binary;
+        let symbol = operator.as_str();
+
+        let left_type = if operator.is_logical() {
+            self.expect(left, AssertionType::Boolean, symbol)
+        } else if !operator.is_ordering() {
+            self.infer(left)
+        } else if let Some(inner) = as_comparison(left) {
+            self.report_chain(span, binary, inner);
+            None
         } else {
-            let left = self.value(&binary.left);
-            let right = self.value(&binary.right);
-            let (Some(left), Some(right)) = (left, right) else { return false };
-            if left != right {
-                let span = binary.left.span.to(binary.right.span);
-                self.report.push(invalid_policy::different_types(span));
-            }
-            left == right
-        }
-    }
-
-    /// Reports `a < x < b` at `whole`, where `inner` is the left side of `outer`. Returns `false`, as
-    /// the left side is not a number.
-    fn chained(&mut self, whole: Span, outer: &Binary<'t>, inner: &Binary<'t>) -> bool {
-        if self.value(&outer.left).is_some() {
-            let edit = Edit::replace(whole, unchained(outer, inner, self.report));
-            let diagnostic = unresolved_predicate::chained(outer.left.span, Some(edit));
-            self.report.push(diagnostic.under(invalid_policy::NAME, CODE));
-        }
-        false
-    }
-
-    fn call(&mut self, expr: &Expr<'t>, call: &Call<'t>) -> Option<Type> {
-        let name = &*call.name.text;
-        let result = match name {
-            "exists" => Type::Boolean,
-            "length" => Type::Number,
-            _ if QUERIES.contains(&name) => {
-                let source = self.report.quote(expr.span);
-                // A query that is compared with a number needs `length()`.
-                let edits =
-                    (!self.is_in_comparison).then(|| Edit::around(expr.span, "exists(", ")"));
-                self.report.push(
-                    invalid_policy::bare_query(expr.span, name, &source).fix_from_help(edits),
-                );
-                return None;
-            }
-            _ => {
-                self.unknown_function(call);
-                return None;
-            }
+            self.expect(left, AssertionType::Number, symbol)
         };
 
-        if self.expanded(call) {
-            return Some(result);
+        let right_type = if operator.is_logical() {
+            self.expect(right, AssertionType::Boolean, symbol)
+        } else if operator.is_ordering() {
+            self.expect(right, AssertionType::Number, symbol)
+        } else {
+            self.infer(right)
+        };
+
+        // exists(facts) == 1
+        if left_type? != right_type? {
+            self.report.push(invalid_policy::different_types(left.span.to(right.span)));
+            return None;
         }
-        let [argument] = call.arguments.as_slice() else {
-            let count = call.arguments.len();
-            self.report.push(invalid_policy::arguments(expr.span, name, "one query", count));
-            return Some(result);
-        };
-        self.query(name, argument);
-        Some(result)
+        Some(AssertionType::Boolean)
     }
 
-    fn unknown_function(&mut self, call: &Call) {
-        self.report.push(invalid_policy::unknown_function(&call.name, &FUNCTIONS));
-    }
-
-    /// Reports a `...` after the last argument. Returns whether there is one.
-    fn expanded(&mut self, call: &Call) -> bool {
-        let Some(span) = call.expanded else { return false };
-        self.report.push(invalid_policy::expanded(span, &call.name.text));
-        true
-    }
-
-    /// Checks the argument of `exists` or `length`, which must be a query.
-    fn query(&mut self, function: &str, expr: &Expr<'t>) {
-        let call = match &expr.kind {
-            Kind::Call(call) if QUERIES.contains(&&*call.name.text) => call,
-            Kind::Call(call) if !FUNCTIONS.contains(&&*call.name.text) => {
-                return self.unknown_function(call);
-            }
-            Kind::Rejected(_) | Kind::Wrapper(_) => {
-                return self.report.push_unsupported(expr, "assert");
-            }
-            _ => return self.not_a_query(function, expr),
-        };
-        if self.expanded(call) {
+    /// Reports `a < x < b` at `span`, where `inner` is the left side of `outer`.
+    fn report_chain(&mut self, span: Span, outer: &Binary<'t>, inner: &Binary<'t>) {
+        // A mistake in `a < x` is reported first.
+        if self.infer(&outer.left).is_none() {
             return;
         }
 
-        let (positions, needs): (&[Position], _) = match &*call.name.text {
+        let edit = Edit::replace(span, unchained(outer, inner, self.report));
+        let diagnostic = unresolved_predicate::chained(outer.left.span, Some(edit));
+        self.report.push(diagnostic.under(invalid_policy::NAME, CODE));
+    }
+
+    fn infer_call(&mut self, span: Span, call: &Call<'t>) -> Option<AssertionType> {
+        let function = &*call.name.text;
+        let result = match function {
+            "exists" => AssertionType::Boolean,
+            "length" => AssertionType::Number,
+            _ if is_query(call) => {
+                self.report_bare_query(span, function);
+                return None;
+            }
+            _ => {
+                self.report.push(invalid_policy::unknown_function(&call.name, &FUNCTIONS));
+                return None;
+            }
+        };
+
+        if let Some(ellipsis) = call.expanded {
+            self.report.push(invalid_policy::expanded(ellipsis, function));
+        } else if let [argument] = call.arguments.as_slice() {
+            self.check_argument(function, argument);
+        } else {
+            let count = call.arguments.len();
+            self.report.push(invalid_policy::arguments(span, function, "one query", count));
+        }
+        Some(result)
+    }
+
+    /// Reports a query that is not inside of `exists` or `length`.
+    fn report_bare_query(&mut self, span: Span, query: &str) {
+        let mut diagnostic = invalid_policy::bare_query(span, query, &self.report.quote(span));
+
+        // A query that is compared with a number needs `length()` instead.
+        if !self.is_in_comparison {
+            diagnostic = diagnostic.fix_from_help(Some(Edit::around(span, "exists(", ")")));
+        }
+        self.report.push(diagnostic);
+    }
+
+    /// Checks the argument of `exists` or `length`, which must be a query.
+    fn check_argument(&mut self, function: &str, argument: &Expr<'t>) {
+        match &argument.kind {
+            Kind::Call(call) if is_query(call) => self.check_query(argument.span, call),
+            Kind::Call(call) if !FUNCTIONS.contains(&&*call.name.text) => {
+                self.report.push(invalid_policy::unknown_function(&call.name, &FUNCTIONS));
+            }
+            Kind::Rejected(_) | Kind::Wrapper(_) => {
+                self.report.push_unsupported(argument, "assert");
+            }
+            _ => self.report.push(self.not_a_query(function, argument)),
+        }
+    }
+
+    /// Checks and records a call such as `contexts(rf.context.network, aws.concept.vpc)`.
+    fn check_query(&mut self, span: Span, call: &Call<'t>) {
+        let query = &*call.name.text;
+        if let Some(ellipsis) = call.expanded {
+            self.report.push(invalid_policy::expanded(ellipsis, query));
+            return;
+        }
+
+        let (positions, description): (&[Position], _) = match query {
             "contexts" => (
                 &[Position::Contexts, Position::Subject],
                 "a context, optionally followed by a concept or a rule",
@@ -230,67 +248,76 @@ impl<'t> Typing<'_, '_, 't> {
             ),
             _ => (&[Position::Subject], "one concept or rule"),
         };
+
         let count = call.arguments.len();
         if count == 0 || count > positions.len() {
-            let name = &call.name.text;
-            self.report.push(invalid_policy::arguments(expr.span, name, needs, count));
+            self.report.push(invalid_policy::arguments(span, query, description, count));
             return;
         }
 
         let mut symbols = Vec::new();
-        for (argument, position) in call.arguments.iter().zip(positions) {
-            symbols.extend(self.symbol(argument, *position));
+        for (argument, &position) in call.arguments.iter().zip(positions) {
+            symbols.extend(self.check_reference(argument, position));
         }
-        self.queries.push(Query { span: expr.span, symbols });
+        self.queries.push(Query { span, symbols });
     }
 
-    /// Reports an argument of `exists` or `length` that is not a query.
-    fn not_a_query(&mut self, function: &str, expr: &Expr) {
-        let bare = expr.inside_parentheses();
-        let source = self.report.quote(bare.span);
-        self.report.push(match &bare.kind {
-            Kind::Call(call) if QUERIES.contains(&&*call.name.text) => self.parentheses(expr),
-            Kind::Traversal(traversal) => {
-                let query = query_for(traversal).map(|query| (query, &*source));
-                let edits =
-                    query.map(|(query, _)| Edit::around(bare.span, format!("{query}("), ")"));
-                invalid_policy::not_a_query(expr.span, function, &format!("`{source}`"), query)
-                    .fix_from_help(edits)
-            }
-            Kind::Call(call) => {
-                let found = format!("`{}(…)`", call.name.text);
-                invalid_policy::not_a_query(expr.span, function, &found, None)
-            }
-            _ => invalid_policy::not_a_query(expr.span, function, &noun(expr), None),
-        });
-    }
-
-    /// Returns the diagnostic for an argument in parentheses.
-    fn parentheses(&self, argument: &Expr) -> Diagnostic {
-        let (pairs, _) = parentheses(argument);
-        let removals =
-            pairs.into_iter().flat_map(|pair| without_parentheses(self.report.text, pair));
-        invalid_policy::parentheses(argument.span).fix_from_help(Some(removals.collect::<Vec<_>>()))
-    }
-
-    fn symbol(&mut self, argument: &Expr<'t>, position: Position) -> Option<Symbol<'t>> {
+    /// Returns the symbol in an argument of a query, or reports why the argument is invalid.
+    fn check_reference(&mut self, argument: &Expr<'t>, position: Position) -> Option<Symbol<'t>> {
         match &argument.kind {
-            Kind::Traversal(traversal) => symbol(argument, traversal, position, self.report),
+            Kind::Traversal(traversal) => {
+                return check_symbol(argument.span, traversal, position, self.report);
+            }
             Kind::Rejected(_) | Kind::Wrapper(_) => {
                 self.report.push_unsupported(argument, "assert");
-                None
             }
-            Kind::Paren(_) => {
-                self.report.push(self.parentheses(argument));
-                None
-            }
+            Kind::Paren(_) => self.report.push(self.parenthesized_argument(argument)),
             _ => {
                 let diagnostic = not_a_reference(argument, position, self.report);
                 self.report.push(diagnostic.under(invalid_policy::NAME, CODE));
-                None
             }
         }
+        None
     }
+
+    /// Returns the diagnostic for an argument of `exists` or `length` that is not a query.
+    fn not_a_query(&self, function: &str, argument: &Expr) -> Diagnostic {
+        let inner = argument.inside_parentheses();
+
+        let description = match &inner.kind {
+            // exists((contexts(rf.context.network)))
+            Kind::Call(call) if is_query(call) => return self.parenthesized_argument(argument),
+            Kind::Call(call) => format!("`{}(…)`", call.name.text),
+            Kind::Traversal(traversal) => {
+                let source = self.report.quote(inner.span);
+
+                // exists(rf.context.network)
+                if let Some(query) = query_for(traversal) {
+                    let edits = Edit::around(inner.span, format!("{query}("), ")");
+                    return invalid_policy::missing_query(argument.span, function, query, &source)
+                        .fix_from_help(Some(edits));
+                }
+                format!("`{source}`")
+            }
+            _ => noun(argument),
+        };
+
+        invalid_policy::not_a_query(argument.span, function, &description)
+    }
+
+    /// Returns the diagnostic for an argument in parentheses.
+    fn parenthesized_argument(&self, argument: &Expr) -> Diagnostic {
+        let (pairs, _) = parentheses(argument);
+        let removals: Vec<Edit> = pairs
+            .into_iter()
+            .flat_map(|pair| without_parentheses(self.report.text, pair))
+            .collect();
+        invalid_policy::parentheses(argument.span).fix_from_help(Some(removals))
+    }
+}
+
+fn is_query(call: &Call) -> bool {
+    QUERIES.contains(&&*call.name.text)
 }
 
 /// Returns the query function for the kind of symbol that a reference refers to.

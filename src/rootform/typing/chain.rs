@@ -7,16 +7,16 @@ use crate::rootform::expression::{Binary, Expr, Kind};
 /// Returns the two comparisons that were probably intended, joined by `&&`. The left side of
 /// `outer` is the comparison `inner`. Literals are moved to the right side.
 pub(super) fn unchained(outer: &Binary, inner: &Binary, report: &Report) -> String {
-    let source = |expr: &Expr| report.source(expr.span);
-    let a = source(&inner.left);
-    let x = source(&inner.right);
-    let b = source(&outer.right);
-    let first = if matches!(inner.left.kind, Kind::Traversal(_) | Kind::Call(_)) {
-        format!("{a} {} {x}", inner.operator.as_str())
+    let left = report.source(inner.left.span);
+    let middle = report.source(inner.right.span);
+    let right = report.source(outer.right.span);
+
+    let first_comparison = if matches!(inner.left.kind, Kind::Traversal(_) | Kind::Call(_)) {
+        format!("{left} {} {middle}", inner.operator.as_str())
     } else {
-        format!("{x} {} {a}", inner.operator.mirrored().as_str())
+        format!("{middle} {} {left}", inner.operator.mirrored().as_str())
     };
-    format!("{first} && {x} {} {b}", outer.operator.as_str())
+    format!("{first_comparison} && {middle} {} {right}", outer.operator.as_str())
 }
 
 /// Returns `expr` if it is a comparison without parentheses.

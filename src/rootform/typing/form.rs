@@ -61,21 +61,23 @@ pub(super) fn syntax_error(parsed: &ParsedExpr, attribute: &str) -> Option<Diagn
     Some(malformed(parsed.expr.span, attribute, &error.message))
 }
 
-impl Report<'_> {
+impl<'a> Report<'a> {
     /// Reports a rejected form or a wrapper, which `attribute` cannot contain.
     pub(super) fn push_unsupported(&mut self, expr: &Expr, attribute: &str) {
         let form = if let Kind::Rejected(form) = expr.kind { form } else { Form::Template };
-        let diagnostic = self.unreadable(form, expr.span, attribute).unwrap_or_else(|| {
-            let diagnostic = unsupported(expr.span, attribute, noun(form), help(form));
-            diagnostic.fix_if_any(self.string_index(form, expr.span))
-        });
-        self.push(diagnostic);
+        if let Some(diagnostic) = self.unreadable(form, expr.span, attribute) {
+            self.push(diagnostic);
+            return;
+        }
+
+        let fix = self.index_as_attribute(form, expr.span).map(|index| index.fix());
+        self.push(unsupported(expr.span, attribute, noun(form), help(form)).fix_if_any(fix));
     }
 
     /// Returns the diagnostic for a JSON string that does not contain exactly one valid expression, or
     /// `None` for other forms.
     pub(super) fn unreadable(&self, form: Form, span: Span, attribute: &str) -> Option<Diagnostic> {
-        let found = match form {
+        let mistake = match form {
             Form::NotWrapped(WrapperFault::Plain) => {
                 let source = self.source(span);
                 let text = source.get(1..source.len().saturating_sub(1)).unwrap_or_default();
@@ -91,25 +93,45 @@ impl Report<'_> {
             }
             _ => return None,
         };
-        Some(not_wrapped(span, attribute, found))
+        Some(not_wrapped(span, attribute, mistake))
     }
 
-    /// Returns the diagnostic for a string index in a reference or path, which `fix` replaces with
-    /// the name of an attribute.
-    pub(super) fn replaced_index(&self, span: Span, fix: Fix) -> Diagnostic {
-        let name = fix.edits.first().map_or("", |edit| &edit.text);
-        mismatch(span, &format!("`{name}`"), &format!("`{}`", self.quote(span))).fix(fix)
-    }
+    /// Returns the string index at `span`, if it can be written as an attribute.
+    pub(super) fn index_as_attribute(&self, form: Form, span: Span) -> Option<StringIndex<'a>> {
+        if form != Form::StringIndex {
+            return None;
+        }
 
-    /// Returns the fix that replaces `["key"]` with `.key`, if the key can be the name of an
-    /// attribute.
-    pub(super) fn string_index(&self, form: Form, span: Span) -> Option<Fix> {
+        // In JSON, the quotes are escaped.
         let source = self.source(span);
-        let plain = source.strip_prefix("[\"").and_then(|rest| rest.strip_suffix("\"]"));
-        let escaped = || source.strip_prefix("[\\\"")?.strip_suffix("\\\"]");
-        let key = plain.or_else(escaped)?;
-        (form == Form::StringIndex && attribute_fault(key).is_none()).then(|| {
-            Fix::risky(format!("write `.{key}`"), [Edit::replace(span, format!(".{key}"))])
-        })
+        let key = strip_around(source, "[\"", "\"]")
+            .or_else(|| strip_around(source, "[\\\"", "\\\"]"))?;
+        if attribute_fault(key).is_some() {
+            return None;
+        }
+        Some(StringIndex { span, key })
     }
+}
+
+/// An index such as `["name"]`, which Rootform only accepts as `.name`.
+pub(super) struct StringIndex<'a> {
+    pub(super) span: Span,
+    pub(super) key: &'a str,
+}
+
+impl StringIndex<'_> {
+    /// Returns the diagnostic for the index in a reference or a path.
+    pub(super) fn diagnostic(&self, report: &Report) -> Diagnostic {
+        let expected = format!("`.{}`", self.key);
+        mismatch(self.span, &expected, &format!("`{}`", report.quote(self.span))).fix(self.fix())
+    }
+
+    fn fix(&self) -> Fix {
+        let attribute = format!(".{}", self.key);
+        Fix::risky(format!("write `{attribute}`"), [Edit::replace(self.span, attribute)])
+    }
+}
+
+fn strip_around<'t>(text: &'t str, prefix: &str, suffix: &str) -> Option<&'t str> {
+    text.strip_prefix(prefix)?.strip_suffix(suffix)
 }

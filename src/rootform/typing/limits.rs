@@ -21,7 +21,7 @@ pub const MAX_NODES: usize = 1024;
 pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> Option<Size> {
     let expr = parsed.expr.unwrapped();
     let size = size(expr);
-    let (measure, max, found) = match expr.kind {
+    let (measure, max, actual) = match expr.kind {
         Kind::Rejected(Form::TooLong) => (Measure::Bytes, MAX_BYTES, Some(parsed.bytes)),
         Kind::Rejected(Form::TooDeep) => (Measure::Depth, MAX_DEPTH, None),
         _ if size.nodes > MAX_NODES => (Measure::Nodes, MAX_NODES, Some(size.nodes)),
@@ -29,18 +29,26 @@ pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> O
         _ => return Some(size),
     };
 
-    let diagnostic = limit_exceeded::expression(expr.span, measure, max, found, code);
-    let is_deep_condition =
-        measure == Measure::Depth && found.is_some() && code != invalid_reference::CODE;
-    let fix =
-        is_deep_condition.then(|| regrouping(report.text, parsed, |depth| depth <= MAX_DEPTH));
-    report.push(diagnostic.fix_if_any(fix.flatten()));
+    let mut diagnostic = limit_exceeded::expression(expr.span, measure, max, actual, code);
+
+    // Parentheses can make a long chain of conditions flat enough, but not a reference.
+    let is_condition = code != invalid_reference::CODE;
+    if is_condition && measure == Measure::Depth && actual.is_some() {
+        let fix = regrouping(report.text, parsed, |depth| depth <= MAX_DEPTH);
+        diagnostic = diagnostic.fix_if_any(fix);
+    }
+
+    report.push(diagnostic);
     None
 }
 
-/// Returns the diagnostic for a name in a reference or traversal that is too long.
-pub(super) fn name(name: &Name) -> Option<Diagnostic> {
-    let limit = Limit { what: "a name", unit: "bytes", max: MAX_NAME };
+/// Reports a name in a reference or a path that is too long.
+pub(super) fn check_name_length(name: &Name) -> Option<Diagnostic> {
     let length = name.text.len();
-    (length > MAX_NAME).then(|| exceeded(name.span, &limit, Some(length), invalid_reference::CODE))
+    if length <= MAX_NAME {
+        return None;
+    }
+
+    let limit = Limit { what: "a name", unit: "bytes", max: MAX_NAME };
+    Some(exceeded(name.span, &limit, Some(length), invalid_reference::CODE))
 }

@@ -12,6 +12,7 @@ mod operand;
 mod path;
 mod predicate;
 mod reference;
+mod reference_mistakes;
 mod statics;
 mod symbol;
 #[cfg(test)]
@@ -19,6 +20,7 @@ mod tests;
 
 pub use assertion::{Assertion, Query, assertion};
 pub use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES, within};
+pub(crate) use path::PATH_ROOTS;
 pub use path::{Path, PathPosition, path};
 pub use predicate::predicate;
 pub use reference::{Position, reference};
@@ -43,8 +45,9 @@ impl<'a> Report<'a> {
     /// Adds a diagnostic. If its fix would delete a comment, the fix is replaced by a description.
     #[cold]
     pub fn push(&mut self, mut diagnostic: Diagnostic) {
-        let loses = |edit: &Edit| comments(self.source(edit.span)) != comments(&edit.text);
-        if diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(loses) {
+        let changes_comments =
+            |edit: &Edit| comments(self.source(edit.span)) != comments(&edit.text);
+        if diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(changes_comments) {
             diagnostic.fix_in_words();
         }
         self.diagnostics.push(diagnostic);
@@ -63,11 +66,16 @@ impl<'a> Report<'a> {
 
 /// Returns the comments in `source`, concatenated.
 fn comments(source: &str) -> String {
+    // This only saves the work of the lexer.
     if !source.contains(['#', '/']) {
         return String::new();
     }
-    let tokens = lex(source).into_iter().filter(|token| token.kind.is_comment());
-    tokens.map(|token| token.text(source).trim_end()).collect()
+
+    lex(source)
+        .into_iter()
+        .filter(|token| token.kind.is_comment())
+        .map(|token| token.text(source).trim_end())
+        .collect()
 }
 
 /// Checks whether Rootform accepts the source of these diagnostics. Only diagnostics for errors

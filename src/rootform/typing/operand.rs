@@ -1,6 +1,6 @@
 //! Names of expressions for messages.
 
-use super::form;
+use super::{PATH_ROOTS, form};
 use crate::rootform::expression::{Expr, Kind};
 
 /// Returns the name of an expression, as in "found a number".
@@ -11,10 +11,10 @@ pub(super) fn noun(expr: &Expr) -> String {
         Kind::Bool(_) => "a boolean".to_owned(),
         Kind::Integer(_) => "a number".to_owned(),
         Kind::Traversal(traversal) if traversal.steps.is_empty() => "a name".to_owned(),
-        Kind::Traversal(traversal) => match &*traversal.root.text {
-            "source" | "provider" | "target" | "member" => "a traversal".to_owned(),
-            _ => "a reference".to_owned(),
-        },
+        Kind::Traversal(traversal) if PATH_ROOTS.contains(&&*traversal.root.text) => {
+            "a traversal".to_owned()
+        }
+        Kind::Traversal(_) => "a reference".to_owned(),
         Kind::Not(_) => "a negation".to_owned(),
         Kind::Binary(binary) if binary.operator.is_logical() => {
             format!("an expression with `{}`", binary.operator.as_str())

@@ -5,12 +5,15 @@ use super::{Report, form, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_composition;
-use crate::messages::invalid_reference::{self, CODE, mismatch, misspelled, short_path};
+use crate::messages::invalid_reference::{self, CODE, mismatch, short_path};
 use crate::rootform::expression::{Expr, Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal};
 use crate::rootform::value::{attribute_fault, attribute_path_fault};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::listed;
+
+/// The names that a path can start with, in any position.
+pub(crate) const PATH_ROOTS: [&str; 4] = ["source", "provider", "target", "member"];
 
 /// Position of a path.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -95,158 +98,177 @@ pub fn path<'t>(
     }
 
     let expr = parsed.expr.bare();
-    if let Kind::Traversal(Traversal { root, .. }) = &expr.kind {
-        let (member, rest) = path_of(expr, position, report)?;
-        let mut steps = String::with_capacity(expr.span.len());
-        Step::write_all(rest, &mut steps);
-        return Some(Path { span: expr.span, root: root.clone(), member: member.cloned(), steps });
+    let Kind::Traversal(traversal) = &expr.kind else {
+        report.push(not_a_path(expr, position, report));
+        return None;
+    };
+
+    let PathParts { member, steps } = check_path(expr.span, traversal, position, report)?;
+    let mut written_steps = String::with_capacity(expr.span.len());
+    Step::write_all(steps, &mut written_steps);
+
+    Some(Path {
+        span: expr.span,
+        root: traversal.root.clone(),
+        member: member.cloned(),
+        steps: written_steps,
+    })
+}
+
+/// What follows the first name of a valid path.
+pub(super) struct PathParts<'e, 't> {
+    /// `proxy` in `member.proxy.id`.
+    member: Option<&'e Name<'t>>,
+    steps: &'e [Step<'t>],
+}
+
+/// Like [`path`], for the traversal at `span`.
+pub(super) fn check_path<'e, 't>(
+    span: Span,
+    traversal: &'e Traversal<'t>,
+    position: PathPosition,
+    report: &mut Report,
+) -> Option<PathParts<'e, 't>> {
+    let root = &traversal.root;
+    if !position.roots().contains(&&*root.text) {
+        let mut diagnostic = wrong_root(traversal, position);
+        if position == PathPosition::Member {
+            diagnostic = diagnostic.under(invalid_composition::NAME, invalid_composition::CODE);
+        }
+        report.push(diagnostic);
+        return None;
     }
 
-    report.push(not_a_path(expr, position, report));
-    None
+    let mut parts = PathParts { member: None, steps: &traversal.steps };
+    if root.text == "member" {
+        let [Step { kind: StepKind::Attribute(name), .. }, steps @ ..] = parts.steps else {
+            report.push(short_path(span, "member", "member name", "member.name.id"));
+            return None;
+        };
+        parts = PathParts { member: Some(name), steps };
+    }
+
+    if parts.steps.is_empty() {
+        let source = report.quote(span);
+        report.push(short_path(span, &source, "attribute", &format!("{source}.name")));
+        return None;
+    }
+    if let Some(diagnostic) = check_steps(parts.steps) {
+        report.push(diagnostic);
+        return None;
+    }
+
+    Some(parts)
+}
+
+/// Returns the name that a path should start with, if its first name is misspelled and the rest is valid.
+pub(super) fn corrected_root(
+    traversal: &Traversal,
+    position: PathPosition,
+) -> Option<&'static str> {
+    let root = similar_name(&traversal.root.text, position.roots())?;
+
+    // `member` is followed by the name of a member.
+    let min_steps = if root == "member" { 2 } else { 1 };
+    if traversal.steps.len() < min_steps || check_steps(&traversal.steps).is_some() {
+        return None;
+    }
+    Some(root)
 }
 
 /// Returns the diagnostic for an expression that is not a traversal.
 fn not_a_path(expr: &Expr, position: PathPosition, report: &Report) -> Diagnostic {
-    let mut diagnostic = mismatch(expr.span, &position.expected(), &noun(expr));
+    let diagnostic = mismatch(expr.span, &position.expected(), &noun(expr));
+
     match &expr.kind {
         Kind::Rejected(form) => {
             if let Some(unreadable) = report.unreadable(*form, expr.span, position.attribute()) {
-                diagnostic = unreadable.under(invalid_reference::NAME, CODE);
-            } else if let Some(fix) = report.string_index(*form, expr.span) {
-                diagnostic = report.replaced_index(expr.span, fix);
+                unreadable.under(invalid_reference::NAME, CODE)
+            } else if let Some(index) = report.index_as_attribute(*form, expr.span) {
+                index.diagnostic(report)
             } else if position == PathPosition::By && *form == Form::Tuple {
-                diagnostic = diagnostic.help("write a JSON array with one path in each string");
+                // "by": "${[target.id, target.arn]}"
+                diagnostic.help("write a JSON array with one path in each string")
             } else if form.is_in_path() {
-                diagnostic = diagnostic.help(form::help(*form));
+                diagnostic.help(form::help(*form))
+            } else {
+                diagnostic
             }
         }
+        // via = "source.id"
         Kind::String(text) if is_path(text, position) => {
-            diagnostic = diagnostic.fix(Fix::unquote(expr.span, text));
+            diagnostic.fix(Fix::unquote(expr.span, text))
         }
         Kind::String(text) if text.starts_with(position.roots()[0]) => {
-            diagnostic = diagnostic.help("remove the quotes");
+            diagnostic.help("remove the quotes")
         }
-        _ => {}
+        _ => diagnostic,
     }
-    diagnostic
 }
 
 /// Checks whether the content of a string is a valid path.
 fn is_path(text: &str, position: PathPosition) -> bool {
-    let is_path_from = |(root, steps): (&str, &str)| {
-        position.roots().contains(&root) && attribute_path_fault(steps).is_none()
-    };
-    text.split_once('.').is_some_and(is_path_from)
-}
-
-/// Like [`path`], for an expression that is a traversal. Returns its member and its other steps.
-pub(super) fn path_of<'e, 't>(
-    expr: &'e Expr<'t>,
-    position: PathPosition,
-    report: &mut Report,
-) -> Option<(Option<&'e Name<'t>>, &'e [Step<'t>])> {
-    let traversal = expr.as_traversal()?;
-    let root = &traversal.root;
-    if !position.roots().contains(&&*root.text) {
-        let diagnostic = other_root(traversal, position, report);
-        report.push(if position == PathPosition::Member {
-            diagnostic.under(invalid_composition::NAME, invalid_composition::CODE)
-        } else {
-            diagnostic
-        });
-        return None;
-    }
-
-    let mut steps = traversal.steps.as_slice();
-    let mut member = None;
-    if root.text == "member" {
-        let Some((Step { kind: StepKind::Attribute(name), .. }, rest)) = steps.split_first() else {
-            let example = "member.name.id";
-            report.push(short_path(expr.span, "member", "member name", example));
-            return None;
-        };
-        member = Some(name);
-        steps = rest;
-    }
-
-    if steps.is_empty() {
-        let source = report.quote(expr.span);
-        report.push(short_path(expr.span, &source, "attribute", &format!("{source}.name")));
-        return None;
-    }
-    check_steps(steps, report)?;
-    Some((member, steps))
+    let Some((root, steps)) = text.split_once('.') else { return false };
+    position.roots().contains(&root) && attribute_path_fault(steps).is_none()
 }
 
 /// Returns the diagnostic for a path with an invalid first name.
-fn other_root(traversal: &Traversal, position: PathPosition, report: &Report) -> Diagnostic {
+fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
     let root = &traversal.root;
-    if let Some(suggestion) = similar_name(&root.text, position.roots()) {
-        // Only offer the fix if the rest of the path is valid.
-        let mut others = Vec::new();
-        let mut rest = Report { text: report.text, diagnostics: &mut others };
-        let is_rest_valid = traversal.steps.len() > usize::from(suggestion == "member")
-            && check_steps(&traversal.steps, &mut rest).is_some();
-        return misspelled(root, position.roots(), suggestion, is_rest_valid);
+    let roots = position.roots();
+
+    if let Some(correction) = corrected_root(traversal, position) {
+        return invalid_reference::misspelled(root, roots, correction);
+    }
+    if let Some(suggestion) = similar_name(&root.text, roots) {
+        return invalid_reference::misspelled_and_invalid(root, roots, suggestion);
     }
 
-    let expected = listed(position.roots(), "or");
-    let diagnostic = mismatch(root.span, &expected, &format!("`{}`", root.text));
+    let diagnostic = mismatch(root.span, &listed(roots, "or"), &format!("`{}`", root.text));
     match position.help(&root.text) {
         Some(help) => diagnostic.help(help),
         None => diagnostic,
     }
 }
 
-/// Reports the first invalid step, and returns `None` if there is one.
-fn check_steps(steps: &[Step], report: &mut Report) -> Option<()> {
-    for step in steps {
-        match &step.kind {
-            StepKind::Attribute(name) => {
-                if let Some(diagnostic) = attribute(name) {
-                    report.push(diagnostic);
-                    return None;
-                }
-            }
-            StepKind::Index(_) => {}
-            StepKind::LegacyIndex(_) => {
-                legacy_indexes(steps, report);
-                return None;
-            }
-        }
-    }
-    Some(())
+/// Reports the first invalid step.
+fn check_steps(steps: &[Step]) -> Option<Diagnostic> {
+    steps.iter().find_map(|step| match &step.kind {
+        StepKind::Attribute(name) => check_attribute_name(name),
+        StepKind::Index(_) => None,
+        StepKind::LegacyIndex(index) => Some(legacy_index(step.span, *index, steps)),
+    })
 }
 
-fn attribute(name: &Name) -> Option<Diagnostic> {
-    if let Some(diagnostic) = limits::name(name) {
+fn check_attribute_name(name: &Name) -> Option<Diagnostic> {
+    if let Some(diagnostic) = limits::check_name_length(name) {
         return Some(diagnostic);
     }
     let reason = attribute_fault(&name.text)?;
-    let valid = name.text.replace('-', "_");
-    let valid = attribute_fault(&valid).is_none().then_some(&*valid);
-    Some(invalid_reference::attribute_name(name, reason, valid))
+
+    let with_underscores = name.text.replace('-', "_");
+    let suggestion = Some(&*with_underscores).filter(|name| attribute_fault(name).is_none());
+    Some(invalid_reference::attribute_name(name, reason, suggestion))
 }
 
-/// Reports all legacy indexes (`.0`) of a traversal in one diagnostic.
-fn legacy_indexes(steps: &[Step], report: &mut Report) {
-    let legacy = |step: &Step| match step.kind {
-        StepKind::LegacyIndex(index) => Some((step.span, index)),
-        _ => None,
-    };
-    let found: Vec<_> = steps.iter().filter_map(legacy).collect();
-    let Some(&(span, index)) = found.first() else { return };
+/// Reports the first index such as `.0` among the `steps` of a path. The fix replaces all of them.
+fn legacy_index(span: Span, index: i64, steps: &[Step]) -> Diagnostic {
+    let mut edits = Vec::new();
+    let mut has_invalid_name = false;
 
-    let edit = |(span, index): &(Span, i64)| Edit::replace(*span, format!("[{index}]"));
-    let edits = found.iter().map(edit).collect();
+    for step in steps {
+        match &step.kind {
+            StepKind::LegacyIndex(index) => {
+                edits.push(Edit::replace(step.span, format!("[{index}]")));
+            }
+            StepKind::Attribute(name) => has_invalid_name |= check_attribute_name(name).is_some(),
+            StepKind::Index(_) => {}
+        }
+    }
+
     let mut diagnostic = invalid_reference::legacy_index(span, index, edits);
-
-    // Only offer the fix if the other steps are valid.
-    let is_invalid =
-        |step: &Step| matches!(&step.kind, StepKind::Attribute(name) if attribute(name).is_some());
-    if steps.iter().any(is_invalid) {
+    if has_invalid_name {
         diagnostic.fix_in_words();
     }
-    report.push(diagnostic);
+    diagnostic
 }

@@ -1,15 +1,19 @@
-//! Conditions of `where`.
+//! Conditions of `where`: comparisons of paths and literals, joined by `&&`, `||` and `!`.
+//!
+//! ```hcl
+//! where = source.tier == "web" && !(source.replicas > 1)
+//! ```
 
 use super::assertion::FUNCTIONS;
 use super::chain::{as_comparison, unchained};
 use super::operand::noun;
-use super::path::{PathPosition, path_of};
+use super::path::{PathPosition, check_path, corrected_root};
 use super::{Report, fits, form, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_expression::{self, CODE};
 use crate::messages::unresolved_predicate;
-use crate::rootform::expression::{Binary, Expr, Kind, Operator, ParsedExpr, Size};
+use crate::rootform::expression::{Binary, Expr, Kind, Operator, ParsedExpr, Size, Traversal};
 use crate::span::Span;
 
 /// Reports errors in a condition. Returns its size if it is within the limits, and whether Rootform
@@ -21,200 +25,244 @@ pub fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Size>, boo
         return (Some(size), false);
     }
 
-    let before = report.diagnostics.len();
-    Predicate { report }.test(parsed.expr.unwrapped());
-    (Some(size), fits(&report.diagnostics[before..]))
+    let first_diagnostic = report.diagnostics.len();
+    PredicateChecker { report }.check_condition(parsed.expr.unwrapped());
+    (Some(size), fits(&report.diagnostics[first_diagnostic..]))
 }
 
-struct Predicate<'a, 'r> {
+struct PredicateChecker<'a, 'r> {
     report: &'a mut Report<'r>,
 }
 
-impl Predicate<'_, '_> {
+impl PredicateChecker<'_, '_> {
     /// Checks an expression that must be a condition.
-    fn test(&mut self, expr: &Expr) {
+    fn check_condition(&mut self, expr: &Expr) {
         let expr = expr.inside_parentheses();
+
         match &expr.kind {
             Kind::Bool(_) => {}
-            Kind::Paren(inner) => self.test(inner),
-            Kind::Not(_) => {
-                let (negated, inner) = without_negations(expr);
-                if matches!(inner.kind, Kind::Traversal(_)) {
-                    self.bare(expr.span, inner, !negated);
+            Kind::Paren(inner) => self.check_condition(inner),
+            Kind::Not(_) | Kind::Traversal(_) => {
+                let negation = Negation::of(expr);
+                if let Kind::Traversal(traversal) = &negation.operand.kind {
+                    self.report.push(self.path_as_condition(expr.span, &negation, traversal));
                 } else {
-                    self.test(inner);
+                    self.check_condition(negation.operand);
                 }
             }
             Kind::Binary(binary) if binary.operator.is_logical() => {
-                self.test(&binary.left);
-                self.test(&binary.right);
+                self.check_condition(&binary.left);
+                self.check_condition(&binary.right);
             }
-            Kind::Binary(binary) => self.comparison(expr, binary),
-            Kind::Traversal(_) => self.bare(expr.span, expr, true),
+            Kind::Binary(binary) => self.check_comparison(expr.span, binary),
             Kind::String(_) | Kind::Integer(_) => {
                 self.report.push(unresolved_predicate::not_a_condition(expr.span, &noun(expr)));
             }
-            Kind::Call(_) | Kind::Wrapper(_) | Kind::Rejected(_) => self.form(expr),
+            Kind::Call(_) | Kind::Wrapper(_) | Kind::Rejected(_) => self.report_unsupported(expr),
         }
     }
 
-    /// Reports a traversal that is used as a condition. `whole` is the span of the traversal with
-    /// its negations. The suggested comparison is with `expected`.
-    fn bare(&mut self, whole: Span, traversal: &Expr, expected: bool) {
-        let source = self.report.quote(traversal.span);
-        let diagnostic =
-            unresolved_predicate::not_a_condition(traversal.span, &format!("`{source}`"));
-
-        let boolean = source.to_lowercase();
-        self.report.push(if matches!(boolean.as_str(), "true" | "false") {
-            diagnostic.fix(Fix::rename(traversal.span, &boolean))
-        } else if let Some(path) = self.comparable(traversal) {
-            // `!` applies to the value, so the comparison replaces it.
-            let edit = Edit::replace(whole, format!("{path} == {expected}"));
-            diagnostic.fix(Fix::risky(format!("compare it with `{expected}`"), [edit]))
+    fn check_comparison(&mut self, span: Span, comparison: &Binary) {
+        if let Some(diagnostic) = self.compared_with_boolean(span, comparison) {
+            self.report.push(diagnostic);
+        } else if let Some(inner) = as_comparison(comparison.left.inside_parentheses()) {
+            self.report.push(self.chained_comparison(span, comparison, inner));
         } else {
-            diagnostic
-        });
+            self.check_operand(&comparison.left, comparison);
+            self.check_operand(&comparison.right, comparison);
+        }
     }
 
-    /// Returns the source of a traversal if it is a valid operand. A misspelled `source` is
-    /// corrected.
-    fn comparable(&self, traversal: &Expr) -> Option<String> {
-        let spelled = self.report.source(traversal.span);
-        let mut errors = Vec::new();
-        let mut report = Report { text: self.report.text, diagnostics: &mut errors };
-        if path_of(traversal, PathPosition::Where, &mut report).is_some() {
-            return Some(spelled.to_owned());
-        }
+    /// Checks one side of a `comparison`, which must be a literal or a path.
+    fn check_operand(&mut self, operand: &Expr, comparison: &Binary) {
+        let operator = comparison.operator.as_str();
+        let inner = operand.inside_parentheses();
 
-        let fix = errors.pop()?.fix?;
-        let [edit] = fix.edits.as_slice() else { return None };
-        let steps = spelled.get(edit.span.len()..)?;
-        (edit.text == "source").then(|| format!("source{steps}"))
+        match &operand.kind {
+            Kind::String(_) | Kind::Bool(_) | Kind::Integer(_) => {}
+            Kind::Traversal(traversal) => {
+                if let Some(boolean) = boolean_in_other_case(traversal) {
+                    self.report.push(invalid_expression::boolean_case(&traversal.root, boolean));
+                } else {
+                    check_path(operand.span, traversal, PathPosition::Where, self.report);
+                }
+            }
+            _ if matches!(inner.kind, Kind::Call(_) | Kind::Wrapper(_) | Kind::Rejected(_)) => {
+                self.report_unsupported(inner);
+            }
+            Kind::Not(_) => self.report.push(self.negated_operand(operand, comparison)),
+            // (source.replicas) > 1
+            Kind::Paren(_) if is_operand(inner) => {
+                let source = self.report.source(inner.span);
+                self.report.push(unresolved_predicate::parentheses(operand.span, operator, source));
+            }
+            _ => {
+                self.report.push(unresolved_predicate::operand(
+                    operand.span,
+                    operator,
+                    &noun(inner),
+                    None,
+                ));
+            }
+        }
     }
 
     /// Reports an expression that a condition cannot contain.
-    fn form(&mut self, expr: &Expr) {
-        if let Kind::Call(call) = &expr.kind {
-            let is_query = FUNCTIONS.contains(&&*call.name.text);
-            return self.report.push(invalid_expression::call(expr.span, is_query));
-        }
-        self.report.push_unsupported(expr, "where");
-    }
-
-    fn comparison(&mut self, expr: &Expr, binary: &Binary) {
-        if let Some(diagnostic) = self.compared_with_boolean(expr.span, binary) {
-            return self.report.push(diagnostic);
-        }
-        if let Some(inner) = as_comparison(binary.left.inside_parentheses()) {
-            return self.chained(expr.span, binary, inner);
-        }
-        self.operand(&binary.left, binary);
-        self.operand(&binary.right, binary);
-    }
-
-    fn operand(&mut self, expr: &Expr, binary: &Binary) {
-        let operator = binary.operator.as_str();
+    fn report_unsupported(&mut self, expr: &Expr) {
         match &expr.kind {
-            Kind::String(_) | Kind::Bool(_) | Kind::Integer(_) => {}
-            Kind::Traversal(path) => {
-                if path.steps.is_empty()
-                    && let boolean @ ("true" | "false") = &*path.root.text.to_lowercase()
-                {
-                    let diagnostic = invalid_expression::boolean_case(&path.root, boolean);
-                    return self.report.push(diagnostic);
-                }
-                path_of(expr, PathPosition::Where, self.report);
+            Kind::Call(call) if FUNCTIONS.contains(&&*call.name.text) => {
+                self.report.push(invalid_expression::query(expr.span));
             }
-            Kind::Call(_) | Kind::Wrapper(_) | Kind::Rejected(_) => self.form(expr),
-            Kind::Not(_) => {
-                let diagnostic = self.negated_operand(expr, binary);
-                self.report.push(diagnostic);
-            }
-            Kind::Paren(inner) => {
-                let simple = inner.inside_parentheses();
-                if matches!(simple.kind, Kind::Call(_) | Kind::Wrapper(_) | Kind::Rejected(_)) {
-                    return self.form(simple);
-                }
-                self.report.push(if is_operand(simple) {
-                    let inner = self.report.source(simple.span);
-                    unresolved_predicate::parentheses(expr.span, operator, inner)
-                } else {
-                    unresolved_predicate::operand(expr.span, operator, &noun(simple), None)
-                });
-            }
-            Kind::Binary(_) => {
-                let found = noun(expr);
-                self.report.push(unresolved_predicate::operand(expr.span, operator, &found, None));
-            }
+            Kind::Call(_) => self.report.push(invalid_expression::call(expr.span)),
+            _ => self.report.push_unsupported(expr, "where"),
         }
     }
 
-    /// Returns the diagnostic for an operand that starts with `!`.
-    fn negated_operand(&self, expr: &Expr, binary: &Binary) -> Diagnostic {
-        let (is_negated, inner) = without_negations(expr);
-        let negated = self.report.quote(inner.span);
-        let sides = [&binary.left, &binary.right];
-        let instead = |show: &dyn Fn(Span) -> String| {
-            let [left, right] = sides.map(|side| {
-                let side = without_negations(side).1.inside_parentheses();
-                is_operand(side).then(|| show(side.span))
-            });
-            let comparison = format!("{} {} {}", left?, binary.operator.as_str(), right?);
-            Some(if is_negated { format!("!({comparison})") } else { comparison })
-        };
+    /// Returns the diagnostic for `source.public` or `!source.public` at `span`.
+    fn path_as_condition(
+        &self,
+        span: Span,
+        negation: &Negation,
+        traversal: &Traversal,
+    ) -> Diagnostic {
+        let path_span = negation.operand.span;
+        let description = format!("`{}`", self.report.quote(path_span));
+        let diagnostic = unresolved_predicate::not_a_condition(path_span, &description);
 
-        let are_both_negated = sides.iter().all(|side| matches!(side.kind, Kind::Not(_)));
-        let written = instead(&|span| self.report.source(span).to_owned());
-        let whole = binary.left.span.to(binary.right.span);
-        let edits = written.filter(|_| !are_both_negated).map(|text| [Edit::replace(whole, text)]);
-        let shown = instead(&|span| self.report.quote(span));
-        unresolved_predicate::negated_operand(expr.span, &negated, shown.as_deref())
-            .fix_from_help(edits)
+        if let Some(boolean) = boolean_in_other_case(traversal) {
+            return diagnostic.fix(Fix::rename(path_span, boolean));
+        }
+        let Some(path) = self.corrected_path(path_span, traversal) else { return diagnostic };
+
+        // `!` applies to the value, so the comparison replaces it.
+        let expected = !negation.is_odd;
+        let edit = Edit::replace(span, format!("{path} == {expected}"));
+        diagnostic.fix(Fix::risky(format!("compare it with `{expected}`"), [edit]))
+    }
+
+    /// Returns the source of the traversal at `span` if it is a valid path. A misspelled `source` is
+    /// corrected.
+    fn corrected_path(&self, span: Span, traversal: &Traversal) -> Option<String> {
+        let source = self.report.source(span);
+
+        let mut discarded = Report { text: self.report.text, diagnostics: &mut Vec::new() };
+        if check_path(span, traversal, PathPosition::Where, &mut discarded).is_some() {
+            return Some(source.to_owned());
+        }
+
+        let root = corrected_root(traversal, PathPosition::Where)?;
+        let steps = source.get(traversal.root.span.len()..)?;
+        Some(format!("{root}{steps}"))
+    }
+
+    /// Returns the diagnostic for `!source.tier == "web"`, in which `!` only applies to the `operand`.
+    fn negated_operand(&self, operand: &Expr, comparison: &Binary) -> Diagnostic {
+        let negation = Negation::of(operand);
+        let negated = self.report.quote(negation.operand.span);
+
+        let left = Negation::of(&comparison.left).operand.inside_parentheses();
+        let right = Negation::of(&comparison.right).operand.inside_parentheses();
+        if !is_operand(left) || !is_operand(right) {
+            return unresolved_predicate::negated_operand(operand.span, &negated, None);
+        }
+
+        let corrected = |left: &str, right: &str| {
+            let plain = format!("{left} {} {right}", comparison.operator.as_str());
+            if negation.is_odd { format!("!({plain})") } else { plain }
+        };
+        let shown = corrected(&self.report.quote(left.span), &self.report.quote(right.span));
+        let diagnostic =
+            unresolved_predicate::negated_operand(operand.span, &negated, Some(&shown));
+
+        // The meaning of `!a == !b` is not clear enough for a fix.
+        let is_negation = |side: &Expr| matches!(side.kind, Kind::Not(_));
+        if is_negation(&comparison.left) && is_negation(&comparison.right) {
+            return diagnostic;
+        }
+
+        let replacement = corrected(self.report.source(left.span), self.report.source(right.span));
+        let span = comparison.left.span.to(comparison.right.span);
+        diagnostic.fix_from_help(Some([Edit::replace(span, replacement)]))
     }
 
     /// Returns the diagnostic for comparisons such as `(a > b) == true`.
-    fn compared_with_boolean(&self, span: Span, binary: &Binary) -> Option<Diagnostic> {
-        let (test, literal) = match (&binary.left, &binary.right) {
-            (test, Expr { kind: Kind::Bool(literal), .. }) if is_test(test) => (test, *literal),
-            (Expr { kind: Kind::Bool(literal), .. }, test) if is_test(test) => (test, *literal),
+    fn compared_with_boolean(&self, span: Span, comparison: &Binary) -> Option<Diagnostic> {
+        let (condition, literal) = match (&comparison.left, &comparison.right) {
+            (side, Expr { kind: Kind::Bool(literal), .. })
+            | (Expr { kind: Kind::Bool(literal), .. }, side)
+                if is_operation(side) =>
+            {
+                (side, *literal)
+            }
             _ => return None,
         };
-        let holds = match binary.operator {
+        let must_hold = match comparison.operator {
             Operator::Equal => literal,
             Operator::NotEqual => !literal,
             _ => return None,
         };
 
         // Existing parentheses are kept, so that operators next to the condition apply as before.
-        let source = self.report.source(test.span);
-        let instead = match (holds, &test.kind) {
-            (true, _) => source.to_owned(),
-            (false, Kind::Paren(_)) => format!("!{source}"),
-            (false, _) => format!("!({source})"),
+        let source = self.report.source(condition.span);
+        let replacement = if must_hold {
+            source.to_owned()
+        } else if matches!(condition.kind, Kind::Paren(_)) {
+            format!("!{source}")
+        } else {
+            format!("!({source})")
         };
-        Some(unresolved_predicate::compared_with_boolean(span, literal, instead))
+        Some(unresolved_predicate::compared_with_boolean(span, literal, replacement))
     }
 
-    /// Reports `a < x < b`, where `inner` is the left side of `outer`.
-    fn chained(&mut self, span: Span, outer: &Binary, inner: &Binary) {
+    /// Returns the diagnostic for `a < x < b`, where `inner` is the left side of `outer`.
+    fn chained_comparison(&self, span: Span, outer: &Binary, inner: &Binary) -> Diagnostic {
+        // With parentheses, as in `(a < b) == (c < d)`, the author means to compare a result.
         if matches!(outer.left.kind, Kind::Paren(_)) {
-            let instead = match outer.operator {
-                Operator::Equal if is_test(&outer.right) => Some("(a && b) || (!a && !b)"),
-                Operator::NotEqual if is_test(&outer.right) => Some("(a && !b) || (!a && b)"),
+            let alternative = match outer.operator {
+                Operator::Equal if is_operation(&outer.right) => Some("(a && b) || (!a && !b)"),
+                Operator::NotEqual if is_operation(&outer.right) => Some("(a && !b) || (!a && b)"),
                 _ => None,
             };
-            let span = outer.left.span;
             let operator = outer.operator.as_str();
-            let found = "a comparison";
-            let diagnostic = unresolved_predicate::operand(span, operator, found, instead);
-            return self.report.push(diagnostic);
+            return unresolved_predicate::operand(
+                outer.left.span,
+                operator,
+                "a comparison",
+                alternative,
+            );
         }
 
-        let is_plain = [&inner.left, &inner.right, &outer.right].into_iter().all(is_operand);
-        let edit = is_plain.then(|| Edit::replace(span, unchained(outer, inner, self.report)));
-        self.report.push(unresolved_predicate::chained(span, edit));
+        if ![&inner.left, &inner.right, &outer.right].into_iter().all(is_operand) {
+            return unresolved_predicate::chained(span, None);
+        }
+        let edit = Edit::replace(span, unchained(outer, inner, self.report));
+        unresolved_predicate::chained(span, Some(edit))
     }
+}
+
+/// An expression with any number of `!` before it.
+struct Negation<'e, 't> {
+    operand: &'e Expr<'t>,
+    /// Whether the number of `!` is odd.
+    is_odd: bool,
+}
+
+impl<'e, 't> Negation<'e, 't> {
+    fn of(expr: &'e Expr<'t>) -> Self {
+        let mut negation = Self { operand: expr, is_odd: false };
+        while let Kind::Not(inner) = &negation.operand.kind {
+            negation = Self { operand: inner, is_odd: !negation.is_odd };
+        }
+        negation
+    }
+}
+
+/// Returns the literal that a name such as `True` is meant to be.
+fn boolean_in_other_case(traversal: &Traversal) -> Option<&'static str> {
+    if !traversal.steps.is_empty() {
+        return None;
+    }
+    ["true", "false"].into_iter().find(|literal| traversal.root.text.eq_ignore_ascii_case(literal))
 }
 
 /// Checks whether `expr` is a literal or a traversal.
@@ -222,18 +270,7 @@ fn is_operand(expr: &Expr) -> bool {
     matches!(expr.kind, Kind::Integer(_) | Kind::String(_) | Kind::Bool(_) | Kind::Traversal(_))
 }
 
-/// Returns `expr` without leading negations, and whether their number is odd.
-fn without_negations<'e, 't>(expr: &'e Expr<'t>) -> (bool, &'e Expr<'t>) {
-    let mut negated = false;
-    let mut expr = expr;
-    while let Kind::Not(inner) = &expr.kind {
-        negated = !negated;
-        expr = inner;
-    }
-    (negated, expr)
-}
-
 /// Checks whether `expr` is a comparison or a logical operation, possibly in parentheses.
-fn is_test(expr: &Expr) -> bool {
+fn is_operation(expr: &Expr) -> bool {
     matches!(expr.inside_parentheses().kind, Kind::Binary(_))
 }

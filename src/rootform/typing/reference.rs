@@ -1,19 +1,22 @@
 //! References to symbols, by position.
 
+use super::form::StringIndex;
 use super::operand::noun;
+use super::reference_mistakes::{ReferenceNames, check_built_in, check_has_owner, check_name};
 use super::symbol::{Symbol, SymbolKind};
-use super::{Report, form, limits};
+use super::{PATH_ROOTS, Report, form, limits};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::invalid_reference::{self, CODE, mismatch};
-use crate::messages::unknown_symbol::Unknown;
-use crate::messages::{legacy_syntax, unlinked_reference, unqualified_reference};
+use crate::messages::legacy_syntax;
 use crate::rootform::builtins;
 use crate::rootform::expression::{Expr, Kind, Name, ParsedExpr, StepKind, Traversal};
 use crate::rootform::value::identifier_fault;
-use crate::suggest::similar_name;
-use crate::text::{shorten, to_identifier};
+use crate::span::Span;
 use smallvec::{SmallVec, smallvec};
+
+/// The first names of references in Terraform, which authors also try in Rootform.
+const TERRAFORM_ROOTS: [&str; 6] = ["var", "local", "data", "module", "each", "self"];
 
 /// Position of a reference.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -39,7 +42,7 @@ pub enum Position {
 }
 
 impl Position {
-    const fn kinds(self) -> &'static [SymbolKind] {
+    pub(super) const fn kinds(self) -> &'static [SymbolKind] {
         match self {
             Self::RuleAs | Self::TargetConcept => &[SymbolKind::Concept],
             Self::ContextAs | Self::Contexts => &[SymbolKind::Context],
@@ -65,13 +68,16 @@ impl Position {
         }
     }
 
-    /// Returns a description of a valid reference, with an example.
-    pub(super) fn expected(self, example: Option<String>) -> String {
+    /// Returns a description of a valid reference, such as "a concept such as `concept.name`".
+    pub(super) fn expected(self, example: &str) -> String {
         let kinds: Vec<_> = self.kinds().iter().map(|kind| format!("a {}", kind.word())).collect();
-        let dialect = if self.in_policy() { "aws." } else { "" };
-        let example =
-            example.unwrap_or_else(|| format!("{dialect}{}.name", self.kinds()[0].word()));
         format!("{} such as `{example}`", kinds.join(" or "))
+    }
+
+    /// Returns an example of a valid reference.
+    pub(super) fn example(self) -> String {
+        let dialect = if self.in_policy() { "aws." } else { "" };
+        format!("{dialect}{}.name", self.kinds()[0].word())
     }
 }
 
@@ -88,257 +94,166 @@ pub fn reference<'t>(
     }
 
     let expr = parsed.expr.bare();
-    let unreadable = match &expr.kind {
-        Kind::Traversal(traversal) => return symbol(expr, traversal, position, report),
-        Kind::Rejected(form) => report.unreadable(*form, expr.span, position.attribute()),
-        _ => None,
-    };
-    report.push(match unreadable {
-        Some(diagnostic) => diagnostic.under(invalid_reference::NAME, CODE),
-        None => not_a_reference(expr, position, report),
-    });
+    if let Kind::Traversal(traversal) = &expr.kind {
+        return check_symbol(expr.span, traversal, position, report);
+    }
+
+    if let Kind::Rejected(form) = expr.kind
+        && let Some(diagnostic) = report.unreadable(form, expr.span, position.attribute())
+    {
+        report.push(diagnostic.under(invalid_reference::NAME, CODE));
+    } else {
+        report.push(not_a_reference(expr, position, report));
+    }
     None
 }
 
-/// Checks whether a fix of a step turns the surrounding expression into a valid reference.
-fn makes_reference(text: &str, fix: &Fix) -> bool {
-    let [edit] = fix.edits.as_slice() else { return false };
-    let before = &text[..edit.span.start as usize];
-    let after = &text[edit.span.end as usize..];
-    let is_part = |c: char| c.is_alphanumeric() || matches!(c, '.' | '_' | '-');
-    let head = &before[before.trim_end_matches(is_part).len()..];
-    !after.starts_with(['.', '[']) && is_reference(&format!("{head}{}", edit.text))
-}
-
-/// Returns the diagnostic for an expression that is not a traversal.
-pub(super) fn not_a_reference(expr: &Expr, position: Position, report: &Report) -> Diagnostic {
-    let diagnostic = mismatch(expr.span, &position.expected(None), &noun(expr));
-    match &expr.kind {
-        Kind::String(text) if is_reference(text) => diagnostic.fix(Fix::unquote(expr.span, text)),
-        Kind::Rejected(form) => match report.string_index(*form, expr.span) {
-            Some(fix) if makes_reference(report.text, &fix) => {
-                report.replaced_index(expr.span, fix)
-            }
-            _ => diagnostic,
-        },
-        _ => diagnostic,
-    }
-}
-
-/// Like [`reference`], for an expression that is a traversal.
-pub(super) fn symbol<'t>(
-    expr: &Expr<'t>,
+/// Like [`reference`], for the traversal at `span`.
+pub(super) fn check_symbol<'t>(
+    span: Span,
     traversal: &Traversal<'t>,
     position: Position,
     report: &mut Report,
 ) -> Option<Symbol<'t>> {
+    match read_symbol(span, traversal, position, report) {
+        Ok(symbol) => Some(symbol),
+        Err(diagnostic) => {
+            report.push(*diagnostic);
+            None
+        }
+    }
+}
+
+/// Returns the symbol in a traversal, or its first mistake. Only legacy syntax is added to `report`.
+fn read_symbol<'t>(
+    span: Span,
+    traversal: &Traversal<'t>,
+    position: Position,
+    report: &mut Report,
+) -> Result<Symbol<'t>, Box<Diagnostic>> {
     let mut names: SmallVec<[&Name; 3]> = smallvec![&traversal.root];
     for step in &traversal.steps {
         let StepKind::Attribute(name) = &step.kind else { break };
         names.push(name);
     }
 
-    let source = report.source(expr.span);
-    let other = |example| {
-        mismatch(expr.span, &position.expected(example), &format!("`{}`", shorten(source)))
-    };
+    let reference = ReferenceNames { span, source: report.source(span), names: &names, position };
+    let has_index = names.len() <= traversal.steps.len();
+    if has_index {
+        return Err(reference.mismatch().into());
+    }
 
-    let current;
-    let (owner, kind, name) = match names.as_slice() {
-        // One of the steps is an index.
-        _ if names.len() <= traversal.steps.len() => {
-            report.push(other(None));
-            return None;
-        }
-        [kind, name] => (None, *kind, *name),
+    let (owner, kind, name) = match names[..] {
+        // concept.queue
+        [kind, name] => (None, kind, name),
+        // `concept.aws.queue` is the former order. The intention is clear, so the check goes on.
         [kind, owner, name] if is_kind(kind) && !is_kind(owner) => {
-            // The intention is clear, so the rest is checked like any other reference.
-            current = current_owner(owner, kind, name);
-            report.push(kind_first(expr, [*kind, *owner, *name], &current.text, position));
-            (Some(&current), *kind, *name)
+            let current_owner = current_owner(owner, kind, name);
+            report.push(kind_first(span, [kind, owner, name], &current_owner.text, position));
+            (Some(current_owner), kind, name)
         }
-        [owner, kind, name] => (Some(*owner), *kind, *name),
-        [name] if !position.in_policy() && !is_kind(name) && is_valid(name) => {
-            report.push(other(Some(format!("{}.{}", position.kinds()[0].word(), name.text))));
-            return None;
+        // aws.concept.queue
+        [owner, kind, name] => (Some(owner.clone()), kind, name),
+        // queue
+        [name] if !position.in_policy() && !is_kind(name) && check_name(name).is_none() => {
+            let example = format!("{}.{}", position.kinds()[0].word(), name.text);
+            return Err(reference.mismatch_with_example(&example).into());
         }
-        _ => {
-            report.push(other(None));
-            return None;
-        }
+        _ => return Err(reference.mismatch().into()),
     };
 
     let Some(symbol_kind) = SymbolKind::from_word(&kind.text) else {
-        report.push(unknown_kind(&names, kind, position, other));
-        return None;
+        return Err(reference.unknown_kind(kind).into());
     };
+    let symbol =
+        Symbol { span, owner, kind: symbol_kind, kind_span: kind.span, name: name.clone() };
 
-    if let Some(diagnostic) = invalid_part(owner, symbol_kind, name, position) {
-        report.push(diagnostic);
-        return None;
+    let mistake = reference
+        .check_parts(&symbol)
+        .or_else(|| check_has_owner(&symbol, position))
+        .or_else(|| check_built_in(&symbol, position));
+    match mistake {
+        Some(diagnostic) => Err(diagnostic.into()),
+        None => Ok(symbol),
     }
-    if !position.kinds().contains(&symbol_kind) {
-        report.push(other(None));
-        return None;
-    }
-
-    let found = Symbol {
-        span: expr.span,
-        owner: owner.cloned(),
-        kind: symbol_kind,
-        kind_span: kind.span,
-        name: name.clone(),
-    };
-
-    if let Some(diagnostic) = missing_owner(&found, position) {
-        report.push(diagnostic.given(Assumptions::UNKNOWN_OWNER));
-        return None;
-    }
-    if let Some(diagnostic) = unknown_built_in(&found, position) {
-        report.push(diagnostic.given(Assumptions::BUILT_IN));
-        return None;
-    }
-    Some(found)
 }
 
-/// Returns the diagnostic for an invalid owner or name in a reference to a symbol of `kind`.
-fn invalid_part(
-    owner: Option<&Name>,
-    kind: SymbolKind,
-    name: &Name,
-    position: Position,
-) -> Option<Diagnostic> {
-    let mut parts = owner.into_iter().chain([name]);
-    let mut diagnostic = parts.clone().find_map(invalid_name)?;
-
-    // Only offer the fix if the rest of the reference is valid.
-    let is_rest_valid = position.kinds().contains(&kind)
-        && (owner.is_some() || !position.in_policy())
-        && parts.all(|part| part.span == diagnostic.span || is_valid(part));
-    if !is_rest_valid {
-        diagnostic.fix_in_words();
+/// Returns the diagnostic for an expression that is not a traversal.
+pub(super) fn not_a_reference(expr: &Expr, position: Position, report: &Report) -> Diagnostic {
+    // concept["queue"]
+    if let Kind::Rejected(form) = expr.kind
+        && let Some(index) = report.index_as_attribute(form, expr.span)
+        && completes_reference(&index, report.text)
+    {
+        return index.diagnostic(report);
     }
-    Some(diagnostic)
+
+    let diagnostic = mismatch(expr.span, &position.expected(&position.example()), &noun(expr));
+    match &expr.kind {
+        // "concept.queue"
+        Kind::String(text) if is_reference(text) => diagnostic.fix(Fix::unquote(expr.span, text)),
+        _ => diagnostic,
+    }
 }
 
-/// Returns the diagnostic for a symbol without an owner in a policy, which has to name one.
-fn missing_owner(symbol: &Symbol, position: Position) -> Option<Diagnostic> {
-    if symbol.owner.is_some() || !position.in_policy() {
-        return None;
-    }
+/// Checks whether `name` starts a path to an attribute, in Rootform or in Terraform.
+pub(super) fn starts_path(name: &str) -> bool {
+    PATH_ROOTS.contains(&name) || TERRAFORM_ROOTS.contains(&name)
+}
 
-    let is_built_in = symbol.kind.built_in().contains(&&*symbol.name.text);
-    let owner = is_built_in.then_some(builtins::OWNER);
-    Some(unqualified_reference::unqualified(symbol.span, &symbol.written(), owner))
+pub(super) fn is_kind(name: &Name) -> bool {
+    SymbolKind::from_word(&name.text).is_some()
+}
+
+/// Checks whether the traversal around `index` is a valid reference if the index is written as an attribute.
+///
+/// The tree of a rejected expression only has the index, so this reads the `text` of the file.
+fn completes_reference(index: &StringIndex<'_>, text: &str) -> bool {
+    let is_last_step = !text[index.span.end as usize..].starts_with(['.', '[']);
+
+    let before = &text[..index.span.start as usize];
+    let is_in_traversal = |c: char| c.is_alphanumeric() || matches!(c, '.' | '_' | '-');
+    let earlier_steps = &before[before.trim_end_matches(is_in_traversal).len()..];
+
+    is_last_step && is_reference(&format!("{earlier_steps}.{}", index.key))
+}
+
+/// Checks whether `text` has the form `kind.name` or `owner.kind.name`.
+fn is_reference(text: &str) -> bool {
+    let parts: Vec<&str> = text.split('.').collect();
+    let ([kind, _] | [_, kind, _]) = parts[..] else { return false };
+
+    SymbolKind::from_word(kind).is_some()
+        && parts.iter().all(|part| identifier_fault(part).is_none())
 }
 
 /// Returns the diagnostic for the legacy order `kind.owner.name`. `owner` is the current name of
 /// the dialect.
-fn kind_first(expr: &Expr, parts: [&Name; 3], owner: &str, position: Position) -> Diagnostic {
-    let diagnostic = legacy_syntax::kind_first(expr.span, parts, owner);
-    if owner == builtins::OWNER {
-        diagnostic
-    } else if owner == legacy_syntax::FORMER_OWNER && position.in_policy() {
+fn kind_first(span: Span, parts: [&Name; 3], owner: &str, position: Position) -> Diagnostic {
+    if owner == legacy_syntax::FORMER_OWNER && position.in_policy() {
         let [kind, _, name] = parts;
-        legacy_syntax::moved(expr.span, &kind.text, &name.text, &[]).given(Assumptions::UNLINKED)
-    } else {
-        // The reference may be to the dialect itself, which is not known here.
-        diagnostic.given(Assumptions::UNKNOWN_DIALECT)
+        return legacy_syntax::moved(span, &kind.text, &name.text, &[])
+            .given(Assumptions::UNLINKED);
     }
+
+    let diagnostic = legacy_syntax::kind_first(span, parts, owner);
+    if owner == builtins::OWNER {
+        return diagnostic;
+    }
+
+    // The reference may be to the dialect itself, which is not known here.
+    diagnostic.given(Assumptions::UNKNOWN_DIALECT)
 }
 
 /// Returns the current name of a dialect in a reference. `core` was the owner of the built-in
 /// symbols.
 fn current_owner<'t>(owner: &Name<'t>, kind: &Name, name: &Name) -> Name<'t> {
-    let built_in = SymbolKind::from_word(&kind.text).map_or(&[][..], SymbolKind::built_in);
-    if owner.text == legacy_syntax::FORMER_OWNER && built_in.contains(&&*name.text) {
+    let is_built_in = SymbolKind::from_word(&kind.text)
+        .is_some_and(|kind| kind.built_in().contains(&&*name.text));
+
+    if owner.text == legacy_syntax::FORMER_OWNER && is_built_in {
         Name { text: builtins::OWNER.into(), span: owner.span }
     } else {
         owner.clone()
     }
-}
-
-/// Whether a string looks like a reference.
-fn is_reference(text: &str) -> bool {
-    let parts: Vec<&str> = text.split('.').collect();
-    let kind = parts.len().checked_sub(2).and_then(|at| SymbolKind::from_word(parts[at]));
-    kind.is_some() && parts.len() <= 3 && parts.iter().all(|part| identifier_fault(part).is_none())
-}
-
-fn is_kind(name: &Name) -> bool {
-    SymbolKind::from_word(&name.text).is_some()
-}
-
-fn is_valid(name: &Name) -> bool {
-    invalid_name(name).is_none()
-}
-
-/// First names of paths in Rootform and Terraform.
-pub(super) const PATHS: [&str; 10] =
-    ["source", "provider", "target", "member", "var", "local", "data", "module", "each", "self"];
-
-/// Returns the diagnostic for a reference with the unknown kind `kind`. `other` creates the
-/// diagnostic for the whole reference, with an optional example.
-fn unknown_kind(
-    names: &[&Name],
-    kind: &Name,
-    position: Position,
-    other: impl Fn(Option<String>) -> Diagnostic,
-) -> Diagnostic {
-    let kinds: Vec<_> = position.kinds().iter().map(|kind| kind.word()).collect();
-    let word = kinds[0];
-    let texts: Vec<&str> = names.iter().map(|name| &*name.text).collect();
-    let example = match *texts.as_slice() {
-        [root, ..] if PATHS.contains(&root) => return other(None),
-        [owner, last] if is_kind(names[1]) => {
-            let is_expected = kinds.contains(&last) && is_valid(names[0]);
-            return other(is_expected.then(|| format!("{owner}.{last}.name")));
-        }
-        // The kind is missing between a dialect and a name. Policies always name the dialect.
-        [owner, name] if position.in_policy() || owner == builtins::OWNER => {
-            format!("{owner}.{word}.{name}")
-        }
-        [owner, name, last] if is_kind(names[2]) => format!("{owner}.{last}.{name}"),
-        [owner, _, name] => format!("{owner}.{word}.{name}"),
-        _ => format!("{word}.{}", texts.last().unwrap_or(&"name")),
-    };
-
-    if let Some(suggestion) = similar_name(&kind.text, &kinds) {
-        // Only offer the fix if the rest of the reference is valid.
-        let mut others = names.iter().filter(|part| part.span != kind.span);
-        let is_rest_valid =
-            (names.len() == 3 || !position.in_policy()) && others.all(|part| is_valid(part));
-        return invalid_reference::misspelled(kind, &kinds, suggestion, is_rest_valid);
-    }
-    Diagnostic { span: kind.span, ..other(Some(example)) }
-}
-
-fn invalid_name(name: &Name) -> Option<Diagnostic> {
-    if let Some(diagnostic) = limits::name(name) {
-        return Some(diagnostic);
-    }
-    let reason = identifier_fault(&name.text)?;
-    let valid = to_identifier(&name.text);
-    Some(invalid_reference::symbol_name(name, reason, valid.as_deref()))
-}
-
-/// Returns the diagnostic for a symbol of the dialect `rf` that does not exist.
-fn unknown_built_in(symbol: &Symbol, position: Position) -> Option<Diagnostic> {
-    let owner = symbol.owner.as_ref()?;
-    let kind = symbol.kind.word();
-    let known = symbol.kind.built_in();
-    if owner.text != builtins::OWNER || known.contains(&&*symbol.name.text) {
-        return None;
-    }
-    if known.is_empty() {
-        return Some(invalid_reference::no_built_ins(symbol.span, kind, position.in_policy()));
-    }
-
-    let code = symbol.kind.unknown_code();
-    let unknown = Unknown { span: symbol.span, kind, name: &symbol.name, code }.built_in(known);
-    Some(if position.in_policy() {
-        unknown.under(unlinked_reference::NAME, symbol.kind.unlinked_code())
-    } else {
-        unknown
-    })
 }

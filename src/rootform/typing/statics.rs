@@ -59,11 +59,9 @@ pub fn static_native<'t>(
     }
 
     let source = text.get(span.range())?;
-    let heredoc = tokens.first()?.kind == TokenKind::OpenHeredoc
-        && tokens.iter().position(|t| t.kind == TokenKind::CloseHeredoc) == Some(tokens.len() - 1);
     match eval::source_string(source) {
         Ok(value) => {
-            let written = if heredoc { Written::Heredoc } else { Written::Computed };
+            let written = if is_heredoc(tokens) { Written::Heredoc } else { Written::Computed };
             Some(Static { span, value: value.into(), written })
         }
         Err(fault) => {
@@ -73,16 +71,34 @@ pub fn static_native<'t>(
     }
 }
 
+/// Checks whether `tokens` are a single heredoc.
+fn is_heredoc(tokens: &[Token]) -> bool {
+    let [first, inside @ .., last] = tokens else { return false };
+
+    first.kind == TokenKind::OpenHeredoc
+        && last.kind == TokenKind::CloseHeredoc
+        && inside.iter().all(|token| token.kind != TokenKind::CloseHeredoc)
+}
+
+/// Returns the diagnostic for the expression `source` at `whole`, which is not a constant string.
 fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_>) -> Diagnostic {
-    let is_word = source.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
     let add_quotes = |diagnostic: Diagnostic| {
-        diagnostic
-            .help("add quotes")
-            .fix_from_help(is_word.then(|| Edit::around(whole, "\"", "\"")))
+        let diagnostic = diagnostic.help("add quotes");
+
+        // version = 1.0
+        let is_word = source.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
+        if is_word {
+            diagnostic.fix_from_help(Some(Edit::around(whole, "\"", "\"")))
+        } else {
+            diagnostic
+        }
     };
 
-    let span = fault.span().map_or(whole, |within| within.shifted(whole.start));
-    let span = if span.is_empty() { whole } else { span };
+    let span = match fault.span() {
+        Some(part) if !part.is_empty() => part.shifted(whole.start),
+        _ => whole,
+    };
+
     match fault {
         StaticFault::SeveralParts { .. } => not_constant(span, what, "a template"),
         StaticFault::NotString { value, .. } => {

@@ -1,6 +1,7 @@
 //! Queries that lints make about a source root.
 
-use super::{FileIndex, Key, Link, Matched, Root, RootKind, RuleIndex, SpannedName};
+use super::symbol_table::RuleId;
+use super::{Key, Link, Matched, Root, RootKind, RuleIndex, SpannedName};
 use crate::rootform::builtins;
 use crate::rootform::evidence::ProviderBinding;
 use crate::rootform::typing::SymbolKind;
@@ -74,9 +75,11 @@ impl Root {
     /// Checks whether all blocks of the root could be read and none is misplaced. Only then is a
     /// symbol that was not found known to be undefined.
     pub fn is_whole(&self) -> bool {
-        let misplaced =
-            |file: &FileIndex| self.kind == RootKind::Dialect && !file.policies.is_empty();
-        !self.incomplete && !self.files.iter().any(|f| misplaced(f) || !f.broken.is_empty())
+        let has_broken_blocks = self.files.iter().any(|file| !file.broken.is_empty());
+        let has_misplaced_policies = self.kind == RootKind::Dialect
+            && self.files.iter().any(|file| !file.policies.is_empty());
+
+        !self.incomplete && !has_broken_blocks && !has_misplaced_policies
     }
 
     /// Checks whether this is a dialect in which all references are valid. Only then is a symbol
@@ -89,15 +92,26 @@ impl Root {
 
     /// Returns the providers of a dialect with exactly one valid manifest.
     pub(crate) fn bindings(&self) -> &[ProviderBinding] {
-        let manifest = self.manifest().filter(|_| self.names.owner.is_some());
-        manifest.map_or(&[], |(file, _)| &self.files[file].bindings)
+        match self.manifest() {
+            Some((file, _)) if self.names.owner.is_some() => &self.files[file].bindings,
+            _ => &[],
+        }
+    }
+
+    /// Returns the file index and the header of the first manifest.
+    pub fn manifest(&self) -> Option<(usize, Span)> {
+        self.files.iter().enumerate().find_map(|(file, index)| {
+            let manifest = index.packs.first().or(index.dialects.first())?;
+            Some((file, manifest.header))
+        })
     }
 
     /// Returns the concepts, contexts and relations that have a valid name.
     pub fn definitions(&self) -> impl Iterator<Item = Defined<'_>> {
         self.files.iter().enumerate().flat_map(|(file, index)| {
-            index.definitions.iter().filter_map(move |(kind, name, header)| {
-                Some(Defined { file, kind: *kind, name: name.as_ref()?, header: *header })
+            index.definitions.iter().filter_map(move |definition| {
+                let name = definition.name.as_ref()?;
+                Some(Defined { file, kind: definition.kind, name, header: definition.header })
             })
         })
     }
@@ -114,36 +128,46 @@ impl Root {
 
     /// Returns the rules, each with the index of its file.
     pub fn all_rules(&self) -> impl Iterator<Item = (usize, &RuleIndex)> {
-        let files = self.files.iter().enumerate();
-        files.flat_map(|(file, index)| index.rules.iter().map(move |rule| (file, rule)))
+        self.files
+            .iter()
+            .enumerate()
+            .flat_map(|(file, index)| index.rules.iter().map(move |rule| (file, rule)))
+    }
+
+    pub(super) fn rule_at(&self, id: RuleId) -> &RuleIndex {
+        &self.files[id.file].rules[id.rule]
     }
 
     /// Returns the types that the members of compositions match.
     pub(crate) fn member_types(&self) -> impl Iterator<Item = &str> {
-        let members = self.files.iter().flat_map(|file| &file.evidence.members);
-        members.map(|[_rule, _name, of_type]| &**of_type)
+        self.files
+            .iter()
+            .flat_map(|file| &file.evidence.members)
+            .map(|[_rule, _name, type_name]| &**type_name)
     }
 
     /// Returns the emissions that have a valid target.
     pub fn emitted(&self) -> impl Iterator<Item = Emitted<'_>> {
         self.all_rules().flat_map(|(file, rule)| {
-            let emitted = move |link| Some(Emitted { file, rule, link, to: link.to.as_ref()? });
-            rule.links.iter().filter_map(emitted)
+            rule.links
+                .iter()
+                .filter_map(move |link| Some(Emitted { file, rule, link, to: link.to.as_ref()? }))
         })
     }
 
     /// Returns the targets of all emissions. Each target is listed once, so that its rules are not
     /// searched for every emission.
     pub fn link_targets(&self) -> Vec<LinkTarget<'_>> {
-        let mut targets: BTreeMap<_, Vec<Emitted<'_>>> = BTreeMap::new();
+        let mut links_by_target: BTreeMap<_, Vec<Emitted<'_>>> = BTreeMap::new();
+
         for emitted in self.emitted() {
-            let owner = emitted.to.owner().filter(|owner| !self.names.is_own(Some(owner)));
-            targets
-                .entry((emitted.to.kind, owner, &emitted.to.name.name))
-                .or_default()
-                .push(emitted);
+            // `concept.queue` and `cloud.concept.queue` are the same target in the dialect `cloud`.
+            let to = emitted.to;
+            let other_owner = if self.names.is_own(to.owner()) { None } else { to.owner() };
+            links_by_target.entry((to.kind, other_owner, &to.name.name)).or_default().push(emitted);
         }
-        targets.into_values().map(|links| self.link_target(links)).collect()
+
+        links_by_target.into_values().map(|links| self.link_target(links)).collect()
     }
 
     /// Returns the common target of these emissions.
@@ -159,15 +183,17 @@ impl Root {
     /// Returns the rules of this dialect that `to` resolves to, each with the index of its file.
     pub fn rules_of(&self, to: &Key) -> Vec<(usize, &RuleIndex)> {
         let name = &to.name.name;
-        let places = match (to.kind, self.names.is_own(to.owner())) {
-            (SymbolKind::Rule, true) => Vec::from_iter(self.names.rule(name)),
-            (SymbolKind::Concept, true) => self.names.establishing(name).to_vec(),
-            (SymbolKind::Concept, false) if to.owner() == Some(builtins::OWNER) => {
+        let is_own = self.names.is_own(to.owner());
+
+        let ids = match to.kind {
+            SymbolKind::Rule if is_own => Vec::from_iter(self.names.rule(name)),
+            SymbolKind::Concept if is_own => self.names.establishing(name).to_vec(),
+            SymbolKind::Concept if to.owner() == Some(builtins::OWNER) => {
                 self.names.establishing_built_in(name).to_vec()
             }
             _ => Vec::new(),
         };
-        places.into_iter().map(|id| (id.file, &self.files[id.file].rules[id.rule])).collect()
+        ids.into_iter().map(|id| (id.file, self.rule_at(id))).collect()
     }
 
     /// Checks whether some rule has this concept in its `as`, or may have it.

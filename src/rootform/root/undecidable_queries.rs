@@ -1,0 +1,287 @@
+//! Queries of policies that are always unknown, because no rule declares the link that they ask for.
+//!
+//! ```hcl
+//! target { rules = [cloud.rule.bucket] }
+//! assert = exists(contexts(rf.context.network)) # the rule `bucket` has no such `context` block
+//! ```
+
+use super::policy_index::PolicyIndex;
+use super::{Key, Link, Linked, Root, RuleIndex};
+use crate::diagnostic::Diagnostic;
+use crate::messages::undecidable_query::{self, Remedy};
+use crate::rootform::builtins;
+use crate::rootform::model::EmissionKind;
+use crate::rootform::typing::SymbolKind;
+use crate::sort;
+use std::fmt::{self, Display, Formatter};
+
+impl Linked<'_> {
+    /// Reports the queries of a policy that are unknown for some of its rules.
+    pub(super) fn check_queries(&self, policy: &PolicyIndex) -> Vec<Diagnostic> {
+        let owners = self.targeted_dialects(policy);
+        let mut diagnostics = Vec::new();
+
+        for call in &policy.queries {
+            let arguments = &policy.query_arguments[call.arguments.clone()];
+            let Some(subject) = arguments.first() else { continue };
+            if !arguments.iter().filter_map(Key::owner).all(|owner| self.knows(owner)) {
+                continue;
+            }
+
+            let query = LinkQuery { subject, to: arguments.get(1).map(QualifiedName::in_policy) };
+            let rules = self.undecided_rules(policy, &owners, query);
+            if rules.is_empty() {
+                continue;
+            }
+
+            let names: Vec<String> = rules.iter().map(|rule| rule.name().to_string()).collect();
+            let help = self.help(policy, &owners, query, &rules);
+            diagnostics.push(
+                undecidable_query::unknown(call.span, &names, policy.queries.len()).help(help),
+            );
+        }
+
+        diagnostics
+    }
+
+    /// Returns the sorted names of the dialects whose rules a policy can select.
+    fn targeted_dialects<'a>(&'a self, policy: &'a PolicyIndex) -> Vec<&'a str> {
+        let mut owners: Vec<&str> = if policy.targets_built_in_concept() {
+            self.dialects.keys().copied().collect()
+        } else {
+            policy.selectors().iter().filter_map(Key::owner).collect()
+        };
+
+        owners.retain(|owner| policy.allows(owner));
+        owners.sort_unstable();
+        owners.dedup();
+        owners
+    }
+
+    fn knows(&self, owner: &str) -> bool {
+        owner == builtins::OWNER || self.dialects.contains_key(owner)
+    }
+
+    /// Returns the rules of the dialects `owners` that a policy selects, and for which `query` is always unknown.
+    fn undecided_rules<'a>(
+        &'a self,
+        policy: &PolicyIndex,
+        owners: &[&'a str],
+        query: LinkQuery<'_>,
+    ) -> Vec<TargetedRule<'a>> {
+        owners.iter().flat_map(|owner| self.undecided_in_all_copies(policy, owner, query)).collect()
+    }
+
+    /// Returns the rules for which `query` is always unknown in each dialect with the name `owner`.
+    fn undecided_in_all_copies<'a>(
+        &'a self,
+        policy: &PolicyIndex,
+        owner: &'a str,
+        query: LinkQuery<'_>,
+    ) -> Vec<TargetedRule<'a>> {
+        let mut common_rules: Option<Vec<TargetedRule<'_>>> = None;
+
+        for root in self.copies(owner) {
+            let mut rules = targeted_rules(policy, root, owner);
+            if let Some(earlier) = &common_rules {
+                rules.retain(|rule| {
+                    earlier.binary_search_by_key(&rule.label, |earlier| earlier.label).is_ok()
+                });
+            }
+            rules.retain(|rule| !self.may_decide(*rule, query));
+
+            if rules.is_empty() || !root.is_resolved() {
+                return Vec::new();
+            }
+            sort::by_key(&mut rules, |rule| rule.label);
+            common_rules = Some(rules);
+        }
+
+        common_rules.unwrap_or_default()
+    }
+
+    /// Checks whether a query may have a result for `rule`.
+    fn may_decide(&self, rule: TargetedRule<'_>, query: LinkQuery<'_>) -> bool {
+        let subject = QualifiedName::in_policy(query.subject);
+        if subject.names_link() {
+            return rule.destinations(subject).any(|to| query.to.is_none_or(|wanted| wanted == to));
+        }
+
+        // The query is for contributions. Other dialects can only contribute to a built-in concept.
+        let receives_from = |root: &Root| rule.may_receive(query.subject, root);
+        let has_built_in_concept =
+            rule.concept().is_some_and(|concept| concept.owner == builtins::OWNER);
+
+        if subject.owner == rule.owner || !has_built_in_concept {
+            receives_from(rule.root)
+        } else if subject.owner == builtins::OWNER {
+            !self.complete
+                || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
+        } else {
+            self.copies(subject.owner).any(receives_from)
+        }
+    }
+
+    /// Returns the help for a `query` that is always unknown for the `rules`.
+    fn help(
+        &self,
+        policy: &PolicyIndex,
+        owners: &[&str],
+        query: LinkQuery<'_>,
+        rules: &[TargetedRule<'_>],
+    ) -> String {
+        let subject = QualifiedName::in_policy(query.subject);
+        if !subject.names_link() {
+            return undecidable_query::no_contribution(&subject.to_string());
+        }
+
+        // If a rule has the link, the query asks for the wrong destination.
+        let linked_rule =
+            rules.iter().find_map(|rule| Some((rule, rule.destinations(subject).next()?)));
+        let Some((linked_rule, destination)) = linked_rule else {
+            return undecidable_query::no_link(&subject.to_string());
+        };
+
+        let queries_for_link = policy
+            .query_arguments
+            .iter()
+            .filter(|key| QualifiedName::in_policy(key) == subject)
+            .count();
+        let corrected_query = LinkQuery { to: Some(destination), ..query };
+        let remedy = if queries_for_link > 1 {
+            Remedy::Merge
+        } else if self.undecided_rules(policy, owners, corrected_query).is_empty() {
+            Remedy::Replace
+        } else {
+            Remedy::Omit
+        };
+
+        let rule_without_link =
+            rules.iter().find(|rule| rule.destinations(subject).next().is_none());
+        undecidable_query::other_target(
+            &linked_rule.name().to_string(),
+            &destination.to_string(),
+            remedy,
+            rule_without_link.map(|rule| rule.name().to_string()).as_deref(),
+        )
+    }
+}
+
+/// The arguments of a query such as `relations(cloud.relation.reads, cloud.concept.topic)`.
+#[derive(Clone, Copy)]
+struct LinkQuery<'a> {
+    /// A context, a relation, or the concept or rule of a contributor.
+    subject: &'a Key,
+    /// The destination that the link must have.
+    to: Option<QualifiedName<'a>>,
+}
+
+/// A symbol with its owner, such as `aws.rule.subnet`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct QualifiedName<'a> {
+    owner: &'a str,
+    kind: SymbolKind,
+    name: &'a str,
+}
+
+impl<'a> QualifiedName<'a> {
+    /// Returns the symbol that `key` refers to in the dialect `owner`.
+    fn in_dialect(key: &'a Key, owner: &'a str) -> Self {
+        Self { owner: key.owner().unwrap_or(owner), kind: key.kind, name: &key.name.name }
+    }
+
+    /// Returns the symbol that `key` refers to in a policy, where each valid reference has an owner.
+    fn in_policy(key: &'a Key) -> Self {
+        Self::in_dialect(key, "")
+    }
+
+    fn names_link(self) -> bool {
+        matches!(self.kind, SymbolKind::Context | SymbolKind::Relation)
+    }
+}
+
+impl Display for QualifiedName<'_> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}.{}", self.owner, self.kind.word(), self.name)
+    }
+}
+
+/// Returns the rules of the dialect `root` that the target of a policy selects.
+fn targeted_rules<'a>(
+    policy: &PolicyIndex,
+    root: &'a Root,
+    owner: &'a str,
+) -> Vec<TargetedRule<'a>> {
+    let wanted_concept = policy.concept.as_ref().map(QualifiedName::in_policy);
+    let mut rules = Vec::new();
+
+    for (_, index) in policy.selectors().iter().flat_map(|key| root.rules_of(key)) {
+        let Some(name) = &index.name else { continue };
+        if index.matching.is_none() {
+            continue;
+        }
+
+        let rule = TargetedRule { root, owner, label: &name.name, index };
+        if wanted_concept.is_none() || rule.concept() == wanted_concept {
+            rules.push(rule);
+        }
+    }
+
+    rules
+}
+
+/// A rule that a policy applies to.
+#[derive(Clone, Copy)]
+struct TargetedRule<'a> {
+    /// The dialect of the rule, whose name is `owner`.
+    root: &'a Root,
+    owner: &'a str,
+    label: &'a str,
+    index: &'a RuleIndex,
+}
+
+impl<'a> TargetedRule<'a> {
+    fn name(self) -> QualifiedName<'a> {
+        QualifiedName { owner: self.owner, kind: SymbolKind::Rule, name: self.label }
+    }
+
+    fn concept(self) -> Option<QualifiedName<'a>> {
+        Some(QualifiedName::in_dialect(self.index.concept.as_ref()?, self.owner))
+    }
+
+    /// Returns the `to` of each link of the rule that has this context or relation.
+    fn destinations(self, wanted: QualifiedName<'_>) -> impl Iterator<Item = QualifiedName<'a>> {
+        self.index
+            .links
+            .iter()
+            .filter(move |link| self.name_of_link(link) == Some(wanted))
+            .filter_map(move |link| Some(QualifiedName::in_dialect(link.to.as_ref()?, self.owner)))
+    }
+
+    /// Returns the context or relation in the `as` or in the label of a link.
+    fn name_of_link(self, link: &'a Link) -> Option<QualifiedName<'a>> {
+        if let Some(key) = &link.symbol {
+            return Some(QualifiedName::in_dialect(key, self.owner));
+        }
+        Some(QualifiedName {
+            owner: self.owner,
+            kind: link.kind.symbol_kind()?,
+            name: link.label.as_deref()?,
+        })
+    }
+
+    /// Checks whether a `contributor` in the dialect `root` may contribute to this rule.
+    fn may_receive(self, contributor: &Key, root: &Root) -> bool {
+        let owner = root.names.owner.as_deref().unwrap_or_default();
+
+        let has_contribution = root
+            .rules_of(contributor)
+            .into_iter()
+            .flat_map(|(_, rule)| &rule.links)
+            .filter(|link| link.kind == EmissionKind::Contribution)
+            .filter_map(|link| Some(QualifiedName::in_dialect(link.to.as_ref()?, owner)))
+            .any(|to| to == self.name() || Some(to) == self.concept());
+
+        has_contribution || !root.is_resolved()
+    }
+}

@@ -56,6 +56,7 @@ impl Derived for MentionedHashes {
     }
 }
 
+/// Returns all hashes in a text. A hash in a comment counts too: it only leaves a file alone, and the run says so.
 fn hashes_in(text: &str) -> impl Iterator<Item = String> {
     text.split(|character: char| !character.is_ascii_hexdigit())
         .filter(|digits| digits.len() == HASH_LENGTH)

@@ -246,7 +246,7 @@ fn find_skip_cause(
             // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
             // `type = string`. This would break a template or a module for Terraform 0.11.
             candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
-                && count_quotes(formatted) != count_quotes(text);
+                && differs_beyond_layout(formatted, text);
             candidate.cause(files)
         }
         Formatted::Invalid(errors) => {
@@ -257,8 +257,10 @@ fn find_skip_cause(
     }
 }
 
-fn count_quotes(text: &str) -> usize {
-    memchr::memchr_iter(b'"', text.as_bytes()).count()
+/// Checks whether two texts differ in more than whitespace.
+fn differs_beyond_layout(left: &str, right: &str) -> bool {
+    let is_visible = |byte: &u8| !byte.is_ascii_whitespace();
+    left.bytes().filter(is_visible).ne(right.bytes().filter(is_visible))
 }
 
 /// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.

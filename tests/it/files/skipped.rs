@@ -121,6 +121,9 @@ fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
     // This is valid in both, but only HCL 2 has the result of the fix.
     let wrapped = ("main.tf", "output \"a\" {\n  value = \"${path.module}\"\n}\n");
     assert_skipped(&[wrapped, (".terraform-version", "0.11.15\n")], cause);
+    // The quotes that the label would gain are as many as the quotes that the value would lose.
+    let unquoted = ("main.tf", "output a {\n  value = \"${path.module}\"\n}\n");
+    assert_skipped(&[unquoted, (".terraform-version", "0.11.15\n")], cause);
     assert_syntax_error(&[("main.tf", "locals {\n"), (".terraform-version", "0.11.15\n")]);
     assert_syntax_error(&[file, ("versions.tf", &versions(">= 0.11"))]);
 }

@@ -4,6 +4,7 @@ pub(crate) use super::NAME;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::{Name, Span};
+use crate::syntax::document::Node;
 
 /// Reports a value that is not the `expected` kind of address.
 pub(crate) fn expected(span: Span, expected: &str) -> Diagnostic {
@@ -11,15 +12,18 @@ pub(crate) fn expected(span: Span, expected: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
 }
 
-/// Reports a value that is not written as a list. `is_element` says whether it would be a valid element,
-/// so that the fix can add brackets.
-pub(crate) fn not_a_list(span: Span, name: &str, is_element: bool) -> Diagnostic {
-    let diagnostic = expected(span, &format!("a list in brackets for `{name}`"));
-    if !is_element {
-        return diagnostic.label("this list cannot be computed");
-    }
+/// Reports a list that is computed, as in `depends_on = concat(a, b)`.
+pub(crate) fn computed_list(span: Span, name: &str) -> Diagnostic {
+    expected_list(span, name).label("this list cannot be computed")
+}
 
-    diagnostic.fix(Fix::risky("add brackets", Edit::around(span, "[", "]")))
+/// Reports a single element in place of a list, as in `depends_on = aws_vpc.main`.
+pub(crate) fn missing_brackets(span: Span, name: &str) -> Diagnostic {
+    expected_list(span, name).fix(Fix::risky("add brackets", Edit::around(span, "[", "]")))
+}
+
+fn expected_list(span: Span, name: &str) -> Diagnostic {
+    expected(span, &format!("a list in brackets for `{name}`"))
 }
 
 /// Reports quotes around an address or a keyword.
@@ -35,10 +39,11 @@ pub(crate) fn wildcard(span: Span) -> Diagnostic {
 }
 
 /// Reports a list in `ignore_changes` that contains `all`.
-pub(crate) fn all_in_list(list: Span, is_json: bool) -> Diagnostic {
-    let keyword = if is_json { "\"all\"" } else { "all" };
-    Diagnostic::new(NAME, list, "`all` in a list is the name of an attribute")
-        .fix(Fix::risky("write it without a list", [Edit::replace(list, keyword)]))
+pub(crate) fn all_in_list(list: Node<'_>) -> Diagnostic {
+    let span = list.value_span();
+    let keyword = if list.is_json() { "\"all\"" } else { "all" };
+    Diagnostic::new(NAME, span, "`all` in a list is the name of an attribute")
+        .fix(Fix::risky("write it without a list", [Edit::replace(span, keyword)]))
 }
 
 /// Reports an invalid element of `replace_triggered_by`.

@@ -10,13 +10,14 @@ pub(crate) fn count(span: Span, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid `count`: {reason}"))
 }
 
-/// Reports a condition as the value of `count`. The fix turns `count = var.on` into `count = var.on ? 1 : 0`.
-pub(crate) fn boolean_count(span: Span, has_fix: bool) -> Diagnostic {
-    let diagnostic = count(span, "expected a number, found a boolean");
-    if !has_fix {
-        return diagnostic;
-    }
-    diagnostic.fix(Fix::risky("add `? 1 : 0`", [Edit::insert(span.end as usize, " ? 1 : 0")]))
+/// Reports a condition as the value of `count`.
+pub(crate) fn boolean_count(span: Span) -> Diagnostic {
+    count(span, "expected a number, found a boolean")
+}
+
+/// Returns the fix that turns `count = var.on` into `count = var.on ? 1 : 0`.
+pub(crate) fn convert_to_count(condition: Span) -> Fix {
+    Fix::risky("add `? 1 : 0`", [Edit::insert(condition.end as usize, " ? 1 : 0")])
 }
 
 /// Reports an invalid value of `for_each`, in any type of block.
@@ -25,8 +26,7 @@ pub(crate) fn iteration(span: Span, reason: &str) -> Diagnostic {
 }
 
 /// Reports the `for_each` of a resource or a module that is not a map or a set of strings. `found`
-/// describes its value, and `can_convert` says whether `toset` fixes it.
-pub(crate) fn for_each(span: Span, found: &str, can_convert: bool) -> Diagnostic {
-    let diagnostic = iteration(span, &format!("expected a map or a set of strings, found {found}"));
-    if can_convert { diagnostic.fix(Fix::call(span, "toset")) } else { diagnostic }
+/// describes its value.
+pub(crate) fn for_each(span: Span, found: &str) -> Diagnostic {
+    iteration(span, &format!("expected a map or a set of strings, found {found}"))
 }

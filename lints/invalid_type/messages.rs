@@ -10,15 +10,25 @@ const KEYWORDS: [&str; 4] = ["string", "number", "bool", "any"];
 const CONSTRUCTORS: [&str; 6] = ["list", "set", "map", "tuple", "object", "optional"];
 const HELP: &str = "write a type such as `string`, `list(number)` or `object({ name = string })`";
 
-/// Reports a name in a type constraint that is unknown or has the wrong arguments. `is_call` says whether
-/// parentheses follow it.
-pub(crate) fn word(span: Span, word: &str, is_call: bool) -> Diagnostic {
+/// Reports a single name that is not a type, as in `type = integer` or `type = list`.
+pub(crate) fn invalid_keyword(span: Span, word: &str) -> Diagnostic {
+    wrong_arguments(span, word).unwrap_or_else(|| unknown_type(span, word, suggest_keyword(word)))
+}
+
+/// Reports the name of a call that is not a type, as in `type = array(string)` or `type = list()`.
+pub(crate) fn invalid_constructor(span: Span, word: &str) -> Diagnostic {
+    wrong_arguments(span, word)
+        .unwrap_or_else(|| unknown_type(span, word, suggest_constructor(word)))
+}
+
+/// Reports a known name that has the wrong arguments. Returns `None` for an unknown name.
+fn wrong_arguments(span: Span, word: &str) -> Option<Diagnostic> {
     let expected_argument = |example: &str| {
         Diagnostic::new(NAME, span, format!("expected one type argument for `{word}`"))
             .help(format!("write `{word}({example})`"))
     };
 
-    match word {
+    let diagnostic = match word {
         "list" | "set" | "map" => expected_argument("string"),
         "tuple" => expected_argument("[string, number]"),
         "object" => expected_argument("{ name = string }"),
@@ -29,14 +39,13 @@ pub(crate) fn word(span: Span, word: &str, is_call: bool) -> Diagnostic {
         _ if KEYWORDS.contains(&word) => {
             Diagnostic::new(NAME, span, format!("`{word}` takes no arguments"))
         }
-        _ => unknown_type(span, word, is_call),
-    }
+        _ => return None,
+    };
+    Some(diagnostic)
 }
 
 /// Reports an unknown name. If it is misspelled or from another language, the fix renames it.
-fn unknown_type(span: Span, word: &str, is_call: bool) -> Diagnostic {
-    let suggestion = if is_call { suggest_constructor(word) } else { suggest_keyword(word) };
-
+fn unknown_type(span: Span, word: &str, suggestion: Option<&str>) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown type `{word}`"))
         .given(Assumptions::KNOWN_RELEASE);
     match suggestion {

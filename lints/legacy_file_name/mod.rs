@@ -22,6 +22,7 @@ declare_lint! {
     group: Deprecated,
     summary: "Rootform file with the extension `.rf` or only `.hcl`",
     languages: [Rootform],
+    topic: LegacyCode,
     passes: [SourcePass(check)],
 }
 

@@ -4,9 +4,17 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 
-/// Reports a function or a reference in the value of `name`.
-pub(crate) fn not_constant(span: Span, name: &str, is_function: bool) -> Diagnostic {
-    let found = if is_function { "a function call" } else { "a reference" };
+/// Reports a reference in the value of `name`.
+pub(crate) fn reference(span: Span, name: &str) -> Diagnostic {
+    not_constant(span, name, "a reference")
+}
+
+/// Reports a call of a function in the value of `name`.
+pub(crate) fn call(span: Span, name: &str) -> Diagnostic {
+    not_constant(span, name, "a function call")
+}
+
+fn not_constant(span: Span, name: &str, found: &str) -> Diagnostic {
     let message = format!("expected a constant for `{name}`, found {found}");
     Diagnostic::new(NAME, span, message)
 }

@@ -146,29 +146,29 @@ pub(crate) fn removed(
 
 /// Reports an access to an attribute of a value that is not an object. `noun` describes the value, such as
 /// "a list".
-pub(crate) fn of_other_value(
-    span: Span,
-    name: &str,
-    noun: &str,
-    elements_have_attributes: bool,
-) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, format!("{noun} has no attribute `{name}`"));
-    if elements_have_attributes {
-        return diagnostic.help(format!("select one element, or write `[*].{name}` for all"));
-    }
-    diagnostic
+pub(crate) fn of_other_value(span: Span, name: &str, noun: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("{noun} has no attribute `{name}`"))
 }
 
-/// Reports an attribute that a type conversion drops, and that is probably a typo of the optional attribute
-/// `suggestion`. There is only a fix if `span` is the name of the attribute (`is_name`), and not its value.
-pub(crate) fn dropped(span: Span, path: &str, suggestion: &str, is_name: bool) -> Diagnostic {
-    let diagnostic =
-        Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).warning();
-    if is_name {
-        diagnostic.suggest(span, suggestion)
-    } else {
-        diagnostic.help(did_you_mean(suggestion))
-    }
+/// Like [`of_other_value`], for a collection whose elements have attributes.
+pub(crate) fn of_collection(span: Span, name: &str, noun: &str) -> Diagnostic {
+    of_other_value(span, name, noun)
+        .help(format!("select one element, or write `[*].{name}` for all"))
+}
+
+/// Reports the name of an attribute that a type conversion drops, and that is probably a typo of the optional
+/// attribute `suggestion`.
+pub(crate) fn dropped_name(name: Span, path: &str, suggestion: &str) -> Diagnostic {
+    dropped(name, path).suggest(name, suggestion)
+}
+
+/// Like [`dropped_name`], for a value in which the name of the attribute is not written.
+pub(crate) fn dropped_in_value(value: Span, path: &str, suggestion: &str) -> Diagnostic {
+    dropped(value, path).help(did_you_mean(suggestion))
+}
+
+fn dropped(span: Span, path: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).warning()
 }
 
 /// Reports an attribute with the name of a block type. `example` shows how to write the block.

@@ -4,15 +4,19 @@ pub(crate) use super::NAME;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;
 
-/// Reports a call of an unknown function. `suggestion` is another name, or an example of a call.
+/// Reports a call of an unknown function. The fix replaces its name with the `suggestion`.
 pub(crate) fn unknown(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown function `{name}`"))
         .given(Assumptions::KNOWN_RELEASE);
     match suggestion {
-        Some(example) if example.contains('(') => diagnostic.help(format!("write `{example}`")),
         Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic,
     }
+}
+
+/// Reports a call of a function that was removed. `example` shows the call to write instead.
+pub(crate) fn removed(span: Span, name: &str, example: &str) -> Diagnostic {
+    unknown(span, name, None).help(format!("write `{example}`"))
 }
 
 /// Reports a function of a provider that the module does not require.

@@ -93,17 +93,24 @@ pub(crate) fn provider_not_passed(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, message).help(format!("add `{name} = …` to `providers`"))
 }
 
-/// Reports a name that nothing defines. With `can_replace`, the suggestion is a fix for `span`.
-pub(crate) fn unknown(
+/// Reports a name that nothing defines. The fix replaces `span` with the suggestion.
+pub(crate) fn unknown(span: Span, noun: &str, name: &str, suggestion: Option<&str>) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {noun} `{}`", spelled(name)));
+    match suggestion {
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
+        None => diagnostic,
+    }
+}
+
+/// Like [`unknown`], for a suggestion that cannot simply replace `span`.
+pub(crate) fn unknown_without_fix(
     span: Span,
     noun: &str,
     name: &str,
     suggestion: Option<&str>,
-    can_replace: bool,
 ) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {noun} `{}`", spelled(name)));
+    let diagnostic = unknown(span, noun, name, None);
     match suggestion {
-        Some(suggestion) if can_replace => diagnostic.suggest(span, suggestion),
         Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
         None => diagnostic,
     }

@@ -9,6 +9,7 @@ declare_lint! {
     group: Style,
     summary: "`allow` comment that does not suppress a diagnostic",
     languages: [All],
+    topic: UnusedCode,
     fix: Either,
     reported_for: File,
 }

@@ -25,6 +25,7 @@ declare_lint! {
     group: Suspicious,
     summary: "definition that is never used",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
+    topic: UnusedCode,
     fix: Unsafe,
     no_fix: "only the definitions of Terraform are removed",
     reported_for: Unit,

@@ -19,6 +19,7 @@ declare_lint! {
     group: Pedantic,
     summary: "required provider that the module does not use",
     languages: [Terraform],
+    topic: UnusedCode,
     reads_only_names: true,
     passes: [ModulePass(check)],
 }

@@ -38,7 +38,7 @@ impl Workspace {
         self.outdate::<FileSize>(path);
 
         if text.is_some() {
-            self.set_exists(path, true);
+            self.add_file(path);
         } else if !self.files().is_named(path) {
             self.remove_from_overlay(path);
         }
@@ -48,10 +48,19 @@ impl Workspace {
         }
     }
 
-    /// Makes the file at `path` exist or not, whatever is on the disk. The directories above it exist in both cases.
-    pub(crate) fn set_exists(&mut self, path: &Path, exists: bool) {
+    /// Makes the file at `path` exist, whatever is on the disk.
+    pub(crate) fn add_file(&mut self, path: &Path) {
+        self.set_in_overlay(path, Some(EntryKind::File));
+    }
+
+    /// Makes the file at `path` not exist, whatever is on the disk.
+    pub(crate) fn hide_file(&mut self, path: &Path) {
+        self.set_in_overlay(path, None);
+    }
+
+    /// Sets the kind of the entry at `path`, which is `None` for no entry. The directories above it exist in any case.
+    fn set_in_overlay(&mut self, path: &Path, mut kind: Option<EntryKind>) {
         let mut entry = path;
-        let mut kind = if exists { Some(EntryKind::File) } else { None };
 
         while let Some(directory) = entry.parent() {
             let entries = self.overlay.entry(directory.to_owned()).or_default();

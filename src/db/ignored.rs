@@ -2,6 +2,7 @@
 
 use super::git_config::GitConfig;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
+use crate::db::EntryKind;
 use crate::path::is_same_path;
 use crate::source::absolute;
 use crate::source::text::BOM;
@@ -16,17 +17,17 @@ pub(crate) const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
 
 impl Files<'_> {
     /// Checks whether the ignore rules of the repository match `path`, or a directory above it.
-    pub(crate) fn is_ignored(self, path: &Path, is_directory: bool) -> bool {
+    pub(crate) fn is_ignored(self, path: &Path, kind: EntryKind) -> bool {
         let directory = parent(path);
         if is_same_path(directory, path) {
             return false;
         }
-        self.get::<IgnoreRules>(directory).ignores(path, is_directory)
+        self.get::<IgnoreRules>(directory).ignores(path, kind)
     }
 
     /// Like [`Self::is_ignored`], but the rules of an outer repository do not apply to the root of an inner one.
     fn is_ignored_directory(self, directory: &Path) -> bool {
-        !self.is_git_root(directory) && self.is_ignored(directory, true)
+        !self.is_git_root(directory) && self.is_ignored(directory, EntryKind::Directory)
     }
 
     /// Checks whether the configuration or an ignore file of the repository skips `directory`.
@@ -87,7 +88,7 @@ impl Files<'_> {
 
     /// Like [`Self::is_confidential`], but does not follow a symlink.
     fn is_confidential_path(self, path: &Path) -> bool {
-        self.is_ignored(path, false)
+        self.is_ignored(path, EntryKind::File)
             || self.workspace.finder.excludes_below(path, &self.workspace.named_exclusions)
             || is_in_git_directory(path)
     }
@@ -114,7 +115,7 @@ impl Derived for IgnoreRules {
         let mut rules = Self::default();
         if let Some(outer_directory) = files.ancestors(directory).nth(1) {
             rules.clone_from(&files.get::<Self>(outer_directory));
-            rules.ignores_all = rules.ignores(directory, true);
+            rules.ignores_all = rules.ignores(directory, EntryKind::Directory);
         } else if files.storage() == Storage::Disk && files.is_git_root(directory) {
             rules.add_git_excludes(directory, files);
         }
@@ -130,13 +131,13 @@ impl Derived for IgnoreRules {
 
 impl IgnoreRules {
     /// Checks whether the last rule that matches an entry of the directory ignores it.
-    fn ignores(&self, entry: &Path, is_directory: bool) -> bool {
+    fn ignores(&self, entry: &Path, kind: EntryKind) -> bool {
         if self.ignores_all {
             return true;
         }
 
         for level in self.levels.iter().rev() {
-            match level.matched(entry, is_directory) {
+            match level.matched(entry, kind == EntryKind::Directory) {
                 Match::Ignore(_) => return true,
                 Match::Whitelist(_) => return false,
                 Match::None => {}

@@ -20,6 +20,7 @@ macro_rules! declare_lint {
         group: $group:ident,
         summary: $summary:expr,
         languages: [$($language:ident),+],
+        $(topic: $topic:ident,)?
         $(codes: $codes:expr,)?
         $(fix: $fix:ident,)?
         $(no_fix: $no_fix:expr,)?
@@ -38,6 +39,7 @@ macro_rules! declare_lint {
             summary: $summary,
             page: include_str!("page.md"),
             languages: &[$($crate::languages::Family::$language),+],
+            $(topic: Some($crate::lint::LintTopic::$topic),)?
             $(codes: &$codes,)?
             $(fix: $crate::lint::FixKind::$fix,)?
             $(no_fix: Some($no_fix),)?
@@ -68,6 +70,8 @@ pub(crate) struct Declaration {
     pub(crate) page: &'static str,
     /// The languages whose files it checks.
     pub(crate) languages: &'static [Family],
+    /// The kind of code that it reports, if that changes how its diagnostics are shown.
+    pub(crate) topic: Option<LintTopic>,
     /// The codes with which Rootform's compiler reports the same errors.
     pub(crate) codes: &'static [&'static str],
     pub(crate) fix: FixKind,
@@ -87,6 +91,15 @@ pub(crate) struct Declaration {
     pub(crate) reads_only_names: bool,
     /// The checks that the lint runs itself, if it is enabled.
     pub(crate) passes: &'static [&'static dyn Pass],
+}
+
+/// A kind of code that works, and whose diagnostics are therefore less urgent than others.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LintTopic {
+    /// Code that has no effect. Editors fade it.
+    UnusedCode,
+    /// Code in a form that a newer form has replaced.
+    LegacyCode,
 }
 
 /// The scope of the engine's check that reports a lint.
@@ -129,6 +142,7 @@ impl Declaration {
         summary: "",
         page: "",
         languages: &[],
+        topic: None,
         codes: &[],
         fix: FixKind::None,
         no_fix: None,

@@ -111,7 +111,7 @@ impl Rules for NomadRules {
         }
 
         let name = call.attribute.name();
-        problems.push(failure(non_constant_value::not_constant(call.span, name, true)));
+        problems.push(failure(non_constant_value::call(call.span, name)));
         true
     }
 

@@ -118,7 +118,7 @@ impl Rules for PackerRules {
             unknown_function::unknown(call.span, "env", None)
                 .help("`env` only exists in the default of a variable")
         } else {
-            non_constant_value::not_constant(call.span, call.attribute.name(), true)
+            non_constant_value::call(call.span, call.attribute.name())
         };
         problems.push(failure(diagnostic));
         true

@@ -2,6 +2,7 @@
 //! `generator/rules`, and stored as the JSON that it writes.
 
 use super::{Format, is_misspelled};
+use crate::lints::out_of_bounds::messages::BrokenLimit;
 use regex::Regex;
 use serde::Deserialize;
 use serde_json::Value;
@@ -122,11 +123,11 @@ pub(crate) struct RuleBounds {
 }
 
 impl RuleBounds {
-    /// Returns the limit that a number breaks, such as "at most 64".
-    pub(crate) fn broken_by(self, number: f64) -> Option<String> {
+    /// Returns the limit that a number breaks.
+    pub(crate) fn broken_by(self, number: f64) -> Option<BrokenLimit> {
         match self {
-            Self { min: Some(min), .. } if number < min => Some(format!("at least {min}")),
-            Self { max: Some(max), .. } if number > max => Some(format!("at most {max}")),
+            Self { min: Some(min), .. } if number < min => Some(BrokenLimit::Min(min.to_string())),
+            Self { max: Some(max), .. } if number > max => Some(BrokenLimit::Max(max.to_string())),
             _ => None,
         }
     }

@@ -2,7 +2,7 @@
 
 use super::{FileReport, unformatted};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::{Declaration, Group, Level};
+use crate::lint::{Declaration, Group, Level, LintTopic};
 use crate::lints::{unpinned_module, unused_definition};
 use crate::text::counted;
 use foldhash::HashMap;
@@ -92,7 +92,7 @@ fn is_advice(level: Level, name: &str) -> bool {
     let Some(lint) = Declaration::named(name) else { return false };
 
     let is_housekeeping = [unused_definition::NAME, unpinned_module::NAME].contains(&name)
-        || name.starts_with("legacy-");
+        || lint.topic == Some(LintTopic::LegacyCode);
     is_housekeeping || matches!(lint.group, Group::Style | Group::Pedantic)
 }
 

@@ -2,7 +2,7 @@
 
 use super::{FileReport, unformatted};
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Declaration, Group, Level};
+use crate::lint::{Declaration, Group, Level, LintTopic};
 use crate::sort;
 use std::mem;
 
@@ -56,5 +56,8 @@ fn is_about_mistakes(name: &str) -> bool {
         // Custom lints and files that cannot be checked count as mistakes.
         return name != unformatted::NAME;
     };
-    (lint.finds_errors() || lint.group == Group::Suspicious) && !lint.name.starts_with("unused-")
+    if lint.topic == Some(LintTopic::UnusedCode) {
+        return false;
+    }
+    lint.finds_errors() || lint.group == Group::Suspicious
 }

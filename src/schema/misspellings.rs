@@ -33,8 +33,10 @@ pub(crate) fn dropped_key(
     let before_part = Span { start: value.span().start, end: part.start };
     let key_span = path.last().and_then(|key| find_trailing_key(text, before_part, key));
 
-    let is_name = key_span.is_some();
-    unknown_attribute::dropped(key_span.unwrap_or(part), &full_name, suggestion, is_name)
+    match key_span {
+        Some(key) => unknown_attribute::dropped_name(key, &full_name, suggestion),
+        None => unknown_attribute::dropped_in_value(part, &full_name, suggestion),
+    }
 }
 
 /// Returns the span of `key`, without quotes, if the code at `span` ends with `key =` or `"key":`.

@@ -102,7 +102,7 @@ fn read_constructor(expr: &Expression) -> Result<Constructor<'_>, Box<Diagnostic
     if let Some(call) = expr.as_func_call()
         && call.args.expand_final()
     {
-        let diagnostic = invalid_type::word(span, &call.name.name, true);
+        let diagnostic = invalid_type::invalid_constructor(span, &call.name.name);
         return Err(invalid_schema::of_type(diagnostic).into());
     }
 

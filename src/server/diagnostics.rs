@@ -6,7 +6,7 @@ use super::session::{ProjectFolder, Session, SessionView};
 use super::{inlay_hints, pages};
 use crate::config::ConfigError;
 use crate::diagnostic::{Diagnostic, Level, Related};
-use crate::lint::{Declaration, Group};
+use crate::lint::{Declaration, Group, LintTopic};
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
     Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams,
@@ -269,9 +269,12 @@ fn full_message(diagnostic: &Diagnostic) -> String {
 
 /// Returns the tag with which editors fade or strike out the code.
 fn tag(diagnostic: &Diagnostic) -> Option<DiagnosticTag> {
-    if Declaration::named(diagnostic.lint).is_some_and(|lint| lint.group == Group::Deprecated) {
+    let lint = Declaration::named(diagnostic.lint);
+    let is_unused = lint.is_some_and(|lint| lint.topic == Some(LintTopic::UnusedCode));
+
+    if lint.is_some_and(|lint| lint.group == Group::Deprecated) {
         Some(DiagnosticTag::Deprecated)
-    } else if diagnostic.lint.starts_with("unused-") || is_removed_by_fix(diagnostic) {
+    } else if is_unused || is_removed_by_fix(diagnostic) {
         Some(DiagnosticTag::Unnecessary)
     } else {
         None

@@ -42,8 +42,7 @@ impl<'a> Checker<'a> {
         reference: &Reference<'_>,
         problems: &mut Vec<Problem>,
     ) -> (Type, usize) {
-        let diagnostic =
-            non_constant_value::not_constant(reference.span_to(1), default.name(), false);
+        let diagnostic = non_constant_value::reference(reference.span_to(1), default.name());
         problems.push(failure(diagnostic));
 
         // Record the use anyway, so that the name is not also reported as unused.
@@ -126,8 +125,12 @@ pub(crate) fn unknown_name(
         if name.contains('.') { None } else { last_part(item.node.text(span), span, name) };
 
     let is_identifier = |name| hcl_edit::Ident::try_new(name).is_ok();
-    let can_fix = name_span.is_some() && suggestion.is_some_and(is_identifier);
-    unknown_symbol::unknown(name_span.unwrap_or(span), noun, name, suggestion, can_fix)
+    match name_span {
+        Some(name_span) if suggestion.is_some_and(is_identifier) => {
+            unknown_symbol::unknown(name_span, noun, name, suggestion)
+        }
+        _ => unknown_symbol::unknown_without_fix(name_span.unwrap_or(span), noun, name, suggestion),
+    }
 }
 
 /// A step of a reference that selects something by its name.

@@ -108,7 +108,7 @@ impl CheckerScope<'_, '_> {
 
         let roots = kinds.iter().filter_map(|kind| kind.root());
         let suggestion = self.checker.searches.similar_name(reference.root, roots);
-        unknown_symbol::unknown(reference.span, "name", reference.root, suggestion, true)
+        unknown_symbol::unknown(reference.span, "name", reference.root, suggestion)
     }
 }
 

@@ -44,7 +44,7 @@ impl<'e> Constructor<'e> {
         let call = match expr {
             Expression::Variable(word) => {
                 let keyword = Type::named(word).map(Self::Keyword);
-                return keyword.ok_or_else(|| invalid_type::word(span, word, false).into());
+                return keyword.ok_or_else(|| invalid_type::invalid_keyword(span, word).into());
             }
             Expression::FuncCall(call) if !call.name.is_namespaced() => call,
             Expression::String(text) => return Err(invalid_type::quoted(span, text).into()),
@@ -61,7 +61,7 @@ impl<'e> Constructor<'e> {
             ("object", Some(Expression::Object(object))) => Ok(Self::Object(object)),
             _ => {
                 let name_span = Span { end: span.end.min(span.start + name.len() as u32), ..span };
-                Err(invalid_type::word(name_span, name, true).into())
+                Err(invalid_type::invalid_constructor(name_span, name).into())
             }
         }
     }

@@ -277,11 +277,13 @@ fn matches_no_key(value: &Type, key: &Type) -> bool {
 /// Returns the diagnostic for the attribute `name`, which `value` does not have.
 fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
     if value.is_null() {
-        return unknown_attribute::of_other_value(span, name, "`null`", false);
+        return unknown_attribute::of_other_value(span, name, "`null`");
+    }
+    if value.is_sequence() && value.element().is_keyed() {
+        return unknown_attribute::of_collection(span, name, value.noun());
     }
     if value.fields().is_none() {
-        let has_keyed_elements = value.is_sequence() && value.element().is_keyed();
-        return unknown_attribute::of_other_value(span, name, value.noun(), has_keyed_elements);
+        return unknown_attribute::of_other_value(span, name, value.noun());
     }
 
     // The message must not list names that are part of a secret value.

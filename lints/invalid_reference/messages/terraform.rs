@@ -5,26 +5,30 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::span::Span;
 
-/// Reports a single name that is not defined. `is_interpolated` says whether it directly follows `${`.
-pub(crate) fn bare_name(
-    span: Span,
-    name: &str,
-    suggestion: Option<&str>,
-    is_interpolated: bool,
-) -> Diagnostic {
+/// What a single name that is not defined was probably meant to be.
+#[derive(Clone, Copy)]
+pub(crate) enum IntendedCode<'a> {
+    /// This reference, such as `var.region` for `region`.
+    Reference(&'a str),
+    /// A variable of a shell, as in `"${HOME}"`.
+    LiteralInterpolation,
+    /// A string without its quotes.
+    String,
+}
+
+/// Reports a single name that is not defined.
+pub(crate) fn bare_name(span: Span, name: &str, intended: IntendedCode<'_>) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown name `{name}`"));
-    match suggestion {
-        Some(suggestion) => diagnostic.suggest(span, suggestion),
-        None if is_interpolated => diagnostic.help("write `$${` for a literal `${`"),
-        None => diagnostic.help(format!("write `\"{name}\"` for a string")),
+    match intended {
+        IntendedCode::Reference(reference) => diagnostic.suggest(span, reference),
+        IntendedCode::LiteralInterpolation => diagnostic.help("write `$${` for a literal `${`"),
+        IntendedCode::String => diagnostic.help(format!("write `\"{name}\"` for a string")),
     }
 }
 
-/// Reports a word such as `var` without the names that must follow it. `has_type` says whether a type
-/// comes before the name, as in `data.TYPE.NAME`.
-pub(crate) fn incomplete(span: Span, root: &str, has_type: bool) -> Diagnostic {
-    let names = if has_type { "TYPE.NAME" } else { "NAME" };
-    Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{names}`"))
+/// Reports a word such as `var` without the names that must follow it. `missing` shows them, such as `TYPE.NAME`.
+pub(crate) fn incomplete(span: Span, root: &str, missing: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{missing}`"))
 }
 
 /// Reports `each` or `count.index` in a block that lacks the `argument` for it, `for_each` or `count`.

@@ -80,7 +80,7 @@ impl FileList {
         };
 
         if entry.named {
-            workspace.set_exists(&key, true);
+            workspace.add_file(&key);
         }
         let request = Request { shown: entry.path.clone(), is_named: entry.named };
         workspace.set_request(&key, Some(request));

@@ -171,9 +171,9 @@ impl Scope {
                 continue;
             }
 
-            let is_directory = false;
-            let is_ignored =
-                |path: &Path| path.starts_with(directory) && files.is_ignored(path, is_directory);
+            let is_ignored = |path: &Path| {
+                path.starts_with(directory) && files.is_ignored(path, EntryKind::File)
+            };
             entries.retain(|entry| entry.named || !is_ignored(&workspace.key(&entry.path)));
         }
     }

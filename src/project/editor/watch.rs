@@ -54,16 +54,17 @@ impl Project {
         configs.iter().flat_map(|config| &config.inputs).any(|input| input == path)
     }
 
-    /// Checks whether a change of the file or directory at `path` can change a result. A path that is
-    /// new or removed also changes the listing of its directory.
-    pub(crate) fn may_depend_on(&self, path: &Path, is_new_or_removed: bool) -> bool {
-        let is_read = |path: &Path| {
-            self.workspace.is_watched(path)
-                || (is_new_or_removed && self.workspace.is_watched_directory(parent(path)))
-        };
-        is_read(path)
-            || is_read(&self.workspace.key(path))
+    /// Checks whether a change of the file or directory at `path` can change a result.
+    pub(crate) fn may_depend_on(&self, path: &Path) -> bool {
+        self.workspace.is_watched(path)
+            || self.workspace.is_watched(&self.workspace.key(path))
             || self.workspace.schemas.may_depend_on(path)
+    }
+
+    /// Checks whether a result depends on the listing of the directory that has the entry at `path`.
+    pub(crate) fn may_list(&self, path: &Path) -> bool {
+        self.workspace.is_watched_directory(parent(path))
+            || self.workspace.is_watched_directory(parent(&self.workspace.key(path)))
     }
 
     /// Returns the files and directories of a folder that have changed on the disk since the last call.

@@ -138,7 +138,7 @@ fn rename_legacy_files(project: &mut Project, files: &mut [File]) -> LegacyRenam
         let Ok(source) = project.workspace.documents.read(&from) else { continue };
 
         project.set_document(&to, Some(&source.text));
-        project.workspace.set_exists(&file.key, false);
+        project.workspace.hide_file(&file.key);
         file.entry.file_type = FileType::of(&to);
         file.entry.path.clone_from(&to);
         renames.old_paths.insert(to, from);

@@ -4,6 +4,7 @@ use super::SchemaValidator;
 use super::attribute::CheckedAttribute;
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, EvalError, Number, Value, evaluate_with};
+use crate::lints::out_of_bounds::messages::BrokenLimit;
 use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{failed_validation, out_of_bounds, pattern_mismatch};
 use crate::schema::evaluate::into_string;
@@ -59,20 +60,24 @@ impl SchemaValidator<'_, '_> {
 
     fn check_bounds(&self, attribute: &CheckedAttribute<'_>, value: &Value) -> Option<Diagnostic> {
         let ValueSize { amount, unit } = ValueSize::of(value)?;
-        let (bound, relation) = match (&attribute.rules.min, &attribute.rules.max) {
-            (Some(min), _) if amount < min.value => (min, "at least"),
-            (_, Some(max)) if amount > max.value => (max, "at most"),
+        let (limit, origin) = match (&attribute.rules.min, &attribute.rules.max) {
+            (Some(min), _) if amount < min.value => {
+                (BrokenLimit::Min(min.value.text().unwrap_or_default()), min.origin)
+            }
+            (_, Some(max)) if amount > max.value => {
+                (BrokenLimit::Max(max.value.text().unwrap_or_default()), max.origin)
+            }
             _ => return None,
         };
 
         let diagnostic = out_of_bounds::out_of_bounds(
             attribute.diagnostic_span(),
             attribute.name,
-            &format!("{relation} {}", bound.value.text().unwrap_or_default()),
+            &limit,
             unit,
             attribute.unless_sensitive(&amount.text().unwrap_or_default()),
         );
-        Some(self.schema.pointed(diagnostic, bound.origin, "limit defined here"))
+        Some(self.schema.pointed(diagnostic, origin, "limit defined here"))
     }
 
     /// Reports a condition that is false or fails to evaluate.

@@ -188,7 +188,7 @@ impl ExpressionFile {
 fn unknown_name(reference: &Reference, module: &Module) -> Diagnostic {
     let symbol = &reference.symbol;
     let report = |name, suggestion| {
-        unknown_symbol::unknown(reference.span, symbol.kind.noun(), name, suggestion, false)
+        unknown_symbol::unknown_without_fix(reference.span, symbol.kind.noun(), name, suggestion)
     };
 
     let Some(intended) = module.intended(symbol) else { return report(&symbol.address, None) };

@@ -83,10 +83,12 @@ impl<'t> GrammarRules<'_, 't> {
             return elements;
         }
 
-        // For a single resource or module, as in `depends_on = aws_vpc.a`, only the brackets are missing.
         let address = Address::of(self.document.text(), value);
-        let is_element = address.is_some_and(|address| !has_value_root(&address));
-        self.report(invalid_address::not_a_list(value.span(), name, is_element));
+        if address.is_some_and(|address| !has_value_root(&address)) {
+            self.report(invalid_address::missing_brackets(value.span(), name));
+        } else {
+            self.report(invalid_address::computed_list(value.span(), name));
+        }
         Vec::new()
     }
 

@@ -39,7 +39,11 @@ pub(crate) fn non_constant(
         Some(part) => part.shifted(span.start),
         None => span,
     };
-    Some(non_constant_value::not_constant(cause_span, name, cause.is_function))
+    if cause.is_function {
+        Some(non_constant_value::call(cause_span, name))
+    } else {
+        Some(non_constant_value::reference(cause_span, name))
+    }
 }
 
 /// Returns the first name in a value that `init` cannot evaluate, such as the type of a resource.

@@ -201,8 +201,11 @@ impl<'a> SchemaCursor<'a> {
             (Some(_), _) => "a list",
         };
 
-        let contains_objects = self.member.body().is_some();
-        self.reject(unknown_attribute::of_other_value(span, name, noun, contains_objects))
+        if self.member.body().is_some() {
+            self.reject(unknown_attribute::of_collection(span, name, noun))
+        } else {
+            self.reject(unknown_attribute::of_other_value(span, name, noun))
+        }
     }
 
     /// Moves to the member `name` of an object. Only the first deprecation on a path is kept.

@@ -17,8 +17,7 @@ pub(super) fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Refere
     let root = reference.root;
     let span = reference.span_to(1);
     let Some(name) = reference.name(0) else {
-        let has_type = false;
-        let diagnostic = invalid_reference::incomplete(reference.span, root, has_type);
+        let diagnostic = invalid_reference::incomplete(reference.span, root, "NAME");
         return report_invalid(evaluator, diagnostic);
     };
 

@@ -21,7 +21,7 @@ pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_
     if lists_all && resource.is_none_or(|resource| resource.member.get("all").is_none()) {
         // Without a schema, this resource may have such an attribute.
         let severity = Severity::error_if(resource.is_some());
-        let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
+        let diagnostic = invalid_address::all_in_list(list);
         evaluator.report(diagnostic.at_most(severity));
         return;
     }

@@ -9,8 +9,10 @@ use super::facts::Facts;
 use super::test_files::problem_in_test;
 use super::walk::{Dependency, Note};
 use crate::diagnostic::Diagnostic;
+use crate::lints::invalid_reference::messages::terraform::IntendedCode;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::reference_cycle;
+use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::types::{Certainty, Problem, Reference, Type};
@@ -205,7 +207,8 @@ fn referenced_declaration<'a>(
             None
         }
         _ => {
-            evaluator.report(invalid_reference::incomplete(reference.span, root, has_type_step));
+            let missing = if has_type_step { "TYPE.NAME" } else { "NAME" };
+            evaluator.report(invalid_reference::incomplete(reference.span, root, missing));
             None
         }
     }
@@ -225,10 +228,18 @@ fn bare_name_diagnostic(evaluator: &Evaluator<'_>, reference: &Reference<'_>) ->
         None => similar_name(root, &names_in_scope(evaluator, reference)),
     };
 
-    // `"${HOME}"` is probably meant for a shell, so its help shows the escape `$${`.
-    let before = evaluator.facts.sources.text(evaluator.file).get(..span.start as usize);
-    let starts_interpolation = before.is_some_and(|before| before.trim_end().ends_with("${"));
-    invalid_reference::bare_name(span, root, suggestion, starts_interpolation)
+    let intended = match suggestion {
+        Some(suggestion) => IntendedCode::Reference(suggestion),
+        None if starts_interpolation(evaluator, span) => IntendedCode::LiteralInterpolation,
+        None => IntendedCode::String,
+    };
+    invalid_reference::bare_name(span, root, intended)
+}
+
+/// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.
+fn starts_interpolation(evaluator: &Evaluator<'_>, span: Span) -> bool {
+    let text = evaluator.facts.sources.text(evaluator.file);
+    text.get(..span.start as usize).is_some_and(|before| before.trim_end().ends_with("${"))
 }
 
 /// Returns the names that are valid without any step: loop variables, iterators and keywords.

@@ -5,6 +5,8 @@ use super::context::Occasions;
 use super::cycles::Carrier;
 use super::evaluator::{Evaluator, find};
 use super::walk::Note;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Fix;
 use crate::eval::Number;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::syntax::document::{Node, ValueRef};
@@ -47,12 +49,7 @@ pub(crate) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) ->
 
     let diagnostic = match convert(&value, &Type::NUMBER) {
         _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
-        Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
-            // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
-            let is_operand =
-                attribute.tree().is_some_and(|tree| !tree.expression().is_conditional());
-            invalid_repetition::boolean_count(span, is_operand && can_be_wrapped(attribute))
-        }
+        Err(_) if matches!(value.shape(), Shape::Bool(_)) => boolean_count(attribute),
         Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
         Ok(count) if is_invalid(&count) => {
             invalid_repetition::count(span, "expected a whole number of at least 0")
@@ -64,6 +61,19 @@ pub(crate) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) ->
 
     evaluator.fail(evaluator.values.certainty(&value), diagnostic);
     Type::UNKNOWN
+}
+
+/// Returns the diagnostic for `count = var.on`.
+fn boolean_count(attribute: Node<'_>) -> Diagnostic {
+    let span = attribute.value_span();
+    let diagnostic = invalid_repetition::boolean_count(span);
+
+    // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
+    let is_operand = attribute.tree().is_some_and(|tree| !tree.expression().is_conditional());
+    if is_operand && can_be_wrapped(attribute) {
+        return diagnostic.fix(invalid_repetition::convert_to_count(span));
+    }
+    diagnostic
 }
 
 /// Checks that a `for_each` is a map or a set of strings, and returns its value. It is unknown if it
@@ -85,27 +95,29 @@ fn for_each_problem(
     let span = attribute.value_span();
     let is_set = value.kind() == Some(Collection::Set);
     let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
-    let without_fix = |description: &str| invalid_repetition::for_each(span, description, false);
+    let wrong_value = |description: &str| invalid_repetition::for_each(span, description);
 
     if value.is_null() {
-        return Some(Problem::failure(Certainty::Always, without_fix("`null`")));
+        return Some(Problem::failure(Certainty::Always, wrong_value("`null`")));
     }
 
     // `for_each = ["a", "b"]` needs `toset`.
     if value.is_primitive() || (value.is_sequence() && !is_set) {
-        let can_convert = value.is_sequence() && has_strings() && can_be_wrapped(attribute);
-        let diagnostic = invalid_repetition::for_each(span, value.noun(), can_convert);
+        let mut diagnostic = invalid_repetition::for_each(span, value.noun());
+        if value.is_sequence() && has_strings() && can_be_wrapped(attribute) {
+            diagnostic = diagnostic.fix(Fix::call(span, "toset"));
+        }
         return Some(Problem::failure(Certainty::Always, diagnostic));
     }
 
     // An empty set is valid whatever its type is, and a set that is not known may be empty.
     if is_set && !has_strings() && value.length() != Some(0) {
         let certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
-        let diagnostic = without_fix(&format!("a set with {}", value.element().noun()));
+        let diagnostic = wrong_value(&format!("a set with {}", value.element().noun()));
         return Some(Problem::failure(certainty, diagnostic));
     }
     if is_set && value.parts().any(Type::is_null) {
-        return Some(Problem::failure(Certainty::Always, without_fix("a set with `null`")));
+        return Some(Problem::failure(Certainty::Always, wrong_value("a set with `null`")));
     }
 
     if value.marks().has(Marks::SENSITIVE) {

@@ -5,7 +5,7 @@
 //! [`Marks::HIDDEN`](crate::types::Marks::HIDDEN), so all commands hide the same values.
 
 use super::Interface;
-use crate::db::Files;
+use crate::db::{EntryKind, Files};
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
@@ -285,7 +285,8 @@ pub(super) fn confidential_files(module: &Module, files: Files<'_>) -> Vec<bool>
         if matches!(file.origin, FileOrigin::Generated(_)) {
             true
         } else if is_skipped && file.role != Role::Values {
-            files.is_ignored(&file.path, false) && !files.is_ignored(&module.directory, true)
+            files.is_ignored(&file.path, EntryKind::File)
+                && !files.is_ignored(&module.directory, EntryKind::Directory)
         } else {
             files.is_confidential(&file.path)
         }

@@ -85,8 +85,7 @@ fn check_output_name(
 }
 
 fn unknown_name(span: Span, noun: &str, name: &str, candidates: &[&str]) -> Diagnostic {
-    let can_replace = true;
-    unknown_symbol::unknown(span, noun, name, similar_name(name, candidates), can_replace)
+    unknown_symbol::unknown(span, noun, name, similar_name(name, candidates))
 }
 
 /// Checks whether a test file sets `parallel`. Its runs are then ordered by their references.

@@ -132,6 +132,11 @@ impl<'a> Inference<'a> {
 
     /// Reports a name that is not in `functions`, and suggests the function that is probably meant.
     fn report_unknown_function(&mut self, functions: &'static Functions, name: &str, span: Span) {
+        if let Some(example) = functions.removed.get(name) {
+            self.report(Certainty::Always, unknown_function::removed(span, name, example));
+            return;
+        }
+
         let names: Vec<&str> = functions.all().map(|signature| signature.name).collect();
         let replacement = functions.replacements.get(name).copied();
         let suggestion = replacement.or_else(|| similar_name(name, &names));

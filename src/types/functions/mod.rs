@@ -10,6 +10,7 @@
 //! | `name(a: any) -> any = other` | the rule of `other` applies; `= none` for no rule |
 //! | `name(a: any) -> any \| total not-null` | it has each [`Property`] after the bar |
 //! | `name => other` | `name` does not exist, and `other` is probably meant |
+//! | `removed name: other(a)` | `name` was removed, and this call replaces it |
 //! | `name::` | the functions are also in this namespace |
 //!
 //! By default, a function has the rule with its own name, if such a rule exists. The rules describe the
@@ -64,6 +65,8 @@ pub(crate) struct Functions {
     signatures: HashMap<&'static str, Signature>,
     /// For a name that does not exist, the function that is probably meant.
     replacements: HashMap<&'static str, &'static str>,
+    /// For a function that was removed, an example of the call that replaces it.
+    removed: HashMap<&'static str, &'static str>,
     /// A namespace in which all functions can be called too.
     namespace: Option<&'static str>,
 }
@@ -81,6 +84,8 @@ impl Functions {
             if let Some((name, replacement)) = line.split_once(" => ") {
                 functions.signatures.remove(name);
                 functions.replacements.insert(name, replacement);
+            } else if let Some(entry) = line.strip_prefix("removed ") {
+                functions.removed.extend(entry.split_once(": "));
             } else if let Some(namespace) = line.strip_suffix("::") {
                 functions.namespace = Some(namespace);
             } else {

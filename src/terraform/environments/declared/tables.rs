@@ -114,7 +114,7 @@ fn find_file(path: &Path, from: &Path, files: Files<'_>) -> Option<ValueSource> 
         }
         Some((target, EntryKind::File)) => return Some(ValueSource::File(target)),
         Some((_, EntryKind::Unreadable)) => FileUnavailability::OutsideRepository,
-        None if files.is_ignored(path, false) => FileUnavailability::Ignored,
+        None if files.is_ignored(path, EntryKind::File) => FileUnavailability::Ignored,
         None if is_generated() => FileUnavailability::NotGenerated,
         Some((_, EntryKind::Directory)) | None => return None,
     };

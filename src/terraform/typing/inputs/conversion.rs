@@ -65,7 +65,7 @@ impl<'a> Written<'a> {
     fn misspelled_key(&self, path: &[Key], suggestion: &str) -> Diagnostic {
         match self.syntax {
             Some((text, whole)) => dropped_key(&self.name, text, whole, path, suggestion),
-            None => unknown_attribute::dropped(self.span, &self.name_of(path), suggestion, false),
+            None => unknown_attribute::dropped_in_value(self.span, &self.name_of(path), suggestion),
         }
     }
 

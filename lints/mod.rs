@@ -157,7 +157,7 @@ pub mod wrong_identifier;
 pub mod wrong_path_type;
 pub mod wrong_type;
 
-use crate::lint::{Declaration, Lint};
+use crate::lint::{Lint, LintDeclaration};
 
 /// Defines the lists of all lints. For a lint with `+ messages`, it also exports the `messages.rs` of the lint as
 /// `crate::messages::NAME`.
@@ -171,7 +171,7 @@ macro_rules! catalogue {
         pub(crate) const COUNT: usize = [$(stringify!($name)),*].len();
 
         /// The declarations of all lints, sorted by group.
-        pub(crate) static CATALOGUE: &[&Declaration] = &[$(&$name::DECLARATION),*];
+        pub(crate) static CATALOGUE: &[&LintDeclaration] = &[$(&$name::DECLARATION),*];
 
         /// All lints, sorted by group.
         pub static ALL: &[&Lint] = &[$(&$name::LINT),*];

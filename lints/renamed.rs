@@ -2,7 +2,7 @@
 //! matching rules of `tflint`.
 
 use super::tflint::rules;
-use crate::lint::Declaration;
+use crate::lint::LintDeclaration;
 use crate::messages::legacy_syntax;
 
 /// The start of the name of every rule of `tflint`.
@@ -18,7 +18,7 @@ const RENAMED_LINTS: [(&str, &str); 4] = [
 
 /// Returns the name of the lint that a former name or a rule of `tflint` stands for, or else `name` itself.
 /// A rule with two lints stands for the first lint.
-pub(crate) fn current(name: &str) -> &str {
+pub(crate) fn current_lint_name(name: &str) -> &str {
     let current_name = if name.starts_with(TFLINT_PREFIX) {
         lints_of_rule(name).next()
     } else {
@@ -28,20 +28,20 @@ pub(crate) fn current(name: &str) -> &str {
 }
 
 /// Checks whether `name` is a current or former name of `lint`, or a rule of `tflint` that includes it.
-pub(crate) fn refers_to(name: &str, lint: &Declaration) -> bool {
-    if current(name) == lint.name {
+pub(crate) fn refers_to(name: &str, lint: &LintDeclaration) -> bool {
+    if current_lint_name(name) == lint.name {
         return true;
     }
     name.starts_with(TFLINT_PREFIX) && lints_of_rule(name).any(|included| included == lint.name)
 }
 
 /// Returns the former names of lints and the names of the rules of `tflint`, each once.
-pub(crate) fn former() -> impl Iterator<Item = &'static str> {
+pub(crate) fn accepted_aliases() -> impl Iterator<Item = &'static str> {
     let former_names = RENAMED_LINTS.iter().map(|(former, _)| *former);
 
     // A rule with two lints has two entries, of which only the first is kept.
     let rule_names =
-        rules().filter(|(rule, lint)| current(rule) == lint.name).map(|(rule, _)| *rule);
+        rules().filter(|(rule, lint)| current_lint_name(rule) == lint.name).map(|(rule, _)| *rule);
     former_names.chain(rule_names)
 }
 

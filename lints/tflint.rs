@@ -2,10 +2,10 @@
 
 pub use crate::compat::lint::RULES;
 
-use crate::lint::Declaration;
+use crate::lint::LintDeclaration;
 
 /// The names of the rules with the lints. A rule with two lints occurs twice.
-static LINTS_OF_RULES: &[(&str, &Declaration)] = &[
+static LINTS_OF_RULES: &[(&str, &LintDeclaration)] = &[
     ("terraform_comment_syntax", &super::slash_comment::DECLARATION),
     ("terraform_deprecated_index", &super::legacy_index::DECLARATION),
     ("terraform_deprecated_interpolation", &super::interpolation_only::DECLARATION),
@@ -30,6 +30,6 @@ static LINTS_OF_RULES: &[(&str, &Declaration)] = &[
 ];
 
 /// Returns all rules with their lints.
-pub(crate) fn rules() -> impl Iterator<Item = &'static (&'static str, &'static Declaration)> {
+pub(crate) fn rules() -> impl Iterator<Item = &'static (&'static str, &'static LintDeclaration)> {
     LINTS_OF_RULES.iter()
 }

@@ -145,11 +145,11 @@ const MAX_SEARCHES: usize = 100;
 
 /// Limit for the searches of one lint in one unit.
 #[derive(Default)]
-pub(crate) struct Budget {
+pub(crate) struct SuggestionBudget {
     searches: usize,
 }
 
-impl Budget {
+impl SuggestionBudget {
     /// Counts a search, and returns whether it is allowed.
     pub(crate) fn spend(&mut self) -> bool {
         self.searches += 1;

@@ -111,12 +111,12 @@ impl fmt::Display for Version {
 
 /// A version without its patch number, such as 1.5. Patches add no features.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Release {
+pub(crate) struct MinorRelease {
     major: u64,
     minor: u64,
 }
 
-impl Release {
+impl MinorRelease {
     pub(crate) const fn new(major: u64, minor: u64) -> Self {
         Self { major, minor }
     }
@@ -130,7 +130,7 @@ impl Release {
     }
 }
 
-impl fmt::Display for Release {
+impl fmt::Display for MinorRelease {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.major, self.minor)
     }
@@ -138,7 +138,7 @@ impl fmt::Display for Release {
 
 /// The operator of a clause. A lock file lists clauses with the same version in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Operator {
+pub(crate) enum VersionOperator {
     Greater,
     GreaterOrEqual,
     Equal,
@@ -150,27 +150,27 @@ pub(crate) enum Operator {
 }
 
 /// The signs of the operators, in the order in which they are tried: `>=` has to come before `>`.
-const OPERATORS: [(&str, Operator); 8] = [
-    ("~>", Operator::Pessimistic),
-    (">=", Operator::GreaterOrEqual),
-    ("<=", Operator::LessOrEqual),
-    ("!=", Operator::NotEqual),
-    (">", Operator::Greater),
-    ("<", Operator::Less),
-    ("=", Operator::Equal),
-    ("", Operator::Equal),
+const OPERATORS: [(&str, VersionOperator); 8] = [
+    ("~>", VersionOperator::Pessimistic),
+    (">=", VersionOperator::GreaterOrEqual),
+    ("<=", VersionOperator::LessOrEqual),
+    ("!=", VersionOperator::NotEqual),
+    (">", VersionOperator::Greater),
+    ("<", VersionOperator::Less),
+    ("=", VersionOperator::Equal),
+    ("", VersionOperator::Equal),
 ];
 
 /// One comparison of a constraint, such as `>= 1.5`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Clause {
-    pub(crate) operator: Operator,
+pub(crate) struct VersionClause {
+    pub(crate) operator: VersionOperator,
     pub(crate) version: Version,
     /// How many numbers are written: 2 in `~> 1.5`.
     pub(crate) precision: usize,
 }
 
-impl Clause {
+impl VersionClause {
     fn parse(text: &str) -> Option<Self> {
         let (sign, operator) = OPERATORS.into_iter().find(|(sign, _)| text.starts_with(sign))?;
         let (version, precision) = Version::parse_with_precision(text[sign.len()..].trim_start())?;
@@ -180,13 +180,13 @@ impl Clause {
     pub(crate) fn allows(&self, version: &Version) -> bool {
         let order = version.cmp(&self.version);
         match self.operator {
-            Operator::Equal => order.is_eq(),
-            Operator::NotEqual => order.is_ne(),
-            Operator::Greater => order.is_gt(),
-            Operator::GreaterOrEqual => order.is_ge(),
-            Operator::Less => order.is_lt(),
-            Operator::LessOrEqual => order.is_le(),
-            Operator::Pessimistic => {
+            VersionOperator::Equal => order.is_eq(),
+            VersionOperator::NotEqual => order.is_ne(),
+            VersionOperator::Greater => order.is_gt(),
+            VersionOperator::GreaterOrEqual => order.is_ge(),
+            VersionOperator::Less => order.is_lt(),
+            VersionOperator::LessOrEqual => order.is_le(),
+            VersionOperator::Pessimistic => {
                 // `~> 1.5` fixes one number, and `~> 1.5.2` fixes two numbers.
                 let fixed = self.precision.clamp(2, 4) - 1;
                 order.is_ge() && version.numbers()[..fixed] == self.version.numbers()[..fixed]
@@ -195,12 +195,15 @@ impl Clause {
     }
 
     const fn is_lower_bound(&self) -> bool {
-        !matches!(self.operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
+        !matches!(
+            self.operator,
+            VersionOperator::Less | VersionOperator::LessOrEqual | VersionOperator::NotEqual
+        )
     }
 
     /// Checks whether it has the form `~> 1`, about whose meaning tools disagree.
     fn is_pessimistic_major(&self) -> bool {
-        self.operator == Operator::Pessimistic && self.precision == 1
+        self.operator == VersionOperator::Pessimistic && self.precision == 1
     }
 
     /// Checks whether tools disagree about the versions that it allows.
@@ -209,23 +212,25 @@ impl Clause {
     }
 
     /// Checks whether it only allows versions before `release`.
-    fn is_before(&self, release: Release) -> bool {
+    fn is_before(&self, release: MinorRelease) -> bool {
         let first_version =
             Version { major: release.major, minor: release.minor, ..Version::default() };
-        let has_earlier_version = Release::of(&self.version) < release;
+        let has_earlier_version = MinorRelease::of(&self.version) < release;
 
         match self.operator {
-            Operator::Equal | Operator::LessOrEqual => has_earlier_version,
-            Operator::Less => self.version <= first_version,
-            Operator::Pessimistic => {
+            VersionOperator::Equal | VersionOperator::LessOrEqual => has_earlier_version,
+            VersionOperator::Less => self.version <= first_version,
+            VersionOperator::Pessimistic => {
                 !self.is_pessimistic_major() && has_earlier_version && !self.allows(&first_version)
             }
-            Operator::NotEqual | Operator::Greater | Operator::GreaterOrEqual => false,
+            VersionOperator::NotEqual
+            | VersionOperator::Greater
+            | VersionOperator::GreaterOrEqual => false,
         }
     }
 }
 
-impl fmt::Display for Clause {
+impl fmt::Display for VersionClause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (sign, _) = OPERATORS
             .into_iter()
@@ -240,14 +245,18 @@ impl fmt::Display for Clause {
 
 /// Clauses that must all hold, such as `>= 1.5, < 2`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Constraint {
-    pub(crate) clauses: Vec<Clause>,
+pub(crate) struct VersionConstraint {
+    pub(crate) clauses: Vec<VersionClause>,
 }
 
-impl Constraint {
+impl VersionConstraint {
     /// Returns the constraint that only allows one version.
     pub(crate) fn exactly(version: &Version) -> Self {
-        let clause = Clause { operator: Operator::Equal, version: version.clone(), precision: 3 };
+        let clause = VersionClause {
+            operator: VersionOperator::Equal,
+            version: version.clone(),
+            precision: 3,
+        };
         Self { clauses: vec![clause] }
     }
 
@@ -255,7 +264,7 @@ impl Constraint {
     pub(crate) fn parse(text: &str) -> Result<Self, &str> {
         let mut clauses = Vec::new();
         for clause in text.split(',').map(str::trim) {
-            clauses.push(Clause::parse(clause).ok_or(clause)?);
+            clauses.push(VersionClause::parse(clause).ok_or(clause)?);
         }
 
         clauses.shrink_to_fit();
@@ -278,7 +287,7 @@ impl Constraint {
     }
 
     /// Returns its lower bound, if it has one.
-    pub(crate) fn oldest(&self) -> Option<&Version> {
+    pub(crate) fn lower_bound(&self) -> Option<&Version> {
         self.clauses
             .iter()
             .filter(|clause| clause.is_lower_bound())
@@ -287,12 +296,12 @@ impl Constraint {
     }
 
     /// Checks whether it only allows `release` and later releases.
-    pub(crate) fn is_at_least(&self, release: Release) -> bool {
-        self.oldest().is_some_and(|oldest| Release::of(oldest) >= release)
+    pub(crate) fn is_at_least(&self, release: MinorRelease) -> bool {
+        self.lower_bound().is_some_and(|oldest| MinorRelease::of(oldest) >= release)
     }
 
     /// Checks whether it only allows versions before `release`.
-    pub(crate) fn is_before(&self, release: Release) -> bool {
+    pub(crate) fn is_before(&self, release: MinorRelease) -> bool {
         self.clauses.iter().any(|clause| clause.is_before(release))
     }
 
@@ -301,14 +310,15 @@ impl Constraint {
         /// The time of the search is quadratic in the number of clauses.
         const MAX_CLAUSES: usize = 16;
 
-        if self.clauses.len() > MAX_CLAUSES || self.clauses.iter().any(Clause::is_ambiguous) {
+        if self.clauses.len() > MAX_CLAUSES || self.clauses.iter().any(VersionClause::is_ambiguous)
+        {
             return false;
         }
         self.lowest_from(&Version::default()).is_none()
     }
 }
 
-impl fmt::Display for Constraint {
+impl fmt::Display for VersionConstraint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let clauses: Vec<String> = self.clauses.iter().map(ToString::to_string).collect();
         f.write_str(&clauses.join(", "))

@@ -12,16 +12,16 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint::declare_lint;
-use crate::lint_files::migrations::{Migration, of_provider};
-use crate::migration::{Match, is_fixable_block, matches_in, name_of};
-use crate::providers::Upgrade;
+use crate::lint_files::migrations::{Migration, provider_migrations};
+use crate::migration::{MigrationMatch, is_fixable_block, migration_matches, setting_name};
+use crate::providers::ProviderUpgrade;
 use crate::syntax::document::Node;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::Declaration;
-use crate::terraform::origins::Origin;
+use crate::terraform::origins::ValueOrigin;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::providers::RootVersion;
-use crate::terraform::upgrade::{crosses, roots_before, upgrades};
+use crate::terraform::upgrade::{crosses_major, roots_before, upgrades};
 use crate::types::Type;
 
 declare_lint! {
@@ -39,15 +39,15 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-fn check_upgrade(upgrade: &Upgrade, context: &ModuleContext<'_>) {
+fn check_upgrade(upgrade: &ProviderUpgrade, context: &ModuleContext<'_>) {
     let files = context.files();
     let roots = roots_before(&context.module.directory, &upgrade.address, files);
     let had_old_default = |root: &RootVersion, migration: &Migration| {
-        crosses(root, migration.since.major, upgrade, files.option())
+        crosses_major(root, migration.since.major, upgrade, files.option())
     };
 
     let mut migrations = Vec::new();
-    for migration in of_provider(&upgrade.address) {
+    for migration in provider_migrations(&upgrade.address) {
         if migration.default.is_none() || migration.since.major > upgrade.version.major {
             continue;
         }
@@ -57,7 +57,7 @@ fn check_upgrade(upgrade: &Upgrade, context: &ModuleContext<'_>) {
         }
     }
 
-    for matched in matches_in(context, &migrations) {
+    for matched in migration_matches(context, &migrations) {
         let Some(mut diagnostic) = check_argument(&matched, upgrade, context) else { continue };
 
         // If a root may have the new default already, writing the old default could change its objects.
@@ -73,11 +73,11 @@ fn check_upgrade(upgrade: &Upgrade, context: &ModuleContext<'_>) {
 
 /// Returns a diagnostic if a block relies on the default that a migration changes.
 fn check_argument(
-    matched: &Match<'_>,
-    upgrade: &Upgrade,
+    matched: &MigrationMatch<'_>,
+    upgrade: &ProviderUpgrade,
     context: &ModuleContext<'_>,
 ) -> Option<FullDiagnostic> {
-    let Match { migration, setting, block, .. } = matched;
+    let MigrationMatch { migration, setting, block, .. } = matched;
     let old_default = migration.default.as_ref()?;
 
     let owner = context.declaration_at(block.file, block.header())?;
@@ -116,11 +116,15 @@ fn check_argument(
 }
 
 /// Checks whether `ignore_changes` covers the argument, so that existing objects keep their value.
-fn is_ignored(matched: &Match<'_>, owner: &Declaration, context: &ModuleContext<'_>) -> bool {
+fn is_ignored(
+    matched: &MigrationMatch<'_>,
+    owner: &Declaration,
+    context: &ModuleContext<'_>,
+) -> bool {
     // For an argument of a nested block, `ignore_changes` has to cover the outermost block around it.
     let items = context.sources().items(owner);
     let name = match items.into_iter().find(|item| item.extent().covers(matched.block.header())) {
-        Some(outermost_block) => name_of(outermost_block),
+        Some(outermost_block) => setting_name(outermost_block),
         None => matched.setting.name.as_str().into(),
     };
     context.lifecycle(owner, "ignore_changes").is_some_and(|list| may_cover(list, &name))
@@ -131,19 +135,19 @@ fn can_be_null(argument: Node<'_>, context: &ModuleContext<'_>) -> bool {
     match context.possible_values_at(argument.file, argument.value_span()) {
         Some(values) if values.iter().any(Type::is_null) => true,
         Some(values) if values.iter().all(Type::is_never_null) => false,
-        _ => context.origins(argument).iter().any(|origin| matches!(origin, Origin::Null)),
+        _ => context.origins(argument).iter().any(|origin| matches!(origin, ValueOrigin::Null)),
     }
 }
 
 /// Gives a diagnostic the fix that keeps the old default, or the reason why there is no fix.
 fn add_fix(
     diagnostic: &mut FullDiagnostic,
-    matched: &Match<'_>,
+    matched: &MigrationMatch<'_>,
     owner: &Declaration,
-    upgrade: &Upgrade,
+    upgrade: &ProviderUpgrade,
     context: &ModuleContext<'_>,
 ) {
-    let Match { migration, block, .. } = matched;
+    let MigrationMatch { migration, block, .. } = matched;
 
     if migration.is_by_hand {
         diagnostic.refuse_fix(MigrationRefusal::NeedsDecision);
@@ -163,8 +167,8 @@ fn add_fix(
 }
 
 /// Returns the fix that writes out the old default.
-fn write_default(matched: &Match<'_>) -> Option<Fix> {
-    let Match { migration, setting, .. } = matched;
+fn write_default(matched: &MigrationMatch<'_>) -> Option<Fix> {
+    let MigrationMatch { migration, setting, .. } = matched;
     let old_default = migration.default.as_deref()?;
     let path = migration.replacement(&setting.name).unwrap_or_else(|| setting.name.clone());
 
@@ -181,20 +185,20 @@ fn write_default(matched: &Match<'_>) -> Option<Fix> {
         // The path `block.attribute` is written as `block { attribute = … }`.
         vec![setting.block_insertion(attribute, old_default)?]
     } else {
-        vec![setting.insertion(old_default)?]
+        vec![setting.attribute_insertion(old_default)?]
     };
     Some(Fix::risky(format!("write `{path} = {old_default}`"), edits))
 }
 
 /// Checks whether the fixed code may only work with the new version of the provider.
 fn fix_needs_new_version(
-    matched: &Match<'_>,
+    matched: &MigrationMatch<'_>,
     owner: &Declaration,
     context: &ModuleContext<'_>,
 ) -> bool {
     // Early releases of the previous major version may lack the argument.
     let path = [owner.symbol.type_name().unwrap_or_default(), &matched.setting.name];
-    let old_argument = context.typing().schema_fit(owner).and_then(|fit| fit.former(&path));
+    let old_argument = context.typing().schema_fit(owner).and_then(|fit| fit.former_member(&path));
     let is_top_level = matched.block.header() == owner.header;
 
     matched.migration.is_required || (is_top_level && old_argument.is_none())

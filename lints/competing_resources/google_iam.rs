@@ -22,7 +22,7 @@ use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::sort;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, EqualPair, Instance, ModuleContext};
+use crate::terraform::pass::{ArgumentKey, EqualPair, ModuleContext, ScenarioInstance};
 use indexmap::IndexMap;
 use std::borrow::Cow;
 
@@ -89,7 +89,7 @@ fn check_scope<'a>(scope: IamScope, resources: &[&'a Declaration], context: &Mod
 
 /// Returns the arguments that say which object an instance is for, and with [`IamScope::Binding`] which role.
 fn keys_of<'a>(
-    instance: &Instance<'a>,
+    instance: &ScenarioInstance<'a>,
     scope: IamScope,
     context: &ModuleContext<'a>,
 ) -> Option<Vec<(Cow<'a, str>, ArgumentKey)>> {

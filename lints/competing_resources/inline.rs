@@ -18,11 +18,11 @@ use crate::syntax::document::Node;
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, Instance, ModuleContext};
+use crate::terraform::pass::{ArgumentKey, ModuleContext, ScenarioInstance};
 
 /// An instance of a separate resource whose entry the owner removes.
 struct ListConflict<'a> {
-    entry: Instance<'a>,
+    entry: ScenarioInstance<'a>,
     /// The item of the owner that sets the list.
     inline_item: Node<'a>,
 }
@@ -96,7 +96,7 @@ fn find_conflict<'a>(
         return None;
     }
 
-    let conflict_in = |instance: Instance<'a>| {
+    let conflict_in = |instance: ScenarioInstance<'a>| {
         let owner = context.in_scenario(owner, instance.id.scenario);
         let inline_item = *items.iter().find(|item| sets_list(**item, list.name, &owner))?;
         if !adds_to(list, &instance, context) {
@@ -114,7 +114,7 @@ fn find_conflict<'a>(
 
 /// Checks whether an item of `owner` certainly sets the list `name`. An empty list counts, since it removes all
 /// entries, but a `dynamic` block without elements does not.
-fn sets_list(item: Node<'_>, name: &str, owner: &Instance<'_>) -> bool {
+fn sets_list(item: Node<'_>, name: &str, owner: &ScenarioInstance<'_>) -> bool {
     if item.is(name) {
         return item.is_block() || owner.value_of(item).is_never_null();
     }
@@ -125,7 +125,7 @@ fn sets_list(item: Node<'_>, name: &str, owner: &Instance<'_>) -> bool {
 }
 
 /// Checks whether an instance of a separate resource certainly adds to `list`.
-fn adds_to(list: &InlineList, entry: &Instance<'_>, context: &ModuleContext<'_>) -> bool {
+fn adds_to(list: &InlineList, entry: &ScenarioInstance<'_>, context: &ModuleContext<'_>) -> bool {
     let Some((argument, expected)) = list.only_if else { return true };
     match context.argument_key(entry, argument) {
         Some(ArgumentKey::Value(value)) => value == expected,

@@ -122,7 +122,7 @@ fn native(
 /// Checks a template in a string of a JSON document.
 fn json(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
     for conditional in Conditionals::in_expression(tree.expression(), tree.source()) {
-        out.push(diagnostic(document, &conditional, &|part| tree.place(part.into()), &[]));
+        out.push(diagnostic(document, &conditional, &|part| tree.span_in_file(part.into()), &[]));
     }
 }
 

@@ -33,7 +33,7 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
 
-    let mut diagnostics = migration::own_diagnostics(context, NAME);
+    let mut diagnostics = migration::custom_deprecations(context, NAME);
     diagnostics.extend(modules::deprecated_uses(context));
 
     // A migration may be for a variable that its module deprecates too.

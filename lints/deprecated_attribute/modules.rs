@@ -11,7 +11,7 @@ use super::messages::deprecated;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{FileId, Id};
-use crate::terraform::model::{Declaration, Module, Place, Selector, SymbolKind};
+use crate::terraform::model::{CallSelector, Declaration, Module, Place, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 
 /// Returns the diagnostics for the module calls and the variable files of a module.
@@ -62,7 +62,7 @@ fn check_output_references(
         if *reference.call.name != *call.symbol.name() || reference.is_dependency {
             continue;
         }
-        let Some(Selector::Name(output)) = reference.output(context.module) else { continue };
+        let Some(CallSelector::Name(output)) = reference.output(context.module) else { continue };
 
         // An output that is deprecated itself may pass on a deprecated output.
         if let Some(user) = context.declaration_at(file, output.span)

@@ -28,7 +28,7 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
 
-    for UnitDiagnostic { file, diagnostic } in migration::own_diagnostics(context, NAME) {
+    for UnitDiagnostic { file, diagnostic } in migration::custom_deprecations(context, NAME) {
         context.report(file, diagnostic);
     }
 }

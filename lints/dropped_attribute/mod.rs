@@ -16,7 +16,7 @@ use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::typing::inputs::dropped_attributes;
-use crate::types::{Shape, Type};
+use crate::types::{Type, TypeShape};
 use foldhash::HashMap;
 use std::cell::LazyCell;
 
@@ -119,8 +119,8 @@ fn count_uses<'a>(context: &'a ModuleContext<'_>) -> HashMap<&'a Symbol, usize> 
 /// Returns whether a type is an object, or a collection with objects at any depth.
 fn has_objects(constraint: &Type) -> bool {
     match constraint.shape() {
-        Shape::Object(_) => true,
-        Shape::Collection(_, elements) => has_objects(&elements.of),
+        TypeShape::Object(_) => true,
+        TypeShape::Collection(_, elements) => has_objects(&elements.element_type),
         _ => false,
     }
 }

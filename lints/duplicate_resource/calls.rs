@@ -19,8 +19,10 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::identifiers::plain_reference;
-use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, EqualPair, Instance, ModuleContext, may_be_random};
+use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
+use crate::terraform::pass::{
+    ArgumentKey, EqualPair, ModuleContext, ScenarioInstance, may_be_random,
+};
 use crate::terraform::typing::Typing;
 use crate::text::listed;
 use crate::types::Type;
@@ -98,7 +100,7 @@ impl Derived for NamedResources {
         }
 
         let typing = files.get::<Typing>(directory);
-        let sources = Sources::new(&module, files);
+        let sources = ModuleSources::new(&module, files);
 
         let mut resources: Vec<NamedResource> = Vec::new();
         for declaration in module.symbols(SymbolKind::Resource) {
@@ -116,7 +118,7 @@ impl Derived for NamedResources {
 }
 
 impl NamedResource {
-    fn new(resource: &Declaration, typing: &Typing, sources: &Sources<'_>) -> Option<Self> {
+    fn new(resource: &Declaration, typing: &Typing, sources: &ModuleSources<'_>) -> Option<Self> {
         let module = sources.module;
         if resource.repetition.is_some() || !module.is_reliable(resource) {
             return None;
@@ -164,7 +166,7 @@ impl NamedResource {
     /// Returns the arguments of a call that decide the identity, unless the cloud chooses the name.
     fn keys_in(
         &self,
-        call: &Instance<'_>,
+        call: &ScenarioInstance<'_>,
         context: &ModuleContext<'_>,
     ) -> Option<Vec<ArgumentKey>> {
         let is_written = |variable: &str| context.argument(call.declaration, variable).is_some();
@@ -212,7 +214,7 @@ fn deciding_variables(
     argument: Node<'_>,
     resource: &Declaration,
     typing: &Typing,
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
 ) -> Option<Vec<String>> {
     if may_be_random(argument) {
         return None;

@@ -1,6 +1,6 @@
 //! The arguments that tell the object of a resource from other objects of its type.
 
-use crate::providers::{Member, flag};
+use crate::providers::{SchemaMember, flag};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use smol_str::SmolStr;
@@ -70,7 +70,7 @@ impl ResourceIdentity {
     }
 
     /// Reads the identity that a provider has `declared` for a type with this `schema`.
-    fn from_provider(declared: &Member, schema: &Member) -> Option<Self> {
+    fn from_provider(declared: &SchemaMember, schema: &SchemaMember) -> Option<Self> {
         let mut identity = Self { names: Vec::new(), scopes: Vec::new() };
         for part in declared.members() {
             let name = part.name.clone();
@@ -99,7 +99,7 @@ impl ResourceIdentity {
     }
 
     /// Looks up the type in [`AWS_NAMES`].
-    fn from_table(schema: &Member) -> Option<Self> {
+    fn from_table(schema: &SchemaMember) -> Option<Self> {
         let (_, name) = AWS_NAMES.iter().find(|(type_name, _)| **type_name == *schema.name)?;
         Some(Self { names: vec![(*name).into()], scopes: vec!["region".into()] })
     }
@@ -111,7 +111,7 @@ impl ResourceIdentity {
     ///
     /// Sources: <https://google.aip.dev/122>, and
     /// <https://learn.microsoft.com/azure/azure-resource-manager/management/resource-name-rules>.
-    fn from_path(schema: &Member) -> Option<Self> {
+    fn from_path(schema: &SchemaMember) -> Option<Self> {
         let has_path = schema.name.starts_with("azurerm_") || schema.name.starts_with("google_");
         if !has_path {
             return None;
@@ -128,13 +128,13 @@ impl ResourceIdentity {
 
 /// Checks whether an argument names the object itself, and not its owner. `dataset_id` does in
 /// `google_bigquery_dataset`, but not in `google_bigquery_dataset_access`. A rule is named by its `priority`.
-fn names_itself(argument: &str, schema: &Member) -> bool {
+fn names_itself(argument: &str, schema: &SchemaMember) -> bool {
     let noun = argument.trim_end_matches("_id").trim_end_matches("_name");
     matches!(argument, "name" | "priority") || schema.name.ends_with(noun)
 }
 
 /// Checks whether an argument other than `name` may be a part of the path of an object.
-fn may_be_in_path(argument: &Member) -> bool {
+fn may_be_in_path(argument: &SchemaMember) -> bool {
     let is_primitive = argument.layers.is_empty() && argument.body().is_none();
     if !is_primitive || argument.name == "name" {
         return false;
@@ -151,7 +151,7 @@ fn may_name_parent(argument: &str) -> bool {
 }
 
 /// Checks whether an argument may select one of several parents. A key or a display name does not.
-fn is_optional_parent(argument: &Member) -> bool {
+fn is_optional_parent(argument: &SchemaMember) -> bool {
     let name = &*argument.name;
     !argument.is(flag::REQUIRED)
         && !argument.is(flag::READ_ONLY)

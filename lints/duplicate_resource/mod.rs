@@ -22,7 +22,7 @@ use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ArgumentKey, EqualPair, Instance, ModuleContext, ModulePass};
+use crate::terraform::pass::{ArgumentKey, EqualPair, ModuleContext, ModulePass, ScenarioInstance};
 use crate::text::listed;
 use identity::ResourceIdentity;
 use indexmap::IndexMap;
@@ -65,7 +65,7 @@ fn may_have_several_instances(blocks: &[&Declaration]) -> bool {
 
 /// Returns the values of the identity of an instance, unless the cloud chooses its name.
 fn keys_of(
-    instance: &Instance<'_>,
+    instance: &ScenarioInstance<'_>,
     identity: &ResourceIdentity,
     context: &ModuleContext<'_>,
 ) -> Option<Vec<ArgumentKey>> {

@@ -13,7 +13,7 @@ use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::types::Collection;
+use crate::types::CollectionKind;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 
 declare_lint! {
@@ -58,7 +58,7 @@ fn check_comparison(
 
     // `[]` is a tuple and `{}` an object, so neither equals a list, a set or a map.
     let value = context.type_at(file, operand);
-    if !value.kind().is_some_and(Collection::is_exact) {
+    if !value.kind().is_some_and(CollectionKind::is_exact) {
         return None;
     }
 

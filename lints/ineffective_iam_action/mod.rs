@@ -17,7 +17,9 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::suggest::did_you_mean;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{ANY, Part, Place, Policy, Scope, Service};
+use crate::terraform::policies::{
+    ANY, ActionScope, IamPolicy, IamService, PolicyPart, PolicyPlace,
+};
 use suggestions::suggest_action;
 
 declare_lint! {
@@ -29,17 +31,17 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    for policy in &context.policies().all {
+    for policy in &context.policies().documents {
         for statement in policy.statements() {
             check_statement(statement, policy, context);
         }
     }
 }
 
-fn check_statement(statement: &Part, policy: &Policy, context: &ModuleContext<'_>) {
+fn check_statement(statement: &PolicyPart, policy: &IamPolicy, context: &ModuleContext<'_>) {
     // The actions in `NotAction` need not apply to the resources.
     for (key, resources) in [("Action", statement.get("Resource")), ("NotAction", None)] {
-        for action in statement.get(key).map(Part::elements).unwrap_or_default() {
+        for action in statement.get(key).map(PolicyPart::elements).unwrap_or_default() {
             if let Some(diagnostic) = check_action(action, resources) {
                 let text = action.text().unwrap_or_default();
                 context.report_in_policy(policy, action.place, text, diagnostic);
@@ -49,20 +51,20 @@ fn check_statement(statement: &Part, policy: &Policy, context: &ModuleContext<'_
 }
 
 /// Checks that an action such as `s3:GetObject` exists, and applies to one of the `resources`.
-fn check_action(action: &Part, resources: Option<&Part>) -> Option<Diagnostic> {
+fn check_action(action: &PolicyPart, resources: Option<&PolicyPart>) -> Option<Diagnostic> {
     let place = action.place;
     let text = action.constant()?;
     let (prefix, name) = text.split_once(':')?;
     let prefix = prefix.to_ascii_lowercase();
 
-    let Some(definition) = Service::get(&prefix).and_then(|service| service.action(name)) else {
+    let Some(definition) = IamService::get(&prefix).and_then(|service| service.action(name)) else {
         // An unknown action that resembles no known action may be newer than the table.
         let suggestion = suggest_action(text, &prefix, name)?;
         return Some(unknown_action(place, text, &suggestion));
     };
 
     let resources = resources?.elements();
-    let is_unaffected = |resource: &Part| {
+    let is_unaffected = |resource: &PolicyPart| {
         resource.text().is_some_and(|arn| is_out_of_scope(arn, &prefix, definition.scope))
     };
     if resources.is_empty() || !resources.iter().all(is_unaffected) {
@@ -71,7 +73,7 @@ fn check_action(action: &Part, resources: Option<&Part>) -> Option<Diagnostic> {
     Some(inapplicable_action(place, text, definition.scope))
 }
 
-fn unknown_action(place: Place, action: &str, suggestion: &str) -> Diagnostic {
+fn unknown_action(place: PolicyPlace, action: &str, suggestion: &str) -> Diagnostic {
     let message = format!("IAM has no action {}", place.quote(action));
     let diagnostic = Diagnostic::new(NAME, place.span, message);
 
@@ -79,13 +81,15 @@ fn unknown_action(place: Place, action: &str, suggestion: &str) -> Diagnostic {
     if place.is_secret { diagnostic } else { diagnostic.help(did_you_mean(suggestion)) }
 }
 
-fn inapplicable_action(place: Place, action: &str, scope: Scope) -> Diagnostic {
+fn inapplicable_action(place: PolicyPlace, action: &str, scope: ActionScope) -> Diagnostic {
     let help = match scope {
-        Scope::Objects => {
+        ActionScope::Objects => {
             "it applies to objects, whose ARNs are that of the bucket followed by `/` and a key"
         }
-        Scope::Buckets => "it applies to buckets, whose ARNs have no `/`",
-        Scope::Any | Scope::OwnService => "it only applies to resources of its own service",
+        ActionScope::Buckets => "it applies to buckets, whose ARNs have no `/`",
+        ActionScope::Any | ActionScope::OwnService => {
+            "it only applies to resources of its own service"
+        }
     };
     let message = format!("{} applies to no resource of its statement", place.quote(action));
     Diagnostic::new(NAME, place.span, message).help(help)
@@ -93,13 +97,13 @@ fn inapplicable_action(place: Place, action: &str, scope: Scope) -> Diagnostic {
 
 /// Returns whether an action of the service `prefix` certainly does not apply to an ARN, in which [`ANY`]
 /// stands for unknown text.
-fn is_out_of_scope(arn: &str, prefix: &str, scope: Scope) -> bool {
+fn is_out_of_scope(arn: &str, prefix: &str, scope: ActionScope) -> bool {
     let fields: Vec<&str> = arn.splitn(6, ':').collect();
     let ["arn", partition, service, region, _account, resource] = fields[..] else { return false };
 
     // Nothing is certain if the scope or the service is unknown. Unknown text in the partition can contain
     // `:`, which would shift the other fields.
-    if scope == Scope::Any || Service::get(service).is_none() || partition.contains(ANY) {
+    if scope == ActionScope::Any || IamService::get(service).is_none() || partition.contains(ANY) {
         return false;
     }
 
@@ -114,8 +118,8 @@ fn is_out_of_scope(arn: &str, prefix: &str, scope: Scope) -> bool {
 
     // A bucket is `arn:aws:s3:::exports`, and an object `arn:aws:s3:::exports/a.csv`.
     match scope {
-        Scope::Objects => !resource.contains(['/', '*', ANY]),
-        Scope::Buckets => resource.contains('/'),
-        Scope::Any | Scope::OwnService => false,
+        ActionScope::Objects => !resource.contains(['/', '*', ANY]),
+        ActionScope::Buckets => resource.contains('/'),
+        ActionScope::Any | ActionScope::OwnService => false,
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the action that was probably meant by an action that IAM does not have.
 
 use crate::providers::is_misspelled;
-use crate::terraform::policies::Service;
+use crate::terraform::policies::IamService;
 
 /// Maximum edit distance between an unknown action and the action that is suggested for it.
 const MAX_TYPOS: usize = 1;
@@ -50,7 +50,7 @@ pub(super) fn suggest_action(text: &str, prefix: &str, name: &str) -> Option<Str
         return Some((*action).to_owned());
     }
 
-    match Service::get(prefix) {
+    match IamService::get(prefix) {
         Some(service) => Some(format!("{prefix}:{}", suggest_name(service, name)?)),
         None => Some(format!("{}:{name}", suggest_prefix(prefix, name)?)),
     }
@@ -63,16 +63,16 @@ fn suggest_prefix(prefix: &str, name: &str) -> Option<&'static str> {
     }
 
     let has_action = |candidate: &str| {
-        Service::get(candidate).is_some_and(|service| service.action(name).is_some())
+        IamService::get(candidate).is_some_and(|service| service.action(name).is_some())
     };
-    Service::prefixes()
+    IamService::prefixes()
         .filter(|candidate| candidate.len() >= MIN_SUGGESTED_PREFIX_LENGTH)
         .filter(|candidate| is_misspelled(prefix, candidate) && has_action(candidate))
         .min()
 }
 
 /// Returns the action of a service that is at most one typo away from `name`.
-fn suggest_name(service: &Service, name: &str) -> Option<&'static str> {
+fn suggest_name(service: &IamService, name: &str) -> Option<&'static str> {
     // The name can have a further prefix, as in `s3:s3:GetObject`.
     let name = name.rsplit(':').next().unwrap_or(name).trim().to_ascii_lowercase();
 

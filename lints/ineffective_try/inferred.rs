@@ -13,7 +13,7 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::selections::Selections;
-use crate::types::{Marks, Shape, Type};
+use crate::types::{Marks, Type, TypeShape};
 use hcl_edit::expr::TraversalOperator;
 use hcl_edit::{Decorated, Ident};
 
@@ -28,7 +28,7 @@ impl TryChecker<'_> {
             };
 
             let object = self.context.type_at(self.file, prefix);
-            if matches!(object.shape(), Shape::Object(_)) && object.field(name).is_none() {
+            if matches!(object.shape(), TypeShape::Object(_)) && object.field(name).is_none() {
                 return self.check_missing_attribute(argument, &object, name);
             }
             prefix = prefix.to(self.tree.span_of(name));
@@ -110,8 +110,8 @@ impl TryChecker<'_> {
 /// Checks whether a type has an object with exactly these attributes, at any level.
 fn has_object(constraint: &Type, attributes: &[&str]) -> bool {
     match constraint.shape() {
-        Shape::Collection(_, elements) => has_object(&elements.of, attributes),
-        Shape::Object(_) if constraint.names() == attributes => true,
+        TypeShape::Collection(_, elements) => has_object(&elements.element_type, attributes),
+        TypeShape::Object(_) if constraint.names() == attributes => true,
         _ => constraint.parts().any(|part| has_object(part, attributes)),
     }
 }

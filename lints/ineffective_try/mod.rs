@@ -22,7 +22,7 @@ use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_for_template_expr;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::types::Shape;
+use crate::types::TypeShape;
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{Visit, visit_for_intro, visit_func_call};
@@ -122,18 +122,20 @@ impl TryChecker<'_> {
         let mut current = self.context.interface().variable_type(argument.name)?;
         for step in argument.steps {
             current = match (current.shape(), step.value()) {
-                (Shape::Object(_), TraversalOperator::GetAttr(name)) => {
+                (TypeShape::Object(_), TraversalOperator::GetAttr(name)) => {
                     let Some(field) = current.field(name) else {
                         let attributes = current.names();
                         return Some(self.unknown_attribute(argument.name, name, &attributes));
                     };
                     field
                 }
-                (Shape::Collection(_, elements), TraversalOperator::Index(_)) => &elements.of,
-                (Shape::Collection(kind, elements), TraversalOperator::GetAttr(_))
+                (TypeShape::Collection(_, elements), TraversalOperator::Index(_)) => {
+                    &elements.element_type
+                }
+                (TypeShape::Collection(kind, elements), TraversalOperator::GetAttr(_))
                     if kind.is_keyed() =>
                 {
-                    &elements.of
+                    &elements.element_type
                 }
                 // The type after any other step is not followed.
                 _ => return None,

@@ -13,7 +13,7 @@ const START_HELP: &str = "start the path with `source` or with an earlier member
 const SORT_HELP: &str = "move each member below the one that it uses";
 
 /// Correction for members that are used before they are declared.
-pub(crate) enum Order {
+pub(crate) enum OrderCorrection {
     /// Sort them with these edits.
     Sorted(Vec<Edit>),
     /// Sort them by hand, or with the fix of another diagnostic.
@@ -32,14 +32,14 @@ pub(crate) fn own_member(name: &Name<'_>) -> Diagnostic {
 }
 
 /// Reports a member that is used before it is declared.
-pub(crate) fn later_member(name: &Name<'_>, declared: Span, order: Order) -> Diagnostic {
+pub(crate) fn later_member(name: &Name<'_>, declared: Span, order: OrderCorrection) -> Diagnostic {
     let diagnostic =
         error(name.span, format!("member `{}` is used before it is declared", name.text))
             .related(declared, "declared here");
     match order {
-        Order::Sorted(edits) => diagnostic.fix(Fix::risky(SORT_HELP, edits)),
-        Order::Sortable => diagnostic.help(SORT_HELP),
-        Order::Cycle => diagnostic.help("start one of the paths with `source`"),
+        OrderCorrection::Sorted(edits) => diagnostic.fix(Fix::risky(SORT_HELP, edits)),
+        OrderCorrection::Sortable => diagnostic.help(SORT_HELP),
+        OrderCorrection::Cycle => diagnostic.help("start one of the paths with `source`"),
     }
 }
 

@@ -2,19 +2,20 @@
 //!
 //! Parts of an ARN can be unknown: [`ANY`] stands for any text, and [`FIELD`] for a text without `:`.
 
-use crate::terraform::policies::{ANY, FIELD, KeyRule, Kind, Service};
+use crate::terraform::policies::{ANY, FIELD, IamService, KeyRule, PolicyKind};
 
 const FORM_HELP: &str =
     "write `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, of which some fields can be empty";
 
 /// Returns a help text if a resource is certainly invalid in a policy of this `kind`.
-pub(super) fn check_resource(text: &str, kind: Option<Kind>) -> Option<String> {
+pub(super) fn check_resource(text: &str, kind: Option<PolicyKind>) -> Option<String> {
     if text.starts_with("arn:") {
         return check_arn(text);
     }
 
     // In other kinds of policies, a resource that does not start like an ARN is not checked.
-    let needs_arn = matches!(kind, Some(Kind::Identity | Kind::Resource(KeyRule::Required)));
+    let needs_arn =
+        matches!(kind, Some(PolicyKind::Identity | PolicyKind::Resource(KeyRule::Required)));
     if !needs_arn || text == "*" {
         return None;
     }
@@ -80,7 +81,7 @@ fn check_separator(service: &str, resource: &str) -> Option<String> {
     let resource_type = &resource[..separator];
     let with_separator = &resource[..=separator];
 
-    let service = Service::get(service)?;
+    let service = IamService::get(service)?;
     if service.resource_starts().any(|start| start == with_separator) {
         return None;
     }

@@ -7,7 +7,7 @@
 //! ```
 
 use super::{PolicyChecker, typo_help};
-use crate::terraform::policies::Part;
+use crate::terraform::policies::PolicyPart;
 
 /// The operators of conditions, without a prefix such as `ForAllValues:` and without the suffix `IfExists`.
 const OPERATORS: [&str; 27] = [
@@ -41,7 +41,7 @@ const OPERATORS: [&str; 27] = [
 ];
 
 impl PolicyChecker<'_> {
-    pub(super) fn check_condition_operators(&self, statement: &Part) {
+    pub(super) fn check_condition_operators(&self, statement: &PolicyPart) {
         let Some(condition) = statement.get("Condition") else { return };
 
         for entry in condition.entries() {

@@ -1,7 +1,7 @@
 //! Checks which keys a statement has. An identity policy needs `Resource`, for example, and forbids `Principal`.
 
 use super::PolicyChecker;
-use crate::terraform::policies::{KeyRule, Kind, Part, Value};
+use crate::terraform::policies::{KeyRule, PolicyKind, PolicyPart, PolicyValue};
 
 pub(super) const STATEMENT_KEYS: [&str; 9] = [
     "Sid",
@@ -17,7 +17,7 @@ pub(super) const STATEMENT_KEYS: [&str; 9] = [
 
 impl PolicyChecker<'_> {
     /// Reports a key such as `NotAction` beside the key that it negates.
-    pub(super) fn check_negated_keys(&self, statement: &Part) {
+    pub(super) fn check_negated_keys(&self, statement: &PolicyPart) {
         for (key, negated) in [("Action", "NotAction"), ("Resource", "NotResource")] {
             if statement.get(key).is_some_and(has_value)
                 && let Some(part) = statement.get(negated).filter(|part| has_value(part))
@@ -29,7 +29,7 @@ impl PolicyChecker<'_> {
     }
 
     /// Checks that a statement has the keys that its kind of policy requires, and none that it forbids.
-    pub(super) fn check_keys_for_kind(&self, statement: &Part) {
+    pub(super) fn check_keys_for_kind(&self, statement: &PolicyPart) {
         let Some(kind) = self.policy.kind else { return };
 
         // An unknown key is already reported, and may be a misspelling of the key that is missing.
@@ -48,7 +48,7 @@ impl PolicyChecker<'_> {
     }
 
     /// Reports a statement in which neither `key` nor its negation has an element.
-    fn require_key(&self, statement: &Part, key: &str, policy_noun: &str) {
+    fn require_key(&self, statement: &PolicyPart, key: &str, policy_noun: &str) {
         let values = [statement.get(key), statement.get(&format!("Not{key}"))];
 
         let Some(first) = values.iter().flatten().next() else {
@@ -63,7 +63,7 @@ impl PolicyChecker<'_> {
         }
     }
 
-    fn forbid_key(&self, statement: &Part, key: &str, policy_noun: &str) {
+    fn forbid_key(&self, statement: &PolicyPart, key: &str, policy_noun: &str) {
         if let Some(part) = statement.get(key)
             && has_value(part)
         {
@@ -74,8 +74,8 @@ impl PolicyChecker<'_> {
 }
 
 /// Checks whether a key certainly has a value. An unknown value could turn out to be empty.
-fn has_value(part: &Part) -> bool {
-    !matches!(part.value, Value::Unknown) && !part.elements().is_empty()
+fn has_value(part: &PolicyPart) -> bool {
+    !matches!(part.value, PolicyValue::Unknown) && !part.elements().is_empty()
 }
 
 /// The keys that the statements of one kind of policy must and must not have. A key such as `Action` also
@@ -88,34 +88,34 @@ struct KeyRules {
 }
 
 impl KeyRules {
-    fn of(kind: Kind) -> Self {
+    fn of(kind: PolicyKind) -> Self {
         match kind {
-            Kind::Identity => Self {
+            PolicyKind::Identity => Self {
                 noun: "an identity policy",
                 required: &["Effect", "Action", "Resource"],
                 forbidden: &["Principal"],
             },
-            Kind::Trust => Self {
+            PolicyKind::Trust => Self {
                 noun: "a trust policy",
                 required: &["Effect", "Action", "Principal"],
                 forbidden: &["Resource"],
             },
-            Kind::Resource(KeyRule::Optional) => Self {
+            PolicyKind::Resource(KeyRule::Optional) => Self {
                 noun: "a resource policy",
                 required: &["Effect", "Action", "Principal"],
                 forbidden: &[],
             },
-            Kind::Resource(KeyRule::Required) => Self {
+            PolicyKind::Resource(KeyRule::Required) => Self {
                 noun: "a resource policy",
                 required: &["Effect", "Action", "Principal", "Resource"],
                 forbidden: &[],
             },
-            Kind::Resource(KeyRule::Forbidden) => Self {
+            PolicyKind::Resource(KeyRule::Forbidden) => Self {
                 noun: "a repository policy",
                 required: &["Effect", "Action", "Principal"],
                 forbidden: &["Resource"],
             },
-            Kind::ServiceControl => Self {
+            PolicyKind::ServiceControl => Self {
                 noun: "a service control policy",
                 required: &["Effect", "Action"],
                 forbidden: &["Principal"],

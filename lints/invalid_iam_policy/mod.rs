@@ -19,7 +19,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{Kind, Part, Place, Policy, Value};
+use crate::terraform::policies::{IamPolicy, PolicyKind, PolicyPart, PolicyPlace, PolicyValue};
 use crate::text::listed;
 use foldhash::HashSet;
 use keys::STATEMENT_KEYS;
@@ -37,7 +37,7 @@ const VERSIONS: [&str; 2] = ["2012-10-17", "2008-10-17"];
 const EFFECTS: [&str; 2] = ["Allow", "Deny"];
 
 fn check(context: &ModuleContext<'_>) {
-    for policy in &context.policies().all {
+    for policy in &context.policies().documents {
         PolicyChecker { context, policy }.check();
     }
 }
@@ -45,7 +45,7 @@ fn check(context: &ModuleContext<'_>) {
 /// A checker for one policy.
 struct PolicyChecker<'a> {
     context: &'a ModuleContext<'a>,
-    policy: &'a Policy,
+    policy: &'a IamPolicy,
 }
 
 impl PolicyChecker<'_> {
@@ -71,7 +71,7 @@ impl PolicyChecker<'_> {
             self.check_keys_for_kind(statement);
 
             // Only identity policies are checked, since some services accept the same `Sid` twice.
-            if self.policy.kind == Some(Kind::Identity)
+            if self.policy.kind == Some(PolicyKind::Identity)
                 && let Some(sid) = statement.get("Sid")
                 && let Some(text) = sid.constant()
                 && !text.is_empty()
@@ -82,7 +82,7 @@ impl PolicyChecker<'_> {
     }
 
     /// Checks that a `Sid` is unique and alphanumeric, and adds it to the `earlier` IDs.
-    fn check_sid<'s>(&self, place: Place, sid: &'s str, earlier: &mut HashSet<&'s str>) {
+    fn check_sid<'s>(&self, place: PolicyPlace, sid: &'s str, earlier: &mut HashSet<&'s str>) {
         if !earlier.insert(sid) {
             let message = format!("another statement has the `Sid` {}", place.quote(sid));
             self.report_text(place, sid, message, "rename one of them");
@@ -92,7 +92,7 @@ impl PolicyChecker<'_> {
         }
     }
 
-    fn check_keys_and_effect(&self, statement: &Part) {
+    fn check_keys_and_effect(&self, statement: &PolicyPart) {
         for entry in statement.entries() {
             self.expect_one_of(entry.place, "key of a statement", &entry.key, &STATEMENT_KEYS);
         }
@@ -108,21 +108,21 @@ impl PolicyChecker<'_> {
     /// Returns whether this is a trust policy and `text` is an effect, ignoring case. In trust policies, IAM
     /// accepts `allow` for `Allow`.
     fn is_effect_in_trust_policy(&self, text: &str) -> bool {
-        self.policy.kind == Some(Kind::Trust)
+        self.policy.kind == Some(PolicyKind::Trust)
             && EFFECTS.iter().any(|effect| effect.eq_ignore_ascii_case(text))
     }
 
-    fn check_actions(&self, statement: &Part) {
+    fn check_actions(&self, statement: &PolicyPart) {
         for key in ["Action", "NotAction"] {
-            for action in statement.get(key).map(Part::elements).unwrap_or_default() {
+            for action in statement.get(key).map(PolicyPart::elements).unwrap_or_default() {
                 self.check_nesting(key, action);
             }
         }
     }
 
-    fn check_resources(&self, statement: &Part) {
+    fn check_resources(&self, statement: &PolicyPart) {
         for key in ["Resource", "NotResource"] {
-            for resource in statement.get(key).map(Part::elements).unwrap_or_default() {
+            for resource in statement.get(key).map(PolicyPart::elements).unwrap_or_default() {
                 self.check_nesting(key, resource);
 
                 if let Some(text) = resource.text()
@@ -136,19 +136,19 @@ impl PolicyChecker<'_> {
     }
 
     /// Reports an `element` of the list for a `key` if it is a list itself, as in `Resource = [var.arns]`.
-    fn check_nesting(&self, key: &str, element: &Part) {
-        if matches!(element.value, Value::List(_)) {
+    fn check_nesting(&self, key: &str, element: &PolicyPart) {
+        if matches!(element.value, PolicyValue::List(_)) {
             let message = format!("`{key}` has a list in a list");
             self.report(element.place, message, "use `concat` or `flatten`");
         }
     }
 
     /// Reports principals that contain `*` together with other text, such as `arn:aws:iam::*:root`.
-    fn check_principals(&self, statement: &Part) {
+    fn check_principals(&self, statement: &PolicyPart) {
         let principals =
             ["Principal", "NotPrincipal"].into_iter().filter_map(|key| statement.get(key));
         let identifiers =
-            principals.flat_map(Part::entries).flat_map(|entry| entry.value.elements());
+            principals.flat_map(PolicyPart::entries).flat_map(|entry| entry.value.elements());
 
         for identifier in identifiers {
             if let Some(text) = identifier.text()
@@ -164,7 +164,7 @@ impl PolicyChecker<'_> {
     }
 
     /// Reports a `word` unless it is `accepted`. `noun` describes it, such as "effect".
-    fn expect_one_of(&self, place: Place, noun: &str, word: &str, accepted: &[&str]) {
+    fn expect_one_of(&self, place: PolicyPlace, noun: &str, word: &str, accepted: &[&str]) {
         if accepted.contains(&word) {
             return;
         }
@@ -174,25 +174,25 @@ impl PolicyChecker<'_> {
         self.report_unknown(place, noun, word, &help);
     }
 
-    fn report_unknown(&self, place: Place, noun: &str, word: &str, help: &str) {
+    fn report_unknown(&self, place: PolicyPlace, noun: &str, word: &str, help: &str) {
         self.report_text(place, word, format!("unknown {noun} {}", place.quote(word)), help);
     }
 
     /// Reports a mistake in a `text` of the policy. If the text is from a file, its position there is added.
-    fn report_text(&self, place: Place, text: &str, message: String, help: &str) {
+    fn report_text(&self, place: PolicyPlace, text: &str, message: String, help: &str) {
         let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
         self.context.report_in_policy(self.policy, place, text, diagnostic);
     }
 
     /// Reports a mistake in the structure of the policy.
-    fn report(&self, place: Place, message: String, help: &str) {
+    fn report(&self, place: PolicyPlace, message: String, help: &str) {
         let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
         self.context.report_in(self.policy.instance, place.file, diagnostic);
     }
 }
 
 /// Returns a help that suggests the `accepted` word of which `word` is probably a misspelling.
-fn typo_help(place: Place, word: &str, accepted: &[&str]) -> Option<String> {
+fn typo_help(place: PolicyPlace, word: &str, accepted: &[&str]) -> Option<String> {
     // A suggestion would reveal a secret word.
     if place.is_secret {
         return None;

@@ -14,13 +14,13 @@ use super::messages::{of_former_attribute, of_former_list};
 use crate::db::Files;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::step_name;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::nested_blocks::attributes_in;
-use crate::terraform::origins::{Origin, origins_of_part};
+use crate::terraform::origins::{ValueOrigin, origins_of_part};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
 use crate::terraform::typing::Typing;
@@ -180,15 +180,15 @@ impl FormerListChecker<'_> {
 struct UpgradedAttribute {
     name: String,
     /// The old definition, if it is known.
-    old: Option<Arc<Member>>,
+    old: Option<Arc<SchemaMember>>,
     /// The new definition, or `None` if the new version lacks the attribute.
-    new: Option<Arc<Member>>,
+    new: Option<Arc<SchemaMember>>,
     schema_fit: SchemaFit,
 }
 
 impl UpgradedAttribute {
-    fn of(origin: &Origin, files: Files<'_>) -> Option<Self> {
-        let Origin::Attribute(attribute) = origin else { return None };
+    fn of(origin: &ValueOrigin, files: Files<'_>) -> Option<Self> {
+        let ValueOrigin::Attribute(attribute) = origin else { return None };
         let typing = files.get::<Typing>(&attribute.directory);
         let resource = typing.interface.module.symbol(&attribute.address)?;
         let schema_fit = typing.schema_fit(resource)?.clone();
@@ -201,13 +201,13 @@ impl UpgradedAttribute {
 
         let mut path = Vec::from_iter(resource.symbol.type_name());
         path.extend(attribute.path.iter().map(|step| step.name.as_str()));
-        let old = schema_fit.former(&path);
+        let old = schema_fit.former_member(&path);
 
         Some(Self { name: attribute.path.last()?.name.clone(), old, new: new.cloned(), schema_fit })
     }
 
     fn has_become_object(&self) -> bool {
-        let is_object = |member: &Member| member.layers.is_empty() && member.body().is_some();
+        let is_object = |member: &SchemaMember| member.layers.is_empty() && member.body().is_some();
         self.new.as_deref().is_some_and(is_object) && !self.old.as_deref().is_some_and(is_object)
     }
 

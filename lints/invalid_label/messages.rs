@@ -10,7 +10,7 @@ const CODE: &str = "INVALID_LABEL";
 
 /// Number of labels that a block needs.
 #[derive(Clone, Copy)]
-pub(crate) enum Expected {
+pub(crate) enum ExpectedLabels {
     /// Exactly this number.
     Exactly(usize),
     /// Zero or one.
@@ -18,7 +18,7 @@ pub(crate) enum Expected {
 }
 
 /// Correction of a wrong number of labels.
-pub(crate) enum Correction<'a> {
+pub(crate) enum LabelCorrection<'a> {
     /// Write the block like this.
     Write(String),
     /// Remove this many labels from the end.
@@ -31,25 +31,25 @@ pub(crate) enum Correction<'a> {
 pub(crate) fn wrong_count(
     span: Span,
     block_type: &str,
-    expected: Expected,
+    expected: ExpectedLabels,
     label_count: usize,
-    correction: &Correction<'_>,
+    correction: &LabelCorrection<'_>,
 ) -> Diagnostic {
     // If the block takes no labels, the help is to remove "the label" and not "the last label".
-    let position = if matches!(expected, Expected::Exactly(0)) { "" } else { "last " };
+    let position = if matches!(expected, ExpectedLabels::Exactly(0)) { "" } else { "last " };
     let expected = match expected {
-        Expected::Exactly(0) => "no labels".to_owned(),
-        Expected::Exactly(count) => counted(count, "label"),
-        Expected::AtMostOne => "at most 1 label".to_owned(),
+        ExpectedLabels::Exactly(0) => "no labels".to_owned(),
+        ExpectedLabels::Exactly(count) => counted(count, "label"),
+        ExpectedLabels::AtMostOne => "at most 1 label".to_owned(),
     };
     let actual = if label_count == 0 { "none".to_owned() } else { label_count.to_string() };
 
     let message = format!("expected {expected} for `{block_type}`, found {actual}");
     let help = match correction {
-        Correction::Write(example) => format!("write `{example}`"),
-        Correction::RemoveLast(1) => format!("remove the {position}label"),
-        Correction::RemoveLast(count) => format!("remove the {position}{count} labels"),
-        Correction::Flatten(name) => {
+        LabelCorrection::Write(example) => format!("write `{example}`"),
+        LabelCorrection::RemoveLast(1) => format!("remove the {position}label"),
+        LabelCorrection::RemoveLast(count) => format!("remove the {position}{count} labels"),
+        LabelCorrection::Flatten(name) => {
             format!("move the contents of `{name}` one level up; each nested object adds a label")
         }
     };
@@ -57,7 +57,7 @@ pub(crate) fn wrong_count(
 }
 
 /// Labels that a schema accepts.
-pub(crate) enum Accepted<'a> {
+pub(crate) enum AcceptedLabels<'a> {
     /// A similar label, and the edit that writes it.
     Similar(&'a str, Edit),
     /// One of these labels.
@@ -67,13 +67,17 @@ pub(crate) enum Accepted<'a> {
 }
 
 /// Reports a label that its schema does not accept.
-pub(crate) fn invalid(label: &Name<'_>, block_type: &str, accepted: Accepted<'_>) -> Diagnostic {
+pub(crate) fn invalid(
+    label: &Name<'_>,
+    block_type: &str,
+    accepted: AcceptedLabels<'_>,
+) -> Diagnostic {
     let message = format!("invalid label `{}` for `{block_type}`", shorten(&label.text));
     let diagnostic = Diagnostic::new(NAME, label.span, message);
     match accepted {
-        Accepted::Similar(suggestion, edit) => diagnostic.suggest_edit(suggestion, edit),
-        Accepted::Values(values) => diagnostic.help(format!("use {}", listed(values, "or"))),
-        Accepted::Pattern(pattern) => {
+        AcceptedLabels::Similar(suggestion, edit) => diagnostic.suggest_edit(suggestion, edit),
+        AcceptedLabels::Values(values) => diagnostic.help(format!("use {}", listed(values, "or"))),
+        AcceptedLabels::Pattern(pattern) => {
             diagnostic.help(format!("use a label that matches `{pattern}`"))
         }
     }

@@ -42,13 +42,13 @@ pub(crate) fn dialect(span: Span, name: &str, reason: &str, example: &str) -> Di
 }
 
 /// Reports a number where a boolean is needed. `place` is an operator or `assert`.
-pub(crate) fn number(span: Span, place: &str) -> Diagnostic {
+pub(crate) fn non_boolean_operand(span: Span, place: &str) -> Diagnostic {
     error(span, format!("expected a boolean for `{place}`, found a number"))
         .help("add a comparison such as `>= 1`")
 }
 
 /// Reports a boolean where the operator needs a number.
-pub(crate) fn boolean(span: Span, operator: &str) -> Diagnostic {
+pub(crate) fn non_numeric_operand(span: Span, operator: &str) -> Diagnostic {
     error(span, format!("expected a number for `{operator}`, found a boolean"))
         .help("compare booleans with `==` or `!=`")
 }
@@ -60,7 +60,7 @@ pub(crate) fn different_types(span: Span) -> Diagnostic {
 }
 
 /// Reports a string. If it contains a boolean or a number, the fix removes the quotes.
-pub(crate) fn string(span: Span, text: &str) -> Diagnostic {
+pub(crate) fn string_operand(span: Span, text: &str) -> Diagnostic {
     let diagnostic = error(span, "expected a boolean or a number, found a string".to_owned());
     if matches!(text, "true" | "false") || text.parse::<u32>().is_ok() {
         diagnostic.fix(Fix::unquote(span, text))

@@ -22,7 +22,7 @@ pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
 // Types.
 
 /// Turns the diagnostic of another lint about a type expression into a diagnostic of this lint, without a fix.
-pub(crate) fn of_type(mut diagnostic: Diagnostic) -> Diagnostic {
+pub(crate) fn type_expression(mut diagnostic: Diagnostic) -> Diagnostic {
     diagnostic.fix_in_words();
     Diagnostic { help: diagnostic.help, ..error(diagnostic.span, diagnostic.message) }
 }

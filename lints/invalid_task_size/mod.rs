@@ -10,7 +10,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::terraform::pass::{Instance, ModuleContext, ModulePass, Value};
+use crate::terraform::pass::{InstanceValue, ModuleContext, ModulePass, ScenarioInstance};
 use crate::types::{Type, convert};
 
 declare_lint! {
@@ -67,7 +67,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-fn check_instance(task: &Instance<'_>, context: &ModuleContext<'_>) {
+fn check_instance(task: &ScenarioInstance<'_>, context: &ModuleContext<'_>) {
     let value_of = |name: &str| Some(task.value_of(context.argument(task.declaration, name)?));
 
     let Some(launch_types) = value_of("requires_compatibilities") else { return };
@@ -101,7 +101,7 @@ fn check_instance(task: &Instance<'_>, context: &ModuleContext<'_>) {
 }
 
 /// Returns a value as a whole number, if it is known and may be shown.
-fn whole_number(value: &Value) -> Option<usize> {
+fn whole_number(value: &InstanceValue) -> Option<usize> {
     if value.is_secret() {
         return None;
     }

@@ -16,7 +16,7 @@ fn error(span: Span, message: String) -> Diagnostic {
 
 /// Words that an attribute accepts.
 #[derive(Clone, Copy)]
-pub(crate) enum Accepted<'a> {
+pub(crate) enum AcceptedWords<'a> {
     /// A similar word, which can replace the text at this span.
     Similar(&'a str, Span),
     /// One of these words.
@@ -30,7 +30,7 @@ pub(crate) fn unknown_word(
     span: Span,
     name: &str,
     value: &str,
-    accepted: Accepted<'_>,
+    accepted: AcceptedWords<'_>,
 ) -> Diagnostic {
     let message = match value {
         "" => format!("`{name}` must not be empty"),
@@ -39,9 +39,9 @@ pub(crate) fn unknown_word(
 
     let diagnostic = error(span, message);
     match accepted {
-        Accepted::Similar(suggestion, span) => diagnostic.suggest(span, suggestion),
-        Accepted::Words(words) => diagnostic.help(format!("use {}", listed(words, "or"))),
-        Accepted::NotInterpolated => diagnostic.help("write a plain string without `${…}`"),
+        AcceptedWords::Similar(suggestion, span) => diagnostic.suggest(span, suggestion),
+        AcceptedWords::Words(words) => diagnostic.help(format!("use {}", listed(words, "or"))),
+        AcceptedWords::NotInterpolated => diagnostic.help("write a plain string without `${…}`"),
     }
 }
 

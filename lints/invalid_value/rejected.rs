@@ -2,10 +2,10 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::migration::{Match, new_demands, offer_fixes};
+use crate::migration::{MigrationMatch, new_demands, offer_fixes};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
-use crate::types::{Shape, Type, convert};
+use crate::types::{Type, TypeShape, convert};
 
 pub(super) fn check(context: &ModuleContext<'_>) {
     let demands = new_demands(context, |migration| !migration.rejects.is_empty());
@@ -19,8 +19,12 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 }
 
 /// Reports the first value of an argument that its migration rejects.
-fn check_argument(matched: &Match<'_>, schema_fit: &SchemaFit, context: &ModuleContext<'_>) {
-    let Match { migration, setting, .. } = matched;
+fn check_argument(
+    matched: &MigrationMatch<'_>,
+    schema_fit: &SchemaFit,
+    context: &ModuleContext<'_>,
+) {
+    let MigrationMatch { migration, setting, .. } = matched;
     let [argument] = setting.items[..] else { return };
 
     let values = context.values_of(argument);
@@ -30,7 +34,7 @@ fn check_argument(matched: &Match<'_>, schema_fit: &SchemaFit, context: &ModuleC
     };
 
     let message = format!("`{}` no longer takes this value", setting.name);
-    let diagnostic = matched.about(Diagnostic::new(NAME, argument.value_span(), message));
+    let diagnostic = matched.attach_subject(Diagnostic::new(NAME, argument.value_span(), message));
     let mut diagnostic = schema_fit.adjust_error(diagnostic);
     diagnostic.text_mut().help.clone_from(&migration.help);
 
@@ -52,6 +56,6 @@ fn is_rejected(value: &Type, rejected: &[String]) -> bool {
 
     // An argument that rejects 0 and 1 has become a boolean. It also rejects a number that is not known, as in
     // `var.is_fast ? 1 : 0`.
-    let is_number = matches!(value.shape(), Shape::Number(_)) && !value.is_null();
+    let is_number = matches!(value.shape(), TypeShape::Number(_)) && !value.is_null();
     is_number && rejected == ["0", "1"]
 }

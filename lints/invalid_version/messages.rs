@@ -7,7 +7,7 @@ use crate::text;
 use std::fmt::Display;
 
 /// Reports a malformed part of a constraint.
-pub(crate) fn invalid(span: Span, clause: &str) -> Diagnostic {
+pub(crate) fn malformed_constraint(span: Span, clause: &str) -> Diagnostic {
     let reason = "expected a form such as `1.2.3`, `~> 1.2` or `>= 1.2, < 2.0`";
     Diagnostic::new(NAME, span, text::invalid("version constraint", clause, reason))
 }

@@ -37,7 +37,7 @@ impl<'a> LookupSource<'a> {
 
     /// Returns the span of the call in its file.
     pub(super) fn span(&self) -> Span {
-        self.tree.place(self.call.clone().into())
+        self.tree.span_in_file(self.call.clone().into())
     }
 
     /// Returns the edits that turn `lookup(map, key)` into `map[key]`, or `None` if they would remove a
@@ -65,7 +65,7 @@ impl<'a> LookupSource<'a> {
 
         let mut edits = Vec::new();
         for (delimiter, replacement) in delimiters.into_iter().zip(replacements) {
-            edits.push(Edit::replace(self.tree.place(delimiter.into()), replacement));
+            edits.push(Edit::replace(self.tree.span_in_file(delimiter.into()), replacement));
         }
         Some(edits)
     }
@@ -78,8 +78,8 @@ impl<'a> LookupSource<'a> {
         }
         let name = self.lookup.key.as_str().filter(|name| Ident::try_new(*name).is_ok())?;
 
-        let before_resource = self.tree.place((call.start..map.start).into());
-        let after_resource = self.tree.place((map.end..call.end).into());
+        let before_resource = self.tree.span_in_file((call.start..map.start).into());
+        let after_resource = self.tree.span_in_file((map.end..call.end).into());
         Some([Edit::delete(before_resource), Edit::replace(after_resource, format!(".{name}"))])
     }
 

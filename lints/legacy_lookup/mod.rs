@@ -13,9 +13,9 @@ use crate::diagnostic::edit::{Fix, Safety};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;
-use crate::syntax::reach::{Reach, visit_parts};
+use crate::syntax::reach::{ExpressionReach, visit_parts};
 use crate::terraform::identifiers::plain_reference;
-use crate::types::{Collection, Marks};
+use crate::types::{CollectionKind, Marks};
 use edits::{LookupSource, trimmed_range};
 use hcl_edit::Ident;
 use hcl_edit::expr::{Expression, FuncCall};
@@ -70,7 +70,7 @@ struct LookupChecker<'a, 'u> {
 }
 
 impl LookupChecker<'_, '_> {
-    fn visit(&mut self, part: &Expression, reach: Reach<'_>) {
+    fn visit(&mut self, part: &Expression, reach: ExpressionReach<'_>) {
         if let Some(object) = part.as_object() {
             let computed_keys = object.iter().map(|(key, _)| key).filter(|key| key.is_expr());
             let ranges = computed_keys.filter_map(|key| trimmed_range(key, self.tree));
@@ -84,7 +84,11 @@ impl LookupChecker<'_, '_> {
         }
     }
 
-    fn check_lookup(&self, lookup: &LookupCall<'_>, reach: Reach<'_>) -> Option<Diagnostic> {
+    fn check_lookup(
+        &self,
+        lookup: &LookupCall<'_>,
+        reach: ExpressionReach<'_>,
+    ) -> Option<Diagnostic> {
         let safety = self.fix_safety(lookup, reach);
         let source = LookupSource::new(lookup, self.tree, &self.key_starts)?;
         let diagnostic = Diagnostic::new(NAME, source.span(), "`lookup` without a default value")
@@ -111,11 +115,11 @@ impl LookupChecker<'_, '_> {
     }
 
     /// Returns `Safe` if `map[key]` certainly behaves like `lookup(map, key)`.
-    fn fix_safety(&self, lookup: &LookupCall<'_>, reach: Reach<'_>) -> Safety {
+    fn fix_safety(&self, lookup: &LookupCall<'_>, reach: ExpressionReach<'_>) -> Safety {
         // On a map, an index behaves like `lookup` for any key. A deferred type is only certain in a plan.
         let map_type = self.context.type_at(self.file, self.tree.span_of(lookup.map));
         let is_map =
-            map_type.kind() == Some(Collection::Map) && !map_type.marks().has(Marks::DEFERRED);
+            map_type.kind() == Some(CollectionKind::Map) && !map_type.marks().has(Marks::DEFERRED);
 
         // `try` and `can` turn errors into values, so it matters there that `lookup` fails in more cases.
         if reach.is_caught || may_have_instances(lookup.map) {

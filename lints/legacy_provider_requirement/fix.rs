@@ -13,17 +13,17 @@ use crate::syntax::literal::trimmed;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::ModuleFile;
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::Locks;
-use crate::version::Release;
+use crate::terraform::providers::LockedProviders;
+use crate::version::MinorRelease;
 use foldhash::HashMap;
 
 /// The first release in which providers have sources.
-const FIRST_WITH_SOURCES: Release = Release::new(0, 13);
+const FIRST_WITH_SOURCES: MinorRelease = MinorRelease::new(0, 13);
 
 /// Gives each diagnostic a fix, or the reason why it has none.
 pub(super) fn add_sources(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
     // A module that still allows 0.12 may be run with a release that rejects the new form.
-    let allows_older = context.module.requirements.required_version().oldest().is_some()
+    let allows_older = context.module.requirements.required_version().lower_bound().is_some()
         && !context.toolchain().is_at_least(FIRST_WITH_SOURCES);
     let safety = if allows_older { Safety::Unsafe } else { Safety::Safe };
 
@@ -68,7 +68,7 @@ fn add_default_source(
 /// Checks whether the default source of a provider certainly exists: `rf` knows it, or the lock file has it.
 fn has_default_source(name: &str, context: &ModuleContext<'_>) -> bool {
     let address = address(name);
-    let locks = context.files().get::<Locks>(&context.module.directory);
+    let locks = context.files().get::<LockedProviders>(&context.module.directory);
 
     let is_known = is_built_in(&address) && main_address(&address) == address;
     is_known || locks.providers.iter().any(|lock| lock.address == address)

@@ -7,9 +7,9 @@ use crate::span::Span;
 use crate::text::grouped;
 
 /// Limit of the Rootform language.
-pub(crate) struct Limit<'a> {
+pub(crate) struct RootformLimit<'a> {
     /// Subject of the message, such as "an expression".
-    pub(crate) what: &'a str,
+    pub(crate) subject: &'a str,
     /// Counted unit in the plural.
     pub(crate) unit: &'a str,
     /// Maximum count.
@@ -19,12 +19,12 @@ pub(crate) struct Limit<'a> {
 /// Reports a value that exceeds a limit. `count` is `None` if the actual count is unknown.
 pub(crate) fn exceeded(
     span: Span,
-    limit: &Limit<'_>,
+    limit: &RootformLimit<'_>,
     count: Option<usize>,
     code: &'static str,
 ) -> Diagnostic {
     let max = grouped(limit.max);
-    let mut message = format!("{} must have at most {max} {}", limit.what, limit.unit);
+    let mut message = format!("{} must have at most {max} {}", limit.subject, limit.unit);
     if let Some(count) = count {
         message = format!("{message}, found {}", grouped(count));
     }
@@ -33,13 +33,13 @@ pub(crate) fn exceeded(
 
 /// The quantity that a limit for expressions counts.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Measure {
+pub(crate) enum ExpressionMeasure {
     Bytes,
     Depth,
     Nodes,
 }
 
-impl Measure {
+impl ExpressionMeasure {
     /// Returns the counted unit in the plural.
     pub(crate) const fn unit(self) -> &'static str {
         match self {
@@ -53,12 +53,12 @@ impl Measure {
 /// Reports an expression that exceeds a limit.
 pub(crate) fn expression(
     span: Span,
-    measure: Measure,
+    measure: ExpressionMeasure,
     max: usize,
     count: Option<usize>,
     code: &'static str,
 ) -> Diagnostic {
-    let limit = Limit { what: "an expression", unit: measure.unit(), max };
+    let limit = RootformLimit { subject: "an expression", unit: measure.unit(), max };
     let diagnostic = exceeded(span, &limit, count, code);
 
     // The code tells a `where` in a rule from an `assert` in a policy.
@@ -68,8 +68,8 @@ pub(crate) fn expression(
         _ => return diagnostic,
     };
     let help = match measure {
-        Measure::Depth => format!("group operands with parentheses or split the {block}"),
-        Measure::Bytes | Measure::Nodes => format!("split the {block}"),
+        ExpressionMeasure::Depth => format!("group operands with parentheses or split the {block}"),
+        ExpressionMeasure::Bytes | ExpressionMeasure::Nodes => format!("split the {block}"),
     };
     diagnostic.help(help)
 }

@@ -12,7 +12,7 @@ pub(crate) mod messages;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::lint::declare_lint;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{Limit, Size};
+use crate::terraform::policies::{LimitedSize, SizeLimit};
 use crate::text::grouped;
 
 declare_lint! {
@@ -29,13 +29,13 @@ declare_lint! {
 
 /// Checks the policies and the user data in a Terraform module.
 fn check_sizes(context: &ModuleContext<'_>) {
-    for &Size { file, name, least: min_size, limit, instance } in &context.policies().sizes {
+    for &LimitedSize { file, name, min_size, limit, instance } in &context.policies().sizes {
         // Parts of the value may be unknown, so only its minimum size is known.
         if min_size <= limit.max {
             continue;
         }
 
-        let Limit { what: subject, unit, max, is_fixed } = limit;
+        let SizeLimit { subject, unit, max, is_fixed } = limit;
         let max = grouped(max);
         let size = grouped(min_size);
         let message = format!("{subject} must have at most {max} {unit}, found {size}");

@@ -17,7 +17,7 @@ use crate::syntax::parse::{key_name, unwrapped};
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Role, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::types::{Shape, Type};
+use crate::types::{Type, TypeShape};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 
@@ -137,7 +137,7 @@ fn collect_converted(
 ) {
     let element_type = || if target.kind().is_some() { target.element() } else { Type::UNKNOWN };
     match unwrapped(expression) {
-        number @ Expression::Number(_) if matches!(target.shape(), Shape::String(_)) => {
+        number @ Expression::Number(_) if matches!(target.shape(), TypeShape::String(_)) => {
             numbers.insert(tree.span_of(number));
         }
         Expression::Array(items) => {

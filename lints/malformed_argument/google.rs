@@ -1,7 +1,7 @@
 //! The durations and the IAM members of Google Cloud.
 
 use crate::suggest::similar_name;
-use crate::types::{Shape, Type, known_parts};
+use crate::types::{Type, TypeShape, known_parts};
 
 /// The members that have no prefix.
 const SPECIAL_MEMBERS: [&str; 5] =
@@ -21,7 +21,7 @@ pub(super) fn check_duration(value: &Type) -> Result<(), String> {
 
 fn may_be_duration(value: &Type) -> bool {
     // Any unknown string can be a duration, but a number lacks the `s`.
-    let Some(text) = value.text() else { return matches!(value.shape(), Shape::String(_)) };
+    let Some(text) = value.text() else { return matches!(value.shape(), TypeShape::String(_)) };
 
     // In `"60${var.unit}"`, the unknown end can supply the `s`.
     let has_unknown_end = !value.is_constant() && known_parts(text).next_back() == Some("");

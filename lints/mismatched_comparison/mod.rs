@@ -14,7 +14,7 @@ use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::types::{Collection, Marks, Type};
+use crate::types::{CollectionKind, Marks, Type};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 
 declare_lint! {
@@ -113,9 +113,9 @@ impl ComparisonChecker<'_> {
 
         let collection = self.context.type_at(self.file, self.tree.span_of(operand));
         let conversion = match collection.kind()? {
-            Collection::List if !is_object => "tolist",
-            Collection::Set if !is_object => "toset",
-            Collection::Map if is_object => "tomap",
+            CollectionKind::List if !is_object => "tolist",
+            CollectionKind::Set if !is_object => "toset",
+            CollectionKind::Map if is_object => "tomap",
             _ => return None,
         };
 

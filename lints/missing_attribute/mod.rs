@@ -13,7 +13,7 @@ pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::migration::{Match, new_demands};
+use crate::migration::{MigrationMatch, new_demands};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
@@ -33,7 +33,7 @@ fn check_new_demands(context: &ModuleContext<'_>) {
     let demands =
         new_demands(context, |migration| migration.is_required && migration.default.is_none());
 
-    for (Match { migration, setting, block, .. }, schema_fit) in demands {
+    for (MigrationMatch { migration, setting, block, .. }, schema_fit) in demands {
         if !setting.items.is_empty() {
             continue;
         }

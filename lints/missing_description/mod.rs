@@ -13,7 +13,7 @@ use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::SymbolKind;
 use crate::schema::BodyId;
 use crate::syntax::document::{Block, Document, Item};
-use crate::terraform::model::Details;
+use crate::terraform::model::DefinitionDetails;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
@@ -83,8 +83,8 @@ fn check_terraform(context: &ModuleContext<'_>) {
         }
 
         let lacks_description = match declaration.details {
-            Details::Variable(variable) => checks_variables && !variable.has_description,
-            Details::Output { has_description } => checks_outputs && !has_description,
+            DefinitionDetails::Variable(variable) => checks_variables && !variable.has_description,
+            DefinitionDetails::Output { has_description } => checks_outputs && !has_description,
             _ => false,
         };
         if lacks_description {

@@ -5,7 +5,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::terraform::guards::{Guard, Source};
+use crate::terraform::guards::{Guard, GuardSource};
 use crate::terraform::model::{Declaration, Module, Repetition, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Traversal, TraversalOperator};
@@ -33,7 +33,7 @@ pub(super) fn uses_in<'a>(
             continue;
         }
         let Some(tree) = attribute.tree() else { continue };
-        let source = Source { file: attribute.file, tree: &tree };
+        let source = GuardSource { file: attribute.file, tree: &tree };
 
         visit_parts(tree.expression(), &mut |part, reach| {
             let Some(traversal) = part.as_traversal() else { return };
@@ -66,7 +66,7 @@ fn may_have_index(item: Node<'_>) -> bool {
 /// index.
 fn unguarded_use<'a>(
     traversal: &Traversal,
-    source: Source<'_>,
+    source: GuardSource<'_>,
     module: &'a Module,
 ) -> Option<InstanceUse<'a>> {
     let name = |step: usize| match traversal.operators.get(step)?.value() {

@@ -14,10 +14,10 @@ use crate::id::{FileId, Id};
 use crate::lint::{TflintComments, declare_lint};
 use crate::schema::insertion::Position;
 use crate::span::Span;
-use crate::terraform::model::{Module, Pins};
+use crate::terraform::model::{Module, ToolPins};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::scripts::Scripts;
-use crate::version::Release;
+use crate::terraform::scripts::RepositoryScripts;
+use crate::version::MinorRelease;
 
 declare_lint! {
     name: "missing-required-version",
@@ -48,7 +48,7 @@ fn check(context: &ModuleContext<'_>) {
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
     for (file, span) in tflint_locations {
-        if comments.suppress(NAME, file, span) {
+        if comments.would_suppress(NAME, file, span) {
             return;
         }
     }
@@ -121,7 +121,7 @@ fn add_constraint(context: &ModuleContext<'_>) -> OrRefusal<(FileId, Fix)> {
     let release = selected_release(context)?;
 
     // The constraint would break a script that runs an older release.
-    let scripts = Scripts::around(&module.directory, files);
+    let scripts = RepositoryScripts::around(&module.directory, files);
     if let Some((older, script)) = scripts.releases.iter().find(|(used, _)| *used < release) {
         let script = files.shown(script).display().to_string();
         return Err(VersionRefusal::OlderReleaseInScript { script, release: *older }.into());
@@ -137,16 +137,16 @@ fn add_constraint(context: &ModuleContext<'_>) -> OrRefusal<(FileId, Fix)> {
 }
 
 /// Returns the release that `rf-lint.toml`, or a file such as `.terraform-version`, selects for the module.
-fn selected_release(context: &ModuleContext<'_>) -> OrRefusal<Release> {
+fn selected_release(context: &ModuleContext<'_>) -> OrRefusal<MinorRelease> {
     let toolchain = context.toolchain();
-    let pins = context.files().get::<Pins>(&context.module.directory);
+    let pins = context.files().get::<ToolPins>(&context.module.directory);
 
     let has_version = pins.configured.iter().chain(&pins.in_files).any(|pin| pin.version.is_some());
     refuse_if(!has_version, VersionRefusal::NoSelectedRelease)?;
 
     if let Some(selected) = toolchain.selected()
-        && let Some(pin) = pins.of(selected.tool)
-        && let Some(release) = pin.version.as_ref().map(Release::of)
+        && let Some(pin) = pins.for_tool(selected.tool)
+        && let Some(release) = pin.version.as_ref().map(MinorRelease::of)
         && toolchain.is_at_least(release)
     {
         return Ok(release);

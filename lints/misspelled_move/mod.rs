@@ -12,10 +12,10 @@
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::suggest::{Budget, are_siblings, did_you_mean, similar_name};
+use crate::suggest::{SuggestionBudget, are_siblings, did_you_mean, similar_name};
 use crate::syntax::document::Node;
-use crate::terraform::address::{Address, Object};
-use crate::terraform::model::{Module, ModuleFile, Sources};
+use crate::terraform::address::{AddressedObject, ObjectAddress};
+use crate::terraform::model::{Module, ModuleFile, ModuleSources};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 use std::sync::Arc;
@@ -37,7 +37,7 @@ fn check(context: &ModuleContext<'_>) {
     let mut finder = TypoFinder {
         module: context.module,
         from_addresses: from_addresses(context.sources()),
-        budget: Budget::default(),
+        budget: SuggestionBudget::default(),
         files: context.files(),
     };
 
@@ -67,14 +67,14 @@ struct TypoFinder<'a> {
     module: &'a Module,
     /// The result of [`from_addresses`] for `module`.
     from_addresses: HashSet<String>,
-    budget: Budget,
+    budget: SuggestionBudget,
     files: Files<'a>,
 }
 
 impl TypoFinder<'_> {
     /// Follows an address such as `module.db.aws_db_instance.main` into the called modules. Returns the first object in
     /// it that is not defined, if that is a typo.
-    fn find_typo(&mut self, to: &Address) -> Option<AddressTypo> {
+    fn find_typo(&mut self, to: &ObjectAddress) -> Option<AddressTypo> {
         let mut called: Option<Arc<Module>> = None;
 
         for object in to.objects() {
@@ -101,7 +101,7 @@ impl TypoFinder<'_> {
             }
 
             // Such a block can also be in the called module.
-            if from_addresses(&Sources::new(module, self.files)).contains(&symbol) {
+            if from_addresses(&ModuleSources::new(module, self.files)).contains(&symbol) {
                 return None;
             }
 
@@ -112,14 +112,14 @@ impl TypoFinder<'_> {
     }
 }
 
-fn address_in(attribute: Node<'_>) -> Option<Address> {
-    Address::of(attribute.document().text(), attribute.value()?)
+fn address_in(attribute: Node<'_>) -> Option<ObjectAddress> {
+    ObjectAddress::of(attribute.document().text(), attribute.value()?)
 }
 
 /// Returns the `from` addresses of the `moved` and `removed` blocks in a module, without instance keys.
 ///
 /// The calls in an address count too: `module.a[0].aws_vpc.b` gives `module.a` and `module.a.aws_vpc.b`.
-fn from_addresses(sources: &Sources<'_>) -> HashSet<String> {
+fn from_addresses(sources: &ModuleSources<'_>) -> HashSet<String> {
     let mut addresses = HashSet::default();
     for block_type in ["moved", "removed"] {
         for block in sources.blocks(block_type, ModuleFile::is_primary) {
@@ -132,13 +132,13 @@ fn from_addresses(sources: &Sources<'_>) -> HashSet<String> {
 }
 
 /// Returns an address up to one of its objects, without instance keys.
-fn path_to(address: &Address, last: Object) -> String {
+fn path_to(address: &ObjectAddress, last: AddressedObject) -> String {
     let objects = address.objects().take_while(|object| object.end <= last.end);
     objects.map(|object| address.symbol_of(object)).collect::<Vec<_>>().join(".")
 }
 
 /// Returns the defined address that differs from `symbol` by a typo in its name.
-fn similar_address(symbol: &str, object: Object, module: &Module) -> Option<String> {
+fn similar_address(symbol: &str, object: AddressedObject, module: &Module) -> Option<String> {
     let (prefix, name) = symbol.rsplit_once('.')?;
 
     let defined_names: Vec<&str> = module

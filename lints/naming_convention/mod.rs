@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::terraform::model::{Definition, Place, SymbolKind};
+use crate::terraform::model::{Place, SymbolKind, WrittenDefinition};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use regex::Regex;
 
@@ -67,7 +67,7 @@ struct DefinedName<'a> {
 
 impl<'a> DefinedName<'a> {
     /// Returns `None` for a `provider` block, since the provider decides its name.
-    fn of_definition(definition: &'a Definition) -> Option<Self> {
+    fn of_definition(definition: &'a WrittenDefinition) -> Option<Self> {
         let kind = definition.symbol.kind;
         let block_type = match kind {
             SymbolKind::Provider => return None,

@@ -12,7 +12,7 @@ use crate::analysis::LintOptions;
 use crate::config::{OptionDefault, OptionEntry};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
-use crate::messages::limit_exceeded::Measure;
+use crate::messages::limit_exceeded::ExpressionMeasure;
 use crate::rootform::expression::{ParsedExpr, Size};
 use crate::rootform::model::{Member, Policy, Rule};
 use crate::rootform::passes::{
@@ -25,7 +25,7 @@ use crate::rootform::value::{MAX_ITEMS, MAX_LABEL, MAX_PRESENTATION, MAX_STRING,
 use crate::span::Span;
 use crate::syntax::json;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::Limit;
+use crate::terraform::policies::SizeLimit;
 use crate::text::grouped;
 
 declare_lint! {
@@ -123,9 +123,9 @@ fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
 fn check_terraform(context: &ModuleContext<'_>) {
     let percent = percent_option(context.options);
     for size in &context.policies().sizes {
-        let Limit { max, unit, .. } = size.limit;
-        if is_near(size.least, max, percent) {
-            let diagnostic = near_limit(size.name, "this value", size.least, max, unit);
+        let SizeLimit { max, unit, .. } = size.limit;
+        if is_near(size.min_size, max, percent) {
+            let diagnostic = near_limit(size.name, "this value", size.min_size, max, unit);
             context.report_in(size.instance, size.file, diagnostic);
         }
     }
@@ -169,8 +169,13 @@ impl LimitChecker<'_> {
 
         let Some(Size { depth, nodes }) = size else { return };
         if is_near(depth, MAX_DEPTH, self.percent) {
-            let diagnostic =
-                near_limit(span, "this expression", depth, MAX_DEPTH, Measure::Depth.unit());
+            let diagnostic = near_limit(
+                span,
+                "this expression",
+                depth,
+                MAX_DEPTH,
+                ExpressionMeasure::Depth.unit(),
+            );
 
             // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
             let is_low_enough =
@@ -178,7 +183,13 @@ impl LimitChecker<'_> {
             let fix = regrouping(self.text, parsed, is_low_enough);
             self.out.push(diagnostic.fix_if_any(fix));
         }
-        self.check_count(span, "this expression", nodes, MAX_NODES, Measure::Nodes.unit());
+        self.check_count(
+            span,
+            "this expression",
+            nodes,
+            MAX_NODES,
+            ExpressionMeasure::Nodes.unit(),
+        );
     }
 
     /// Checks the predicates in the `match` blocks of a rule and of its members.

@@ -7,7 +7,7 @@ use crate::text::listed;
 
 /// Reports a body at `span` that matches none of the `variants`. The errors for the `closest`
 /// variant are reported separately.
-pub(crate) fn none(
+pub(crate) fn no_variant_matches(
     span: Span,
     body: Option<&str>,
     variants: &[&str],
@@ -24,7 +24,11 @@ pub(crate) fn none(
 }
 
 /// Reports a body at `span` that matches several `variants`.
-pub(crate) fn several(span: Span, body: Option<&str>, variants: &[&str]) -> Diagnostic {
+pub(crate) fn several_variants_match(
+    span: Span,
+    body: Option<&str>,
+    variants: &[&str],
+) -> Diagnostic {
     let message =
         format!("{} matches more than one variant: {}", subject(body), listed(variants, "and"));
     Diagnostic::new(NAME, span, message)

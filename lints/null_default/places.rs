@@ -64,7 +64,8 @@ impl PlaceFinder<'_> {
         }
 
         let parameter = FUNCTIONS.get(name).and_then(|signature| signature.parameter(index));
-        self.is_type_error && parameter.is_some_and(|parameter| !parameter.of.is_primitive())
+        self.is_type_error
+            && parameter.is_some_and(|parameter| !parameter.value_type.is_primitive())
     }
 }
 

@@ -51,7 +51,7 @@ fn check(context: &ModuleContext<'_>) {
         let Some(document) = parsed.document() else { continue };
 
         // `terraform.workspace` or `terraform["workspace"]`
-        for selection in Selections::with_name(document, "workspace").found {
+        for selection in Selections::with_name(document, "workspace").chains {
             if let Some(root) = selection.root_named("terraform")
                 && let Some(name) = selection.step(0)
                 && name.text == "workspace"

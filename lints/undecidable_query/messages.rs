@@ -7,7 +7,7 @@ use crate::text::listed;
 
 /// The change that the help proposes for a query whose second argument is not the `to` of a link.
 #[derive(Clone, Copy)]
-pub(crate) enum Remedy {
+pub(crate) enum QueryRemedy {
     /// Replace the argument, since all targeted rules have a link with the same `to`.
     Replace,
     /// Omit the argument, since the targeted rules have different links.
@@ -34,11 +34,16 @@ pub(crate) fn no_link(name: &str) -> String {
 
 /// Returns the help for a query with another target than the `to` of the link in `rule`. `unlinked`
 /// is a targeted rule that has no such link at all.
-pub(crate) fn other_target(rule: &str, to: &str, remedy: Remedy, unlinked: Option<&str>) -> String {
+pub(crate) fn other_target(
+    rule: &str,
+    to: &str,
+    remedy: QueryRemedy,
+    unlinked: Option<&str>,
+) -> String {
     let advice = match remedy {
-        Remedy::Replace => "use exactly that, or omit the second argument",
-        Remedy::Omit => "to accept any `to`, omit the second argument",
-        Remedy::Merge => "to accept any `to`, write one query without a second argument",
+        QueryRemedy::Replace => "use exactly that, or omit the second argument",
+        QueryRemedy::Omit => "to accept any `to`, omit the second argument",
+        QueryRemedy::Merge => "to accept any `to`, write one query without a second argument",
     };
 
     let help = format!("the link in `{rule}` has `to = {to}`; {advice}");

@@ -14,10 +14,10 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
-use crate::suggest::Budget;
+use crate::suggest::SuggestionBudget;
 use crate::terraform::model::{Module, Place, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::purpose::Purpose;
+use crate::terraform::purpose::VariableFilePurpose;
 use crate::types::is_known_to_fit;
 
 declare_lint! {
@@ -33,13 +33,13 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     context.fix_with(confirm_suggestions);
 
-    let mut budget = Budget::default();
+    let mut budget = SuggestionBudget::default();
     check_calls(context, &mut budget);
     check_value_files(context, &mut budget);
 }
 
 /// Checks the arguments of `module` blocks against the variables of the called modules.
-fn check_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
+fn check_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     for block in context.module.call_blocks() {
         let Some(called) = context.called(block.merged) else { continue };
         let Some(source) = block.merged.source() else { continue };
@@ -55,10 +55,11 @@ fn check_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
 }
 
 /// Checks the values in `*.tfvars` files against the variables of their module.
-fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
+fn check_value_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
     for (file_id, file) in FileId::enumerate(&module.files) {
-        if file.values.is_empty() || module.purpose_of(file) == Purpose::BackendSettings {
+        if file.values.is_empty() || module.purpose_of(file) == VariableFilePurpose::BackendSettings
+        {
             continue;
         }
 
@@ -99,7 +100,7 @@ fn check_argument(
     module: &Module,
     argument: &Place,
     message: impl Fn() -> String,
-    budget: &mut Budget,
+    budget: &mut SuggestionBudget,
 ) -> Option<Diagnostic> {
     let describe = || Diagnostic::new(NAME, argument.span, message());
     check_interface_name(module, SymbolKind::Variable, argument, budget, &describe)

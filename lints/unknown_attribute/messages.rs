@@ -10,17 +10,17 @@ use crate::text::{in_body, listed, on_one_line, quoted};
 const CODE: &str = "UNKNOWN_ATTRIBUTE";
 
 /// The correction of an unknown name of an attribute or a block.
-pub(crate) enum Hint<'a> {
+pub(crate) enum UnknownNameHint<'a> {
     /// The edit replaces the name with this similar name.
     Rename(&'a str, Edit),
     /// This name is similar, but the body already uses it.
     Used(&'a str),
     /// No name is similar. Use another name, or move the item to a body that defines it.
-    Other(Alternatives<'a>),
+    Other(NameAlternatives<'a>),
 }
 
 /// The names that a body defines, and the other bodies that define the unknown name.
-pub(crate) struct Alternatives<'a> {
+pub(crate) struct NameAlternatives<'a> {
     /// The types of the blocks that define the unknown name.
     pub(crate) parents: Vec<&'a str>,
     /// Whether the unknown name is defined at the top level of a file.
@@ -36,7 +36,7 @@ pub(crate) enum UnknownItem {
     Block,
 }
 
-impl Hint<'_> {
+impl UnknownNameHint<'_> {
     /// Adds the hint to the diagnostic about an `item` with this `name`.
     /// `body` is the type of the block around the item, or `None` at the top level.
     pub(crate) fn add_to(
@@ -64,7 +64,7 @@ impl Hint<'_> {
     }
 }
 
-impl Alternatives<'_> {
+impl NameAlternatives<'_> {
     /// Returns a sentence that lists all attributes, or all blocks, that a `body` block can contain.
     fn describe_allowed(&self, item: UnknownItem, body: Option<&str>) -> String {
         let body = match body {
@@ -96,7 +96,11 @@ impl Alternatives<'_> {
 }
 
 /// Reports an attribute that its body does not define.
-pub(crate) fn unknown(name: &Name<'_>, body: Option<&str>, hint: Hint<'_>) -> Diagnostic {
+pub(crate) fn unknown(
+    name: &Name<'_>,
+    body: Option<&str>,
+    hint: UnknownNameHint<'_>,
+) -> Diagnostic {
     let message = format!("unknown attribute `{}` {}", name.text, in_body(body));
     let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
     hint.add_to(diagnostic, UnknownItem::Attribute, name, body)

@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::messages::unknown_attribute::{Hint, UnknownItem};
+use crate::messages::unknown_attribute::{UnknownItem, UnknownNameHint};
 use crate::span::{Name, Span};
 use crate::suggest::did_you_mean;
 use crate::text::{in_body, spelled};
@@ -10,7 +10,11 @@ use crate::text::{in_body, spelled};
 const CODE: &str = "UNKNOWN_BLOCK";
 
 /// Reports a block that its body does not define.
-pub(crate) fn unknown(name: &Name<'_>, body: Option<&str>, hint: Hint<'_>) -> Diagnostic {
+pub(crate) fn unknown(
+    name: &Name<'_>,
+    body: Option<&str>,
+    hint: UnknownNameHint<'_>,
+) -> Diagnostic {
     let message = format!("unknown block `{}` {}", name.text, in_body(body));
     let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
     hint.add_to(diagnostic, UnknownItem::Block, name, body)

@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::providers::Kind;
+use crate::providers::DefinitionKind;
 use crate::span::Span;
 use crate::text::spelled;
 
@@ -36,9 +36,9 @@ pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[String]) ->
 }
 
 /// Adds the help for a type that only exists as the `actual` kind.
-pub(crate) fn other_kind(diagnostic: Diagnostic, actual: Kind) -> Diagnostic {
+pub(crate) fn other_kind(diagnostic: Diagnostic, actual: DefinitionKind) -> Diagnostic {
     diagnostic.help(match actual {
-        Kind::Data => "it is a data source: set `kind = \"data\"`",
+        DefinitionKind::Data => "it is a data source: set `kind = \"data\"`",
         _ => "it is a resource type: remove `kind`",
     })
 }

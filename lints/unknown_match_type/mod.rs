@@ -15,7 +15,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::{impossible, is_impossible};
-use crate::providers::Kind;
+use crate::providers::DefinitionKind;
 use crate::rootform::evidence::{type_kind, with_kind};
 use crate::rootform::model::Match;
 use crate::rootform::passes::{Source, SourcePass};
@@ -59,7 +59,7 @@ fn check_match(matching: &Match<'_>, source: &Source<'_, '_>) -> Option<Diagnost
 /// Returns the edits that replace the prefix `data.` of a type with `kind = "data"`. `kind` is the current kind.
 fn move_prefix_to_kind(
     type_name: &Static<'_>,
-    kind: Kind,
+    kind: DefinitionKind,
     source: &Source<'_, '_>,
 ) -> Option<Vec<Edit>> {
     // The edit replaces the text between the quotes.
@@ -73,8 +73,8 @@ fn move_prefix_to_kind(
     }
 
     let mut edits = vec![Edit::replace(type_name.inner(), without_prefix)];
-    if kind != Kind::Data {
-        edits.push(with_kind(source.document, type_name.span, Kind::Data)?);
+    if kind != DefinitionKind::Data {
+        edits.push(with_kind(source.document, type_name.span, DefinitionKind::Data)?);
     }
     Some(edits)
 }

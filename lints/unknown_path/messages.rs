@@ -24,7 +24,7 @@ pub(crate) fn needless_root(span: Span, root: &str) -> Diagnostic {
 }
 
 /// Reports an `index` into a list that the schema limits to `max` items.
-pub(crate) fn beyond(span: Span, parent: &str, max: usize, index: &str) -> Diagnostic {
+pub(crate) fn index_beyond_max(span: Span, parent: &str, max: usize, index: &str) -> Diagnostic {
     let items = counted(max, "item");
     let message = format!("`{parent}` has at most {items}, so `{index}` never exists");
     Diagnostic::new(NAME, span, message)

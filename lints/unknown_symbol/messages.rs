@@ -8,7 +8,7 @@ use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{listed, spelled};
 
 /// Reference in a dialect to an undefined symbol.
-pub(crate) struct Unknown<'a> {
+pub(crate) struct UndefinedSymbol<'a> {
     /// Span of the whole reference.
     pub(crate) span: Span,
     /// Kind of symbol, such as "concept".
@@ -19,7 +19,7 @@ pub(crate) struct Unknown<'a> {
     pub(crate) code: &'static str,
 }
 
-impl Unknown<'_> {
+impl UndefinedSymbol<'_> {
     /// Reports a symbol that the dialect does not define. `defined` are the symbols that it defines.
     /// `built_in` replaces the reference with the built-in symbol of this name, if there is one.
     pub(crate) fn in_dialect(&self, defined: &[&str], built_in: Option<Fix>) -> Diagnostic {

@@ -4,13 +4,15 @@ use super::NAME;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::messages::unknown_symbol::probable_typo;
-use crate::suggest::{Budget, did_you_mean, similar_name};
-use crate::terraform::model::{Absence, Module, Place, Reference, Role, Symbol, SymbolKind, Usage};
+use crate::suggest::{SuggestionBudget, did_you_mean, similar_name};
+use crate::terraform::model::{
+    Module, NameAbsence, Place, Reference, Role, Symbol, SymbolKind, Usage,
+};
 use crate::terraform::pass::ModuleContext;
 use foldhash::HashMap;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
-    let mut budget = Budget::default();
+    let mut budget = SuggestionBudget::default();
     check_undefined_references(context, &mut budget);
     check_scoped_data_sources(context);
     check_test_targets(context, &mut budget);
@@ -25,7 +27,7 @@ fn report(context: &ModuleContext<'_>, file: FileId, diagnostic: Diagnostic) {
 
 /// Reports the references without a definition. If parts of the module cannot be read, the diagnostic
 /// depends on how likely it is that they have the definition.
-fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) {
+fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
     // The same undefined name can occur many times, and each search for a typo spends the budget.
     let mut evidence_by_symbol = HashMap::default();
@@ -36,11 +38,11 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) 
             .entry(symbol)
             .or_insert_with(|| MistakeEvidence::gather(module, symbol, budget));
 
-        let diagnostic = if evidence.absence == Absence::Certain {
+        let diagnostic = if evidence.absence == NameAbsence::Certain {
             unknown_with_suggestion(module, reference, budget)
         } else if let Some(intended) = evidence.intended {
             probable_typo(unknown(reference), &intended.address)
-        } else if evidence.absence == Absence::Probable {
+        } else if evidence.absence == NameAbsence::Probable {
             unknown(reference)
                 .label("not defined, unless an ignored file is generated here")
                 .help(how_to_define(symbol))
@@ -56,15 +58,15 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) 
 /// The evidence that a reference without a definition is a mistake.
 struct MistakeEvidence<'m> {
     /// How certain it is that the module lacks the symbol.
-    absence: Absence,
+    absence: NameAbsence,
     /// The defined symbol of which the name may be a typo. It is only searched for if the absence is in doubt.
     intended: Option<&'m Symbol>,
 }
 
 impl<'m> MistakeEvidence<'m> {
-    fn gather(module: &'m Module, symbol: &Symbol, budget: &mut Budget) -> Self {
+    fn gather(module: &'m Module, symbol: &Symbol, budget: &mut SuggestionBudget) -> Self {
         let absence = module.absence(symbol.name());
-        let is_in_doubt = matches!(absence, Absence::Probable | Absence::Possible);
+        let is_in_doubt = matches!(absence, NameAbsence::Probable | NameAbsence::Possible);
         let intended =
             if is_in_doubt && budget.spend() { module.typo_correction(symbol) } else { None };
         Self { absence, intended }
@@ -93,7 +95,7 @@ fn check_scoped_data_sources(context: &ModuleContext<'_>) {
 }
 
 /// Reports the references to outputs that a called local module does not have.
-fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
+fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
     for required in context.references().required_outputs(module) {
         let Some(call) = module.named(SymbolKind::Module, &[required.call]) else { continue };
@@ -122,7 +124,7 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
 
 /// Reports the undefined targets of overrides and plans in tests, such as the `target` of an `override_resource`.
 /// Terraform only warns about them.
-fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
+fn check_test_targets(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
     for (file, file_references) in FileId::enumerate(&context.references().files) {
         if module.files[file].role != Role::Test {
@@ -161,7 +163,7 @@ fn unknown(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
 fn unknown_with_suggestion(
     module: &Module,
     reference: &Reference,
-    budget: &mut Budget,
+    budget: &mut SuggestionBudget,
 ) -> Diagnostic {
     let symbol = &reference.symbol;
     let diagnostic = unknown(reference);
@@ -236,7 +238,7 @@ pub(crate) fn check_interface_name(
     module: &Module,
     kind: SymbolKind,
     place: &Place,
-    budget: &mut Budget,
+    budget: &mut SuggestionBudget,
     describe: &dyn Fn() -> Diagnostic,
 ) -> Option<Diagnostic> {
     let name = &place.name;
@@ -246,13 +248,13 @@ pub(crate) fn check_interface_name(
 
     let absence = module.absence(name);
     match absence {
-        Absence::Certain | Absence::Probable => {}
+        NameAbsence::Certain | NameAbsence::Probable => {}
         // A part that cannot be read may define the name, so only a typo is reported.
-        Absence::Possible if budget.spend() => {
+        NameAbsence::Possible if budget.spend() => {
             return Some(probable_typo(describe(), module.name_correction(kind, name)?));
         }
         // The name is probably in such a part, or the budget for the search for typos is spent.
-        Absence::Possible | Absence::Unlikely => return None,
+        NameAbsence::Possible | NameAbsence::Unlikely => return None,
     }
 
     let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());
@@ -260,5 +262,5 @@ pub(crate) fn check_interface_name(
         Some(suggestion) => describe().suggest(place.span, suggestion),
         None => describe().help(format!("define `{} \"{name}\"` in the module", kind.noun())),
     };
-    Some(diagnostic.doubted_if(absence == Absence::Probable))
+    Some(diagnostic.doubted_if(absence == NameAbsence::Probable))
 }

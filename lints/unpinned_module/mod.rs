@@ -15,7 +15,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::terraform::model::{Declaration, ModuleSource, SourceKind, VersionText};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::version::{Operator, Version};
+use crate::version::{Version, VersionOperator};
 use regex::Regex;
 
 declare_lint! {
@@ -125,7 +125,7 @@ fn missing_version(
     }
 
     // `tflint` reports the header of the block, so that is where its comments are.
-    if comments.suppress(NAME, merged.file, merged.header) {
+    if comments.would_suppress(NAME, merged.file, merged.header) {
         return None;
     }
 
@@ -165,7 +165,8 @@ fn unfixed_revision(
 /// Reports a constraint that is not a single version with three numbers.
 fn inexact_version(version: &VersionText) -> Option<Diagnostic> {
     let clauses = version.constraint()?.clauses;
-    if matches!(&clauses[..], [only] if only.operator == Operator::Equal && only.precision == 3) {
+    if matches!(&clauses[..], [only] if only.operator == VersionOperator::Equal && only.precision == 3)
+    {
         return None;
     }
 

@@ -17,8 +17,8 @@ use crate::schema::insertion::{Position, block_around, insert_into};
 use crate::span::Span;
 use crate::terraform::model::ModuleFile;
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::{Lock, Locks};
-use crate::version::Release;
+use crate::terraform::providers::{LockedProviders, ProviderLock};
+use crate::version::MinorRelease;
 
 /// Returns the fix for the provider that is declared or used at a span, and the file that it edits.
 pub(super) fn pin(
@@ -29,7 +29,7 @@ pub(super) fn pin(
     let module = context.module;
     let name = provider_at(&module.files[file], span).ok_or(Refusal::UnreadableCode)?;
 
-    let locks = context.files().get::<Locks>(&module.directory);
+    let locks = context.files().get::<LockedProviders>(&module.directory);
     refuse_if(locks.is_broken, VersionRefusal::BrokenLockFile)?;
     let lock = lock_of(name, &locks, context).ok_or(VersionRefusal::NotLocked)?;
     refuse_if(!lock.version.prerelease.is_empty(), VersionRefusal::LockedPreRelease)?;
@@ -43,7 +43,7 @@ pub(super) fn pin(
     refuse_if(may_have_unread_entry, Refusal::UnreadableCode)?;
     context.refuse_if_published()?;
 
-    let version_line = format!("version = \"~> {}\"", Release::of(&lock.version));
+    let version_line = format!("version = \"~> {}\"", MinorRelease::of(&lock.version));
     let (edited_file, edits) = add_requirement(name, &lock.address, &version_line, context)?;
     Ok((edited_file, Fix::risky(format!("add `{version_line}`, as in the lock file"), edits)))
 }
@@ -57,17 +57,21 @@ fn provider_at(file: &ModuleFile, span: Span) -> Option<&str> {
 }
 
 /// Returns the entry of the lock file for the provider with a local name, if exactly one entry fits.
-fn lock_of<'l>(name: &str, locks: &'l Locks, context: &ModuleContext<'_>) -> Option<&'l Lock> {
+fn lock_of<'l>(
+    name: &str,
+    locks: &'l LockedProviders,
+    context: &ModuleContext<'_>,
+) -> Option<&'l ProviderLock> {
     let requirements = &context.module.requirements;
     let address = requirements.address(name);
-    let mut candidates: Vec<&Lock> =
+    let mut candidates: Vec<&ProviderLock> =
         locks.providers.iter().filter(|lock| lock.address == address).collect();
 
     // If a provider is not declared, and HashiCorp is not known to have it, any namespace fits: `cloudflare` may be
     // locked as `cloudflare/cloudflare`.
     let is_of_hashicorp = is_built_in(&address) && main_address(&address) == address;
     if candidates.is_empty() && !requirements.declared.contains_key(name) && !is_of_hashicorp {
-        let has_same_name = |lock: &&Lock| lock.address.rsplit('/').next() == Some(name);
+        let has_same_name = |lock: &&ProviderLock| lock.address.rsplit('/').next() == Some(name);
         candidates.extend(locks.providers.iter().filter(has_same_name));
     }
 

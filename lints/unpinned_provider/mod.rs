@@ -18,7 +18,7 @@ use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::model::{Definition, Module};
+use crate::terraform::model::{Module, WrittenDefinition};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
 use foldhash::HashSet;
@@ -95,7 +95,9 @@ fn unpinned(name: &str, span: Span) -> Diagnostic {
 }
 
 /// Returns the definitions outside of tests and variable files, each with its file.
-fn configuration_definitions(module: &Module) -> impl Iterator<Item = (FileId, &Definition)> {
+fn configuration_definitions(
+    module: &Module,
+) -> impl Iterator<Item = (FileId, &WrittenDefinition)> {
     module.definitions().filter(|(file, _)| module.files[*file].role.is_configuration())
 }
 
@@ -149,7 +151,7 @@ fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
 
     let mut ignored = HashSet::default();
     for ProviderUse { provider, file, span } in provider_uses(context) {
-        if comments.suppress(NAME, file, span) {
+        if comments.would_suppress(NAME, file, span) {
             ignored.insert(provider);
         }
     }

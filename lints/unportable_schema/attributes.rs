@@ -1,7 +1,7 @@
 //! The attributes in a schema that hcl-schema rejects, or reads in another way.
 
 use super::patterns::is_rejected_by_go;
-use crate::syntax::document::{Items, Node, ValueRef};
+use crate::syntax::document::{BodyItems, Node, ValueRef};
 use crate::syntax::lexer::lex;
 use crate::syntax::parse::calls_any;
 use crate::syntax::token::{Token, TokenKind};
@@ -17,9 +17,9 @@ pub(super) fn difference_in(
     attribute: Node<'_>,
     block: Node<'_>,
     block_type: &str,
-    siblings: Items<'_>,
+    siblings: BodyItems<'_>,
 ) -> Option<&'static str> {
-    let value = || infer_constant(attribute).of;
+    let value = || infer_constant(attribute).value;
 
     let difference = match (block_type, &*attribute.name()) {
         ("variant", "description") => "has no `description` for a variant",
@@ -112,7 +112,7 @@ fn is_extra_punctuation(token: Token, previous: Token) -> bool {
 }
 
 /// Checks whether a list of `names` contains the type of a block that one of the `siblings` declares.
-fn lists_block(names: &Type, siblings: Items<'_>) -> bool {
+fn lists_block(names: &Type, siblings: BodyItems<'_>) -> bool {
     names.parts().filter_map(Type::as_str).any(|name| {
         let mut block_types = siblings.blocks("block_header", 1).filter_map(Node::label);
         block_types.any(|block_type| block_type.text == name)

@@ -20,7 +20,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::syntax::document::{Document, Items, Node};
+use crate::syntax::document::{BodyItems, Document, Node};
 use attributes::difference_in;
 
 declare_lint! {
@@ -75,13 +75,13 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
 
 /// A body whose blocks have not been checked yet.
 struct PendingBody<'t> {
-    items: Items<'t>,
+    items: BodyItems<'t>,
     /// Whether the items are those of a `variant` block, or of its `body` block.
     is_in_variant: bool,
 }
 
 /// Reports a missing `__schema` or `__id` at the first item of the file.
-fn check_required_attributes(top_level: Items<'_>, out: &mut Vec<Diagnostic>) {
+fn check_required_attributes(top_level: BodyItems<'_>, out: &mut Vec<Diagnostic>) {
     let start = top_level.iter().next().map_or(Span::at(0), Node::name_span);
 
     for name in ["__schema", "__id"] {

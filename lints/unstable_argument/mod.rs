@@ -8,7 +8,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::migration::name_of;
+use crate::migration::setting_name;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::key_name;
@@ -93,7 +93,7 @@ fn check_resource(context: &ModuleContext<'_>, resource: &Declaration) {
 
 /// Checks whether an argument or a nested block of a resource is allowed to change in every plan.
 fn is_exempt(item: Node<'_>, ignore_changes: Option<Node<'_>>) -> bool {
-    let name = name_of(item);
+    let name = setting_name(item);
     EXEMPT_ITEMS.contains(&&*name) || ignore_changes.is_some_and(|list| may_cover(list, &name))
 }
 

@@ -13,16 +13,16 @@ use crate::syntax::document::Node;
 use crate::terraform::grammar::non_constant;
 use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::tool::features::{Kind, Row};
+use crate::terraform::tool::features::{FeatureKind, FeatureRow};
 
 /// Reports the blocks or arguments at a `path` from a `row` of the table.
-pub(super) fn check(row: &Row, path: &'static str, context: &ModuleContext<'_>) {
+pub(super) fn check(row: &FeatureRow, path: &'static str, context: &ModuleContext<'_>) {
     let names: Vec<&str> = path.split('.').collect();
     let Some((&outermost, inner_names)) = names.split_first() else { return };
 
     for block in outermost_blocks(row.kind, outermost, context) {
         let Some(item) = find_nested(block, inner_names) else { continue };
-        if row.kind == Kind::Computed && !is_computed(item) {
+        if row.kind == FeatureKind::Computed && !is_computed(item) {
             continue;
         }
 
@@ -34,14 +34,16 @@ pub(super) fn check(row: &Row, path: &'static str, context: &ModuleContext<'_>) 
 
 /// Returns the blocks at which a path starts. For a backend, `name` is its label, and otherwise a type of block.
 fn outermost_blocks<'a>(
-    kind: Kind,
+    kind: FeatureKind,
     name: &'static str,
     context: &'a ModuleContext<'_>,
 ) -> Vec<Node<'a>> {
     let sources = context.sources();
     match kind {
-        Kind::Test => sources.blocks(name, |file| file.role == Role::Test && !file.is_json()),
-        Kind::Backend => sources
+        FeatureKind::Test => {
+            sources.blocks(name, |file| file.role == Role::Test && !file.is_json())
+        }
+        FeatureKind::Backend => sources
             .blocks("terraform", |file| file.is_primary() && file.backend.is_some())
             .into_iter()
             .flat_map(|settings| settings.items().blocks("backend", 1))
@@ -61,11 +63,11 @@ fn is_computed(item: Node<'_>) -> bool {
 }
 
 /// Describes a feature for the message, by the first name of its path and by the last name, if there are several.
-fn describe(kind: Kind, outermost: &str, innermost: Option<&str>) -> String {
+fn describe(kind: FeatureKind, outermost: &str, innermost: Option<&str>) -> String {
     match (kind, innermost) {
-        (Kind::Computed, Some(name)) => format!("a computed `{name}` in `{outermost}`"),
-        (Kind::Backend, Some(name)) => format!("`{name}` in the backend `{outermost}`"),
-        (Kind::Backend, None) => format!("the backend `{outermost}`"),
+        (FeatureKind::Computed, Some(name)) => format!("a computed `{name}` in `{outermost}`"),
+        (FeatureKind::Backend, Some(name)) => format!("`{name}` in the backend `{outermost}`"),
+        (FeatureKind::Backend, None) => format!("the backend `{outermost}`"),
         (_, Some(name)) => format!("`{name}` in `{outermost}`"),
         (_, None) => format!("a block `{outermost}`"),
     }

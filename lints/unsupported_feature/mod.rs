@@ -22,7 +22,7 @@ use crate::syntax::reach::visit_parts;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::provider_functions::provider_calls;
-use crate::terraform::tool::features::{self, Kind, Since};
+use crate::terraform::tool::features::{self, FeatureKind, FirstReleases};
 use releases::{is_unavailable, report_if_unavailable, report_with_cause, unsupported};
 
 declare_lint! {
@@ -49,7 +49,7 @@ fn check(context: &ModuleContext<'_>) {
                 continue;
             }
 
-            if row.kind == Kind::Function {
+            if row.kind == FeatureKind::Function {
                 unavailable_functions.push(UnavailableFunction { name, since: row.since });
             } else {
                 items::check(row, name, context);
@@ -133,7 +133,7 @@ fn check_validations(context: &ModuleContext<'_>) {
 /// A built-in function that no allowed release has.
 struct UnavailableFunction {
     name: &'static str,
-    since: Since,
+    since: FirstReleases,
 }
 
 /// Reports the calls in a file whose functions are too new.

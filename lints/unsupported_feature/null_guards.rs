@@ -12,13 +12,14 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::syntax::reach::{Reach, null_test, visit_parts};
+use crate::syntax::reach::{ExpressionReach, null_test, visit_parts};
 use crate::terraform::identifiers::plain_reference;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::SHORT_CIRCUIT;
 use crate::terraform::typing::OLDER_FUNCTIONS;
 use crate::types::{
-    Certainty, Functions, Problem, Reference, Scope, Shape, StepBudget, Type, infer,
+    Certainty, FunctionTable, InferenceScope, StepBudget, Type, TypeProblem, TypeShape,
+    ValueReference, infer,
 };
 use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOperator, Expression};
@@ -26,7 +27,7 @@ use std::rc::Rc;
 
 pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
     let tool = context.toolchain().tool();
-    let Some(release) = SHORT_CIRCUIT.of(tool) else { return };
+    let Some(release) = SHORT_CIRCUIT.for_tool(tool) else { return };
 
     let budget = Rc::new(StepBudget::for_size(document.text().len()));
     let mut tests = NullTests::default();
@@ -107,7 +108,7 @@ struct NullTestCollector<'a> {
 }
 
 impl NullTestCollector<'_> {
-    fn visit(&mut self, part: &Expression, reach: Reach<'_>) {
+    fn visit(&mut self, part: &Expression, reach: ExpressionReach<'_>) {
         let Some(operation) = part.as_binary_op() else { return };
         if reach.is_caught || self.visited_in_chains.contains(&self.tree.span_of(part)) {
             return;
@@ -205,10 +206,10 @@ impl NullTestCollector<'_> {
         let inferred = infer(&mut scope, operand, self.tree.source(), &|span| span);
 
         // An unknown function, for example, fails whatever the value is, and is reported elsewhere.
-        let is_failure = |problem: &Problem| {
+        let is_failure = |problem: &TypeProblem| {
             problem.certainty == Certainty::Always && !problem.is_reported_in_try
         };
-        inferred.of.is_null() || inferred.problems.iter().any(is_failure)
+        inferred.value.is_null() || inferred.problems.iter().any(is_failure)
     }
 
     /// Checks whether the types show that a reference is never `null`.
@@ -237,8 +238,12 @@ struct NullScope<'a> {
     budget: &'a Rc<StepBudget>,
 }
 
-impl Scope for NullScope<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for NullScope<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         let attributes = &self.names[1..];
         let starts_with_names = reference.root == self.names[0]
             && attributes.iter().enumerate().all(|(step, name)| reference.name(step) == Some(name));
@@ -249,20 +254,20 @@ impl Scope for NullScope<'_> {
         Some(Rc::clone(self.budget))
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(&OLDER_FUNCTIONS)
     }
 }
 
 /// Checks whether a type has an optional attribute `name` whose default is not `null`, at any level.
 fn has_default_for(declared: &Type, name: &str) -> bool {
-    if let Shape::Collection(_, elements) = declared.shape() {
-        return has_default_for(&elements.of, name);
+    if let TypeShape::Collection(_, elements) = declared.shape() {
+        return has_default_for(&elements.element_type, name);
     }
 
     declared.fields().unwrap_or_default().iter().any(|field| {
         let has_default = field.default.as_ref().is_some_and(|default| !default.is_null());
-        (has_default && *field.name == *name) || has_default_for(&field.of, name)
+        (has_default && *field.name == *name) || has_default_for(&field.value, name)
     })
 }
 

@@ -1,18 +1,18 @@
 //! Compares the first release of a feature with the releases that can run a module, and reports the difference.
 
 use super::NAME;
-use crate::config::terraform::Tool;
+use crate::config::terraform::TerraformTool;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::span::Span;
 use crate::terraform::model::ModuleFile;
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::tool::features::{self, Since};
+use crate::terraform::tool::features::{self, FirstReleases};
 
 /// Reports a `feature`, such as "the backend `oci`", unless a release that has it is allowed.
 pub(super) fn report_if_unavailable(
-    since: Since,
+    since: FirstReleases,
     feature: &str,
     file: FileId,
     span: Span,
@@ -24,24 +24,30 @@ pub(super) fn report_if_unavailable(
 }
 
 /// Checks whether no release that can run the module has a feature.
-pub(super) fn is_unavailable(since: Since, context: &ModuleContext<'_>) -> bool {
+pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) -> bool {
     let toolchain = context.toolchain();
     let Some(selected) = toolchain.selected() else {
-        let assumed = if since.suggests_opentofu { Tool::OpenTofu } else { Tool::Terraform };
-        return since.of(assumed).is_some_and(|release| toolchain.is_before(release));
+        let assumed = if since.suggests_opentofu {
+            TerraformTool::OpenTofu
+        } else {
+            TerraformTool::Terraform
+        };
+        return since.for_tool(assumed).is_some_and(|release| toolchain.is_before(release));
     };
 
-    if let Some(release) = since.of(selected.tool) {
+    if let Some(release) = since.for_tool(selected.tool) {
         return toolchain.is_before(release);
     }
 
     // Only the other tool has the feature, unless it came in a release that is newer than the table.
-    features::NEWEST.of(selected.tool).is_some_and(|newest| !toolchain.is_at_least(newest.next()))
+    features::NEWEST
+        .for_tool(selected.tool)
+        .is_some_and(|newest| !toolchain.is_at_least(newest.next()))
 }
 
 /// Creates the diagnostic for a `feature` that needs a newer release, or the other tool.
 pub(super) fn unsupported(
-    since: Since,
+    since: FirstReleases,
     feature: &str,
     span: Span,
     context: &ModuleContext<'_>,
@@ -49,11 +55,11 @@ pub(super) fn unsupported(
     let toolchain = context.toolchain();
     let tool = toolchain.tool();
     let (other_tool, version_file) = match tool {
-        Tool::Terraform => (Tool::OpenTofu, ".terraform-version"),
-        Tool::OpenTofu => (Tool::Terraform, ".opentofu-version"),
+        TerraformTool::Terraform => (TerraformTool::OpenTofu, ".terraform-version"),
+        TerraformTool::OpenTofu => (TerraformTool::Terraform, ".opentofu-version"),
     };
 
-    let Some(release) = since.of(tool) else {
+    let Some(release) = since.for_tool(tool) else {
         let help = format!(
             "if {other_tool} runs the module, set `tool` in `[terraform]` of `rf-lint.toml`"
         );
@@ -70,7 +76,7 @@ pub(super) fn unsupported(
 /// Reports a diagnostic together with the setting that rules out the feature, unless the tool does not read the file.
 pub(super) fn report_with_cause(
     diagnostic: impl Into<FullDiagnostic>,
-    since: Since,
+    since: FirstReleases,
     file_id: FileId,
     context: &ModuleContext<'_>,
 ) {
@@ -81,7 +87,7 @@ pub(super) fn report_with_cause(
         return;
     }
 
-    let (cause, label) = if let Some(release) = since.of(tool) {
+    let (cause, label) = if let Some(release) = since.for_tool(tool) {
         (toolchain.limit(release), format!("this rules out {release}"))
     } else {
         let selection = toolchain.selected().map(|pin| pin.location.clone());
@@ -97,10 +103,10 @@ pub(super) fn report_with_cause(
     context.report(file_id, diagnostic);
 }
 
-fn is_read_by(tool: Tool, file: &ModuleFile) -> bool {
+fn is_read_by(tool: TerraformTool, file: &ModuleFile) -> bool {
     match tool {
         // `main.tofu`, `main.tofu.json` and `main.tofutest.hcl`
-        Tool::Terraform => !file.name().contains(".tofu"),
-        Tool::OpenTofu => !file.is_replaced,
+        TerraformTool::Terraform => !file.name().contains(".tofu"),
+        TerraformTool::OpenTofu => !file.is_replaced,
     }
 }

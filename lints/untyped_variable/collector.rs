@@ -8,7 +8,7 @@ use crate::syntax::reach::{catches_failures, visit_for_template_expr};
 use crate::terraform::model::{Declaration, FileReferences, Module, Reference, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
-use crate::types::{Collection, Property, Type};
+use crate::types::{CollectionKind, FunctionProperty, Type};
 use foldhash::HashMap;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Conditional, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
@@ -195,13 +195,13 @@ impl UsageCollector<'_> {
         if is_plain
             && let Some(signature) = FUNCTIONS.get(name)
             && let Some(parameter) = signature.parameter(position)
-            && !parameter.of.is_open()
+            && !parameter.value_type.is_open()
         {
-            return ValueUsage::converted_to(&parameter.of);
+            return ValueUsage::converted_to(&parameter.value_type);
         }
 
         let is_converted_to_map =
-            matches!(self.usage, ValueUsage::CollectionOf(Collection::Map, _));
+            matches!(self.usage, ValueUsage::CollectionOf(CollectionKind::Map, _));
         match name {
             "format" => ValueUsage::Formatted,
             "tostring" => ValueUsage::Text,
@@ -217,7 +217,7 @@ impl UsageCollector<'_> {
             "lookup" if position == 2 => self.usage,
             "merge" if is_plain && is_converted_to_map => self.usage,
             "merge" | "concat" if !unwrapped(argument).is_traversal() => self.usage,
-            _ if is_plain && FUNCTIONS.is(name, Property::Passing) => self.usage,
+            _ if is_plain && FUNCTIONS.is(name, FunctionProperty::Passing) => self.usage,
 
             _ => ValueUsage::Encoded,
         }

@@ -12,14 +12,14 @@ use crate::syntax::document::Node;
 use crate::terraform::evaluation::{KnownInputs, known_inputs};
 use crate::terraform::model::{Declaration, Role};
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::purpose::Examples;
+use crate::terraform::purpose::ModuleExamples;
 use crate::terraform::variable_setters::VariableSetters;
 use crate::types::{Type, convert};
-use crate::version::Release;
+use crate::version::MinorRelease;
 use std::cell::OnceCell;
 
 /// The first release with types that are not quoted.
-const TYPE_EXPRESSIONS: Release = Release::new(0, 12);
+const TYPE_EXPRESSIONS: MinorRelease = MinorRelease::new(0, 12);
 
 pub(super) fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
     let chooser = TypeChooser::new(context);
@@ -130,7 +130,7 @@ impl<'a> TypeChooser<'a> {
 
         // A use that is turned off does not reject an input, but a type does.
         let examples = self.example_values(variable);
-        let mut values = self.inputs()?.of(variable).iter().chain(default).chain(&examples);
+        let mut values = self.inputs()?.values_for(variable).iter().chain(default).chain(&examples);
         refuse_if(values.any(|value| may_reject(common, value)), TypeRefusal::InputOfOtherType)?;
 
         // Without a type, text from the command line is not parsed.
@@ -152,7 +152,7 @@ impl<'a> TypeChooser<'a> {
 
         let inputs = self.inputs()?;
         let setters = self.setters();
-        let values = inputs.of(variable);
+        let values = inputs.values_for(variable);
         let has_unknown_input = if values.is_empty() {
             setters.may_set_in_code(name)
         } else {
@@ -204,7 +204,7 @@ impl<'a> TypeChooser<'a> {
 
     /// Returns the values that the examples of the module give to a variable.
     fn example_values(&self, variable: &Declaration) -> Vec<Type> {
-        let examples = self.context.files().get::<Examples>(&self.context.module.directory);
+        let examples = self.context.files().get::<ModuleExamples>(&self.context.module.directory);
         examples.types_of(variable.symbol.name()).collect()
     }
 }

@@ -1,7 +1,7 @@
 //! The ways in which code can use a value, and the types that the fix can add.
 
 use crate::id::DeclarationId;
-use crate::types::{Collection, Shape, Type};
+use crate::types::{CollectionKind, Type, TypeShape};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PrimitiveType {
@@ -13,9 +13,9 @@ pub(super) enum PrimitiveType {
 impl PrimitiveType {
     pub(super) fn of(value: &Type) -> Option<Self> {
         match value.shape() {
-            Shape::String(_) => Some(Self::String),
-            Shape::Number(_) => Some(Self::Number),
-            Shape::Bool(_) => Some(Self::Bool),
+            TypeShape::String(_) => Some(Self::String),
+            TypeShape::Number(_) => Some(Self::Number),
+            TypeShape::Bool(_) => Some(Self::Bool),
             _ => None,
         }
     }
@@ -24,7 +24,7 @@ impl PrimitiveType {
 /// A primitive type, or a collection of one, such as `list(string)`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct SimpleType {
-    pub(super) collection: Option<Collection>,
+    pub(super) collection: Option<CollectionKind>,
     pub(super) primitive: PrimitiveType,
 }
 
@@ -68,7 +68,7 @@ pub(super) enum ValueUsage {
     /// The value is an element of a collection that is converted: `join(",", [var.a])`.
     Element(PrimitiveType),
     /// The value is converted to a collection of primitive values: `join(",", var.a)`.
-    CollectionOf(Collection, PrimitiveType),
+    CollectionOf(CollectionKind, PrimitiveType),
     /// The value has to be some other collection: `var.a.name`.
     Collection,
     /// The type of the value, or of its parts, may show in the result: `jsonencode(var.a)`.

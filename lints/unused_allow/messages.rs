@@ -7,7 +7,7 @@ use crate::span::Span;
 use crate::text::listed;
 
 /// Reason why an `allow` comment is unused.
-pub(crate) enum Reason {
+pub(crate) enum UnusedAllowReason {
     /// There is no diagnostic to suppress.
     NoDiagnostic,
     /// No item follows the comment.
@@ -17,14 +17,24 @@ pub(crate) enum Reason {
 }
 
 /// Reports an `allow` whose names are all unused. `removal` removes it, together with the explanation after it.
-pub(crate) fn comment(span: Span, removal: Edit, safety: Safety, reason: Reason) -> Diagnostic {
+pub(crate) fn comment(
+    span: Span,
+    removal: Edit,
+    safety: Safety,
+    reason: UnusedAllowReason,
+) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "unused `allow` comment");
     let fix = Fix { safety, ..Fix::safe("remove the comment", [removal]) };
     with_reason(diagnostic, reason).fix(fix)
 }
 
 /// Reports unused `names` in an `allow` comment. `removal` removes the names.
-pub(crate) fn names(span: Span, names: &[&str], removal: Vec<Edit>, reason: Reason) -> Diagnostic {
+pub(crate) fn names(
+    span: Span,
+    names: &[&str],
+    removal: Vec<Edit>,
+    reason: UnusedAllowReason,
+) -> Diagnostic {
     let noun = if names.len() == 1 { "name" } else { "names" };
     let message = format!("unused {noun} {} in `allow` comment", listed(names, "and"));
     with_reason(Diagnostic::new(NAME, span, message), reason)
@@ -32,11 +42,11 @@ pub(crate) fn names(span: Span, names: &[&str], removal: Vec<Edit>, reason: Reas
 }
 
 /// Adds the label or the related places that show the reason.
-fn with_reason(mut diagnostic: Diagnostic, reason: Reason) -> Diagnostic {
+fn with_reason(mut diagnostic: Diagnostic, reason: UnusedAllowReason) -> Diagnostic {
     match reason {
-        Reason::NoDiagnostic => diagnostic,
-        Reason::NoItem => diagnostic.label("no item follows"),
-        Reason::Allowed(comments) => {
+        UnusedAllowReason::NoDiagnostic => diagnostic,
+        UnusedAllowReason::NoItem => diagnostic.label("no item follows"),
+        UnusedAllowReason::Allowed(comments) => {
             for comment in comments {
                 diagnostic = diagnostic.related(comment, "already allowed here");
             }

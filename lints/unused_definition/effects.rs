@@ -12,7 +12,7 @@ use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
-use crate::types::{Marks, Property, Shape, Type, convert};
+use crate::types::{FunctionProperty, Marks, Type, TypeShape, convert};
 use hcl_edit::Decorated;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
@@ -120,8 +120,8 @@ impl FailureSearch<'_> {
 
         let value = self.context.type_at(self.file, self.tree.span_of(expression));
         // Whether a string converts to a bool or a number depends on its text.
-        let depends_on_text = matches!(value.shape(), Shape::String(_))
-            && matches!(target.shape(), Shape::Bool(_) | Shape::Number(_));
+        let depends_on_text = matches!(value.shape(), TypeShape::String(_))
+            && matches!(target.shape(), TypeShape::Bool(_) | TypeShape::Number(_));
         value.is_null() || depends_on_text || convert(&value, target).is_err()
     }
 
@@ -210,7 +210,7 @@ impl FailureSearch<'_> {
     fn always_has(&self, span: Span, attribute: &str) -> bool {
         let value = self.context.type_at(self.file, span);
         // Terraform only learns a deferred type from the inputs.
-        matches!(value.shape(), Shape::Object(_))
+        matches!(value.shape(), TypeShape::Object(_))
             && value.field(attribute).is_some()
             && !value.is_null()
             && !value.marks().has(Marks::DEFERRED)
@@ -236,7 +236,7 @@ impl FailureSearch<'_> {
                 call.args.get(1).is_some_and(|pattern| unwrapped(pattern).as_str().is_some())
             }
             "format" => only_formats_strings(call),
-            _ => signature.is(Property::Total),
+            _ => signature.is(FunctionProperty::Total),
         };
         if !is_total {
             return true;
@@ -244,7 +244,7 @@ impl FailureSearch<'_> {
 
         call.args.iter().enumerate().any(|(position, argument)| {
             let Some(parameter) = signature.parameter(position) else { return true };
-            self.may_fail_as(argument, &parameter.of)
+            self.may_fail_as(argument, &parameter.value_type)
         })
     }
 

@@ -13,8 +13,8 @@ use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::purpose::Examples;
-use crate::terraform::scripts::{Scripts, script_that_copies};
+use crate::terraform::purpose::ModuleExamples;
+use crate::terraform::scripts::{RepositoryScripts, script_that_copies};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
 use std::cell::OnceCell;
@@ -33,7 +33,7 @@ struct DefinitionRemover<'a> {
     /// The symbols that are defined once, by the file and the span of their header.
     by_header: HashMap<(FileId, Span), &'a Declaration>,
     has_invalid_reference: OnceCell<bool>,
-    scripts: OnceCell<Arc<Scripts>>,
+    scripts: OnceCell<Arc<RepositoryScripts>>,
     setters: OnceCell<VariableSetters<'a>>,
     /// A refusal if other repositories may call the module.
     publication_check: OnceCell<OrRefusal<()>>,
@@ -98,7 +98,8 @@ impl<'a> DefinitionRemover<'a> {
         let files = self.context.files();
         let address = &declaration.symbol.address;
 
-        let scripts = self.scripts.get_or_init(|| Scripts::around(&module.directory, files));
+        let scripts =
+            self.scripts.get_or_init(|| RepositoryScripts::around(&module.directory, files));
         refuse_if(scripts.mentions(address), RemovalRefusal::MentionedInScript)?;
 
         if let Some(script) =
@@ -120,7 +121,10 @@ impl<'a> DefinitionRemover<'a> {
         if let Some(setter) = setters.setter_of(name) {
             return Err(RemovalRefusal::MayBeSet(setter).into());
         }
-        refuse_if(files.get::<Examples>(directory).set(name), RemovalRefusal::SetInExample)?;
+        refuse_if(
+            files.get::<ModuleExamples>(directory).sets_variable(name),
+            RemovalRefusal::SetInExample,
+        )?;
 
         self.publication_check.get_or_init(|| self.context.refuse_if_published()).clone()
     }

@@ -3,9 +3,10 @@
 use super::{NAME, removal};
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
-use crate::suggest::Budget;
+use crate::suggest::SuggestionBudget;
 use crate::terraform::model::{
-    Absence, Definition, Details, Module, References, Role, Symbol, SymbolKind,
+    DefinitionDetails, Module, ModuleReferences, NameAbsence, Role, Symbol, SymbolKind,
+    WrittenDefinition,
 };
 use crate::terraform::pass::ModuleContext;
 use foldhash::{HashSet, HashSetExt};
@@ -37,7 +38,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         }
 
         // A part of the module that cannot be read may use it.
-        if !matches!(module.absence(symbol.name()), Absence::Certain | Absence::Probable) {
+        if !matches!(module.absence(symbol.name()), NameAbsence::Certain | NameAbsence::Probable) {
             continue;
         }
 
@@ -51,7 +52,10 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 
 /// Returns the symbols that the module refers to, or probably means to. Returns `None` if there are too
 /// many undefined references to search for the intended symbols.
-fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<HashSet<&'m Symbol>> {
+fn used_symbols<'m>(
+    module: &'m Module,
+    references: &'m ModuleReferences,
+) -> Option<HashSet<&'m Symbol>> {
     let mut symbols = HashSet::with_capacity(module.declarations.len());
     symbols.extend(references.all().map(|(_, reference)| &reference.symbol));
 
@@ -61,7 +65,7 @@ fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<Ha
     }
 
     // A misspelled reference is reported instead of the definition.
-    let mut budget = Budget::default();
+    let mut budget = SuggestionBudget::default();
     for (_, reference) in references.undefined(module) {
         if !budget.spend() {
             return None;
@@ -72,20 +76,20 @@ fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<Ha
 }
 
 /// Checks whether a definition has no effect if nothing refers to it.
-fn needs_reference(definition: &Definition) -> bool {
+fn needs_reference(definition: &WrittenDefinition) -> bool {
     match &definition.details {
-        Details::Variable(_) | Details::Local => true,
-        Details::Resource(resource) => {
+        DefinitionDetails::Variable(_) | DefinitionDetails::Local => true,
+        DefinitionDetails::Resource(resource) => {
             definition.symbol.kind == SymbolKind::Data
                 && !resource.has_conditions
                 && resource.check_block.is_none()
         }
         // Only a `provider` block with an alias, such as `aws.west`, needs a reference. Resources use the
         // block without an alias implicitly.
-        Details::Provider(provider) => {
+        DefinitionDetails::Provider(provider) => {
             !provider.is_passed && definition.symbol.type_name().is_some()
         }
-        Details::Output { .. } | Details::Call(_) => false,
+        DefinitionDetails::Output { .. } | DefinitionDetails::Call(_) => false,
     }
 }
 

@@ -7,7 +7,7 @@ use crate::suggest::did_you_mean;
 use crate::text::listed;
 
 /// What the help shows of the values that a schema accepts.
-pub(crate) enum Accepted<'a> {
+pub(crate) enum AcceptedValues<'a> {
     /// A similar value, and the span that it can replace, if any.
     Similar(&'a str, Option<Span>),
     /// All accepted values.
@@ -17,16 +17,21 @@ pub(crate) enum Accepted<'a> {
 }
 
 /// Reports a value of the attribute `name` that is not in the `enum` list of the schema.
-pub(crate) fn invalid(span: Span, name: &str, value: &str, accepted: Accepted<'_>) -> Diagnostic {
+pub(crate) fn invalid(
+    span: Span,
+    name: &str,
+    value: &str,
+    accepted: AcceptedValues<'_>,
+) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("invalid value `{value}` for `{name}`"));
     match accepted {
-        Accepted::Similar(suggestion, Some(span)) => diagnostic.suggest(span, suggestion),
-        Accepted::Similar(suggestion, None) => diagnostic.help(did_you_mean(suggestion)),
-        Accepted::Many => diagnostic.help("see the documentation for the allowed values"),
-        Accepted::Values(values) if values.is_empty() => {
+        AcceptedValues::Similar(suggestion, Some(span)) => diagnostic.suggest(span, suggestion),
+        AcceptedValues::Similar(suggestion, None) => diagnostic.help(did_you_mean(suggestion)),
+        AcceptedValues::Many => diagnostic.help("see the documentation for the allowed values"),
+        AcceptedValues::Values(values) if values.is_empty() => {
             diagnostic.help("remove the attribute; its schema allows no value")
         }
-        Accepted::Values(values) => diagnostic.help(format!("use {}", listed(&values, "or"))),
+        AcceptedValues::Values(values) => diagnostic.help(format!("use {}", listed(&values, "or"))),
     }
 }
 

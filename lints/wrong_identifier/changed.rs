@@ -14,12 +14,14 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, refuse_if};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::id::FileId;
-use crate::lint_files::migrations::{Migration, OtherAttribute, of_provider};
+use crate::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
 use crate::migration::{is_fixable_block, matches_in_sources};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, Module, Sources, callers, local_calls, reachable};
-use crate::terraform::origins::{Origin, ResourceAttribute, Selected, origins};
+use crate::terraform::model::{
+    Declaration, Module, ModuleSources, callers, local_calls, reachable,
+};
+use crate::terraform::origins::{ResourceAttribute, SelectedName, ValueOrigin, origins};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
 use std::collections::BTreeSet;
@@ -78,7 +80,11 @@ fn check_types(types: &ChangedTypes, context: &ModuleContext<'_>) {
     if readers.iter().any(|reader| reader.resource().is_none()) {
         for directory in connected_modules(context) {
             let module = context.files().get::<Module>(&directory);
-            uses.extend(uses_in(&Sources::new(&module, context.files()), &migrations, context));
+            uses.extend(uses_in(
+                &ModuleSources::new(&module, context.files()),
+                &migrations,
+                context,
+            ));
         }
     }
 
@@ -95,7 +101,7 @@ fn identifier_migrations(schema_fit: &SchemaFit) -> Option<Vec<&'static Migratio
     let provider = &schema_fit.provider;
     let oldest = provider.oldest_release()?;
 
-    let migrations = of_provider(provider.address())
+    let migrations = provider_migrations(provider.address())
         .iter()
         .filter(|migration| migration.identifier().is_some() && migration.since <= *oldest)
         .collect();
@@ -120,7 +126,7 @@ fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
 struct AttributeUse {
     migration: &'static Migration,
     /// The attribute that the argument took before the migration, and the attribute that it takes now.
-    change: &'static OtherAttribute,
+    change: &'static ReferenceChange,
     /// The attribute that the argument gets.
     attribute: ResourceAttribute,
     argument_name: String,
@@ -132,7 +138,7 @@ struct AttributeUse {
 
 /// Returns the uses in `sources` of the attributes of the checked module.
 fn uses_in(
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     migrations: &[&'static Migration],
     context: &ModuleContext<'_>,
 ) -> Vec<AttributeUse> {
@@ -146,9 +152,9 @@ fn uses_in(
         let Some(change) = migration.identifier() else { continue };
 
         for origin in origins(argument, sources, context.files()) {
-            if let Origin::Attribute(attribute) = origin
+            if let ValueOrigin::Attribute(attribute) = origin
                 && attribute.directory == context.module.directory
-                && attribute.is_of(&change.types)
+                && attribute.has_resource_type(&change.types)
             {
                 uses.push(AttributeUse {
                     migration,
@@ -167,13 +173,13 @@ fn uses_in(
 /// Reports a use of an old identifier, whose name is `selected` from its resource.
 fn report(
     attribute_use: &AttributeUse,
-    selected: &Selected,
+    selected: &SelectedName,
     all_uses: &[AttributeUse],
     schema_fit: &SchemaFit,
     context: &ModuleContext<'_>,
 ) {
     let AttributeUse { migration, change, argument_name, .. } = attribute_use;
-    let OtherAttribute { from, to, .. } = change;
+    let ReferenceChange { from, to, .. } = change;
     let provider = schema_fit.provider.address();
     let Some(site) = DiagnosticSite::find(attribute_use, selected, context) else { return };
 
@@ -215,7 +221,7 @@ impl<'a> DiagnosticSite<'a> {
     /// through another module before that name is selected, returns the header of the resource instead.
     fn find(
         attribute_use: &AttributeUse,
-        selected: &Selected,
+        selected: &SelectedName,
         context: &ModuleContext<'a>,
     ) -> Option<Self> {
         let module = context.module;
@@ -254,14 +260,15 @@ fn distant_argument(
 /// Refuses the fix unless it can replace the `selected` name, and all arguments that get the value need the new name.
 fn check_fixable(
     site: &DiagnosticSite<'_>,
-    selected: &Selected,
+    selected: &SelectedName,
     all_uses: &[AttributeUse],
     context: &ModuleContext<'_>,
 ) -> OrRefusal<()> {
     refuse_if(!site.is_attribute_name, MigrationRefusal::SelectedFromPassedValue)?;
 
     // A local value can pass the same attribute to a second argument, for which it is right.
-    let is_selected = |step: &Selected| step.file == selected.file && step.span == selected.span;
+    let is_selected =
+        |step: &SelectedName| step.file == selected.file && step.span == selected.span;
     let needs_old_attribute = |other_use: &AttributeUse| {
         other_use.change.to == selected.name && other_use.attribute.path.iter().any(is_selected)
     };
@@ -284,7 +291,7 @@ mod tests {
 
     #[test]
     fn all_types_of_migrations_are_listed() {
-        let migrations = FILES.iter().flat_map(|file| of_provider(file.address));
+        let migrations = FILES.iter().flat_map(|file| provider_migrations(file.address));
         for change in migrations.filter_map(Migration::identifier) {
             for name in change.types.iter().map(|name| name.trim_start_matches("data.")) {
                 let covers = |types: &ChangedTypes| {

@@ -12,7 +12,7 @@ mod identifiers;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::lint::declare_lint;
-use crate::providers::{Format, Member};
+use crate::providers::{SchemaMember, StringFormat};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
@@ -104,8 +104,8 @@ fn check_arn_argument(argument: Node<'_>, name: &str, context: &ModuleContext<'_
     });
 }
 
-fn needs_arn(member: &Member) -> bool {
-    member.rules().is_some_and(|rules| rules.format == Some(Format::Arn))
+fn needs_arn(member: &SchemaMember) -> bool {
+    member.rules().is_some_and(|rules| rules.format == Some(StringFormat::Arn))
 }
 
 /// Reports a known value that is a name such as `"private"`, or the ID of a different resource type.

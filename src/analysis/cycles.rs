@@ -10,7 +10,7 @@ use std::hash::Hash;
 use std::iter::successors;
 
 /// A cycle: each vertex has an edge to the next, and the last vertex has an edge to the first.
-pub(crate) struct Cycle<V, E> {
+pub(crate) struct GraphCycle<V, E> {
     pub(crate) vertices: Vec<V>,
     /// The edge that leaves the first vertex.
     pub(crate) edge: E,
@@ -29,7 +29,7 @@ enum VertexState {
 pub(crate) fn find_cycles<V, E, I>(
     starts: impl IntoIterator<Item = V>,
     edges_from: impl Fn(V) -> I,
-) -> Vec<Cycle<V, E>>
+) -> Vec<GraphCycle<V, E>>
 where
     V: Copy + Eq + Hash,
     I: Iterator<Item = (V, E)>,
@@ -63,7 +63,7 @@ where
                         path[first..].iter().map(|(vertex, _)| *vertex).collect();
                     // `edge` leaves the last vertex of the path, so the last vertex comes first.
                     vertices.rotate_right(1);
-                    cycles.push(Cycle { vertices, edge });
+                    cycles.push(GraphCycle { vertices, edge });
                     first_free = path.len();
                 }
                 Some(_) => {}
@@ -81,7 +81,7 @@ pub(crate) fn shortest_cycle<V, E>(
     start: &V,
     edges_from: impl Fn(&V) -> Vec<(V, E)>,
     limit: usize,
-) -> Result<Option<Cycle<V, E>>, TooManyVertices>
+) -> Result<Option<GraphCycle<V, E>>, TooManyVertices>
 where
     V: Clone + Eq + Hash,
     E: Copy,
@@ -98,7 +98,7 @@ where
                 let path_back = successors(Some(&from), |vertex| predecessors.get(*vertex));
                 let mut vertices: Vec<V> = path_back.cloned().collect();
                 vertices.reverse();
-                return Ok(Some(Cycle { vertices, edge: first_edge }));
+                return Ok(Some(GraphCycle { vertices, edge: first_edge }));
             }
 
             if let Entry::Vacant(entry) = predecessors.entry(target.clone()) {
@@ -164,7 +164,7 @@ pub(crate) fn components<V: Clone + Eq + Hash>(
 
 /// A topological order: each vertex comes after the targets of its edges, except for edges that
 /// close a cycle.
-pub(crate) struct Order {
+pub(crate) struct TopologicalOrder {
     pub(crate) vertices: Vec<DeclarationId>,
     pub(crate) has_cycle: bool,
 }
@@ -175,8 +175,8 @@ pub(crate) fn dependencies_first<I: Iterator<Item = DeclarationId>>(
     count: usize,
     starts: impl IntoIterator<Item = DeclarationId>,
     targets_of: impl Fn(DeclarationId) -> I,
-) -> Order {
-    let mut order = Order { vertices: Vec::with_capacity(count), has_cycle: false };
+) -> TopologicalOrder {
+    let mut order = TopologicalOrder { vertices: Vec::with_capacity(count), has_cycle: false };
     let mut is_started = vec![false; count];
     let mut is_done = vec![false; count];
     let mut path = Vec::new();

@@ -5,17 +5,17 @@ use std::path::{Path, PathBuf};
 
 /// A dependency of a unit on another unit, a file or a directory.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Edge {
+pub(crate) struct UnitEdge {
     /// The target. It need not exist, and has a [gap](crate::types::partial) for each part that is not known.
     pub(crate) to: PathBuf,
-    pub(crate) reason: Reason,
+    pub(crate) reason: EdgeReason,
     /// Whether the unit certainly depends on the target.
     pub(crate) is_certain: bool,
 }
 
-/// The reason why an [`Edge`] exists.
+/// The reason why an [`UnitEdge`] exists.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Reason {
+pub(crate) enum EdgeReason {
     /// The target is run as a root module, with the inputs of the unit.
     Runs,
     /// A `module` block has the target as its source.
@@ -38,17 +38,17 @@ pub(crate) enum Reason {
     Searches,
 }
 
-impl Edge {
-    pub(crate) fn new(reason: Reason, to: impl Into<PathBuf>) -> Self {
+impl UnitEdge {
+    pub(crate) fn new(reason: EdgeReason, to: impl Into<PathBuf>) -> Self {
         let to = to.into();
-        let is_guess = matches!(reason, Reason::Names | Reason::Searches);
+        let is_guess = matches!(reason, EdgeReason::Names | EdgeReason::Searches);
         let is_certain = !is_guess && !to.to_string_lossy().contains(is_gap);
         Self { to, reason, is_certain }
     }
 
     /// Returns an edge to each of the targets.
     pub(crate) fn all(
-        reason: Reason,
+        reason: EdgeReason,
         targets: impl IntoIterator<Item: Into<PathBuf>>,
     ) -> Vec<Self> {
         targets.into_iter().map(|to| Self::new(reason, to)).collect()
@@ -61,7 +61,7 @@ impl Edge {
 
     /// Checks whether the target is a module that gets its inputs from the unit.
     pub(crate) const fn passes_inputs(&self) -> bool {
-        matches!(self.reason, Reason::Runs | Reason::Calls)
+        matches!(self.reason, EdgeReason::Runs | EdgeReason::Calls)
     }
 
     /// Checks whether the target is `path`, or can be if its gaps are filled.

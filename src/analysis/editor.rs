@@ -3,20 +3,20 @@
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::schema::Item;
 use crate::span::Span;
-use crate::types::{Functions, Type};
+use crate::types::{FunctionTable, Type};
 use std::path::{Path, PathBuf};
 
 /// A position in a file, which can have syntax errors.
-pub(crate) struct Cursor<'a> {
+pub(crate) struct EditorCursor<'a> {
     pub(crate) path: PathBuf,
     pub(crate) offset: usize,
     /// The blocks whose braces enclose the position, from the outside to the inside. Empty in JSON.
-    pub(crate) blocks: Vec<Header>,
+    pub(crate) blocks: Vec<CursorBlock>,
     pub(crate) files: Files<'a>,
 }
 
 /// The type and the labels of a block.
-pub(crate) struct Header {
+pub(crate) struct CursorBlock {
     pub(crate) block_type: String,
     pub(crate) labels: Vec<String>,
 }
@@ -30,7 +30,7 @@ pub(crate) struct PluginFunction {
 }
 
 /// A short text that is shown inside of the code.
-pub(crate) struct Hint {
+pub(crate) struct EditorHint {
     pub(crate) offset: usize,
     pub(crate) label: String,
     /// The text that is shown on hover, in Markdown.
@@ -45,7 +45,7 @@ pub(crate) struct ForeignNames {
     pub(crate) functions: Vec<&'static str>,
 }
 
-impl Cursor<'_> {
+impl EditorCursor<'_> {
     /// Returns the completions for a relative path of a directory, each in quotes: after
     /// `"../modules/`, the names of the directories in `../modules`.
     ///
@@ -91,65 +91,70 @@ impl Cursor<'_> {
 }
 
 /// The editor features of a language that do not follow from its grammar and its symbols.
-pub(crate) trait Editor {
+pub(crate) trait LanguageEditor {
     /// Returns the attributes and blocks that the body at the cursor can have in addition to the items of
     /// the grammar, such as the arguments of a child module. The bodies of the blocks are not used.
-    fn items(&self, _cursor: &Cursor<'_>) -> Vec<Item> {
+    fn items(&self, _cursor: &EditorCursor<'_>) -> Vec<Item> {
         Vec::new()
     }
 
     /// Returns the labels that can follow the labels of `header`, which is being written at the cursor.
-    fn labels(&self, _cursor: &Cursor<'_>, _header: &Header) -> Vec<String> {
+    fn labels(&self, _cursor: &EditorCursor<'_>, _header: &CursorBlock) -> Vec<String> {
         Vec::new()
     }
 
     /// Returns all completions for the value of `attribute`, or `None` if it takes any expression.
-    fn values(&self, _cursor: &Cursor<'_>, _attribute: &str) -> Option<Vec<String>> {
+    fn values(&self, _cursor: &EditorCursor<'_>, _attribute: &str) -> Option<Vec<String>> {
         None
     }
 
     /// Returns the built-in names that a reference at the cursor can start with, such as `each`.
-    fn roots(&self, _cursor: &Cursor<'_>) -> Vec<&'static str> {
+    fn roots(&self, _cursor: &EditorCursor<'_>) -> Vec<&'static str> {
         Vec::new()
     }
 
     /// Returns the functions that can be called at the cursor.
-    fn functions(&self, _cursor: &Cursor<'_>) -> Option<&'static Functions> {
+    fn functions(&self, _cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {
         None
     }
 
     /// Returns the functions of plugins that can be called at the cursor.
-    fn plugin_functions(&self, _cursor: &Cursor<'_>) -> Vec<PluginFunction> {
+    fn plugin_functions(&self, _cursor: &EditorCursor<'_>) -> Vec<PluginFunction> {
         Vec::new()
     }
 
     /// Returns the smallest expression or the defined name at the cursor, and its type.
-    fn type_at(&self, _cursor: &Cursor<'_>) -> Option<(Span, Type)> {
+    fn type_at(&self, _cursor: &EditorCursor<'_>) -> Option<(Span, Type)> {
         None
     }
 
     /// Returns the type that the expression `source` would have at the cursor.
-    fn type_of(&self, _cursor: &Cursor<'_>, _source: &str) -> Option<Type> {
+    fn type_of(&self, _cursor: &EditorCursor<'_>, _source: &str) -> Option<Type> {
         None
     }
 
     /// Returns the values that the expression `source` has for the known inputs.
-    fn values_of(&self, _cursor: &Cursor<'_>, _source: &str) -> Vec<Type> {
+    fn values_of(&self, _cursor: &EditorCursor<'_>, _source: &str) -> Vec<Type> {
         Vec::new()
     }
 
     /// Returns the inlay hints in a range of the file, for one environment or for all.
-    fn hints(&self, _cursor: &Cursor<'_>, _range: Span, _environment: Option<&str>) -> Vec<Hint> {
+    fn hints(
+        &self,
+        _cursor: &EditorCursor<'_>,
+        _range: Span,
+        _environment: Option<&str>,
+    ) -> Vec<EditorHint> {
         Vec::new()
     }
 
     /// Returns the names that must not be offered at the cursor.
-    fn foreign_names(&self, _cursor: &Cursor<'_>) -> ForeignNames {
+    fn foreign_names(&self, _cursor: &EditorCursor<'_>) -> ForeignNames {
         ForeignNames::default()
     }
 
     /// Returns additional hover text in Markdown, such as a link, and the span that it is about.
-    fn hover(&self, _cursor: &Cursor<'_>) -> Option<(String, Span)> {
+    fn hover(&self, _cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
         None
     }
 
@@ -159,7 +164,7 @@ pub(crate) trait Editor {
     }
 }
 
-/// The [`Editor`] of a language that only has a grammar and symbols.
-pub(crate) struct Basic;
+/// The [`LanguageEditor`] of a language that only has a grammar and symbols.
+pub(crate) struct BasicEditor;
 
-impl Editor for Basic {}
+impl LanguageEditor for BasicEditor {}

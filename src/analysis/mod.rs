@@ -1,6 +1,6 @@
 //! The interface between the engine and the languages.
 //!
-//! A language implements [`Analyzer`]. Through [`Engine`], it gets the [`Passes`] of the enabled lints and
+//! A language implements [`Analyzer`]. Through [`Engine`], it gets the [`EnabledPasses`] of the enabled lints and
 //! the other services of the higher layers. So it imports neither the lints nor the other languages.
 
 pub(crate) mod cycles;
@@ -13,29 +13,31 @@ mod report;
 pub(crate) mod symbols;
 mod unit_pass;
 
-pub(crate) use edge::{Edge, Reason};
+pub(crate) use edge::{EdgeReason, UnitEdge};
 pub(crate) use options::LintOptions;
 pub use options::Options;
-pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, Pass, Passes, TextPass};
+pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, EnabledPasses, Pass, TextPass};
 pub(crate) use path_collector::PathCollector;
-pub(crate) use report::{FileReport, MemberReport, RefusedFix, Summary, UnitReport, WithoutValues};
+pub(crate) use report::{
+    FileReport, MemberReport, RefusedFix, UnitFileSummary, UnitReport, WithoutValues,
+};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
-use crate::providers::Use;
+use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::any::Any;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
-use symbols::Symbols;
+use symbols::SymbolResolver;
 
 /// Groups the files of a language into units and checks them. A unit is identified by a path,
 /// usually the path of its directory.
-pub(crate) trait Analyzer: Symbols + Any + Sync {
+pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
     /// Checks whether this analyzer is responsible for the file at `path`.
     fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool;
 
@@ -60,7 +62,7 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
     }
 
     /// Returns the edges to the units and files, of any language, whose changes can cause errors in a unit.
-    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge>;
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge>;
 
     /// Returns the schema of the language and the top level of the file at `path`, for editors.
     fn grammar(&self, _path: &Path, _files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -73,7 +75,7 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
     }
 
     /// Returns the providers that a unit uses.
-    fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<Use> {
+    fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<UsedProvider> {
         Vec::new()
     }
 
@@ -83,8 +85,8 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
     }
 
     /// Returns the handler of the editor requests that are specific to the language.
-    fn editor(&self) -> &'static dyn editor::Editor {
-        &editor::Basic
+    fn editor(&self) -> &'static dyn editor::LanguageEditor {
+        &editor::BasicEditor
     }
 
     /// Checks a unit as a whole. Call it through [`UnitReport::of`], which keeps the result.
@@ -105,7 +107,7 @@ pub(crate) struct SingleFile<'a> {
     pub(crate) grammar_path: Option<&'a Path>,
     /// See [`ParsedFile::grammar_errors`].
     pub(crate) grammar_errors: &'a OnceLock<Vec<Diagnostic>>,
-    pub(crate) passes: &'a Passes,
+    pub(crate) passes: &'a EnabledPasses,
 }
 
 /// The services of the layers above the languages.
@@ -114,13 +116,17 @@ pub(crate) trait Engine: Sync {
     fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer>;
 
     /// Returns the passes that are enabled for any of `paths`, with the options of the first path.
-    fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes>;
+    fn passes(
+        &self,
+        paths: &mut dyn Iterator<Item = &Path>,
+        files: Files<'_>,
+    ) -> Arc<EnabledPasses>;
 
     /// Returns the result of checking the file at `path` without its unit.
     fn file_report(&self, path: &Path, files: Files<'_>) -> Arc<FileReport>;
 
     /// Returns the [`FileReport::summary`] of the file at `path`. It is freed with its unit.
-    fn summary(&self, path: &Path, files: Files<'_>) -> Option<Summary>;
+    fn summary(&self, path: &Path, files: Files<'_>) -> Option<UnitFileSummary>;
 
     /// Checks whether the change that `--affected` is given may alter the inputs in the file at `path`.
     fn has_changed_inputs(&self, path: &Path, files: Files<'_>) -> bool;

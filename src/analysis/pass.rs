@@ -46,7 +46,7 @@ pub(crate) struct EnabledPass {
 }
 
 /// The enabled passes and custom lints for a file or a unit, with their options.
-pub(crate) struct Passes {
+pub(crate) struct EnabledPasses {
     pub(crate) enabled: Vec<EnabledPass>,
     pub(crate) options: Options,
     /// Whether `options` only apply to the first file of a unit, since other files have different options.
@@ -84,7 +84,7 @@ impl CountsErrors {
     }
 }
 
-impl Passes {
+impl EnabledPasses {
     /// Returns the passes of one type.
     pub(crate) fn of_type<P: Pass>(&self) -> impl Iterator<Item = (&EnabledPass, &'static P)> {
         self.enabled.iter().filter(|enabled| enabled.pass_type == TypeId::of::<P>()).filter_map(

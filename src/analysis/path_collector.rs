@@ -3,12 +3,13 @@
 //! Inference visits all branches, so the paths hold for all inputs. Relative paths stay relative, since they start in
 //! the directory of whichever root runs the code.
 
-use super::{Edge, Reason};
+use super::{EdgeReason, UnitEdge};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
 use crate::types::{
-    Functions, Marks, Problem, Reference, STANDARD_FUNCTIONS, Scope, Type, infer_attribute, is_gap,
+    FunctionTable, InferenceScope, Marks, STANDARD_FUNCTIONS, Type, TypeProblem, ValueReference,
+    infer_attribute, is_gap,
 };
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
@@ -31,10 +32,10 @@ const ITEMS_WITHOUT_PATHS: [&str; 4] =
 
 /// A scope that records the paths which inference comes across. It leaves names and functions to another scope.
 pub(crate) struct PathCollector<'a> {
-    pub(crate) scope: &'a mut dyn Scope,
+    pub(crate) scope: &'a mut dyn InferenceScope,
     /// The directory of the module or the unit.
     pub(crate) directory: &'a Path,
-    pub(crate) edges: &'a mut Vec<Edge>,
+    pub(crate) edges: &'a mut Vec<UnitEdge>,
 }
 
 impl PathCollector<'_> {
@@ -49,25 +50,25 @@ impl PathCollector<'_> {
 
         let first_new_edge = self.edges.len();
         let value = match infer_attribute(self, item) {
-            Some(inferred) => inferred.of,
+            Some(inferred) => inferred.value,
             None => Type::UNKNOWN,
         };
 
         let name = item.name();
         let text = value.text().unwrap_or(UNKNOWN_TEXT);
         match (block_type, &*name) {
-            ("include", "path") => self.add(Reason::Reads, text),
+            ("include", "path") => self.add(EdgeReason::Reads, text),
             // A local value such as `"${path.module}/.."` is only the start of other paths.
             ("locals", _) if !item.is_json() => {}
             (_, name) if ARCHIVE_ARGUMENTS.contains(&name) => {
-                self.add_glob(Reason::Lists, &format!("{text}/*"));
+                self.add_glob(EdgeReason::Lists, &format!("{text}/*"));
             }
             _ => self.add_strings_in(&value),
         }
 
         // The functions in such an attribute still read their files, so only its strings are dropped.
         if !strings_can_name_files(block_type, &name) {
-            let is_from_string = |edge: &mut Edge| edge.reason == Reason::Names;
+            let is_from_string = |edge: &mut UnitEdge| edge.reason == EdgeReason::Names;
             self.edges.extract_if(first_new_edge.., is_from_string).for_each(drop);
         }
     }
@@ -77,7 +78,7 @@ impl PathCollector<'_> {
         let is_separator = |c: char| c.is_whitespace() || "\"'`=,;:()[]\\".contains(c);
         for word in text.split(is_separator) {
             if word.contains(['/', '.']) && has_name(word) {
-                self.add_glob(Reason::Names, word);
+                self.add_glob(EdgeReason::Names, word);
             }
         }
     }
@@ -95,11 +96,11 @@ impl PathCollector<'_> {
             return;
         }
         self.add_words(text);
-        self.add(Reason::Names, text);
+        self.add(EdgeReason::Names, text);
     }
 
     /// Adds a pattern with a gap for each wildcard: `*`, `?`, `{a,b}` or `[ab]`.
-    fn add_glob(&mut self, reason: Reason, glob: &str) {
+    fn add_glob(&mut self, reason: EdgeReason, glob: &str) {
         let glob = glob.replace("**/", "*");
         let literal_parts: Vec<_> = glob
             .split(['*', '?', '{', '['])
@@ -109,7 +110,7 @@ impl PathCollector<'_> {
     }
 
     /// Adds a path, after filling in the gaps for the directories of the module and of the root.
-    fn add(&mut self, reason: Reason, text: &str) {
+    fn add(&mut self, reason: EdgeReason, text: &str) {
         let path = match text.rsplit_once(MODULE_GAP) {
             Some((_, rest)) => format!("{}{rest}", self.directory.display()),
             None => text.replace(ROOT_GAP, "."),
@@ -120,10 +121,10 @@ impl PathCollector<'_> {
 
         // Most strings are not paths. A string like `"${var.name}-logs"` would fit too many files.
         let is_vague = path.starts_with(is_gap) || (path.contains(is_gap) && !path.contains('/'));
-        if reason == Reason::Names && is_vague {
+        if reason == EdgeReason::Names && is_vague {
             return;
         }
-        self.edges.push(Edge::new(reason, path));
+        self.edges.push(UnitEdge::new(reason, path));
     }
 
     /// Adds each place that `find_in_parent_folders` tries, since a new or removed file there changes its result.
@@ -131,7 +132,7 @@ impl PathCollector<'_> {
         for ancestor in self.directory.ancestors().skip(1) {
             let candidate = ancestor.join(file_name);
             let is_result = result.is_some_and(|result| candidate == Path::new(result));
-            self.edges.push(Edge::new(Reason::Names, candidate));
+            self.edges.push(UnitEdge::new(EdgeReason::Names, candidate));
             if is_result {
                 return;
             }
@@ -154,12 +155,16 @@ fn has_name(path: &str) -> bool {
     path.contains(|c| !['.', '/', MODULE_GAP, ROOT_GAP].contains(&c))
 }
 
-impl Scope for PathCollector<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for PathCollector<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         self.scope.resolve(reference, problems)
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         self.scope.functions().or(Some(&STANDARD_FUNCTIONS))
     }
 
@@ -170,18 +175,18 @@ impl Scope for PathCollector<'_> {
 
         match (call.name.name.as_str(), &texts[..]) {
             ("fileset", ["", glob]) | ("mark_glob_as_read", [.., glob]) => {
-                self.add_glob(Reason::Lists, glob);
+                self.add_glob(EdgeReason::Lists, glob);
             }
             ("fileset", [directory, glob]) => {
-                self.add_glob(Reason::Lists, &format!("{directory}/{glob}"));
+                self.add_glob(EdgeReason::Lists, &format!("{directory}/{glob}"));
             }
             ("find_in_parent_folders", _) => {
                 let file_name = texts.first().unwrap_or(&"terragrunt.hcl");
                 self.add_parent_search(file_name, result.as_ref().and_then(Type::as_str));
             }
-            ("run_cmd", _) => self.add(Reason::Reads, UNKNOWN_TEXT),
+            ("run_cmd", _) => self.add(EdgeReason::Reads, UNKNOWN_TEXT),
             (name, [path, ..]) if name.starts_with("file") || READING_FUNCTIONS.contains(&name) => {
-                self.add(Reason::Reads, path);
+                self.add(EdgeReason::Reads, path);
             }
             _ => {}
         }

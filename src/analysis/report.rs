@@ -29,7 +29,7 @@ pub(crate) struct FileReport {
     pub(crate) sensitive: Vec<Span>,
     /// The data for the check of its unit. It is taken out before the report is stored; see
     /// [`Engine::summary`](super::Engine::summary).
-    pub(crate) summary: Option<Summary>,
+    pub(crate) summary: Option<UnitFileSummary>,
 }
 
 /// The reason why the diagnostic of a lint at a span has no fix.
@@ -46,7 +46,7 @@ impl RefusedFix {
 }
 
 /// The data that an analyzer keeps of a file for the check of its unit. Each analyzer has its own type.
-pub(crate) type Summary = Arc<dyn Any + Send + Sync>;
+pub(crate) type UnitFileSummary = Arc<dyn Any + Send + Sync>;
 
 impl FileReport {
     /// Creates a report that has no diagnostics yet.

@@ -1,6 +1,6 @@
 //! Passes that can ask for the expressions of a unit and their types, in any language with inference.
 
-use super::{Pass, Passes};
+use super::{EnabledPasses, Pass};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::FileId;
@@ -110,7 +110,7 @@ impl UnitPass {
     }
 }
 
-impl Passes {
+impl EnabledPasses {
     /// Runs the passes of the lints for `language` on a unit.
     pub(crate) fn run_on_unit(
         &self,

@@ -12,10 +12,11 @@ use super::{BAKE, VARIABLE};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::{invalid_value, missing_companion, wrong_type};
 use crate::syntax::document::ValueTree;
-use crate::syntax::template_parts::{Part, heredoc_parts, quoted_parts};
-use crate::table_checker::{Checker, Item, Mention, NamePattern, has_placeholder};
+use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
+use crate::table_checker::{NameMention, NamePattern, TableChecker, TableItem, has_placeholder};
 use crate::types::{
-    Field, Functions, Problem, Reference, Scope, Type, infer_attribute, known_parts,
+    FunctionTable, InferenceScope, ObjectField, Type, TypeProblem, ValueReference, infer_attribute,
+    known_parts,
 };
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
@@ -24,7 +25,7 @@ use hcl_edit::expr::Expression;
 const MAX_COMBINATIONS: usize = 256;
 
 /// Checks the `matrix` and the `name` of a target.
-pub(super) fn check<'a>(checker: &mut Checker<'a>, target: Item<'a>) {
+pub(super) fn check<'a>(checker: &mut TableChecker<'a>, target: TableItem<'a>) {
     let name = target.attribute("name");
     let Some(matrix) = target.attribute("matrix") else {
         if let Some(name) = name {
@@ -39,11 +40,11 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, target: Item<'a>) {
     let Some(keys) = value.fields() else { return };
 
     for key in keys {
-        if key.of.is_primitive() {
-            let reason = key.of.instead_of("a list");
+        if key.value.is_primitive() {
+            let reason = key.value.instead_of("a list");
             let diagnostic = wrong_type::mismatch(matrix.span(), &key.name, &reason, None);
             checker.report_structure(matrix, diagnostic);
-        } else if name.is_none() && key.of.length().is_some_and(|length| length > 1) {
+        } else if name.is_none() && key.value.length().is_some_and(|length| length > 1) {
             let diagnostic = missing_companion::missing(matrix.key().span, "matrix", "name");
             checker.report_structure(matrix, diagnostic);
         }
@@ -55,7 +56,7 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, target: Item<'a>) {
 }
 
 /// Checks that the attribute `name` gives each combination of the matrix a valid name of its own.
-fn check_names<'a>(checker: &mut Checker<'a>, name: Item<'a>, keys: &[Field]) {
+fn check_names<'a>(checker: &mut TableChecker<'a>, name: TableItem<'a>, keys: &[ObjectField]) {
     let Some(count) = count_combinations(keys) else { return };
     if count == 0 {
         return;
@@ -71,21 +72,21 @@ fn check_names<'a>(checker: &mut Checker<'a>, name: Item<'a>, keys: &[Field]) {
 }
 
 /// Returns the number of combinations, if the elements of all keys are known.
-fn count_combinations(keys: &[Field]) -> Option<usize> {
+fn count_combinations(keys: &[ObjectField]) -> Option<usize> {
     let mut count: usize = 1;
     for key in keys {
-        count = count.saturating_mul(key.of.items()?.len());
+        count = count.saturating_mul(key.value.items()?.len());
     }
     Some(count)
 }
 
 /// Returns all ways to choose one element from the list of each key.
-fn combinations(keys: &[Field]) -> Vec<MatrixCombination<'_>> {
+fn combinations(keys: &[ObjectField]) -> Vec<MatrixCombination<'_>> {
     let mut combinations = vec![MatrixCombination::default()];
     for key in keys {
         let mut extended = Vec::new();
         for combination in &combinations {
-            for value in key.of.parts() {
+            for value in key.value.parts() {
                 extended.push(combination.with(&key.name, value));
             }
         }
@@ -95,11 +96,14 @@ fn combinations(keys: &[Field]) -> Vec<MatrixCombination<'_>> {
 }
 
 /// Describes what the attribute `name` should be, if one of its values is invalid or repeats.
-fn describe_wrong_name(name: Item<'_>, combinations: Vec<MatrixCombination<'_>>) -> Option<String> {
+fn describe_wrong_name(
+    name: TableItem<'_>,
+    combinations: Vec<MatrixCombination<'_>>,
+) -> Option<String> {
     let mut seen_names = HashSet::default();
 
     for mut combination in combinations {
-        let value = infer_attribute(&mut combination, name.node)?.of;
+        let value = infer_attribute(&mut combination, name.node)?.value;
 
         if let Some(text) = value.text()
             && !known_parts(text).all(is_valid_name)
@@ -132,15 +136,19 @@ impl<'a> MatrixCombination<'a> {
     }
 }
 
-impl Scope for MatrixCombination<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for MatrixCombination<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         match self.values.iter().find(|(key, _)| *key == reference.root) {
             Some(&(_, value)) => (value.clone(), 0),
             None => (Type::UNKNOWN, 0),
         }
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(&BAKE.functions)
     }
 }
@@ -148,9 +156,9 @@ impl Scope for MatrixCombination<'_> {
 /// Resolves a reference against the matrix of the target around `attribute`. Returns whether the reference may
 /// be to a key of that matrix.
 pub(super) fn resolve_key<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
 ) -> bool {
     let Some(matrix) = attribute.top().attribute("matrix") else { return false };
     if matrix.id == attribute.id {
@@ -166,7 +174,7 @@ pub(super) fn resolve_key<'a>(
     // The keys are not known, so a variable with the name may or may not be meant.
     let variables = checker.names.find(&VARIABLE, name).to_vec();
     if !variables.is_empty() {
-        checker.names.uses.push(Mention::new(&VARIABLE, name, attribute, reference.span));
+        checker.names.uses.push(NameMention::new(&VARIABLE, name, attribute, reference.span));
     }
     for id in variables {
         checker.names.definitions[id].fixed =
@@ -176,7 +184,7 @@ pub(super) fn resolve_key<'a>(
 }
 
 /// Checks whether the `name` of any matrix in the unit may produce a target.
-pub(super) fn may_produce(checker: &mut Checker<'_>, target: &str) -> bool {
+pub(super) fn may_produce(checker: &mut TableChecker<'_>, target: &str) -> bool {
     let patterns = checker.name_patterns.get_or_insert_with(|| {
         let names = checker.unit.top_level().filter_map(|block| block.attribute("name"));
         names.map(|name| name_pattern(name).unwrap_or_default()).collect()
@@ -185,16 +193,16 @@ pub(super) fn may_produce(checker: &mut Checker<'_>, target: &str) -> bool {
 }
 
 /// Returns the text that all values of a `name` start and end with, if it is a string or a template.
-fn name_pattern(name: Item<'_>) -> Option<NamePattern> {
+fn name_pattern(name: TableItem<'_>) -> Option<NamePattern> {
     let tree = name.node.document().template_tree(name.value()?)?;
     let parts = template_parts(&tree)?;
     Some(NamePattern { prefix: fixed_text(parts.first()?), suffix: fixed_text(parts.last()?) })
 }
 
 /// Returns the parts of a quoted string, or of a string in JSON.
-fn template_parts<'t>(tree: &'t ValueTree<'_>) -> Option<Vec<Part<'t>>> {
+fn template_parts<'t>(tree: &'t ValueTree<'_>) -> Option<Vec<TemplatePart<'t>>> {
     match tree.expression() {
-        Expression::String(text) => Some(vec![Part::Literal(text.as_str().into())]),
+        Expression::String(text) => Some(vec![TemplatePart::Literal(text.as_str().into())]),
         Expression::StringTemplate(template) => Some(quoted_parts(template, tree.source())),
         Expression::HeredocTemplate(heredoc) if tree.has_added_line_break() => {
             Some(heredoc_parts(heredoc, tree.source()))
@@ -204,10 +212,12 @@ fn template_parts<'t>(tree: &'t ValueTree<'_>) -> Option<Vec<Part<'t>>> {
 }
 
 /// Returns the text of a part of a template, or an empty string if the text can vary.
-fn fixed_text(part: &Part<'_>) -> String {
+fn fixed_text(part: &TemplatePart<'_>) -> String {
     match part {
         // The tree of a string in JSON ends with a line break that the string does not have.
-        Part::Literal(text) if !has_placeholder(text) => text.trim_end_matches('\n').to_owned(),
+        TemplatePart::Literal(text) if !has_placeholder(text) => {
+            text.trim_end_matches('\n').to_owned()
+        }
         _ => String::new(),
     }
 }

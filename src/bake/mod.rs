@@ -13,16 +13,16 @@ use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::table_checker::{
-    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, Item, Kind, ReferenceForm,
-    RepeatPolicy, Rules, Tool, functions,
+    self, AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, NameDefiner, ReferenceForm,
+    RepeatPolicy, TableChecker, TableItem, ToolLanguage, ToolNameKind, ToolRules, functions,
 };
-use crate::types::{Problem, Reference, Type};
+use crate::types::{Type, TypeProblem, ValueReference};
 use foldhash::HashSet;
 use other_files::{RepositoryNames, are_separate, is_compose_service, is_default_file};
 use std::path::Path;
 use std::sync::LazyLock;
 
-pub(crate) static BAKE: Tool = Tool {
+pub(crate) static BAKE: ToolLanguage = ToolLanguage {
     language: "bake",
     family: Family::Bake,
     schema: BuiltIn::new(include_str!("bake.schema.hcl")),
@@ -34,35 +34,36 @@ pub(crate) static BAKE: Tool = Tool {
 };
 
 /// Variables, which references name without a root. An attribute at the top level defines one too.
-const VARIABLE: Kind = Kind {
+const VARIABLE: ToolNameKind = ToolNameKind {
     reference: ReferenceForm::Bare,
-    definers: &[Definer::label("variable"), Definer::TopLevel],
+    definers: &[NameDefiner::label("variable"), NameDefiner::TopLevel],
     repeats: RepeatPolicy::Allowed,
     ..table_checker::VARIABLE
 };
 
 /// Targets and groups, which share their names.
-const TARGET: Kind = Kind::block("target", &[Definer::label("target"), Definer::label("group")]);
+const TARGET: ToolNameKind =
+    ToolNameKind::block("target", &[NameDefiner::label("target"), NameDefiner::label("group")]);
 
 /// The functions that `function` blocks define.
-const FUNCTION: Kind = Kind {
+const FUNCTION: ToolNameKind = ToolNameKind {
     reference: ReferenceForm::Custom,
-    ..Kind::block("function", &[Definer::label("function")])
+    ..ToolNameKind::block("function", &[NameDefiner::label("function")])
 };
 
 struct BakeRules;
 
-impl Rules for BakeRules {
+impl ToolRules for BakeRules {
     fn is_separate(&self, unit: &Path, path: &Path, _: &ParsedFile) -> bool {
         are_separate(unit, path)
     }
 
     fn resolve<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        attribute: Item<'a>,
-        reference: &Reference<'_>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
     ) -> Option<(Type, usize)> {
         // The parameters of a function and the keys of a matrix hide all other names.
         if user_functions::has_parameter(attribute.top(), reference.root)
@@ -82,19 +83,19 @@ impl Rules for BakeRules {
         }
     }
 
-    fn call<'a>(
+    fn check_function_call<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        call: Call<'_, 'a>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        call: AttributeCall<'_, 'a>,
+        problems: &mut Vec<TypeProblem>,
     ) -> bool {
         user_functions::check_call(checker, call, problems)
     }
 
     fn is_defined_elsewhere(
         &self,
-        item: Item<'_>,
-        kind: &Kind,
+        item: TableItem<'_>,
+        kind: &ToolNameKind,
         name: &str,
         files: Files<'_>,
     ) -> bool {
@@ -105,7 +106,7 @@ impl Rules for BakeRules {
         RepositoryNames::around(path, files).is_defined_for(path, name)
     }
 
-    fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
+    fn is_used_elsewhere(&self, item: TableItem<'_>, name: &str, files: Files<'_>) -> bool {
         // An attribute at the top level, or a file that needs `-f`, may set a variable of any other file.
         let path = item.path();
         if !item.is_block || !is_default_file(path) {
@@ -114,7 +115,7 @@ impl Rules for BakeRules {
         RepositoryNames::around(path, files).is_used_with(path, name)
     }
 
-    fn check(&self, checker: &mut Checker<'_>) {
+    fn check(&self, checker: &mut TableChecker<'_>) {
         for block in checker.unit.top_level().filter(|item| item.is_block) {
             if block.body.is_none() {
                 checker.report_unknown_block(block, &names(BAKE.top_level(), true));
@@ -137,7 +138,7 @@ impl Rules for BakeRules {
         }
     }
 
-    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
+    fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
         let called_functions = checker.names.used(&FUNCTION);
 
         Box::new(move |item, diagnostic| {
@@ -151,7 +152,7 @@ impl Rules for BakeRules {
 /// Checks whether Bake may accept a file although it has this diagnostic in `item`.
 fn may_be_accepted(
     diagnostic: &Diagnostic,
-    item: Item<'_>,
+    item: TableItem<'_>,
     called_functions: &HashSet<String>,
 ) -> bool {
     // Bake only evaluates the result of a function that is called.
@@ -172,9 +173,9 @@ fn may_be_accepted(
 }
 
 /// Returns the reason why a definition cannot be renamed, if there is one.
-fn why_name_is_fixed(checker: &mut Checker<'_>, id: usize) -> Option<&'static str> {
+fn why_name_is_fixed(checker: &mut TableChecker<'_>, id: usize) -> Option<&'static str> {
     let kind = checker.names.definitions[id].mention.kind;
-    let block = checker.defining(id);
+    let block = checker.defining_item(id);
     let name = block.label()?;
 
     if *kind == VARIABLE && !has_default(checker, block) {
@@ -193,7 +194,7 @@ fn why_name_is_fixed(checker: &mut Checker<'_>, id: usize) -> Option<&'static st
 }
 
 /// Checks whether a variable has a default other than `null` and `""`.
-fn has_default<'a>(checker: &mut Checker<'a>, variable: Item<'a>) -> bool {
+fn has_default<'a>(checker: &mut TableChecker<'a>, variable: TableItem<'a>) -> bool {
     let Some(default) = variable.attribute("default") else { return false };
     let value = checker.type_of(default);
     !value.is_null() && value.as_str() != Some("")

@@ -4,7 +4,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_value;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::table_checker::{Checker, Item, WrittenString};
+use crate::table_checker::{TableChecker, TableItem, WrittenString};
 
 #[rustfmt::skip]
 const SYSTEMS: [&str; 10] =
@@ -17,7 +17,7 @@ const ARCHITECTURES: [&str; 21] = [
 ];
 
 /// Checks the attribute `platforms`. Each string can list several platforms, and gets at most one diagnostic.
-pub(super) fn check<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
+pub(super) fn check<'a>(checker: &mut TableChecker<'a>, attribute: TableItem<'a>) {
     for WrittenString { text, span } in checker.strings(attribute) {
         let Some(text) = text else { continue };
 

@@ -6,8 +6,10 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_label, reference_cycle, unknown_attribute};
 use crate::schema::match_body::names;
 use crate::span::Span;
-use crate::table_checker::{Checker, Item, WrittenString, failure, has_placeholder, named_step};
-use crate::types::{Problem, Reference, Type};
+use crate::table_checker::{
+    TableChecker, TableItem, WrittenString, failure, has_placeholder, named_step,
+};
+use crate::types::{Type, TypeProblem, ValueReference};
 
 /// Attributes whose elements are strings or objects.
 const LISTS: [&str; 7] = ["attest", "cache-from", "cache-to", "output", "policy", "secret", "ssh"];
@@ -19,7 +21,7 @@ pub(super) const NAME_RULE: &str = "only letters, digits, `_` and `-`";
 const METADATA_ACTION: &str = "docker-metadata-action";
 
 /// Checks a `target` or a `group` block.
-pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
+pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
     if let Some(label) = block.labels().first()
         && !is_valid_name(&label.text)
         && !has_placeholder(&label.text)
@@ -48,7 +50,7 @@ pub(super) fn is_valid_name(name: &str) -> bool {
 }
 
 /// Checks the names in `targets = ["app", "db"]` or `inherits = ["base"]`.
-fn check_target_list<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
+fn check_target_list<'a>(checker: &mut TableChecker<'a>, attribute: TableItem<'a>) {
     for string in checker.strings(attribute) {
         let Some(name) = exact_text(&string) else {
             checker.names.add_computed(&TARGET, attribute.file, string.span);
@@ -62,7 +64,7 @@ fn check_target_list<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
 }
 
 /// Checks the names in `contexts = { base = "target:base" }`, which the target depends on.
-fn check_contexts<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
+fn check_contexts<'a>(checker: &mut TableChecker<'a>, attribute: TableItem<'a>) {
     for string in checker.strings(attribute) {
         let Some(context) = exact_text(&string) else {
             checker.names.add_computed(&TARGET, attribute.file, string.span);
@@ -84,20 +86,20 @@ fn exact_text(string: &WrittenString) -> Option<&str> {
 }
 
 /// Reports the cycles of `inherits`. They are warnings, since Bake accepts them.
-pub(super) fn check_inheritance(checker: &mut Checker<'_>) {
+pub(super) fn check_inheritance(checker: &mut TableChecker<'_>) {
     let ids = 0..checker.names.definitions.len();
     let parents: Vec<_> = ids.clone().map(|id| inherited_targets(checker, id)).collect();
 
     for cycle in find_cycles(ids, |id| parents[id].iter().copied()) {
         let addresses = checker.names.addresses(&cycle.vertices);
         let diagnostic = reference_cycle::cycle(cycle.edge, &addresses);
-        checker.report(checker.defining(cycle.vertices[0]), diagnostic.warning());
+        checker.report(checker.defining_item(cycle.vertices[0]), diagnostic.warning());
     }
 }
 
 /// Returns the definitions that a definition inherits from, each with the span of its name in `inherits`.
-fn inherited_targets(checker: &mut Checker<'_>, id: usize) -> Vec<(usize, Span)> {
-    let Some(inherits) = checker.defining(id).attribute("inherits") else { return Vec::new() };
+fn inherited_targets(checker: &mut TableChecker<'_>, id: usize) -> Vec<(usize, Span)> {
+    let Some(inherits) = checker.defining_item(id).attribute("inherits") else { return Vec::new() };
 
     let mut parents = Vec::new();
     for WrittenString { text, span } in checker.strings(inherits) {
@@ -112,10 +114,10 @@ fn inherited_targets(checker: &mut Checker<'_>, id: usize) -> Vec<(usize, Span)>
 
 /// Checks a reference such as `target.app.tags`.
 pub(super) fn check_reference<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) {
     // target[key]
     let Some(target) = named_step(reference, 0) else {
@@ -130,7 +132,7 @@ pub(super) fn check_reference<'a>(
     let selected = named_step(reference, 1);
     if let Some(selected) = selected
         && let Some(id) = checker.definition(&TARGET, target.name, attribute.file)
-        && let Some(body) = checker.defining(id).body
+        && let Some(body) = checker.defining_item(id).body
     {
         let attribute_names = names(BAKE.body(body), false);
         if !attribute_names.contains(&selected.name) {
@@ -148,8 +150,8 @@ pub(super) fn check_reference<'a>(
 
 /// Records a use of a target. Returns a diagnostic if nothing defines it.
 fn add_use<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
     name: &str,
     span: Span,
 ) -> Option<Diagnostic> {

@@ -10,14 +10,14 @@
 use super::{BAKE, FUNCTION};
 use crate::messages::{invalid_call, unknown_function};
 use crate::span::Span;
-use crate::table_checker::{Call, Checker, Item, failure};
-use crate::types::Problem;
+use crate::table_checker::{AttributeCall, TableChecker, TableItem, failure};
+use crate::types::TypeProblem;
 
 /// The attributes of a function that declare parameters.
 const PARAMETER_ATTRIBUTES: [&str; 3] = ["params", "variadic_params", "variadic_param"];
 
 /// Reports quoted parameters, as in `params = ["name"]`. Only JSON needs the quotes.
-pub(super) fn check_parameters<'a>(checker: &mut Checker<'a>, function: Item<'a>) {
+pub(super) fn check_parameters<'a>(checker: &mut TableChecker<'a>, function: TableItem<'a>) {
     let Some(params) = function.attribute("params") else { return };
     if function.node.is_json() {
         return;
@@ -29,7 +29,7 @@ pub(super) fn check_parameters<'a>(checker: &mut Checker<'a>, function: Item<'a>
 }
 
 /// Checks whether a block is a function with a parameter of this name.
-pub(super) fn has_parameter(block: Item<'_>, name: &str) -> bool {
+pub(super) fn has_parameter(block: TableItem<'_>, name: &str) -> bool {
     PARAMETER_ATTRIBUTES
         .iter()
         .filter_map(|attribute| block.attribute(attribute))
@@ -38,16 +38,16 @@ pub(super) fn has_parameter(block: Item<'_>, name: &str) -> bool {
 }
 
 /// Returns the code of each parameter in an attribute, which has a list of names or a single name.
-fn parameters_in(attribute: Item<'_>) -> Vec<&str> {
+fn parameters_in(attribute: TableItem<'_>) -> Vec<&str> {
     let values = attribute.node.elements().unwrap_or_else(|| Vec::from_iter(attribute.value()));
     values.iter().map(|value| attribute.node.text(value.span())).collect()
 }
 
 /// Checks a call. Returns `true` if the call must not be checked against the table of built-in functions.
 pub(super) fn check_call<'a>(
-    checker: &mut Checker<'a>,
-    call: Call<'_, 'a>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    call: AttributeCall<'_, 'a>,
+    problems: &mut Vec<TypeProblem>,
 ) -> bool {
     let name = call.function();
     if BAKE.functions.get(name).is_some() {
@@ -60,7 +60,8 @@ pub(super) fn check_call<'a>(
     if is_undefined {
         // Without a similar `function` block, inference reports the call against the built-in functions.
         let user_functions = checker.names.defined(&FUNCTION);
-        let Some(suggestion) = checker.searches.similar_name(name, user_functions) else {
+        let Some(suggestion) = checker.similar_name_budget.similar_name(name, user_functions)
+        else {
             return false;
         };
         problems.push(failure(unknown_function::unknown(name_span, name, Some(suggestion))));
@@ -68,12 +69,15 @@ pub(super) fn check_call<'a>(
     }
 
     if let Some(id) = checker.definition(&FUNCTION, name, call.attribute.file) {
-        problems.extend(check_argument_count(call, checker.defining(id)));
+        problems.extend(check_argument_count(call, checker.defining_item(id)));
     }
     true
 }
 
-fn check_argument_count(call: Call<'_, '_>, function: Item<'_>) -> Option<Problem> {
+fn check_argument_count(
+    call: AttributeCall<'_, '_>,
+    function: TableItem<'_>,
+) -> Option<TypeProblem> {
     // The number of arguments in `tag(arguments...)` is not known.
     let arguments = &call.expression.args;
     if arguments.expand_final() {

@@ -11,7 +11,7 @@ mod key;
 mod pairing;
 
 pub(crate) use key::BaselineKey;
-pub(crate) use pairing::{BaselineStatus, Pairing, pair_entries};
+pub(crate) use pairing::{BaselineStatus, EntryPairing, pair_entries};
 
 use crate::lints::renamed;
 use crate::source::text::strip_bom;
@@ -63,7 +63,7 @@ impl Baseline {
         for (line, number) in lines {
             let EntryLine::<String> { path, mut key } =
                 serde_json::from_str(line).map_err(|_| invalid_line(line, number, "an entry"))?;
-            key.lint = String::from(renamed::current(&key.lint));
+            key.lint = String::from(renamed::current_lint_name(&key.lint));
             baseline.files.entry(path).or_default().push(key);
         }
         Ok(baseline)

@@ -6,7 +6,7 @@ use foldhash::HashMap;
 use std::collections::BTreeSet;
 
 /// The result of [`pair_entries`].
-pub(crate) struct Pairing<'k> {
+pub(crate) struct EntryPairing<'k> {
     /// The status of each diagnostic, in the order of their keys.
     pub(crate) statuses: Vec<BaselineStatus>,
     /// The entries without a diagnostic.
@@ -29,7 +29,7 @@ pub(crate) enum BaselineStatus {
 pub(crate) fn pair_entries<'k>(
     entries: impl IntoIterator<Item = &'k BaselineKey>,
     keys: &[Option<BaselineKey>],
-) -> Pairing<'k> {
+) -> EntryPairing<'k> {
     let mut is_paired = vec![false; keys.len()];
     let mut statuses = vec![BaselineStatus::New; keys.len()];
     let mut unmatched: Vec<&BaselineKey> = entries.into_iter().collect();
@@ -54,7 +54,7 @@ pub(crate) fn pair_entries<'k>(
             false
         });
     }
-    Pairing { statuses, unmatched }
+    EntryPairing { statuses, unmatched }
 }
 
 /// Compares the runs in which a diagnostic fails now with the runs that its `entry` has recorded.

@@ -3,7 +3,7 @@
 use crate::diff::operations;
 use crate::project::Change;
 use crate::report::{logs, masked};
-use crate::source::raw_bytes::Escapes;
+use crate::source::raw_bytes::ByteEscapes;
 use similar::udiff::UnifiedHunkHeader;
 use similar::{ChangeTag, group_diff_ops};
 use std::fmt::Write as _;
@@ -67,7 +67,7 @@ pub(super) fn renamed(from: &Path, change: &Change, style: DiffStyle) -> Vec<u8>
 
 /// Restores the bytes of a file that are not UTF-8. A terminal can take them for control characters.
 fn encoded(diff: String, change: &Change, style: DiffStyle) -> Vec<u8> {
-    let escapes = Escapes::of(&change.before.text);
+    let escapes = ByteEscapes::of(&change.before.text);
     if style.is_terminal {
         escapes.display(diff).into_bytes()
     } else {

@@ -1,6 +1,8 @@
 //! `--var-file`, `--var` and `--workspace`, which describe one environment.
 
-use crate::project::environments::{Environment, ValueSource, check_variable_file, parse_variable};
+use crate::project::environments::{
+    DeclaredEnvironment, ValueSource, check_variable_file, parse_variable,
+};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgMatches, Args};
 use std::collections::BTreeMap;
@@ -33,13 +35,13 @@ impl EnvironmentFlags {
     pub(super) fn to_environment(
         &self,
         matches: &ArgMatches,
-    ) -> Result<Option<Environment>, String> {
+    ) -> Result<Option<DeclaredEnvironment>, String> {
         let sources = self.value_sources(matches)?;
         if sources.is_empty() && self.workspace.is_none() {
             return Ok(None);
         }
 
-        Ok(Some(Environment {
+        Ok(Some(DeclaredEnvironment {
             name: "command line".to_owned(),
             location: None,
             sources,

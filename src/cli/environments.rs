@@ -4,7 +4,9 @@ use super::args::{FileArgs, TextOrJson};
 use super::files::{self, PathMeaning};
 use super::output::CommandOutput;
 use super::status::Status;
-use crate::project::environments::{Affected, EnvironmentSummary, Overview, UnknownInputReason};
+use crate::project::environments::{
+    AffectedRoots, EnvironmentOverview, EnvironmentSummary, UnknownInputReason,
+};
 use crate::report::logs;
 use crate::text::on_one_line;
 use clap::Args;
@@ -48,7 +50,7 @@ fn try_run(args: &EnvironmentsArgs, output: &mut CommandOutput) -> Result<Status
     Ok(input.read_status())
 }
 
-fn list_all(overview: &Overview, format: TextOrJson, output: &mut CommandOutput) {
+fn list_all(overview: &EnvironmentOverview, format: TextOrJson, output: &mut CommandOutput) {
     note_libraries(overview, output);
 
     match format {
@@ -62,7 +64,7 @@ fn list_all(overview: &Overview, format: TextOrJson, output: &mut CommandOutput)
     }
 }
 
-fn list_affected(affected: &Affected, format: TextOrJson, output: &mut CommandOutput) {
+fn list_affected(affected: &AffectedRoots, format: TextOrJson, output: &mut CommandOutput) {
     note_libraries(&affected.overview, output);
     for path in &affected.unplaced {
         output.note(&on_one_line(format!("`{path}` is in no module, and no code names it")));
@@ -83,7 +85,7 @@ fn list_affected(affected: &Affected, format: TextOrJson, output: &mut CommandOu
     }
 }
 
-fn note_libraries(overview: &Overview, output: &mut CommandOutput) {
+fn note_libraries(overview: &EnvironmentOverview, output: &mut CommandOutput) {
     for path in &overview.libraries {
         output.note(&on_one_line(format!(
             "`{path}` is not a root: it is below `modules`, and nothing sets its required variables"
@@ -91,7 +93,7 @@ fn note_libraries(overview: &Overview, output: &mut CommandOutput) {
     }
 }
 
-fn print_overview(overview: &Overview, output: &mut CommandOutput) {
+fn print_overview(overview: &EnvironmentOverview, output: &mut CommandOutput) {
     for root in &overview.roots {
         print_line(root.path.clone(), output);
         for environment in &root.environments {

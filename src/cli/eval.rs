@@ -8,7 +8,7 @@ use super::status::Status;
 use crate::config::ConfigChoice;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
-use crate::project::environments::Environment;
+use crate::project::environments::DeclaredEnvironment;
 use crate::project::evaluation::{
     EvalOptions, MAX_RUNS, ModuleEvaluator, RunResult, results_as_json,
 };
@@ -83,7 +83,7 @@ fn try_run(
         directory: &args.directory,
         environment: args.environment.as_deref(),
         // The user has just typed these values, and asks for the result.
-        inputs: inputs.map(|inputs| Environment { has_secret_variables: false, ..inputs }),
+        inputs: inputs.map(|inputs| DeclaredEnvironment { has_secret_variables: false, ..inputs }),
         shows_files: args.show_files,
     };
 

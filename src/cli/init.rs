@@ -7,7 +7,7 @@ use super::status::Status;
 use crate::config::FILE_NAME;
 use crate::project::init::{NewConfig, TflintConversion, config_schema};
 use crate::project::{Overrides, Project};
-use crate::source::sentence;
+use crate::source::describe_io_error;
 use std::io::ErrorKind;
 
 /// Runs the command.
@@ -28,7 +28,7 @@ fn create_config(output: &mut CommandOutput) -> Status {
         if error.kind() == ErrorKind::AlreadyExists {
             return output.usage_error(&format!("`{FILE_NAME}` already exists"));
         }
-        output.error(&format!("cannot write `{FILE_NAME}`: {}", sentence(&error)));
+        output.error(&format!("cannot write `{FILE_NAME}`: {}", describe_io_error(&error)));
         return Status::Io;
     }
 

@@ -9,8 +9,8 @@ use super::status::Status;
 use super::upgrade::{MigrationFlags, UpgradeRequest};
 use crate::languages::{FileType, Semantics};
 use crate::lint::Level;
-use crate::project::providers::Upgrade;
-use crate::project::upgrade::Constraints;
+use crate::project::providers::ProviderUpgrade;
+use crate::project::upgrade::ConstraintPolicy;
 use crate::project::{Conflict, Migrated, Overrides, Project};
 use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::text::counted;
@@ -37,8 +37,8 @@ pub(super) struct MigrateArgs {
     pub(super) paths: Vec<PathBuf>,
 
     /// The former spelling of `rf upgrade --keep-constraints`
-    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = Upgrade::parse, hide = true)]
-    provider_version: Vec<Upgrade>,
+    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = ProviderUpgrade::parse, hide = true)]
+    provider_version: Vec<ProviderUpgrade>,
 
     #[command(flatten)]
     flags: MigrationFlags,
@@ -62,7 +62,7 @@ pub(super) fn run(args: &MigrateArgs) -> Status {
         let request = UpgradeRequest {
             upgrades: args.provider_version.clone(),
             paths: args.paths.clone(),
-            constraints: Constraints::Keep,
+            constraints: ConstraintPolicy::Keep,
             format: TextOrJson::Text,
             flags: &args.flags,
         };
@@ -168,7 +168,8 @@ fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) ->
     for mut file in project.full_diagnostics() {
         file.diagnostics.retain(|(level, _)| *level == Level::Deny);
         let path = file.path.display().to_string();
-        let report = FileReport::of(&path, file.text, file.diagnostics).hiding(file.sensitive);
+        let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
+            .hiding(file.sensitive);
         counts += report.counts();
         output.print_error(&reporter.file(&report));
     }

@@ -8,7 +8,7 @@ use super::diff::{DiffStyle, listed_name};
 use super::status::Status;
 use crate::lint::Level;
 use crate::report::{self, Style, logs};
-use crate::source::sentence;
+use crate::source::describe_io_error;
 use std::io::{self, ErrorKind, IsTerminal, Write};
 use std::path::Path;
 
@@ -159,7 +159,7 @@ impl CommandOutput {
         if error.kind() == ErrorKind::BrokenPipe {
             return status.max(Status::Diagnostics);
         }
-        self.error(&format!("cannot write to standard output: {}", sentence(error)));
+        self.error(&format!("cannot write to standard output: {}", describe_io_error(error)));
         Status::Io
     }
 }

@@ -5,7 +5,7 @@ use super::status::Status;
 use crate::config::ConfigError;
 use crate::lint::Level;
 use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in_configuration};
-use crate::report::unchecked::Unchecked;
+use crate::report::unchecked::UncheckedFile;
 use crate::report::{self, LabeledSpan};
 use crate::text::quoted;
 use std::path::Path;
@@ -65,8 +65,8 @@ pub(super) fn report_problems(problems: &[Problem], output: &mut CommandOutput) 
 }
 
 /// Returns the entry in reports for a path that could not be read.
-pub(super) fn unreadable_entry(problem: &Problem, level: Level) -> Unchecked {
-    Unchecked::failed(&problem.path, level, problem.to_string(), problem.code())
+pub(super) fn unreadable_entry(problem: &Problem, level: Level) -> UncheckedFile {
+    UncheckedFile::failed(&problem.path, level, problem.to_string(), problem.code())
 }
 
 /// Reports a file that was skipped because it is not HCL 2, at the level of `skipped-file`.

@@ -6,7 +6,7 @@ use super::output::CommandOutput;
 use super::save_schemas;
 use super::status::Status;
 use super::table::{self, Align};
-use crate::project::providers::{ProviderOptions, ProviderRow, ProviderSetup, Upgrade};
+use crate::project::providers::{ProviderOptions, ProviderRow, ProviderSetup, ProviderUpgrade};
 use crate::report::logs;
 use crate::text::on_one_line;
 use clap::Args;
@@ -20,8 +20,8 @@ pub(super) struct ProviderFlags {
     provider_schemas: Vec<PathBuf>,
 
     /// Check against this version of a provider whatever is pinned, as in `aws=6`
-    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = Upgrade::parse)]
-    provider_version: Vec<Upgrade>,
+    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = ProviderUpgrade::parse)]
+    provider_version: Vec<ProviderUpgrade>,
 
     /// Do not use the built-in schemas of providers
     #[arg(long, conflicts_with = "provider_version")]

@@ -7,8 +7,8 @@ use super::output::CommandOutput;
 use super::status::Status;
 use crate::project::catalogue::CustomLint;
 use crate::report::order::by_importance;
-use crate::report::{Counts, FileReport, NotChecked, OutputFormat, Reporter, Root, Style};
-use crate::source::sentence;
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style, UncheckedParts};
+use crate::source::describe_io_error;
 use crate::source::temp_file::{directory_of, write_whole};
 use clap::ValueEnum;
 use std::fs::{self, File, OpenOptions};
@@ -108,7 +108,7 @@ impl ReportFiles {
     pub(super) fn end(
         self,
         counts: &Counts,
-        not_checked: NotChecked<'_>,
+        not_checked: UncheckedParts<'_>,
         output: &mut CommandOutput,
     ) -> Status {
         let mut status = Status::Success;
@@ -140,7 +140,8 @@ impl ReportFile {
         custom_lints: &[Arc<CustomLint>],
         output: &mut CommandOutput,
     ) -> Self {
-        let reporter = Reporter::of(request.format, Style::default()).rooted(root.clone());
+        let reporter =
+            Reporter::with_output_format(request.format, Style::default()).rooted(root.clone());
         let opened = ReportTarget::open(&request.path).and_then(|mut target| {
             target.write(&reporter.begin_with(custom_lints))?;
             Ok(target)
@@ -162,7 +163,11 @@ impl ReportFile {
 }
 
 fn report_failure(path: &Path, error: &io::Error, output: &mut CommandOutput) {
-    output.error(&format!("cannot write the report `{}`: {}", path.display(), sentence(error)));
+    output.error(&format!(
+        "cannot write the report `{}`: {}",
+        path.display(),
+        describe_io_error(error)
+    ));
 }
 
 /// Where the text of a report goes during the run.

@@ -6,7 +6,7 @@ use super::output::CommandOutput;
 use super::problems::report_config_errors;
 use super::status::Status;
 use crate::project::Project;
-use crate::source::sentence;
+use crate::source::describe_io_error;
 use crate::text::{counted, on_one_line};
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -29,7 +29,11 @@ pub(super) fn run(export: &Path, args: &FileArgs, output: &mut CommandOutput) ->
 
     for file in &schema_files {
         if let Err(error) = file.write() {
-            output.error(&format!("cannot write `{}`: {}", file.path.display(), sentence(&error)));
+            output.error(&format!(
+                "cannot write `{}`: {}",
+                file.path.display(),
+                describe_io_error(&error)
+            ));
             return Status::Io;
         }
         output.print_path(&file.path);

@@ -43,7 +43,7 @@ fn show(language: &str, output: &mut CommandOutput) -> Status {
 
 /// Reports the errors in schema documents.
 fn check(args: &SchemaCheckArgs, output: &mut CommandOutput) -> Status {
-    let mut reporter = Reporter::of(args.format, output.style);
+    let mut reporter = Reporter::with_output_format(args.format, output.style);
     output.print(reporter.begin().as_bytes());
 
     let mut status = Status::Success;

@@ -17,7 +17,8 @@ impl Statistics {
     /// Counts the diagnostics of one file.
     pub(super) fn add(&mut self, report: &FileReport<'_>) {
         for (level, diagnostic) in report.full_diagnostics() {
-            *self.lints.entry(diagnostic.lint).or_default() += Counts::of(*level, diagnostic);
+            *self.lints.entry(diagnostic.lint).or_default() +=
+                Counts::for_diagnostic(*level, diagnostic);
         }
     }
 

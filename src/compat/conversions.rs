@@ -6,8 +6,8 @@ use crate::lints::empty_collection_comparison::{OPERATORS, find_comparisons};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::terraform::model::{
-    self, Argument, CallUse, FileDefinitions, FileReferences, ModuleFile, ModuleSource, Place,
-    ProviderBlock, RequiredProvider, Resource, Selector, SymbolKind, VersionText,
+    self, CallSelector, CallUse, FileDefinitions, FileReferences, ModuleFile, ModuleSource, Place,
+    ProviderBlock, RequiredProvider, ResourceDetails, SymbolKind, VariableArgument, VersionText,
 };
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -93,7 +93,7 @@ impl FileIndex {
         for reference in &self.references {
             let Some(output) = &reference.output else { continue };
             let call = Place { name: reference.symbol.name().into(), span: reference.name };
-            let selectors = vec![Selector::Name(output.clone())];
+            let selectors = vec![CallSelector::Name(output.clone())];
             file.call_uses.push(CallUse::direct(call, selectors, reference.usage));
         }
 
@@ -133,30 +133,30 @@ fn empty_comparisons(document: Document<'_>, references: &FileReferences) -> Vec
     comparisons
 }
 
-fn definition_to_view(definition: &model::Definition) -> Definition {
+fn definition_to_view(definition: &model::WrittenDefinition) -> Definition {
     let details = match &definition.details {
-        model::Details::Local => Details::Local,
-        model::Details::Variable(variable) => Details::Variable(*variable),
-        model::Details::Output { has_description } => {
+        model::DefinitionDetails::Local => Details::Local,
+        model::DefinitionDetails::Variable(variable) => Details::Variable(*variable),
+        model::DefinitionDetails::Output { has_description } => {
             Details::Output { has_description: *has_description }
         }
-        model::Details::Resource(resource) => Details::Resource {
+        model::DefinitionDetails::Resource(resource) => Details::Resource {
             provider: resource.provider.clone(),
             has_conditions: resource.has_conditions,
         },
-        model::Details::Call(call) => Details::Call(Box::new(call_to_view(call))),
-        model::Details::Provider(provider) => Details::Provider {
+        model::DefinitionDetails::Call(call) => Details::Call(Box::new(call_to_view(call))),
+        model::DefinitionDetails::Provider(provider) => Details::Provider {
             has_version: provider.version.is_some(),
             is_passed: provider.is_passed,
         },
     };
 
-    let model::Definition { name, header, span, .. } = *definition;
+    let model::WrittenDefinition { name, header, span, .. } = *definition;
     let scope = definition.resource().and_then(|resource| resource.check_block);
     Definition { symbol: definition.symbol.clone(), name, header, span, scope, details }
 }
 
-fn call_to_view(call: &model::Call) -> Call {
+fn call_to_view(call: &model::CallDetails) -> Call {
     let source =
         call.source.as_ref().map(|source| Place { name: source.text.clone(), span: source.span });
     Call {
@@ -166,33 +166,37 @@ fn call_to_view(call: &model::Call) -> Call {
     }
 }
 
-fn definition_to_model(definition: &Definition) -> model::Definition {
+fn definition_to_model(definition: &Definition) -> model::WrittenDefinition {
     let details = match &definition.details {
-        Details::Local => model::Details::Local,
-        Details::Variable(variable) => model::Details::Variable(*variable),
+        Details::Local => model::DefinitionDetails::Local,
+        Details::Variable(variable) => model::DefinitionDetails::Variable(*variable),
         Details::Output { has_description } => {
-            model::Details::Output { has_description: *has_description }
+            model::DefinitionDetails::Output { has_description: *has_description }
         }
-        Details::Resource { provider, has_conditions } => model::Details::Resource(Resource {
-            provider: provider.clone(),
-            has_conditions: *has_conditions,
-            check_block: definition.scope,
-        }),
-        Details::Call(call) => model::Details::Call(Box::new(model::Call {
+        Details::Resource { provider, has_conditions } => {
+            model::DefinitionDetails::Resource(ResourceDetails {
+                provider: provider.clone(),
+                has_conditions: *has_conditions,
+                check_block: definition.scope,
+            })
+        }
+        Details::Call(call) => model::DefinitionDetails::Call(Box::new(model::CallDetails {
             source: call.source.clone().map(ModuleSource::new),
             version: call.has_version.then(VersionText::default),
             arguments: call.arguments.iter().map(argument_named).collect(),
             providers: None,
         })),
-        Details::Provider { has_version, is_passed } => model::Details::Provider(ProviderBlock {
-            version: has_version.then(VersionText::default),
-            is_passed: *is_passed,
-            has_settings: false,
-        }),
+        Details::Provider { has_version, is_passed } => {
+            model::DefinitionDetails::Provider(ProviderBlock {
+                version: has_version.then(VersionText::default),
+                is_passed: *is_passed,
+                has_settings: false,
+            })
+        }
     };
 
     let Definition { name, header, span, .. } = *definition;
-    model::Definition {
+    model::WrittenDefinition {
         symbol: definition.symbol.clone(),
         name,
         header,
@@ -203,6 +207,6 @@ fn definition_to_model(definition: &Definition) -> model::Definition {
     }
 }
 
-fn argument_named(name: &Place) -> Argument {
-    Argument { name: name.clone() }
+fn argument_named(name: &Place) -> VariableArgument {
+    VariableArgument { name: name.clone() }
 }

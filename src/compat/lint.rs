@@ -5,7 +5,7 @@ use crate::analysis::Options;
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::languages::Family;
-use crate::lint::{Declaration, Directives, FixKind, Group, LintSet, ReportedFor, Selection};
+use crate::lint::{Directives, FixKind, Group, LintDeclaration, LintSet, ReportedFor, Selection};
 use crate::lints;
 
 /// Defines the public `LINT` for a declaration with these passes.
@@ -133,9 +133,10 @@ pub struct Lint {
 }
 
 impl Lint {
-    pub(crate) const fn of(declaration: &Declaration, checks: &'static [Check]) -> Self {
-        let Declaration { name, group, summary, page, codes, fix, fixed_level, options, .. } =
-            *declaration;
+    pub(crate) const fn of(declaration: &LintDeclaration, checks: &'static [Check]) -> Self {
+        let LintDeclaration {
+            name, group, summary, page, codes, fix, fixed_level, options, ..
+        } = *declaration;
         let scope = Scope::of(declaration, checks);
         Self { name, group, codes, scope, summary, page, fix, fixed_level, options, checks }
     }
@@ -187,7 +188,7 @@ const RELEASED_SCOPES: [(&str, Scope); 18] = [
 ];
 
 impl Scope {
-    const fn of(declaration: &Declaration, checks: &[Check]) -> Self {
+    const fn of(declaration: &LintDeclaration, checks: &[Check]) -> Self {
         if let Some(scope) = Self::released_for(declaration.name) {
             return scope;
         }
@@ -241,16 +242,16 @@ impl Scope {
 
 /// Returns the lint with this name.
 pub fn find(name: &str) -> Option<&'static Lint> {
-    Some(lints::ALL[Declaration::position(name)?])
+    Some(lints::ALL[LintDeclaration::position(name)?])
 }
 
 /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.
 pub fn find_code(code: &str) -> impl Iterator<Item = &'static Lint> {
-    Declaration::with_code(code).map(public_description)
+    LintDeclaration::with_code(code).map(public_description)
 }
 
 /// Returns the public [`Lint`] for a declaration.
-pub(super) fn public_description(declaration: &Declaration) -> &'static Lint {
+pub(super) fn public_description(declaration: &LintDeclaration) -> &'static Lint {
     find(declaration.name).expect("both lists have the same lints")
 }
 

@@ -61,11 +61,12 @@ impl LintedFile {
     /// suppressions of lints that check roots are not reported as unused; see
     /// [`Directives::apply`].
     pub fn apply(self, wanted: impl Fn(&Lint) -> bool, whole_root: bool) -> Vec<Diagnostic> {
-        let filter = lint::Filter {
+        let filter = lint::ReportFilter {
             directives: &self.directives,
             is_wanted: &|name| lint::find(name).is_none_or(&wanted),
             is_conclusive: &|name| {
-                whole_root || lint::Declaration::named(name).is_some_and(|lint| !lint.needs_unit())
+                whole_root
+                    || lint::LintDeclaration::named(name).is_some_and(|lint| !lint.needs_unit())
             },
             depends_on_inputs: &|_, _| false,
             refuted: self.refuted,

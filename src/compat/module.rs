@@ -9,9 +9,9 @@ use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::terraform::editor;
 use crate::terraform::model::{
-    self, Declaration, Reference, References, Symbol, SymbolKind, Variable,
+    self, Declaration, ModuleReferences, Reference, Symbol, SymbolKind, Variable,
 };
-use crate::terraform::pass::{Analysis, ModuleContext, ModulePass, ModuleQueries};
+use crate::terraform::pass::{ModuleAnalysis, ModuleContext, ModulePass, ModuleQueries};
 use crate::text::with_article;
 use foldhash::HashMap;
 use std::fmt;
@@ -231,13 +231,13 @@ impl<'a> DefinitionLookup<'a> {
 
 /// What the arguments of [`super::checks::Check::Module`] can tell a pass.
 struct ViewQueries<'a, 'l> {
-    references: References,
+    references: ModuleReferences,
     local: LocalModules<'l>,
     texts: Texts<'a>,
 }
 
 impl ModuleQueries for ViewQueries<'_, '_> {
-    fn references(&self) -> &References {
+    fn references(&self) -> &ModuleReferences {
         &self.references
     }
 
@@ -259,7 +259,7 @@ impl ModuleQueries for ViewQueries<'_, '_> {
         Severity::Error
     }
 
-    fn analysis(&self) -> &Analysis<'_> {
+    fn analysis(&self) -> &ModuleAnalysis<'_> {
         unreachable!("a view has no syntax, so it only runs the passes of `WITH_MODULE_CHECK`")
     }
 }
@@ -278,8 +278,8 @@ fn build_model(files: &[&FileIndex]) -> model::Module {
     model::Module::new(PathBuf::new(), files, Vec::new())
 }
 
-fn build_references(files: &[&FileIndex]) -> References {
-    References { files: files.iter().map(|file| Arc::new(file.to_references())).collect() }
+fn build_references(files: &[&FileIndex]) -> ModuleReferences {
+    ModuleReferences { files: files.iter().map(|file| Arc::new(file.to_references())).collect() }
 }
 
 fn as_call(definition: &Definition) -> Option<&Call> {

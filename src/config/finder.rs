@@ -55,11 +55,16 @@ impl ConfigFinder {
         documents: Arc<Documents>,
         check: fn(&Config) -> Vec<ConfigError>,
     ) -> Self {
-        Self::with(choice, documents, Box::new(move |loaded| check(loaded)), Globs::default())
+        Self::with_exclude(
+            choice,
+            documents,
+            Box::new(move |loaded| check(loaded)),
+            Globs::default(),
+        )
     }
 
     /// Like [`Self::new`], with a check of the whole [`LoadedConfig`], and globs from the command line to `exclude`.
-    pub(crate) fn with(
+    pub(crate) fn with_exclude(
         choice: ConfigChoice,
         documents: Arc<Documents>,
         check: ConfigCheck,
@@ -145,7 +150,7 @@ impl ConfigFinder {
     }
 
     /// Returns the configurations that were read so far. A configuration can occur several times.
-    pub(crate) fn all(&self) -> Vec<Arc<LoadedConfig>> {
+    pub(crate) fn loaded_configs(&self) -> Vec<Arc<LoadedConfig>> {
         let mut configs = Vec::new();
         for (directory, config) in self.searched_directories().iter() {
             // Subdirectories repeat a configuration. An invalid configuration may not know its own directory.
@@ -161,7 +166,7 @@ impl ConfigFinder {
     /// Returns the files with one of the [`WRONG_NAMES`] in the directories that were searched so far, unless a
     /// configuration extends them.
     pub(crate) fn misnamed(&self) -> Vec<PathBuf> {
-        let configs = self.all();
+        let configs = self.loaded_configs();
 
         let mut paths = Vec::new();
         for directory in self.searched_directories().keys().map(Path::new) {

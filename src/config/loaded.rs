@@ -1,7 +1,7 @@
 //! A configuration with the files that it names: the configuration that it extends, and the files with custom lints.
 
 use super::decode::DecodedConfig;
-use super::{Config, Globs, MoreSettings, Style};
+use super::{Config, FmtStyle, Globs, InternalSettings};
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use std::sync::Arc;
 pub(crate) struct LoadedConfig {
     /// The public settings, including the inherited settings, whose spans refer to other texts.
     pub(crate) config: Arc<Config>,
-    pub(crate) more: MoreSettings,
+    pub(crate) more: InternalSettings,
     /// The configurations that it extends as they are shown, starting with the nearest.
     pub(crate) extended: Vec<PathBuf>,
     /// The files with custom lints, including those of the extended configurations.
@@ -47,7 +47,7 @@ impl LoadedConfig {
     }
 
     /// Returns the settings of the formatter for the file at the absolute `path`.
-    pub(crate) fn style_for(&self, path: &Path) -> Style {
+    pub(crate) fn style_for(&self, path: &Path) -> FmtStyle {
         let path = self.for_globs(path);
 
         let mut table = self.more.fmt;

@@ -25,7 +25,7 @@ pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind,
 
 pub(crate) use lints::LintTable;
 pub(crate) use loaded::{LintFile, LoadedConfig};
-pub(crate) use style::{BlankLines, Style};
+pub(crate) use style::{BlankLines, FmtStyle};
 
 use crate::languages::Language;
 use crate::span::Span;
@@ -119,7 +119,7 @@ pub struct LinkSettings {
 
 /// The settings that are not a part of the public [`Settings`].
 #[derive(Clone)]
-pub(crate) struct MoreSettings {
+pub(crate) struct InternalSettings {
     fmt: FmtTable,
     /// In the order of the file.
     fmt_overrides: Vec<FmtOverride>,
@@ -132,7 +132,7 @@ pub(crate) struct MoreSettings {
     pub(crate) terraform: terraform::TerraformSettings,
 }
 
-impl Default for MoreSettings {
+impl Default for InternalSettings {
     fn default() -> Self {
         Self {
             fmt: FmtTable::default(),

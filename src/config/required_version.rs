@@ -4,7 +4,7 @@
 //! unknown keys, and hide the real problem.
 
 use super::{Config, ConfigError};
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 use toml::de::DeTable;
 
 pub(super) const KEY: &str = "required-version";
@@ -13,9 +13,9 @@ pub(super) const KEY: &str = "required-version";
 const CURRENT: &str = env!("CARGO_PKG_VERSION");
 
 /// Parses a constraint in the syntax of Terraform, such as `>= 0.1, < 0.3`.
-pub(super) fn parse(text: &str) -> Option<Constraint> {
+pub(super) fn parse(text: &str) -> Option<VersionConstraint> {
     // Users of ruff write `==0.1.0`.
-    Constraint::parse(&text.replace("==", "=")).ok()
+    VersionConstraint::parse(&text.replace("==", "=")).ok()
 }
 
 /// Returns an error if the text of `config` requires another release. The decoder reports an invalid setting.

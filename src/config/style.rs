@@ -1,4 +1,4 @@
-//! The table `[fmt]`, and the [`Style`] that it results in for a file.
+//! The table `[fmt]`, and the [`FmtStyle`] that it results in for a file.
 
 use super::{FmtSettings, Globs};
 use std::ops::RangeInclusive;
@@ -14,7 +14,7 @@ pub(super) const STYLE_NAMES: [&str; 2] = ["standard", "full"];
 /// All settings of the formatter, of which the public [`FmtSettings`] only have a part.
 #[derive(Clone, Copy)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
-pub(crate) struct Style {
+pub(crate) struct FmtStyle {
     /// Whether the items in Rootform files are sorted.
     pub(crate) order: bool,
     /// Whether constant strings in Rootform files are converted to plain literals.
@@ -39,21 +39,21 @@ pub(crate) enum BlankLines {
     Everywhere,
 }
 
-impl Default for Style {
+impl Default for FmtStyle {
     fn default() -> Self {
         FmtTable::default().style()
     }
 }
 
-impl From<FmtSettings> for Style {
+impl From<FmtSettings> for FmtStyle {
     fn from(FmtSettings { order, literals, blank_lines }: FmtSettings) -> Self {
         let blank_lines = if blank_lines { BlankLines::Everywhere } else { BlankLines::Nowhere };
         Self { order, literals, blank_lines, ..Self::default() }
     }
 }
 
-impl From<Style> for FmtSettings {
-    fn from(Style { order, literals, blank_lines, .. }: Style) -> Self {
+impl From<FmtStyle> for FmtSettings {
+    fn from(FmtStyle { order, literals, blank_lines, .. }: FmtStyle) -> Self {
         Self { order, literals, blank_lines: blank_lines != BlankLines::Nowhere }
     }
 }
@@ -92,7 +92,7 @@ impl FmtTable {
     }
 
     /// Returns the style with the defaults for all keys that are not set.
-    pub(super) fn style(self) -> Style {
+    pub(super) fn style(self) -> FmtStyle {
         let default = FmtSettings::default();
         let is_full = self.is_full.unwrap_or(false);
         let blank_lines = match self.blank_lines {
@@ -101,7 +101,7 @@ impl FmtTable {
             Some(true) | None => BlankLines::Everywhere,
         };
 
-        Style {
+        FmtStyle {
             order: self.order.unwrap_or(default.order),
             literals: self.literals.unwrap_or(default.literals),
             blank_lines,

@@ -20,19 +20,19 @@ pub(super) const PLACEHOLDERS: [&str; 3] = [NAME_PLACEHOLDER, "{module}", "{dire
 pub(crate) struct TerraformSettings {
     /// In the order of the files, starting with the extended one.
     pub(crate) environments: Vec<Arc<EnvironmentTable>>,
-    pub(crate) tool: Option<Pin>,
+    pub(crate) tool: Option<ToolPin>,
     /// `None` if they are guessed.
-    pub(crate) generated_files: Option<Vec<GeneratedFile>>,
+    pub(crate) generated_files: Option<Vec<GeneratedFileGlob>>,
 }
 
 /// A program that runs Terraform modules.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Tool {
+pub(crate) enum TerraformTool {
     Terraform,
     OpenTofu,
 }
 
-impl fmt::Display for Tool {
+impl fmt::Display for TerraformTool {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Terraform => "Terraform",
@@ -43,15 +43,15 @@ impl fmt::Display for Tool {
 
 /// The choice of a tool, in a configuration or a version file.
 #[derive(Clone)]
-pub(crate) struct Pin {
-    pub(crate) tool: Tool,
+pub(crate) struct ToolPin {
+    pub(crate) tool: TerraformTool,
     pub(crate) version: Option<Version>,
     pub(crate) location: Location,
 }
 
 /// An entry of `generated-files`.
 #[derive(Clone)]
-pub(crate) struct GeneratedFile {
+pub(crate) struct GeneratedFileGlob {
     pub(crate) directories: DirectoryGlobs,
     /// The part of the glob after its last `/`.
     pub(crate) name: String,

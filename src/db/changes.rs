@@ -6,14 +6,17 @@
 use super::cache::CacheNode;
 use super::disk::FileSize;
 use super::repository::{RepositoryRoot, ResolvedPath};
-use super::{AllEntries, Derived, EntryKind, Listing, Request, Requested, Text, Workspace, parent};
+use super::{
+    AllEntries, Derived, EntryKind, FileText, Listing, RequestedFile, RequestedPaths, Workspace,
+    parent,
+};
 use crate::path::SharedPath;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 impl Workspace {
     /// Records how the file at `path` was requested, or that it no longer is.
-    pub(crate) fn set_request(&mut self, path: &SharedPath, request: Option<Request>) {
+    pub(crate) fn set_request(&mut self, path: &SharedPath, request: Option<RequestedFile>) {
         if let Some(request) = request {
             self.requested.insert(path.clone(), request);
         } else {
@@ -24,7 +27,7 @@ impl Workspace {
             }
         }
 
-        self.outdate::<Requested>(Path::new(""));
+        self.outdate::<RequestedPaths>(Path::new(""));
     }
 
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
@@ -34,7 +37,7 @@ impl Workspace {
         }
 
         self.documents.set(path, text);
-        self.outdate::<Text>(path);
+        self.outdate::<FileText>(path);
         self.outdate::<FileSize>(path);
 
         if text.is_some() {
@@ -126,5 +129,5 @@ fn reads_disk(node: &CacheNode) -> bool {
         || node.is::<FileSize>()
         || node.is::<Listing>()
         || node.is::<AllEntries>()
-        || node.is::<Text>()
+        || node.is::<FileText>()
 }

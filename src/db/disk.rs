@@ -14,8 +14,7 @@ pub(crate) const SMALL_FILE: usize = 1 << 20;
 
 /// The text of a file.
 #[derive(Default)]
-#[expect(clippy::struct_field_names, reason = "the other fields are about the text")]
-pub(crate) struct Text {
+pub(crate) struct FileText {
     /// The text, unless the file cannot or must not be read.
     pub(crate) text: Option<Arc<str>>,
     /// Whether the file is encrypted with git-crypt.
@@ -31,7 +30,7 @@ thread_local! {
     static READ_BUFFER: Cell<String> = const { Cell::new(String::new()) };
 }
 
-impl Derived for Text {
+impl Derived for FileText {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> =
         Some(|old, new| old.text == new.text && old.is_git_crypt == new.is_git_crypt);
 
@@ -73,7 +72,7 @@ impl Derived for Text {
     }
 }
 
-impl Text {
+impl FileText {
     fn new(text: Arc<str>) -> Self {
         Self { text: Some(text), ..Self::default() }
     }
@@ -113,7 +112,7 @@ impl Derived for FileSize {
 impl Files<'_> {
     /// Returns the text of a file. `path` has to come from a [`Listing`] or from [`Files::file`].
     pub(crate) fn text(self, path: &Path) -> Option<Arc<str>> {
-        self.get::<Text>(path).text.clone()
+        self.get::<FileText>(path).text.clone()
     }
 
     /// Like [`Self::text`], but does not read a file with more than `limit` bytes.

@@ -3,16 +3,16 @@
 //! Where each team or environment starts from a copy of a template, a third of the files repeat a recent one.
 
 use super::cache::{CacheNode, ErasedValue, lock};
-use super::{Files, Text};
+use super::{FileText, Files};
 use crate::path::file_name;
-use crate::syntax::recent::Recent;
+use crate::syntax::recent::RecentCache;
 use smallvec::SmallVec;
 use std::ffi::OsString;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
 /// The group of files for each recent text.
-pub(super) type EqualFiles = Recent<Arc<EqualFileGroup>>;
+pub(super) type EqualFiles = RecentCache<Arc<EqualFileGroup>>;
 
 /// The values that the files with one text and one name share.
 pub(super) struct EqualFileGroup {
@@ -42,7 +42,7 @@ impl Files<'_> {
     /// Returns the group of the file at `path`, and starts a group if no recent file has its text.
     fn equal_file_group(self, path: &Path) -> Option<Arc<EqualFileGroup>> {
         let name = file_name(path)?;
-        let Text { text, hash, .. } = &*self.get(path);
+        let FileText { text, hash, .. } = &*self.get(path);
 
         let new_group = |_: &str| {
             Some(Arc::new(EqualFileGroup { name: name.into(), values: Mutex::default() }))

@@ -18,9 +18,9 @@ const VERSION_FILE_SUFFIX: &[u8] = b"-version";
 pub(crate) struct Listing {
     /// The subdirectories and HCL files, and files such as `main.tf.j2`, sorted by name. Hidden entries are
     /// left out.
-    pub(crate) entries: Vec<Entry>,
+    pub(crate) entries: Vec<ListingEntry>,
     /// The hidden entries of the same kinds, sorted by name.
-    pub(crate) hidden: Vec<Entry>,
+    pub(crate) hidden: Vec<ListingEntry>,
     /// The other regular files that [may run Terraform](may_run_terraform), sorted by name.
     pub(crate) scripts: Vec<PathBuf>,
     /// Whether the directory exists and cannot be read.
@@ -50,12 +50,12 @@ impl Derived for Listing {
 
 impl Listing {
     /// Returns the entry at `path`, unless it is hidden.
-    pub(crate) fn entry(&self, path: &Path) -> Option<&Entry> {
+    pub(crate) fn entry(&self, path: &Path) -> Option<&ListingEntry> {
         self.position(path).map(|position| &self.entries[position])
     }
 
     /// Like [`Self::entry`], but also finds a hidden entry.
-    pub(crate) fn any_entry(&self, path: &Path) -> Option<&Entry> {
+    pub(crate) fn any_entry(&self, path: &Path) -> Option<&ListingEntry> {
         self.entry(path).or_else(|| self.hidden.iter().find(|entry| entry.path == path))
     }
 
@@ -78,7 +78,7 @@ impl Listing {
             self.has_ignore_file |= IGNORE_FILES.iter().any(|ignore_file| name == *ignore_file);
             self.has_version_file |= name_bytes.ends_with(VERSION_FILE_SUFFIX);
 
-            let entry = Entry::on_disk(absolute(directory, name.as_ref()), disk_type, files);
+            let entry = ListingEntry::on_disk(absolute(directory, name.as_ref()), disk_type, files);
             if entry.is_script() {
                 self.scripts.push(entry.path.clone());
             }
@@ -115,7 +115,7 @@ impl Listing {
                 (Some(position), Some(EntryKind::File)) => {
                     self.entries[position].kind = EntryKind::File;
                 }
-                (None, Some(kind)) => added.push(Entry::new(path.clone(), kind, None)),
+                (None, Some(kind)) => added.push(ListingEntry::new(path.clone(), kind, None)),
                 _ => {}
             }
         }
@@ -130,7 +130,8 @@ impl Listing {
     }
 
     fn sort(&mut self) {
-        let by_path = |a: &Entry, b: &Entry| a.path.as_os_str().cmp(b.path.as_os_str());
+        let by_path =
+            |a: &ListingEntry, b: &ListingEntry| a.path.as_os_str().cmp(b.path.as_os_str());
         sort::by(&mut self.entries, by_path);
         sort::by(&mut self.hidden, by_path);
         sort::by(&mut self.scripts, |a, b| a.as_os_str().cmp(b.as_os_str()));
@@ -145,7 +146,7 @@ impl Listing {
 
 /// An entry of a directory.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Entry {
+pub(crate) struct ListingEntry {
     pub(crate) path: PathBuf,
     pub(crate) kind: EntryKind,
     /// The type that the name of a file implies.
@@ -154,7 +155,7 @@ pub(crate) struct Entry {
     pub(crate) target: Option<PathBuf>,
 }
 
-impl Entry {
+impl ListingEntry {
     fn new(path: PathBuf, kind: EntryKind, target: Option<PathBuf>) -> Self {
         let file_type = match kind {
             EntryKind::Directory => None,

@@ -24,13 +24,13 @@ mod watch;
 
 pub(crate) use all_entries::AllEntries;
 pub(crate) use cache::{Derived, lock};
-pub(crate) use disk::{SMALL_FILE, Text};
+pub(crate) use disk::{FileText, SMALL_FILE};
 pub(crate) use ignored::IGNORE_FILES;
-pub(crate) use listing::{Entry, EntryKind, Listing};
+pub(crate) use listing::{EntryKind, Listing, ListingEntry};
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
-pub(crate) use tree::Tree;
-pub(crate) use watch::Stamps;
+pub(crate) use tree::RepositoryTree;
+pub(crate) use watch::FileStamps;
 
 use crate::config::{ConfigFinder, LoadedConfig};
 use crate::path::{SharedPath, split_plain};
@@ -72,7 +72,7 @@ pub(crate) struct Workspace {
     /// The excluded paths that the user has named, so that their values are not secret.
     pub(crate) named_exclusions: Vec<PathBuf>,
     /// The state of everything that was read, if changes on the disk have to be detected.
-    pub(crate) stamps: Option<Stamps>,
+    pub(crate) stamps: Option<FileStamps>,
     /// Whether [`Files::release`] frees anything.
     pub(crate) frees_units: bool,
     /// Whether values record their readers. A run that changes nothing does not need that.
@@ -82,7 +82,7 @@ pub(crate) struct Workspace {
     /// Options of the run, at most one of each type.
     options: AssertUnwindSafe<Vec<Arc<dyn Any + Send + Sync>>>,
     /// The requested files in the order of their requests, which is nearly sorted.
-    requested: IndexMap<SharedPath, Request, foldhash::fast::RandomState>,
+    requested: IndexMap<SharedPath, RequestedFile, foldhash::fast::RandomState>,
     /// Entries that replace those on the disk, by directory. `None` hides an entry.
     overlay: HashMap<PathBuf, BTreeMap<PathBuf, Option<EntryKind>>>,
     cache: AssertUnwindSafe<ValueCache>,
@@ -92,7 +92,7 @@ pub(crate) struct Workspace {
 }
 
 /// How a file was requested.
-pub(crate) struct Request {
+pub(crate) struct RequestedFile {
     /// The path, as it is shown.
     pub(crate) shown: PathBuf,
     /// Whether it was given by name and not found in a directory.
@@ -100,9 +100,9 @@ pub(crate) struct Request {
 }
 
 /// The sorted paths of the requested files.
-pub(crate) struct Requested(pub(crate) Vec<SharedPath>);
+pub(crate) struct RequestedPaths(pub(crate) Vec<SharedPath>);
 
-impl Derived for Requested {
+impl Derived for RequestedPaths {
     fn derive(_: &Path, files: Files<'_>) -> Self {
         let mut paths: Vec<_> = files.workspace.requested.keys().cloned().collect();
         paths.sort();
@@ -223,12 +223,12 @@ impl<'a> Files<'a> {
     }
 
     /// Returns the paths of all requested files.
-    pub(crate) fn requested(self) -> Arc<Requested> {
+    pub(crate) fn requested(self) -> Arc<RequestedPaths> {
         // There is only one such value, so it has no path.
         self.get(Path::new(""))
     }
 
-    fn request(self, path: &Path) -> Option<&'a Request> {
+    fn request(self, path: &Path) -> Option<&'a RequestedFile> {
         self.workspace.requested.get(path.as_os_str())
     }
 

@@ -10,7 +10,7 @@ use crate::syntax::document::Document;
 use crate::syntax::named_values::named_values;
 use crate::syntax::native::Reader;
 use crate::syntax::{conflict, json};
-use crate::types::{Causes, TemplateFile};
+use crate::types::{CauseTable, TemplateFile};
 use std::cell::Cell;
 use std::mem;
 use std::path::Path;
@@ -152,7 +152,7 @@ impl ParsedFile {
 
 // These types belong to a layer below the cache, which cannot implement `Derived` for them.
 
-impl Derived for Causes {
+impl Derived for CauseTable {
     fn derive(_: &Path, _: Files<'_>) -> Self {
         Self::default()
     }

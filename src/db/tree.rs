@@ -1,6 +1,8 @@
 //! Searches of a whole repository. They are slow, so only use them if a result depends on them.
 
-use super::{AllEntries, Derived, Entry, EntryKind, Files, Listing, SMALL_FILE, Storage, parent};
+use super::{
+    AllEntries, Derived, EntryKind, Files, Listing, ListingEntry, SMALL_FILE, Storage, parent,
+};
 use crate::languages::FileType;
 use crate::path::{by_path, file_name};
 use crate::sort;
@@ -17,16 +19,16 @@ const TOOL_DIRECTORIES: [&str; 5] =
     [".git", ".terraform", ".terragrunt-cache", ".terragrunt-stack", "node_modules"];
 
 /// The directories of a repository that contain HCL files.
-pub(crate) struct Tree {
+pub(crate) struct RepositoryTree {
     /// The directories with their entries, in the order of their paths.
     pub(crate) directories: Vec<(PathBuf, Arc<Listing>)>,
-    /// The files with [derived names](Entry::is_derived_name), also those in directories without HCL files.
+    /// The files with [derived names](ListingEntry::is_derived_name), also those in directories without HCL files.
     pub(crate) with_derived_names: Vec<PathBuf>,
     /// The symlinks to files, by their targets.
     links: HashMap<PathBuf, Vec<PathBuf>>,
 }
 
-impl Derived for Tree {
+impl Derived for RepositoryTree {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let is_searched =
             |name: &OsStr| name != "node_modules" && !name.as_encoded_bytes().starts_with(b".");
@@ -34,7 +36,7 @@ impl Derived for Tree {
 
         let mut links: HashMap<_, Vec<_>> = HashMap::default();
         for entry in directories.iter().flat_map(|(_, listing)| listing.entries.iter().rev()) {
-            if let Entry { path, kind: EntryKind::File, target: Some(target), .. } = entry {
+            if let ListingEntry { path, kind: EntryKind::File, target: Some(target), .. } = entry {
                 links.entry(target.clone()).or_default().push(path.clone());
             }
         }
@@ -52,14 +54,14 @@ impl Derived for Tree {
     }
 }
 
-impl Tree {
+impl RepositoryTree {
     /// Returns the value of each directory, in their order.
     pub(crate) fn get_all<T: Derived>(&self, files: Files<'_>) -> Vec<Arc<T>> {
         files.in_parallel(&self.directories, |(directory, _)| files.get(directory))
     }
 
     /// Returns all HCL files.
-    pub(crate) fn files(&self) -> impl Iterator<Item = &Entry> {
+    pub(crate) fn files(&self) -> impl Iterator<Item = &ListingEntry> {
         self.directories
             .iter()
             .flat_map(|(_, listing)| &listing.entries)
@@ -69,7 +71,7 @@ impl Tree {
 
 impl Files<'_> {
     /// Searches the repository that contains `directory`. Only call it if a result depends on it.
-    pub(crate) fn tree(self, directory: &Path) -> Arc<Tree> {
+    pub(crate) fn tree(self, directory: &Path) -> Arc<RepositoryTree> {
         self.get(&self.repository(directory))
     }
 

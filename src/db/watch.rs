@@ -14,7 +14,7 @@ const SETTINGS_FILES: [&str; 3] = [FILE_NAME, ".gitignore", ".ignore"];
 
 /// The stamps of files and directories from before they were read. `None` stands for a path that did not exist.
 #[derive(Default)]
-pub(crate) struct Stamps(Mutex<HashMap<PathBuf, Option<FileStamp>>>);
+pub(crate) struct FileStamps(Mutex<HashMap<PathBuf, Option<FileStamp>>>);
 
 /// The properties of a file or directory that show whether it has changed.
 #[derive(PartialEq, Eq)]
@@ -39,7 +39,7 @@ impl FileStamp {
 impl Files<'_> {
     /// Detects changes of the file at `path` from now on.
     pub(crate) fn watch(self, path: &Path) {
-        if let Some(Stamps(stamps)) = &self.workspace.stamps {
+        if let Some(FileStamps(stamps)) = &self.workspace.stamps {
             lock(stamps).entry(path.to_owned()).or_insert_with(|| FileStamp::read(path));
         }
     }
@@ -60,7 +60,7 @@ impl Files<'_> {
 impl Workspace {
     /// Checks whether the file or directory at `path` was read, or was looked for.
     pub(crate) fn is_watched(&self, path: &Path) -> bool {
-        self.stamps.as_ref().is_some_and(|Stamps(stamps)| lock(stamps).contains_key(path))
+        self.stamps.as_ref().is_some_and(|FileStamps(stamps)| lock(stamps).contains_key(path))
     }
 
     /// Checks whether the entries of `directory` were read. The entries of `.git` change all the time, and
@@ -71,7 +71,7 @@ impl Workspace {
 
     /// Records that the changes of these paths are known, so that [`Self::poll`] does not report them again.
     pub(crate) fn renew_stamps(&self, changed: &[PathBuf]) {
-        let Some(Stamps(stamps)) = &self.stamps else { return };
+        let Some(FileStamps(stamps)) = &self.stamps else { return };
         let mut stamps = lock(stamps);
 
         for path in changed {
@@ -84,7 +84,7 @@ impl Workspace {
     /// Returns the files and directories that have changed since they were read, or since the last
     /// call.
     pub(crate) fn poll(&self) -> Vec<PathBuf> {
-        let Some(Stamps(stamps)) = &self.stamps else { return Vec::new() };
+        let Some(FileStamps(stamps)) = &self.stamps else { return Vec::new() };
         let mut stamps = lock(stamps);
 
         let mut changed: Vec<PathBuf> = stamps

@@ -7,7 +7,7 @@ use super::failure::EvalResult;
 use super::loops::LoopNames;
 use super::value::{Type, Value};
 use crate::span::Span;
-use crate::syntax::template_parts::{Part, heredoc_parts, quoted_parts};
+use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use hcl_edit::template::{ForDirective, HeredocTemplate, StringTemplate};
 
 impl ConstantEvaluator<'_> {
@@ -25,14 +25,14 @@ impl ConstantEvaluator<'_> {
 
     /// Evaluates a template. If it consists of a single interpolation, the result is the value
     /// inside, otherwise a string.
-    fn template(&mut self, parts: &[Part<'_>], span: Option<Span>) -> EvalResult {
+    fn template(&mut self, parts: &[TemplatePart<'_>], span: Option<Span>) -> EvalResult {
         match parts {
-            [Part::Interpolation(expr)] => self.expression(expr),
+            [TemplatePart::Interpolation(expr)] => self.expression(expr),
             _ => self.join_parts(parts, span),
         }
     }
 
-    fn join_parts(&mut self, parts: &[Part<'_>], span: Option<Span>) -> EvalResult {
+    fn join_parts(&mut self, parts: &[TemplatePart<'_>], span: Option<Span>) -> EvalResult {
         let mut joined = String::new();
         let mut first_failure = None;
         for part in parts {
@@ -49,18 +49,18 @@ impl ConstantEvaluator<'_> {
         }
     }
 
-    fn template_part(&mut self, part: &Part<'_>, span: Option<Span>) -> EvalResult {
+    fn template_part(&mut self, part: &TemplatePart<'_>, span: Option<Span>) -> EvalResult {
         match part {
-            Part::Literal(text) => {
+            TemplatePart::Literal(text) => {
                 self.spend(1 + text.len(), span)?;
                 Ok(Value::String(text.to_string()))
             }
-            Part::Interpolation(expr) => {
+            TemplatePart::Interpolation(expr) => {
                 let text = self.converted(expr, Value::to_string_value)?;
                 self.spend(text.weight(), span_of(*expr))?;
                 Ok(text)
             }
-            Part::If { directive, yes, no } => {
+            TemplatePart::If { directive, yes, no } => {
                 let condition = self.condition(&directive.if_expr.cond_expr);
                 let if_true = self.join_parts(yes, span);
                 let if_false = match no {
@@ -69,7 +69,7 @@ impl ConstantEvaluator<'_> {
                 };
                 self.select_branch(condition, if_true, if_false, span)
             }
-            Part::For { directive, body } => self.for_directive(directive, body, span),
+            TemplatePart::For { directive, body } => self.for_directive(directive, body, span),
         }
     }
 
@@ -77,7 +77,7 @@ impl ConstantEvaluator<'_> {
     fn for_directive(
         &mut self,
         directive: &ForDirective,
-        body: &[Part<'_>],
+        body: &[TemplatePart<'_>],
         span: Option<Span>,
     ) -> EvalResult {
         let intro = &directive.for_expr;

@@ -1,16 +1,16 @@
 //! Formats the blocks of HCL in a Markdown file. Everything outside of them keeps its bytes.
 
 use super::canonical::Rejection;
-use super::skip::{Skip, directive};
+use super::skip::{SkipScope, parse_skip};
 use super::{Formatted, Formatter};
-use crate::config::Style;
+use crate::config::FmtStyle;
 use crate::languages::{FileType, name_of_stdin};
 use crate::source::text::BOM;
-use crate::syntax::markdown::{CodeBlock, Markdown};
+use crate::syntax::markdown::{CodeBlock, MarkdownFile};
 use std::path::Path;
 
-pub(super) fn format(text: &str, style: Style, formatter: &mut Formatter) -> Formatted {
-    let markdown = Markdown::parse(text);
+pub(super) fn format(text: &str, style: FmtStyle, formatter: &mut Formatter) -> Formatted {
+    let markdown = MarkdownFile::parse(text);
     let skipped = skipped_blocks(&markdown, text);
 
     let mut out = String::with_capacity(text.len());
@@ -36,7 +36,7 @@ pub(super) fn format(text: &str, style: Style, formatter: &mut Formatter) -> For
     out += &text[copied_end..];
 
     // A new line could end its block, for example if it starts with a fence.
-    let new_blocks = Markdown::parse(&out).blocks.into_iter().map(|block| block.code);
+    let new_blocks = MarkdownFile::parse(&out).blocks.into_iter().map(|block| block.code);
     if new_blocks.ne(expected_blocks) {
         return Formatted::Rejected(Rejection::Syntax);
     }
@@ -54,7 +54,7 @@ fn file_type(block: &CodeBlock) -> FileType {
 }
 
 /// Returns for each block whether a comment skips it, or terraform-docs writes it and would undo a change.
-fn skipped_blocks(markdown: &Markdown, text: &str) -> Vec<bool> {
+fn skipped_blocks(markdown: &MarkdownFile, text: &str) -> Vec<bool> {
     let mut skipped = vec![false; markdown.blocks.len()];
     for comment in &markdown.comments {
         let content =
@@ -62,9 +62,11 @@ fn skipped_blocks(markdown: &Markdown, text: &str) -> Vec<bool> {
         let next_block =
             markdown.blocks.partition_point(|block| block.start < comment.content.start as usize);
 
-        match (directive(content), comment.block) {
-            (Some(Skip::File), _) if next_block == 0 => return vec![true; markdown.blocks.len()],
-            (Some(Skip::Item), Some(block)) => skipped[block] = true,
+        match (parse_skip(content), comment.block) {
+            (Some(SkipScope::File), _) if next_block == 0 => {
+                return vec![true; markdown.blocks.len()];
+            }
+            (Some(SkipScope::Item), Some(block)) => skipped[block] = true,
             _ => {
                 if let Some(marker) = DocsMarker::parse(content) {
                     skipped[next_block..].fill(marker == DocsMarker::Begin);

@@ -10,7 +10,7 @@ pub mod layout;
 mod markdown;
 pub(crate) mod skip;
 
-use crate::config::Style;
+use crate::config::FmtStyle;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::languages::{FileType, Form};
@@ -56,7 +56,7 @@ impl Formatter {
         &mut self,
         text: &str,
         file_type: FileType,
-        style: Style,
+        style: FmtStyle,
     ) -> Formatted {
         if file_type == FileType::MARKDOWN {
             return markdown::format(text, style, self);
@@ -82,12 +82,12 @@ impl Formatter {
     }
 
     /// Formats a `text` without errors, and reuses the tokens of a `reader` that has read it already.
-    pub(crate) fn format_read(
+    pub(crate) fn format_with_reader(
         &mut self,
         text: &str,
         reader: &Reader,
         form: Form,
-        style: Style,
+        style: FmtStyle,
     ) -> Formatted {
         if skip::skips_file(text, &reader.tokens) {
             return Formatted::Unchanged;
@@ -99,7 +99,7 @@ impl Formatter {
     }
 
     /// Formats a `text` without errors, which must be the last text that `self.reader` has read.
-    fn format_valid(&mut self, text: &str, form: Form, style: Style) -> Formatted {
+    fn format_valid(&mut self, text: &str, form: Form, style: FmtStyle) -> Formatted {
         let result = match form {
             Form::Rootform => {
                 canonical::format_in_style(text, &mut self.reader, style, &mut self.scratch)
@@ -115,7 +115,7 @@ impl Formatter {
         &mut self,
         text: &str,
         form: Form,
-        style: Style,
+        style: FmtStyle,
     ) -> Result<Option<String>, Rejection> {
         let mut current = Cow::Borrowed(text);
         for _ in 0..MAX_ROUNDS {
@@ -143,7 +143,7 @@ impl Formatter {
         &mut self,
         text: &str,
         form: Form,
-        style: Style,
+        style: FmtStyle,
     ) -> Result<Option<String>, Rejection> {
         let mut edited = None;
         if form == Form::Terraform {
@@ -188,7 +188,7 @@ impl Formatted {
     }
 }
 
-fn format_json(text: &str, file_type: FileType, style: Style) -> Formatted {
+fn format_json(text: &str, file_type: FileType, style: FmtStyle) -> Formatted {
     let language = file_type.language;
     if !language.formats_json {
         return Formatted::Unchanged;

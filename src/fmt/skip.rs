@@ -22,7 +22,7 @@ pub(crate) const MARK: &str = "rf-fmt:";
 
 /// The code that a directive keeps unchanged.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Skip {
+pub(crate) enum SkipScope {
     /// `rf-fmt: skip`
     Item,
     /// `rf-fmt: skip-file`
@@ -30,17 +30,17 @@ pub(crate) enum Skip {
 }
 
 /// Parses the `content` of a comment, without its delimiters. A reason can follow the directive.
-pub(crate) fn directive(content: &str) -> Option<Skip> {
+pub(crate) fn parse_skip(content: &str) -> Option<SkipScope> {
     let keyword = content.trim_start().strip_prefix(MARK)?.split_whitespace().next()?;
     match keyword {
-        "skip" => Some(Skip::Item),
-        "skip-file" => Some(Skip::File),
+        "skip" => Some(SkipScope::Item),
+        "skip-file" => Some(SkipScope::File),
         _ => None,
     }
 }
 
 /// Returns the directive in a token, if the token is a comment.
-fn directive_in(token: Token, text: &str) -> Option<Skip> {
+fn directive_in(token: Token, text: &str) -> Option<SkipScope> {
     if !token.kind.is_comment() {
         return None;
     }
@@ -50,7 +50,7 @@ fn directive_in(token: Token, text: &str) -> Option<Skip> {
         Some(rest) => rest.strip_suffix("*/").unwrap_or(rest),
         None => comment.trim_start_matches(['#', '/']),
     };
-    directive(content)
+    parse_skip(content)
 }
 
 /// Checks whether a comment before the first item is `rf-fmt: skip-file`.
@@ -58,7 +58,7 @@ pub(crate) fn skips_file(text: &str, tokens: &[Token]) -> bool {
     tokens
         .iter()
         .take_while(|token| is_trivia(token.kind))
-        .any(|token| directive_in(*token, text) == Some(Skip::File))
+        .any(|token| directive_in(*token, text) == Some(SkipScope::File))
 }
 
 /// Checks whether an item has `rf-fmt: skip` above it.
@@ -79,7 +79,7 @@ pub(super) fn is_skipped(doc: &TokenDocument, item: usize) -> bool {
 fn has_directive_above(doc: &TokenDocument, name: usize) -> bool {
     let above = comments::above(doc.tokens, name)..name;
     above.clone().any(|token| {
-        directive_in(doc.tokens[token], doc.text) == Some(Skip::Item)
+        directive_in(doc.tokens[token], doc.text) == Some(SkipScope::Item)
             && applies_to_item(doc.tokens, token, above.clone())
     })
 }

@@ -1,6 +1,6 @@
 //! Reading custom lints, which users define in `*.lint.hcl` files, and reporting errors in them.
 
-use super::{Declaration, Level, is_error, known_names};
+use super::{Level, LintDeclaration, is_error, known_names};
 use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
@@ -27,7 +27,7 @@ const EXTENSION: &str = ".lint.hcl";
 const RESERVED: [&str; 3] = [CustomLint::GROUP, "unchecked-file", "unformatted-file"];
 
 /// Returns the grammar of the file at `path`, if its name is that of a file with custom lints.
-pub(crate) fn grammar_of(path: &Path) -> Option<(&'static Schema, BodyId)> {
+pub(crate) fn lint_file_grammar(path: &Path) -> Option<(&'static Schema, BodyId)> {
     let is_lint_file = path.as_os_str().as_encoded_bytes().ends_with(EXTENSION.as_bytes());
     if is_lint_file { Some(GRAMMAR.root()) } else { None }
 }
@@ -48,7 +48,7 @@ enum LintSource {
 /// The custom lints and migrations of a configuration.
 #[derive(Default)]
 pub(crate) struct CustomLints {
-    pub(crate) all: Vec<Arc<CustomLint>>,
+    pub(crate) lints: Vec<Arc<CustomLint>>,
     pub(crate) migrations: Vec<Arc<Migration>>,
     pub(super) errors: Vec<ConfigError>,
     /// The names that are taken, including those of invalid `lint` blocks.
@@ -117,7 +117,7 @@ impl CustomLints {
             if source == LintSource::Hidden {
                 lint.source = None;
             }
-            self.all.push(Arc::new(lint));
+            self.lints.push(Arc::new(lint));
         }
 
         for block in document.top_level().blocks("migration", 1) {
@@ -174,7 +174,7 @@ impl LintFileReader {
 }
 
 fn is_built_in_name(name: &str) -> bool {
-    Declaration::named(name).is_some()
+    LintDeclaration::named(name).is_some()
         || known_names().chain(RESERVED).any(|built_in| built_in == name)
 }
 

@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 /// Declares the lint of a folder, as the constant `NAME` and the static `DECLARATION`.
 ///
-/// It takes the fields of [`Declaration`], in their order. The fields after `languages` can be left out.
+/// It takes the fields of [`LintDeclaration`], in their order. The fields after `languages` can be left out.
 macro_rules! declare_lint {
     (
         name: $name:literal,
@@ -33,7 +33,7 @@ macro_rules! declare_lint {
     ) => {
         pub(crate) const NAME: &str = $name;
 
-        pub(crate) static DECLARATION: $crate::lint::Declaration = $crate::lint::Declaration {
+        pub(crate) static DECLARATION: $crate::lint::LintDeclaration = $crate::lint::LintDeclaration {
             name: NAME,
             group: $crate::lint::Group::$group,
             summary: $summary,
@@ -49,7 +49,7 @@ macro_rules! declare_lint {
             $(is_self_contained: $is_self_contained,)?
             $(reads_only_names: $reads_only_names,)?
             $(passes: &[$(&$pass($check)),+],)?
-            ..$crate::lint::Declaration::DEFAULT
+            ..$crate::lint::LintDeclaration::DEFAULT
         };
 
         $crate::compat::public_lint!(DECLARATION, [$($reported_for)?], [$($($pass($check)),+)?]);
@@ -59,7 +59,7 @@ macro_rules! declare_lint {
 pub(crate) use declare_lint;
 
 /// The description of a lint, with its passes.
-pub(crate) struct Declaration {
+pub(crate) struct LintDeclaration {
     /// The name in kebab-case, as in `allow(NAME)`.
     pub(crate) name: &'static str,
     /// The group, which determines the default level.
@@ -134,7 +134,7 @@ impl FixKind {
     }
 }
 
-impl Declaration {
+impl LintDeclaration {
     /// The values of the fields that [`declare_lint`] can leave out.
     pub(crate) const DEFAULT: Self = Self {
         name: "",
@@ -165,7 +165,7 @@ impl Declaration {
             CATALOGUE.iter().enumerate().map(|(position, lint)| (lint.name, position)).collect()
         });
 
-        BY_NAME.get(renamed::current(name)).copied()
+        BY_NAME.get(renamed::current_lint_name(name)).copied()
     }
 
     /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.
@@ -227,7 +227,7 @@ impl Declaration {
     }
 }
 
-impl std::fmt::Debug for Declaration {
+impl std::fmt::Debug for LintDeclaration {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(self.name)
     }
@@ -241,12 +241,12 @@ pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
 /// Checks whether the lint of a diagnostic finds errors. Unlike [`is_error`], this includes a diagnostic that is
 /// only a warning because it is not certain.
 pub(crate) fn is_of_error_lint(diagnostic: &Diagnostic) -> bool {
-    Declaration::named(diagnostic.lint).is_some_and(Declaration::finds_errors)
+    LintDeclaration::named(diagnostic.lint).is_some_and(LintDeclaration::finds_errors)
 }
 
 /// Checks whether a diagnostic means that the rest of its file may have been misread.
 pub(crate) fn is_syntax_error(diagnostic: &Diagnostic) -> bool {
-    Declaration::named(diagnostic.lint).is_some_and(|lint| lint.fixed_level)
+    LintDeclaration::named(diagnostic.lint).is_some_and(|lint| lint.fixed_level)
 }
 
 #[cfg(test)]
@@ -255,14 +255,14 @@ mod tests {
 
     #[test]
     fn code_can_belong_to_several_lints() {
-        let names: Vec<_> = Declaration::with_code("HCL_PARSE").map(|lint| lint.name).collect();
+        let names: Vec<_> = LintDeclaration::with_code("HCL_PARSE").map(|lint| lint.name).collect();
         assert_eq!(names, ["syntax-error", "duplicate-attribute"]);
-        assert_eq!(Declaration::with_code("hcl_parse").count(), 0);
+        assert_eq!(LintDeclaration::with_code("hcl_parse").count(), 0);
     }
 
     #[test]
     fn only_complete_names_are_found() {
-        assert_eq!(Declaration::named("byte-order-mark").unwrap().group, Group::Style);
-        assert!(Declaration::named("byte-order").is_none());
+        assert_eq!(LintDeclaration::named("byte-order-mark").unwrap().group, Group::Style);
+        assert!(LintDeclaration::named("byte-order").is_none());
     }
 }

@@ -15,6 +15,6 @@ pub fn visit_expressions(document: Document<'_>, word: &str, visit: Visitor<'_>)
     let finder = memmem::Finder::new(word);
     let contains_word = |source: &str| finder.find(source.as_bytes()).is_some();
     document.visit_trees(contains_word, |tree| {
-        visit(tree.expression(), tree.source(), &|range| tree.place(range.into()));
+        visit(tree.expression(), tree.source(), &|range| tree.span_in_file(range.into()));
     });
 }

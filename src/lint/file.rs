@@ -1,7 +1,7 @@
 //! Checking a single file: its syntax, its schema, and the passes that need no other file.
 
 use super::{Directives, custom, is_syntax_error};
-use crate::analysis::{Analyzer, DocumentPass, FileReport, Passes, SingleFile, TextPass};
+use crate::analysis::{Analyzer, DocumentPass, EnabledPasses, FileReport, SingleFile, TextPass};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
@@ -26,7 +26,7 @@ pub(crate) fn check_file(
     file: &ParsedFile,
     subject: Option<&Subject<'_>>,
     analyzer: Option<&dyn Analyzer>,
-    passes: &Passes,
+    passes: &EnabledPasses,
 ) -> (FileReport, Directives) {
     let mut report = FileReport::without_checks(file);
     report.diagnostics.clone_from(&file.diagnostics);
@@ -77,7 +77,7 @@ fn collect_directives(file: &ParsedFile, custom_names: &[&'static str]) -> Direc
     }
 }
 
-fn run_text_passes(file: &ParsedFile, passes: &Passes, diagnostics: &mut Vec<Diagnostic>) {
+fn run_text_passes(file: &ParsedFile, passes: &EnabledPasses, diagnostics: &mut Vec<Diagnostic>) {
     // The search of the text only saves a walk over the tokens.
     let heredocs = match &file.native {
         Some(reader) if contains_rare(&file.text, "<<") => reader.heredoc_texts(),
@@ -114,7 +114,7 @@ struct DocumentChecker<'a> {
     /// The file, if a schema may apply to it.
     subject: Option<&'a Subject<'a>>,
     analyzer: Option<&'a dyn Analyzer>,
-    passes: &'a Passes,
+    passes: &'a EnabledPasses,
 }
 
 impl DocumentChecker<'_> {
@@ -178,7 +178,7 @@ fn check_schema<'a>(
         return None;
     }
 
-    if custom::grammar_of(subject.path).is_some() {
+    if custom::lint_file_grammar(subject.path).is_some() {
         report.diagnostics.extend(custom::check_lint_file(document));
     }
     Some(subject.path)

@@ -35,7 +35,7 @@ pub(crate) fn add_from_unit<D: Borrow<Diagnostic> + Clone>(
 }
 
 /// The criteria for reporting the diagnostics of a file.
-pub(crate) struct Filter<'a> {
+pub(crate) struct ReportFilter<'a> {
     pub(crate) directives: &'a Directives,
     /// Checks whether the lint with a name is reported.
     pub(crate) is_wanted: &'a dyn Fn(&str) -> bool,
@@ -48,7 +48,7 @@ pub(crate) struct Filter<'a> {
     pub(crate) refuted: Assumptions,
 }
 
-impl Filter<'_> {
+impl ReportFilter<'_> {
     /// Returns the diagnostics that are reported, including those of `unused-allow`.
     pub(crate) fn apply(&self, mut diagnostics: Vec<FullDiagnostic>) -> Vec<FullDiagnostic> {
         // An answer can take a search of all diagnostics, and each unused suppression asks again.

@@ -33,14 +33,14 @@ pub fn apply_fixes<'d>(
         if let Some(fix) = &diagnostic.fix
             && fix.safety <= allowed
         {
-            let candidate = Candidate::new((), diagnostic.lint, fix.safety);
+            let candidate = FixCandidate::new((), diagnostic.lint, fix.safety);
             candidates.push(candidate.with_part(ONLY_FILE, text, &fix.edits));
         }
     }
 
     let mut edits = Vec::new();
     let mut lints = BTreeMap::new();
-    for fix in choose(candidates) {
+    for fix in choose_compatible(candidates) {
         edits.extend_from_slice(fix.parts[0].edits);
         *lints.entry((fix.lint, fix.safety)).or_default() += 1;
     }
@@ -51,11 +51,13 @@ pub fn apply_fixes<'d>(
 
 /// Returns the candidates that do not conflict with an earlier candidate. Fixes in several files come first, and a
 /// fix comes before the fixes that it encloses.
-pub(crate) fn choose<T>(mut candidates: Vec<Candidate<'_, T>>) -> Vec<Candidate<'_, T>> {
+pub(crate) fn choose_compatible<T>(
+    mut candidates: Vec<FixCandidate<'_, T>>,
+) -> Vec<FixCandidate<'_, T>> {
     candidates.retain(|candidate| !candidate.parts.is_empty());
     sort::by_key(&mut candidates, |candidate| {
         let is_in_one_file = candidate.parts.len() == 1;
-        let Part { file, extent, .. } = candidate.parts[0];
+        let FixPart { file, extent, .. } = candidate.parts[0];
         (is_in_one_file, file, extent.start, Reverse(extent.end), candidate.lint)
     });
 
@@ -71,16 +73,16 @@ pub(crate) fn choose<T>(mut candidates: Vec<Candidate<'_, T>>) -> Vec<Candidate<
 }
 
 /// A fix that is applied unless it conflicts with an earlier fix.
-pub(crate) struct Candidate<'d, T> {
+pub(crate) struct FixCandidate<'d, T> {
     /// The caller's own data about the fix, such as its diagnostic.
     pub(crate) source: T,
     pub(crate) lint: &'static str,
     pub(crate) safety: Safety,
     /// One part for each file that the fix changes.
-    pub(crate) parts: Vec<Part<'d>>,
+    pub(crate) parts: Vec<FixPart<'d>>,
 }
 
-impl<'d, T> Candidate<'d, T> {
+impl<'d, T> FixCandidate<'d, T> {
     /// Creates a candidate without edits.
     pub(crate) const fn new(source: T, lint: &'static str, safety: Safety) -> Self {
         Self { source, lint, safety, parts: Vec::new() }
@@ -89,7 +91,7 @@ impl<'d, T> Candidate<'d, T> {
     /// Adds the edits in the file with this index and text.
     pub(crate) fn with_part(mut self, file: usize, text: &str, edits: &'d [Edit]) -> Self {
         if !edits.is_empty() {
-            self.parts.push(Part { file, edits, lint: self.lint, extent: extent(edits, text) });
+            self.parts.push(FixPart { file, edits, lint: self.lint, extent: extent(edits, text) });
         }
         self
     }
@@ -97,7 +99,7 @@ impl<'d, T> Candidate<'d, T> {
 
 /// The edits of a fix in one file.
 #[derive(Clone, Copy)]
-pub(crate) struct Part<'d> {
+pub(crate) struct FixPart<'d> {
     /// The index of the file.
     pub(crate) file: usize,
     pub(crate) edits: &'d [Edit],
@@ -106,7 +108,7 @@ pub(crate) struct Part<'d> {
     extent: Span,
 }
 
-impl Part<'_> {
+impl FixPart<'_> {
     /// Checks whether two parts in the same file cannot be applied together.
     fn conflicts_with(&self, other: &Self) -> bool {
         if !touch(self.extent, other.extent) {
@@ -127,7 +129,7 @@ impl Part<'_> {
 
 /// The parts of the fixes that were chosen so far.
 #[derive(Default)]
-struct ChosenParts<'d>(BTreeMap<PartKey, Part<'d>>);
+struct ChosenParts<'d>(BTreeMap<PartKey, FixPart<'d>>);
 
 /// The order of [`ChosenParts`], in which a search can skip all parts that end too early.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -139,14 +141,14 @@ struct PartKey {
 }
 
 impl<'d> ChosenParts<'d> {
-    fn add(&mut self, parts: &[Part<'d>]) {
+    fn add(&mut self, parts: &[FixPart<'d>]) {
         for part in parts {
             let key = PartKey { file: part.file, end: part.extent.end, serial: self.0.len() };
             self.0.insert(key, *part);
         }
     }
 
-    fn conflict_with(&self, part: &Part<'d>) -> bool {
+    fn conflict_with(&self, part: &FixPart<'d>) -> bool {
         let start_of_part = PartKey { file: part.file, end: part.extent.start, serial: 0 };
         let next_file = PartKey { file: part.file + 1, end: 0, serial: 0 };
 

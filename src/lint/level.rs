@@ -1,6 +1,6 @@
 //! The level of each lint in a run. Settings are applied in order, so a later setting takes precedence.
 
-use super::{Declaration, Group};
+use super::{Group, LintDeclaration};
 use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::lint_files::custom::CustomLint;
 use crate::lints;
@@ -28,7 +28,7 @@ pub(super) fn refers_to(setting: &str, name: &str) -> bool {
         return true;
     }
 
-    match Declaration::named(name) {
+    match LintDeclaration::named(name) {
         Some(lint) => lints::renamed::refers_to(setting, lint) || setting == lint.group.name(),
         // A name that is not built in belongs to a custom lint.
         None => setting == CustomLint::GROUP && !known_names().any(|built_in| built_in == name),
@@ -97,13 +97,13 @@ impl Levels {
     ///
     /// Lints with a fixed level are skipped, but it is an error to lower such a lint by its own name.
     pub fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
-        if let Some(lint) = Declaration::named(name)
+        if let Some(lint) = LintDeclaration::named(name)
             && lint.fixed_level
         {
             return if level == Level::Deny { Ok(()) } else { Err(LevelError::Fixed(lint.name)) };
         }
 
-        let is_known = Declaration::named(name).is_some()
+        let is_known = LintDeclaration::named(name).is_some()
             || self.custom_level(name).is_some()
             || Group::from_name(name).is_some()
             || SPECIAL_GROUPS.contains(&name)
@@ -152,7 +152,7 @@ impl Levels {
     /// Returns the level of the lint `name`. An unknown lint has the level deny, so that no
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
-        match Declaration::position(name) {
+        match LintDeclaration::position(name) {
             Some(position) => self.built_in[position],
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }

@@ -22,11 +22,12 @@ mod suppression;
 pub(crate) use cancelled::{CancelledEntry, cancelled_entries};
 pub use declaration::FixKind;
 pub(crate) use declaration::{
-    Declaration, LintTopic, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,
+    LintDeclaration, LintTopic, ReportedFor, declare_lint, is_error, is_of_error_lint,
+    is_syntax_error,
 };
 pub use expressions::{Visitor, visit_expressions};
 pub(crate) use file::check_file;
-pub(crate) use filter::{Filter, add_from_unit};
+pub(crate) use filter::{ReportFilter, add_from_unit};
 pub use group::Group;
 pub use level::{LevelError, Levels, known_names};
 pub use options::check_options;

@@ -5,7 +5,7 @@
 //! near-limit = { percent = 90 }
 //! ```
 
-use super::{Declaration, known_names};
+use super::{LintDeclaration, known_names};
 use crate::analysis::Options;
 use crate::config::{Config, ConfigError, LintSetting, OptionDefault, OptionEntry, OptionValue};
 use crate::lints::{self, renamed};
@@ -36,8 +36,8 @@ impl Options {
 /// Reports options in `config` that do not exist or have an invalid value.
 pub fn check_options(config: &Config) -> Vec<ConfigError> {
     let mut errors = Vec::new();
-    for name in known_names().chain(renamed::former()) {
-        let options = Declaration::named(name).into_iter().flat_map(|lint| lint.options);
+    for name in known_names().chain(renamed::accepted_aliases()) {
+        let options = LintDeclaration::named(name).into_iter().flat_map(|lint| lint.options);
         let declared: Vec<_> = options.map(|option| (option.name, option.kind())).collect();
         errors.extend(config.check_options(name, &declared));
     }
@@ -47,7 +47,7 @@ pub fn check_options(config: &Config) -> Vec<ConfigError> {
 }
 
 /// Reports the options of `lint` whose value has the right type, but is not valid.
-fn check_values(config: &Config, lint: &Declaration) -> Vec<ConfigError> {
+fn check_values(config: &Config, lint: &LintDeclaration) -> Vec<ConfigError> {
     let mut errors = Vec::new();
     let settings = config.all_lints().filter(|setting| is_for_lint(setting, lint));
     for option in settings.flat_map(|setting| &setting.options) {
@@ -86,12 +86,12 @@ fn invalid_value_message(entry: &OptionEntry, value: &OptionValue) -> Option<Str
 }
 
 /// Checks whether a setting has the current or a former name of `lint`.
-fn is_for_lint(setting: &LintSetting, lint: &Declaration) -> bool {
-    renamed::current(&setting.name.value) == lint.name
+fn is_for_lint(setting: &LintSetting, lint: &LintDeclaration) -> bool {
+    renamed::current_lint_name(&setting.name.value) == lint.name
 }
 
 /// Returns the declaration of the option `name` of `lint`.
-fn find_entry<'a>(lint: &'a Declaration, name: &str) -> Option<&'a OptionEntry> {
+fn find_entry<'a>(lint: &'a LintDeclaration, name: &str) -> Option<&'a OptionEntry> {
     lint.options.iter().find(|entry| entry.name == name)
 }
 

@@ -1,6 +1,6 @@
 //! The lint options of the command line, which apply after the configuration.
 
-use super::{Declaration, Level, LevelError, Levels, LintSet, Selection};
+use super::{Level, LevelError, Levels, LintDeclaration, LintSet, Selection};
 use crate::config::Config;
 use crate::lint_files::custom::CustomLint;
 use crate::lints::unused_allow;
@@ -34,7 +34,7 @@ impl LintOverrides {
     ) -> Result<Self, LevelError> {
         let selection = Selection::ignoring_unknown(&select, &ignore)?;
 
-        let built_in = levels.iter().filter(|(name, _)| Declaration::named(name).is_some());
+        let built_in = levels.iter().filter(|(name, _)| LintDeclaration::named(name).is_some());
         Levels::resolve(built_in.map(|(name, level)| (name.as_str(), *level)))?;
 
         Ok(Self { levels, selection, select, ignore })

@@ -1,7 +1,7 @@
 //! The lints that `--select` and `--ignore` choose.
 
 use super::level::ALL_LINTS;
-use super::{Declaration, Group, Level, LevelError, Levels, LintSet};
+use super::{Group, Level, LevelError, Levels, LintDeclaration, LintSet};
 use crate::lint_files::custom::CustomLint;
 use crate::lints;
 
@@ -47,7 +47,7 @@ impl Selection {
         }
 
         for name in ignore {
-            if let Some(lint) = Declaration::named(name)
+            if let Some(lint) = LintDeclaration::named(name)
                 && lint.fixed_level
             {
                 return Err(LevelError::Fixed(lint.name));
@@ -75,7 +75,7 @@ impl Selection {
     pub(crate) fn is_known(name: &str) -> bool {
         refers_to_custom_lints(name)
             || Group::from_name(name).is_some()
-            || Declaration::named(name).is_some()
+            || LintDeclaration::named(name).is_some()
     }
 
     /// Returns every name that can be selected or ignored.

@@ -1,7 +1,7 @@
 //! Bit sets of built-in lints, and the passes that have to run for them.
 
-use super::Declaration;
-use crate::analysis::{EnabledPass, Options, Passes};
+use super::LintDeclaration;
+use crate::analysis::{EnabledPass, EnabledPasses, Options};
 use crate::languages::Family;
 use crate::lints::{self, CATALOGUE};
 use std::any::Any;
@@ -27,7 +27,7 @@ impl LintSet {
     pub const NONE: Self = Self([0; WORDS]);
 
     /// Returns the set of lints for which `is_wanted` returns `true`.
-    pub(crate) fn matching(is_wanted: impl Fn(&Declaration) -> bool) -> Self {
+    pub(crate) fn matching(is_wanted: impl Fn(&LintDeclaration) -> bool) -> Self {
         let mut set = Self::NONE;
         for (position, lint) in CATALOGUE.iter().enumerate() {
             if is_wanted(lint) {
@@ -58,7 +58,7 @@ impl LintSet {
     }
 
     /// Returns the lints of the set, in the order of the catalogue.
-    pub(crate) fn iter(self) -> impl Iterator<Item = &'static Declaration> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = &'static LintDeclaration> {
         (0..CATALOGUE.len())
             .filter(move |position| self.has_position(*position))
             .map(|position| CATALOGUE[position])
@@ -66,7 +66,7 @@ impl LintSet {
 
     /// Checks whether the lint with this name is in the set.
     pub(crate) fn has(self, name: &str) -> bool {
-        Declaration::position(name).is_some_and(|position| self.has_position(position))
+        LintDeclaration::position(name).is_some_and(|position| self.has_position(position))
     }
 
     const fn has_position(self, position: usize) -> bool {
@@ -74,8 +74,8 @@ impl LintSet {
     }
 
     /// Returns the passes that have to run for these lints.
-    pub(crate) fn passes(self, options: Options) -> Passes {
-        let mut passes = Passes {
+    pub(crate) fn passes(self, options: Options) -> EnabledPasses {
+        let mut passes = EnabledPasses {
             enabled: Vec::new(),
             options,
             has_mixed_options: false,
@@ -83,7 +83,9 @@ impl LintSet {
             migrations: Vec::new(),
             custom_names: Vec::new(),
             built_in: Vec::new(),
-            is_for_all_languages: |name| Declaration::named(name).is_some_and(is_for_all_languages),
+            is_for_all_languages: |name| {
+                LintDeclaration::named(name).is_some_and(is_for_all_languages)
+            },
         };
 
         for lint in self.iter() {
@@ -105,7 +107,7 @@ impl LintSet {
 }
 
 /// Checks whether the built-in checks of an analyzer can report a lint, so that they have to run for it.
-fn needs_built_in_checks(lint: &Declaration) -> bool {
+fn needs_built_in_checks(lint: &LintDeclaration) -> bool {
     // Of the lints for all languages, only these two get diagnostics from more than the syntax.
     const ABOUT_DUPLICATES: [&str; 2] =
         [lints::duplicate_attribute::NAME, lints::duplicate_object_key::NAME];
@@ -114,7 +116,7 @@ fn needs_built_in_checks(lint: &Declaration) -> bool {
         && (ABOUT_DUPLICATES.contains(&lint.name) || !is_for_all_languages(lint))
 }
 
-fn is_for_all_languages(lint: &Declaration) -> bool {
+fn is_for_all_languages(lint: &LintDeclaration) -> bool {
     lint.languages == [Family::All]
 }
 

@@ -4,7 +4,7 @@
 use super::custom::CustomLints;
 use super::level::{WARNINGS, refers_to};
 use super::{Level, Levels, LintSet, check_options, known_names};
-use crate::analysis::{CountsErrors, Options, Passes};
+use crate::analysis::{CountsErrors, EnabledPasses, Options};
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
 use crate::lint_files::custom::CustomLint;
@@ -16,7 +16,7 @@ use std::sync::Arc;
 pub use super::overrides::LintOverrides;
 
 /// The lint settings of a file.
-pub(crate) struct Settings {
+pub(crate) struct FileLintSettings {
     pub(crate) levels: Levels,
     /// The entries of the configuration that set `fix`. A later entry takes precedence.
     fix_entries: Vec<FixEntry>,
@@ -27,7 +27,7 @@ pub(crate) struct Settings {
     /// The `reported` and the `unselected` lints. While fixes are applied, it also has
     /// [all lints that find errors](CountsErrors).
     pub(crate) running: LintSet,
-    pub(crate) passes: Arc<Passes>,
+    pub(crate) passes: Arc<EnabledPasses>,
 }
 
 /// An entry such as `style = { fix = false }`.
@@ -37,7 +37,7 @@ struct FixEntry {
     allows_fix: bool,
 }
 
-impl Settings {
+impl FileLintSettings {
     /// Returns the settings of the file at `path`, whose configuration is `config`. Without
     /// overrides, all files of a configuration share them.
     pub(crate) fn of(path: &Path, config: &Config, files: Files<'_>) -> Arc<Self> {
@@ -70,7 +70,7 @@ impl Settings {
     }
 }
 
-impl Derived for Settings {
+impl Derived for FileLintSettings {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         // The empty path is the key for all files without a configuration; see `Settings::of`.
         let config = if path.as_os_str().is_empty() { Arc::default() } else { files.config(path) };
@@ -80,21 +80,21 @@ impl Derived for Settings {
         let counts_errors = CountsErrors::is_set(files);
         let path = in_current_directory(path);
 
-        let levels = command_line.levels_for(&config, &custom.all, &path);
+        let levels = command_line.levels_for(&config, &custom.lints, &path);
         let reported = command_line.reported_lints(&levels);
-        let unselected = command_line.unselected_lints(reported, &levels, &custom.all);
+        let unselected = command_line.unselected_lints(reported, &levels, &custom.lints);
         let running = reported.or(LintSet::matching(|lint| {
             (counts_errors && lint.finds_errors()) || unselected.contains(&lint.name)
         }));
 
         let mut passes = running.passes(Options::of(&config, &path));
         passes.migrations.clone_from(&custom.migrations);
-        passes.custom_names = suppressible_names(&custom.all);
+        passes.custom_names = suppressible_names(&custom.lints);
 
         // With `[[overrides]]`, a custom lint runs even if it is off for this file, because it may be on for
         // a different file of the same unit.
         let has_overrides = !config.settings.overrides.is_empty();
-        for lint in &custom.all {
+        for lint in &custom.lints {
             let is_selected = command_line.selects_custom(lint.name)
                 && (levels.is_enabled(lint.name) || has_overrides);
             if is_selected || unselected.contains(&lint.name) {
@@ -133,9 +133,9 @@ pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
         return custom.errors;
     }
 
-    let custom_names = || custom.all.iter().map(|lint| lint.name).chain([CustomLint::GROUP]);
+    let custom_names = || custom.lints.iter().map(|lint| lint.name).chain([CustomLint::GROUP]);
     let valid_names: Vec<&str> =
-        known_names().chain(lints::renamed::former()).chain(custom_names()).collect();
+        known_names().chain(lints::renamed::accepted_aliases()).chain(custom_names()).collect();
     let with_fixed_level: Vec<&str> =
         lints::CATALOGUE.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
 

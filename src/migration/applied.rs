@@ -2,15 +2,15 @@
 
 use super::matching::migrations_at_or_below;
 use super::setting::BlockSetting;
-use crate::lint_files::custom::{BlockSchema, Header, nested};
-use crate::lint_files::migrations::{Destination, Migration};
+use crate::lint_files::custom::{BlockHeader, BlockSchema, blocks_of_types};
+use crate::lint_files::migrations::{ItemDestination, Migration};
 use crate::syntax::document::Node;
-use crate::terraform::model::Sources;
+use crate::terraform::model::ModuleSources;
 use crate::version::Version;
 
 /// Returns the first release that accepts every result of the `migrations` that a module contains.
 pub(crate) fn release_needed_by(
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     migrations: &[&Migration],
 ) -> Option<Version> {
     let mut applied = Vec::new();
@@ -31,7 +31,7 @@ fn has_new_type(block: Node<'_>, migration: &Migration) -> bool {
         return block.is("resource") && label.text == companion.resource_type;
     }
 
-    let Destination::Paths(new_types) = &migration.change.to else { return false };
+    let ItemDestination::Paths(new_types) = &migration.change.to else { return false };
     let renames_type = migration.from.is_empty();
     if !renames_type {
         return false;
@@ -41,18 +41,18 @@ fn has_new_type(block: Node<'_>, migration: &Migration) -> bool {
         // In `to = "*_v1"`, the star stands for the old type.
         let Some(suffix) = new_type.strip_prefix('*') else { return label.text == *new_type };
         let Some(old_type) = label.text.strip_suffix(suffix) else { return false };
-        migration.is_for(&[Header::new(&block.name(), &[old_type, ""])])
+        migration.is_for(&[BlockHeader::new(&block.name(), &[old_type, ""])])
     })
 }
 
 /// Adds the migrations whose new settings are in `block`, at any depth. `headers` belong to the blocks around it.
 fn add_applied<'a, 'm>(
     block: Node<'a>,
-    headers: &mut Vec<Header<'a>>,
+    headers: &mut Vec<BlockHeader<'a>>,
     migrations: &[&'m Migration],
     applied: &mut Vec<&'m Migration>,
 ) {
-    headers.push(Header::of(block));
+    headers.push(BlockHeader::of(block));
     let candidates = migrations_at_or_below(headers, migrations);
 
     for migration in &candidates {
@@ -62,7 +62,7 @@ fn add_applied<'a, 'm>(
     }
 
     if !candidates.is_empty() {
-        for child in nested(block.items().iter(), BlockSchema::default(), &|_| true) {
+        for child in blocks_of_types(block.items().iter(), BlockSchema::default(), &|_| true) {
             add_applied(child.node, headers, &candidates, applied);
         }
     }

@@ -6,12 +6,12 @@ use super::rewriter::{ItemRewriter, ItemRule};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::eval::Number;
-use crate::lint_files::migrations::{Need, NewValue, OtherAttribute};
+use crate::lint_files::migrations::{MigrationValue, ReferenceChange, ValueRequirement};
 use crate::schema::bundle::literal;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::terraform::origins::Origin;
+use crate::terraform::origins::ValueOrigin;
 use crate::types::{NoScope, Type, convert, infer, infer_constant};
 use hcl_edit::expr::{Expression, UnaryOperator};
 
@@ -54,7 +54,7 @@ impl ItemRewriter<'_> {
     fn redirect_references(
         &self,
         attribute: Node<'_>,
-        reference: &OtherAttribute,
+        reference: &ReferenceChange,
     ) -> MigrationResult<Vec<Edit>> {
         let Some(spans) = self.old_attribute_names(attribute, reference) else {
             let problem = ItemProblem::NotReference { attribute: reference.from.clone() };
@@ -68,7 +68,7 @@ impl ItemRewriter<'_> {
     fn old_attribute_names(
         &self,
         attribute: Node<'_>,
-        reference: &OtherAttribute,
+        reference: &ReferenceChange,
     ) -> Option<Vec<Span>> {
         let context = self.module?;
         let path = &context.module.files[attribute.file].path;
@@ -76,8 +76,10 @@ impl ItemRewriter<'_> {
         let mut spans = Vec::new();
         for origin in context.origins(attribute) {
             let name = match &origin {
-                Origin::Null => continue,
-                Origin::Attribute(selected) if selected.is_of(&reference.types) => {
+                ValueOrigin::Null => continue,
+                ValueOrigin::Attribute(selected)
+                    if selected.has_resource_type(&reference.types) =>
+                {
                     selected.selected_as(&reference.from)?
                 }
                 _ => return None,
@@ -102,7 +104,7 @@ impl ItemRewriter<'_> {
     fn convert_value(
         &self,
         attribute: Node<'_>,
-        conversion: &NewValue,
+        conversion: &MigrationValue,
         rule: ItemRule<'_>,
     ) -> MigrationResult<String> {
         let old_values = self.possible_values(attribute);
@@ -139,7 +141,7 @@ impl ItemRewriter<'_> {
     }
 
     /// Returns the new value if it can be written without the expression of the conversion.
-    fn simplify(&self, tree: &ValueTree<'_>, conversion: &NewValue) -> Option<String> {
+    fn simplify(&self, tree: &ValueTree<'_>, conversion: &MigrationValue) -> Option<String> {
         match unwrapped(tree.expression()) {
             // `!var.enabled` becomes `var.enabled`.
             Expression::UnaryOp(operation)
@@ -163,7 +165,7 @@ impl ItemRewriter<'_> {
 
     /// Returns all values that an attribute can have. They can be unknown.
     pub(super) fn possible_values(&self, attribute: Node<'_>) -> Vec<Type> {
-        let Some(module) = self.module else { return vec![infer_constant(attribute).of] };
+        let Some(module) = self.module else { return vec![infer_constant(attribute).value] };
 
         let value = module.value_of(attribute);
         if value.is_constant() {
@@ -176,13 +178,17 @@ impl ItemRewriter<'_> {
     }
 
     /// Refuses unless all possible values of an attribute meet the `need` of a migration.
-    pub(super) fn check_need(&self, attribute: Node<'_>, need: Need) -> MigrationResult<()> {
+    pub(super) fn check_need(
+        &self,
+        attribute: Node<'_>,
+        need: ValueRequirement,
+    ) -> MigrationResult<()> {
         let values = self.possible_values(attribute);
         let is_met = match need {
-            Need::NotNull => values.iter().all(Type::is_never_null),
-            Need::NotEmpty => values.iter().all(counts_as_set),
+            ValueRequirement::NotNull => values.iter().all(Type::is_never_null),
+            ValueRequirement::NotEmpty => values.iter().all(counts_as_set),
             // Callers in other repositories often pass `""` for no document.
-            Need::Document => {
+            ValueRequirement::Document => {
                 self.module.is_some_and(|module| module.value_of(attribute).is_never_empty())
                     && values.iter().all(counts_as_set)
             }
@@ -192,8 +198,8 @@ impl ItemRewriter<'_> {
         }
 
         let problem = match need {
-            Need::NotNull => ItemProblem::MayBeNull,
-            Need::NotEmpty | Need::Document => ItemProblem::MayBeEmpty,
+            ValueRequirement::NotNull => ItemProblem::MayBeNull,
+            ValueRequirement::NotEmpty | ValueRequirement::Document => ItemProblem::MayBeEmpty,
         };
         Err(MigrationError::for_item(attribute, problem))
     }
@@ -203,9 +209,9 @@ impl ItemRewriter<'_> {
 fn convert_constant(
     old: &Expression,
     tree: &ValueTree<'_>,
-    conversion: &NewValue,
+    conversion: &MigrationValue,
 ) -> Option<String> {
-    let old_value = infer(&mut NoScope, old, tree.source(), &|span| span).of;
+    let old_value = infer(&mut NoScope, old, tree.source(), &|span| span).value;
     if old_value.is_null() {
         return Some("null".to_owned());
     }
@@ -220,7 +226,7 @@ fn convert_constant(
 /// Checks whether the value of an attribute is one of `texts`, if it is converted to a string. `0`, `0.0` and
 /// `"0"` all are `"0"`. A reference does not count, since the fix would remove it.
 fn is_one_of(attribute: Node<'_>, texts: &[String]) -> bool {
-    let Ok(value) = convert(&infer_constant(attribute).of, &Type::STRING) else { return false };
+    let Ok(value) = convert(&infer_constant(attribute).value, &Type::STRING) else { return false };
     texts.iter().any(|text| value.as_str() == Some(text))
 }
 

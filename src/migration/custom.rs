@@ -4,7 +4,7 @@ use super::MAX_FIX_COPIES;
 use super::error::{MigrationError, MigrationResult};
 use super::in_place::fix_title;
 use super::item::name_span;
-use super::matching::{Match, MatchFinder};
+use super::matching::{MatchFinder, MigrationMatch};
 use super::rewriter::{ItemRewriter, ItemRule};
 use crate::analysis::{FileReport, RefusedFix};
 use crate::diagnostic::edit::{Fix, are_disjoint};
@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 /// Returns the diagnostics of one lint for the custom migrations in a Terraform module. Their fixes are added
 /// later, together with the fixes of built-in migrations.
-pub(crate) fn own_diagnostics(context: &ModuleContext<'_>, lint: &str) -> Vec<UnitDiagnostic> {
+pub(crate) fn custom_deprecations(context: &ModuleContext<'_>, lint: &str) -> Vec<UnitDiagnostic> {
     let mut diagnostics = Vec::new();
     for matched in custom_matches(context) {
         let file = matched.block.file;
@@ -35,7 +35,7 @@ pub(crate) fn own_diagnostics(context: &ModuleContext<'_>, lint: &str) -> Vec<Un
 }
 
 /// Returns the settings of a Terraform module that custom migrations replace.
-pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<Match<'a>> {
+pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<MigrationMatch<'a>> {
     let migrations = for_language(context.migrations, FileType::TERRAFORM.language.name);
     if migrations.is_empty() {
         return Vec::new();
@@ -99,7 +99,7 @@ fn for_language<'a>(migrations: &'a [Arc<Migration>], language: &str) -> Vec<&'a
 }
 
 /// Keeps only the first migration of each setting that several migrations match.
-fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {
+fn first_for_each_setting(mut matches: Vec<MigrationMatch<'_>>) -> Vec<MigrationMatch<'_>> {
     let mut seen = HashSet::default();
     matches.retain(|matched| match matched.setting.items.first() {
         Some(item) => seen.insert((item.file, item.extent())),
@@ -108,7 +108,7 @@ fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {
     matches
 }
 
-impl Match<'_> {
+impl MigrationMatch<'_> {
     /// Returns a diagnostic for each item of the setting.
     fn deprecations(&self) -> impl Iterator<Item = FullDiagnostic> {
         let name = &self.setting.name;
@@ -124,7 +124,7 @@ impl Match<'_> {
             } else {
                 deprecated_attribute::attribute(name_span(item), name, &advice)
             };
-            self.about(diagnostic.label(&label))
+            self.attach_subject(diagnostic.label(&label))
         })
     }
 

@@ -1,6 +1,6 @@
 //! The failure of a step of a migration, with the place in the code that causes it.
 
-use super::item::{name_of, name_span};
+use super::item::{name_span, setting_name};
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal, Refusal};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::id::FileId;
@@ -32,7 +32,7 @@ impl MigrationError {
 
     /// Returns an obstacle that is due to an attribute or a block.
     pub(super) fn for_item(item: Node<'_>, problem: ItemProblem) -> Self {
-        let refusal = MigrationRefusal::Item { name: name_of(item).into_owned(), problem };
+        let refusal = MigrationRefusal::Item { name: setting_name(item).into_owned(), problem };
         Self::at(item.file, name_span(item), refusal)
     }
 

@@ -9,7 +9,7 @@ use super::rewriter::{ItemRewriter, ItemRule};
 use super::setting::{BlockSetting, check_not_set};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::lint_files::migrations::{Change, Destination};
+use crate::lint_files::migrations::{ItemChange, ItemDestination};
 use crate::source::text::indent_at;
 use crate::syntax::document::Node;
 use crate::text::listed;
@@ -186,7 +186,7 @@ fn check_room_for(block: Node<'_>, fragment: &BodyFragment) -> MigrationResult<(
 }
 
 /// Returns the title of the fix for the setting `name`. The title shows no value, since that could be a secret.
-pub(super) fn fix_title(name: &str, change: &Change) -> String {
+pub(super) fn fix_title(name: &str, change: &ItemChange) -> String {
     if let Some(new_name) = change.sibling(name) {
         if new_name == name {
             return "convert the value".to_owned();
@@ -197,9 +197,9 @@ pub(super) fn fix_title(name: &str, change: &Change) -> String {
     }
 
     match &change.to {
-        Destination::Paths(paths) => format!("replace it with {}", listed(paths, "and")),
-        Destination::Parent => "move its contents out of the block".to_owned(),
-        Destination::SameName | Destination::Nowhere => {
+        ItemDestination::Paths(paths) => format!("replace it with {}", listed(paths, "and")),
+        ItemDestination::Parent => "move its contents out of the block".to_owned(),
+        ItemDestination::SameName | ItemDestination::Nowhere => {
             if change.adds.is_empty() {
                 "remove it".to_owned()
             } else {

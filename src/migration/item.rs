@@ -3,13 +3,13 @@
 use crate::span::Span;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Document, Node};
-use crate::syntax::selections::{Selection, selections};
+use crate::syntax::selections::{SelectionChain, selections};
 use crate::syntax::token::{Token, TokenKind};
 use std::borrow::Cow;
 use std::ops::Range;
 
 /// Returns the name of an item, or the type that a `dynamic` block generates.
-pub(crate) fn name_of(item: Node<'_>) -> Cow<'_, str> {
+pub(crate) fn setting_name(item: Node<'_>) -> Cow<'_, str> {
     match item.dynamic_blocks().next() {
         Some(dynamic) => dynamic.label.text,
         None => item.name(),
@@ -117,7 +117,7 @@ pub(super) fn start_of_indent(text: &str, offset: u32) -> Option<usize> {
 }
 
 /// Returns the selections in all values of a block, unless a value cannot be parsed.
-pub(super) fn selections_in(block: Node<'_>) -> Option<Vec<Selection>> {
+pub(super) fn selections_in(block: Node<'_>) -> Option<Vec<SelectionChain>> {
     let mut in_block = Vec::new();
     for item in block.items().iter() {
         if item.is_block() {

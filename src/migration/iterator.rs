@@ -13,11 +13,14 @@ use super::error::{MigrationError, MigrationResult};
 use super::item::selections_in;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::syntax::document::{Dynamic, Node};
-use crate::syntax::selections::{Selection, loop_variables};
+use crate::syntax::document::{DynamicNode, Node};
+use crate::syntax::selections::{SelectionChain, loop_variables};
 
 /// Returns the edits that rename the iterator of a block whose label changes to `new_name`.
-pub(super) fn rename_iterator(dynamic: &Dynamic<'_>, new_name: &str) -> MigrationResult<Vec<Edit>> {
+pub(super) fn rename_iterator(
+    dynamic: &DynamicNode<'_>,
+    new_name: &str,
+) -> MigrationResult<Vec<Edit>> {
     // With `iterator = name`, the name does not depend on the label.
     if dynamic.block.attribute("iterator").is_some() || dynamic.iterator == new_name {
         return Ok(Vec::new());
@@ -41,11 +44,11 @@ pub(super) struct IteratorVariables {
 }
 
 impl IteratorVariables {
-    pub(super) fn new(dynamic: &Dynamic<'_>) -> MigrationResult<Self> {
+    pub(super) fn new(dynamic: &DynamicNode<'_>) -> MigrationResult<Self> {
         Self::choose(dynamic).ok_or_else(|| not_renamable(dynamic))
     }
 
-    fn choose(dynamic: &Dynamic<'_>) -> Option<Self> {
+    fn choose(dynamic: &DynamicNode<'_>) -> Option<Self> {
         let uses = iterator_uses(dynamic)?;
         let has_key = uses.iter().any(|selection| selection.has_step(0, "key"));
 
@@ -72,7 +75,7 @@ impl IteratorVariables {
 }
 
 /// Returns an available name for a loop variable: a `short_name` such as `key`, or else `rule_key`.
-fn variable_name(dynamic: &Dynamic<'_>, short_name: &str) -> Option<String> {
+fn variable_name(dynamic: &DynamicNode<'_>, short_name: &str) -> Option<String> {
     let is_available = |name: &str| dynamic.iterator == name || is_free_name(dynamic, name);
 
     // In nested loops, only the names of the iterators are known to differ.
@@ -86,13 +89,13 @@ fn variable_name(dynamic: &Dynamic<'_>, short_name: &str) -> Option<String> {
     is_available(&long_name).then_some(long_name)
 }
 
-fn not_renamable(dynamic: &Dynamic<'_>) -> MigrationError {
+fn not_renamable(dynamic: &DynamicNode<'_>) -> MigrationError {
     MigrationError::for_item(dynamic.block, ItemProblem::IteratorNotRenamable)
 }
 
 /// Returns the uses of the iterator in the `content` of a `dynamic` block. Returns `None` if `labels` may use
 /// the iterator too, or if a nested loop hides it.
-fn iterator_uses(dynamic: &Dynamic<'_>) -> Option<Vec<Selection>> {
+fn iterator_uses(dynamic: &DynamicNode<'_>) -> Option<Vec<SelectionChain>> {
     let content = dynamic.block.items().find("content")?;
     if dynamic.block.attribute("labels").is_some() || binds_name(content, &dynamic.iterator) {
         return None;
@@ -104,7 +107,7 @@ fn iterator_uses(dynamic: &Dynamic<'_>) -> Option<Vec<Selection>> {
 }
 
 /// Checks whether a name has no meaning yet in the `content` of a `dynamic` block.
-fn is_free_name(dynamic: &Dynamic<'_>, name: &str) -> bool {
+fn is_free_name(dynamic: &DynamicNode<'_>, name: &str) -> bool {
     let Some(content) = dynamic.block.items().find("content") else { return false };
     let Some(selections) = selections_in(content) else { return false };
 

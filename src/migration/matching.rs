@@ -4,14 +4,16 @@ use super::setting::BlockSetting;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{FileId, Id};
-use crate::lint_files::custom::{BlockSchema, Condition, Header, KnownBlock, Recorded, nested};
+use crate::lint_files::custom::{
+    BlockCondition, BlockHeader, BlockSchema, BlockWithSchema, RecordedValues, blocks_of_types,
+};
 use crate::lint_files::migrations::Migration;
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::grammar;
-use crate::terraform::model::Sources;
+use crate::terraform::model::ModuleSources;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::upgrade::upgrades;
 use crate::types::Type;
@@ -20,10 +22,10 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 /// Returns the matches of migrations in the own files of a Terraform module.
-pub(crate) fn matches_in<'a>(
+pub(crate) fn migration_matches<'a>(
     context: &ModuleContext<'a>,
     migrations: &[&'a Migration],
-) -> Vec<Match<'a>> {
+) -> Vec<MigrationMatch<'a>> {
     if migrations.is_empty() {
         return Vec::new();
     }
@@ -33,14 +35,14 @@ pub(crate) fn matches_in<'a>(
 
 /// Like [`matches_in`], in any module. Only literals are known in the conditions.
 pub(crate) fn matches_in_sources<'a>(
-    sources: &'a Sources<'a>,
+    sources: &'a ModuleSources<'a>,
     migrations: &[&'a Migration],
-) -> Vec<Match<'a>> {
+) -> Vec<MigrationMatch<'a>> {
     MatchFinder::new(migrations, None).search_module(sources)
 }
 
 /// A setting in a block that a migration applies to. The setting need not be written.
-pub(crate) struct Match<'a> {
+pub(crate) struct MigrationMatch<'a> {
     pub(crate) migration: &'a Migration,
     pub(crate) setting: BlockSetting<'a>,
     pub(crate) block: Node<'a>,
@@ -49,9 +51,9 @@ pub(crate) struct Match<'a> {
     nested_types: Vec<String>,
 }
 
-impl Match<'_> {
+impl MigrationMatch<'_> {
     /// Makes the setting the subject of a diagnostic.
-    pub(crate) fn about(&self, diagnostic: Diagnostic) -> FullDiagnostic {
+    pub(crate) fn attach_subject(&self, diagnostic: Diagnostic) -> FullDiagnostic {
         let path = [&self.nested_types[..], std::slice::from_ref(&self.setting.name)].concat();
         FullDiagnostic::from(diagnostic)
             .with_subject((self.block.file, self.top_level_header), &path)
@@ -68,9 +70,9 @@ pub(super) struct MatchFinder<'s, 'a> {
     /// Whether a setting only matches if it is written.
     is_written_only: bool,
     /// The headers of the current block and of the blocks around it.
-    headers: Vec<Header<'a>>,
+    headers: Vec<BlockHeader<'a>>,
     top_level_header: Span,
-    matches: Vec<Match<'a>>,
+    matches: Vec<MigrationMatch<'a>>,
 }
 
 impl<'s, 'a> MatchFinder<'s, 'a> {
@@ -94,7 +96,10 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
         Self { is_written_only: true, ..self }
     }
 
-    pub(super) fn search_module(mut self, sources: &'a Sources<'a>) -> Vec<Match<'a>> {
+    pub(super) fn search_module(
+        mut self,
+        sources: &'a ModuleSources<'a>,
+    ) -> Vec<MigrationMatch<'a>> {
         for (id, file) in FileId::enumerate(&sources.module.files) {
             if file.is_own() && !file.is_broken() {
                 let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
@@ -108,7 +113,7 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
         mut self,
         document: Document<'a>,
         schema: BlockSchema<'a>,
-    ) -> Vec<Match<'a>> {
+    ) -> Vec<MigrationMatch<'a>> {
         self.visit_top_level(&mut document.top_level().iter(), schema);
         self.matches
     }
@@ -118,7 +123,9 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
         items: &mut dyn Iterator<Item = Node<'a>>,
         schema: BlockSchema<'a>,
     ) {
-        for KnownBlock { node: block, mut schema, .. } in nested(items, schema, &|_| true) {
+        for BlockWithSchema { node: block, mut schema, .. } in
+            blocks_of_types(items, schema, &|_| true)
+        {
             let candidates = self.candidates(block.name());
             if candidates.is_empty() {
                 continue;
@@ -149,7 +156,7 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
         schema: BlockSchema<'a>,
         candidates: &[&'a Migration],
     ) {
-        self.headers.push(Header::of(block));
+        self.headers.push(BlockHeader::of(block));
         let migrations = migrations_at_or_below(&self.headers, candidates);
 
         for &migration in &migrations {
@@ -161,7 +168,7 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
         }
 
         if !migrations.is_empty() {
-            for child in nested(&mut block.items().iter(), schema, &|_| true) {
+            for child in blocks_of_types(&mut block.items().iter(), schema, &|_| true) {
                 self.visit_block(child.node, child.schema, &migrations);
             }
         }
@@ -178,7 +185,7 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
 
             let nested_types =
                 self.headers[1..].iter().map(|header| header.block_type().to_owned()).collect();
-            self.matches.push(Match {
+            self.matches.push(MigrationMatch {
                 migration,
                 setting,
                 block,
@@ -195,7 +202,7 @@ fn may_apply_in(migration: &Migration, top_level_type: &str) -> bool {
 
 /// Returns the migrations that may apply to the block that `headers` lead to, or to a block in it.
 pub(super) fn migrations_at_or_below<'m>(
-    headers: &[Header<'_>],
+    headers: &[BlockHeader<'_>],
     migrations: &[&'m Migration],
 ) -> Vec<&'m Migration> {
     migrations
@@ -208,16 +215,16 @@ pub(super) fn migrations_at_or_below<'m>(
 /// Checks whether a `where` is missing, or is known to be true for a block. `member` is the definition of the
 /// block by a provider.
 pub(super) fn condition_holds(
-    condition: Option<&Condition>,
+    condition: Option<&BlockCondition>,
     block: Node<'_>,
-    member: Option<&Member>,
+    member: Option<&SchemaMember>,
     module: Option<&ModuleContext<'_>>,
 ) -> bool {
     let Some(condition) = condition else { return true };
 
-    let block = KnownBlock::new(block, BlockSchema { grammar: None, member });
+    let block = BlockWithSchema::new(block, BlockSchema { grammar: None, member });
     let value_of = |attribute: Node<'_>| Some(value_in_condition(attribute, module?));
-    condition.is_true(&block, &mut Recorded(value_of))
+    condition.is_true(&block, &mut RecordedValues(value_of))
 }
 
 /// Returns the value that a `where` sees for an attribute in a Terraform module.

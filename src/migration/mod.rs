@@ -22,9 +22,9 @@ mod to_attribute;
 mod to_blocks;
 
 pub(crate) use applied::release_needed_by;
-pub(crate) use custom::{check_file, own_diagnostics};
-pub(crate) use item::name_of;
-pub(crate) use matching::{Match, matches_in, matches_in_sources};
+pub(crate) use custom::{check_file, custom_deprecations};
+pub(crate) use item::setting_name;
+pub(crate) use matching::{MigrationMatch, matches_in_sources, migration_matches};
 pub(crate) use terraform::{is_fixable_block, new_demands, offer_fixes};
 
 /// Maximum number of diagnostics that get a copy of the same fix.

@@ -3,13 +3,13 @@
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
 use super::fragment::BodyFragment;
 use super::item::{
-    comments_in, extent_with_comments, name_of, span_after_name, span_between_braces,
+    comments_in, extent_with_comments, setting_name, span_after_name, span_between_braces,
 };
 use super::matching::condition_holds;
 use super::setting::BlockSetting;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::ItemProblem;
-use crate::lint_files::migrations::{Body, Change, Destination, Item};
+use crate::lint_files::migrations::{BodyChange, BodyItem, ItemChange, ItemDestination};
 use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -29,14 +29,14 @@ pub(super) struct ItemRewriter<'a> {
 /// The change for one attribute or type of blocks, and what is known about the old item.
 #[derive(Clone, Copy)]
 pub(super) struct ItemRule<'a> {
-    pub(super) change: &'a Change,
+    pub(super) change: &'a ItemChange,
     /// Whether the old attribute had to be set, so that it is not `null`.
     pub(super) is_required: bool,
 }
 
 impl<'a> ItemRule<'a> {
     /// Returns the rule for an item that may be `null`.
-    pub(super) fn optional(change: &'a Change) -> Self {
+    pub(super) fn optional(change: &'a ItemChange) -> Self {
         Self { change, is_required: false }
     }
 }
@@ -120,7 +120,7 @@ impl<'a> ItemRewriter<'a> {
         } else {
             self.rewrite_block(item, rule.change)?
         };
-        if rule.change.to != Destination::Nowhere {
+        if rule.change.to != ItemDestination::Nowhere {
             return Ok(fragments);
         }
 
@@ -139,7 +139,7 @@ impl<'a> ItemRewriter<'a> {
             Span { start: attribute.name_span().end, end: attribute.value_span().start };
         let after_name = attribute.text(separator).to_owned() + &self.new_value(attribute, rule)?;
 
-        let name = name_of(attribute);
+        let name = setting_name(attribute);
         let paths = rule.change.paths(&name);
         Ok(paths.iter().map(|path| BodyFragment::item(path, &after_name)).collect())
     }
@@ -147,14 +147,14 @@ impl<'a> ItemRewriter<'a> {
     fn rewrite_block(
         &self,
         block: Node<'_>,
-        change: &Change,
+        change: &ItemChange,
     ) -> MigrationResult<Vec<BodyFragment>> {
         let is_change_for_attributes = change.value.is_some();
         if is_change_for_attributes {
             return Err(MigrationError::unusual_form(block));
         }
 
-        let name = name_of(block);
+        let name = setting_name(block);
         let paths = change.paths(&name);
 
         if let Some(body_change) = &change.body {
@@ -168,7 +168,7 @@ impl<'a> ItemRewriter<'a> {
 
         // A `dynamic` block is only copied under its old name, which its iterator may have too.
         if block.is("dynamic") {
-            if !matches!(change.to, Destination::SameName | Destination::Nowhere) {
+            if !matches!(change.to, ItemDestination::SameName | ItemDestination::Nowhere) {
                 return Err(MigrationError::unusual_form(block));
             }
             let text = self.source(block.extent())?;
@@ -190,7 +190,7 @@ impl<'a> ItemRewriter<'a> {
     pub(super) fn rewrite_body(
         &self,
         block: Node<'_>,
-        change: &Body,
+        change: &BodyChange,
     ) -> MigrationResult<Vec<BodyFragment>> {
         let has_needed_item = change.needs_any.is_empty()
             || change.needs_any.iter().any(|name| block.items().find(name).is_some());
@@ -215,7 +215,7 @@ impl<'a> ItemRewriter<'a> {
     fn rewrite_with_variant(
         &self,
         block: Node<'_>,
-        change: &Body,
+        change: &BodyChange,
     ) -> MigrationResult<Vec<BodyFragment>> {
         for variant in &change.variants {
             if condition_holds(variant.condition.as_ref(), block, None, self.module)
@@ -231,10 +231,10 @@ impl<'a> ItemRewriter<'a> {
             .variants
             .iter()
             .flat_map(|variant| &variant.items)
-            .map(|item| Item {
+            .map(|item| BodyItem {
                 name: item.name.clone(),
                 is_required: false,
-                change: Change::default(),
+                change: ItemChange::default(),
             })
             .collect();
         self.rewrite_items(block, &change.items, &lenient_items)?;
@@ -246,8 +246,8 @@ impl<'a> ItemRewriter<'a> {
     fn rewrite_items(
         &self,
         block: Node<'_>,
-        common_items: &[Item],
-        variant_items: &[Item],
+        common_items: &[BodyItem],
+        variant_items: &[BodyItem],
     ) -> MigrationResult<Vec<BodyFragment>> {
         let described_items = || common_items.iter().chain(variant_items);
 
@@ -261,7 +261,7 @@ impl<'a> ItemRewriter<'a> {
         let mut remaining = span_between_braces(block).or_unusual_form(block)?;
         let mut fragments = Vec::new();
         for item in block.items().iter() {
-            let name = name_of(item);
+            let name = setting_name(item);
             let Some(described) = described_items().find(|described| described.name == name) else {
                 return Err(MigrationError::for_item(item, ItemProblem::NoNewPlace));
             };

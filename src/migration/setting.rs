@@ -2,7 +2,7 @@
 
 use super::body_edits::{ItemSpacing, append_to_block};
 use super::error::{MigrationError, MigrationResult};
-use super::item::{comments_in, extent_with_comments, name_of, starts_line};
+use super::item::{comments_in, extent_with_comments, setting_name, starts_line};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::lint::comment_allows;
@@ -30,7 +30,7 @@ pub(crate) struct BlockSetting<'a> {
 
 impl<'a> BlockSetting<'a> {
     pub(super) fn new(parent: Node<'a>, name: &str) -> Self {
-        let items = parent.items().iter().filter(|item| name_of(*item) == name).collect();
+        let items = parent.items().iter().filter(|item| setting_name(*item) == name).collect();
         Self { name: name.to_owned(), parent, items }
     }
 
@@ -75,7 +75,7 @@ impl<'a> BlockSetting<'a> {
 
     /// Returns the edit that writes a missing setting as an attribute, after the plain attributes at the start
     /// of its block.
-    pub(crate) fn insertion(&self, value: &str) -> Option<Edit> {
+    pub(crate) fn attribute_insertion(&self, value: &str) -> Option<Edit> {
         let attribute = format!("{} = {value}", self.name);
 
         let last_plain_attribute = self

@@ -11,7 +11,7 @@
 use super::body_edits::{remove_items_with_headings, replace_item};
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
 use super::item::{
-    comments_in, extent_with_comments, has_comments_in_value, heading_of, name_of,
+    comments_in, extent_with_comments, has_comments_in_value, heading_of, setting_name,
     span_between_braces,
 };
 use super::iterator::IteratorVariables;
@@ -19,11 +19,11 @@ use super::rewriter::ItemRewriter;
 use super::setting::BlockSetting;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::providers::{Member, flag};
+use crate::providers::{SchemaMember, flag};
 use crate::span::Span;
-use crate::syntax::document::{Dynamic, Node};
+use crate::syntax::document::{DynamicNode, Node};
 use crate::syntax::parse::unwrapped;
-use crate::types::Collection;
+use crate::types::CollectionKind;
 use std::collections::BTreeMap;
 
 /// The form of the value that the blocks of a setting become.
@@ -34,7 +34,7 @@ enum ValueForm {
 }
 
 /// Checks whether a member takes objects, which cannot be written as blocks.
-pub(super) fn takes_objects(member: &Member) -> bool {
+pub(super) fn takes_objects(member: &SchemaMember) -> bool {
     member.body().is_some() && !member.is(flag::BLOCK | flag::READ_ONLY)
 }
 
@@ -43,7 +43,7 @@ impl ItemRewriter<'_> {
     pub(super) fn to_attribute(
         &self,
         setting: &BlockSetting<'_>,
-        member: &Member,
+        member: &SchemaMember,
     ) -> MigrationResult<Vec<Edit>> {
         let Some((&first, later_blocks)) = setting.items.split_first() else {
             return Err(MigrationError::NoMigration);
@@ -60,7 +60,7 @@ impl ItemRewriter<'_> {
 
         let form = match *member.layers {
             [] => ValueForm::Object,
-            [Collection::List | Collection::Set] => ValueForm::List,
+            [CollectionKind::List | CollectionKind::Set] => ValueForm::List,
             _ => return Err(MigrationError::for_item(first, ItemProblem::NotObjects)),
         };
         if form == ValueForm::Object
@@ -86,7 +86,11 @@ impl ItemRewriter<'_> {
 
     /// Returns the list for several blocks, in their order. If some are `dynamic`, the list is joined from parts:
     /// `concat([{ … }], [for item in var.items : { … }])`.
-    fn blocks_to_list(&self, blocks: &[Node<'_>], member: &Member) -> MigrationResult<String> {
+    fn blocks_to_list(
+        &self,
+        blocks: &[Node<'_>],
+        member: &SchemaMember,
+    ) -> MigrationResult<String> {
         let line_break = self.line_break;
         let has_dynamic = blocks.iter().any(|block| block.is("dynamic"));
 
@@ -140,7 +144,7 @@ impl ItemRewriter<'_> {
     fn block_to_expression(
         &self,
         block: Node<'_>,
-        member: &Member,
+        member: &SchemaMember,
         form: ValueForm,
     ) -> MigrationResult<String> {
         match block.dynamic_blocks().next() {
@@ -151,8 +155,8 @@ impl ItemRewriter<'_> {
 
     fn dynamic_to_expression(
         &self,
-        dynamic: &Dynamic<'_>,
-        member: &Member,
+        dynamic: &DynamicNode<'_>,
+        member: &SchemaMember,
         form: ValueForm,
     ) -> MigrationResult<String> {
         let line_break = self.line_break;
@@ -188,11 +192,11 @@ impl ItemRewriter<'_> {
     }
 
     /// Returns the body of a block, with attributes in place of its nested blocks.
-    fn body_to_object(&self, block: Node<'_>, member: &Member) -> MigrationResult<String> {
+    fn body_to_object(&self, block: Node<'_>, member: &SchemaMember) -> MigrationResult<String> {
         let mut nested_members = BTreeMap::new();
         for item in block.items().iter() {
             // In an object, an unknown name is not an error, and would be dropped.
-            let name = name_of(item);
+            let name = setting_name(item);
             let Some(item_member) = member.get(&name) else {
                 return Err(MigrationError::for_item(item, ItemProblem::NoNewPlace));
             };

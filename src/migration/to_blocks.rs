@@ -14,7 +14,7 @@ use super::item::{comments_in, extent_with_comments, has_comments_in_value};
 use super::rewriter::ItemRewriter;
 use super::setting::{BlockSetting, check_not_set};
 use crate::diagnostic::edit::Edit;
-use crate::lint_files::migrations::Change;
+use crate::lint_files::migrations::ItemChange;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
@@ -26,7 +26,7 @@ impl ItemRewriter<'_> {
         &self,
         setting: &BlockSetting<'_>,
         block_type: &str,
-        change: &Change,
+        change: &ItemChange,
     ) -> MigrationResult<Vec<Edit>> {
         let attribute = setting.items[0];
         let tree = attribute.tree().or_unusual_form(attribute)?;
@@ -92,7 +92,7 @@ impl ItemRewriter<'_> {
         &self,
         attribute: Node<'_>,
         tree: &ValueTree<'_>,
-        change: &Change,
+        change: &ItemChange,
     ) -> MigrationResult<String> {
         let mut collection = self.source(attribute.value_span())?;
         if !self.possible_values(attribute).iter().all(Type::is_never_null) {

@@ -13,7 +13,7 @@
 //! ```
 
 use crate::messages::missing_attribute;
-use crate::table_checker::{Checker, Item, WrittenString, has_placeholder, unknown_name};
+use crate::table_checker::{TableChecker, TableItem, WrittenString, has_placeholder, unknown_name};
 use foldhash::HashSet;
 
 /// A kind of labels. All paths start at the group.
@@ -43,7 +43,7 @@ const LABEL_KINDS: [LabelKind; 3] = [
 ];
 
 /// Checks a `group` block.
-pub(super) fn check<'a>(checker: &mut Checker<'a>, group: Item<'a>) {
+pub(super) fn check<'a>(checker: &mut TableChecker<'a>, group: TableItem<'a>) {
     for kind in &LABEL_KINDS {
         check_labels(checker, group, kind);
     }
@@ -58,7 +58,7 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, group: Item<'a>) {
 }
 
 /// Warns about the uses of labels that the group does not define.
-fn check_labels<'a>(checker: &mut Checker<'a>, group: Item<'a>, kind: &LabelKind) {
+fn check_labels<'a>(checker: &mut TableChecker<'a>, group: TableItem<'a>, kind: &LabelKind) {
     let Some(labels) = defined_labels(group, kind) else { return };
 
     for attribute in kind.uses.iter().flat_map(|path| group.select(path)) {
@@ -72,7 +72,8 @@ fn check_labels<'a>(checker: &mut Checker<'a>, group: Item<'a>, kind: &LabelKind
                 continue;
             }
 
-            let suggestion = checker.searches.similar_name(&name, labels.iter().copied());
+            let suggestion =
+                checker.similar_name_budget.similar_name(&name, labels.iter().copied());
             let diagnostic = unknown_name(attribute, span, kind.noun, &name, suggestion);
             checker.report(attribute, diagnostic.warning());
         }
@@ -80,7 +81,7 @@ fn check_labels<'a>(checker: &mut Checker<'a>, group: Item<'a>, kind: &LabelKind
 }
 
 /// Returns the labels that a group defines, unless a label is generated or has a placeholder.
-fn defined_labels<'a>(group: Item<'a>, kind: &LabelKind) -> Option<HashSet<&'a str>> {
+fn defined_labels<'a>(group: TableItem<'a>, kind: &LabelKind) -> Option<HashSet<&'a str>> {
     let mut labels = HashSet::default();
     for block in kind.definers.iter().flat_map(|path| group.select(path)) {
         let label = block.label()?;
@@ -94,7 +95,7 @@ fn defined_labels<'a>(group: Item<'a>, kind: &LabelKind) -> Option<HashSet<&'a s
 
 /// Checks whether an attribute is in a service or a check with `address_mode = "driver"`. The driver then defines
 /// the labels that the attribute can name.
-fn has_address_of_driver<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) -> bool {
+fn has_address_of_driver<'a>(checker: &mut TableChecker<'a>, attribute: TableItem<'a>) -> bool {
     // The two blocks around the attribute can be a `check` and its `service`.
     for block in attribute.ancestors().skip(1).take(2) {
         if let Some(mode) = block.attribute("address_mode")

@@ -13,14 +13,14 @@ use crate::schema::built_in::BuiltIn;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::table_checker::{
-    COMMON_FUNCTIONS, Call, Checker, DiagnosticFilter, DuplicateScope, Item, LOCAL, Rules, Tool,
-    VARIABLE, failure, functions, is_default,
+    AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, LOCAL, TableChecker,
+    TableItem, ToolLanguage, ToolRules, VARIABLE, failure, functions, is_default,
 };
-use crate::types::{Collection, Problem, Reference, Type};
+use crate::types::{CollectionKind, Type, TypeProblem, ValueReference};
 use std::path::Path;
 use std::sync::LazyLock;
 
-pub(crate) static NOMAD: Tool = Tool {
+pub(crate) static NOMAD: ToolLanguage = ToolLanguage {
     language: "nomad",
     family: Family::Nomad,
     schema: BuiltIn::new(include_str!("nomad.schema.hcl")),
@@ -63,7 +63,7 @@ const CHECKED_BY_SERVER: [&str; 3] =
 
 struct NomadRules;
 
-impl Rules for NomadRules {
+impl ToolRules for NomadRules {
     /// Agents, volumes and variable files use the same extensions as jobs, and other programs have `job` blocks too.
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
         let Some(document) = file.document() else { return false };
@@ -83,10 +83,10 @@ impl Rules for NomadRules {
 
     fn resolve<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        attribute: Item<'a>,
-        reference: &Reference<'_>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
     ) -> Option<(Type, usize)> {
         if is_default(attribute) {
             return Some(checker.resolve_in_default(attribute, reference, problems));
@@ -100,11 +100,11 @@ impl Rules for NomadRules {
     }
 
     /// A default cannot call any function.
-    fn call<'a>(
+    fn check_function_call<'a>(
         &self,
-        _: &mut Checker<'a>,
-        call: Call<'_, 'a>,
-        problems: &mut Vec<Problem>,
+        _: &mut TableChecker<'a>,
+        call: AttributeCall<'_, 'a>,
+        problems: &mut Vec<TypeProblem>,
     ) -> bool {
         if !is_default(call.attribute) {
             return false;
@@ -115,7 +115,7 @@ impl Rules for NomadRules {
         true
     }
 
-    fn check(&self, checker: &mut Checker<'_>) {
+    fn check(&self, checker: &mut TableChecker<'_>) {
         checker.check_duplicates(DuplicateScope::File);
         checker.require_sentences();
         checker.reject_optional(invalid_type::no_optional);
@@ -130,20 +130,24 @@ impl Rules for NomadRules {
                     check_map(checker, block, &Type::STRING);
                 }
                 "header" => {
-                    check_map(checker, block, &Type::collection(Collection::List, Type::STRING));
+                    check_map(
+                        checker,
+                        block,
+                        &Type::collection(CollectionKind::List, Type::STRING),
+                    );
                 }
                 _ => {}
             }
         }
     }
 
-    fn diagnostic_filter<'a>(&self, _: &Checker<'a>) -> DiagnosticFilter<'a> {
+    fn diagnostic_filter<'a>(&self, _: &TableChecker<'a>) -> DiagnosticFilter<'a> {
         Box::new(filter_diagnostic)
     }
 }
 
 /// Drops a diagnostic if Nomad accepts the code, and makes it a warning if only a server rejects the code.
-fn filter_diagnostic(item: Option<Item<'_>>, diagnostic: Diagnostic) -> Option<Diagnostic> {
+fn filter_diagnostic(item: Option<TableItem<'_>>, diagnostic: Diagnostic) -> Option<Diagnostic> {
     // An empty string selects the default.
     if diagnostic.lint == value_not_permitted::NAME
         && item.is_some_and(|item| item.node.text(diagnostic.span) == "\"\"")
@@ -160,7 +164,7 @@ fn filter_diagnostic(item: Option<Item<'_>>, diagnostic: Diagnostic) -> Option<D
 }
 
 /// Checks a block that stands for a map, such as `env { PORT = 80 }`.
-fn check_map<'a>(checker: &mut Checker<'a>, block: Item<'a>, element_type: &Type) {
+fn check_map<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>, element_type: &Type) {
     for entry in block.children() {
         checker.expect(entry, element_type);
     }

@@ -16,7 +16,7 @@
 
 use super::{SOURCE, components};
 use crate::messages::{conflicting_attributes, missing_attribute};
-use crate::table_checker::{Checker, Item, WrittenString, unknown_name};
+use crate::table_checker::{TableChecker, TableItem, WrittenString, unknown_name};
 
 /// The paths of the steps in a `build` block.
 const STEPS: [&str; 4] = [
@@ -31,7 +31,7 @@ const BUCKET_NAMES: [&str; 2] =
     ["hcp_packer_registry.bucket_name", "build.hcp_packer_registry.bucket_name"];
 
 /// Checks a `build` block.
-pub(super) fn check<'a>(checker: &mut Checker<'a>, build: Item<'a>) {
+pub(super) fn check<'a>(checker: &mut TableChecker<'a>, build: TableItem<'a>) {
     let sources = check_sources(checker, build);
     if sources.as_ref().is_some_and(Vec::is_empty) {
         let example = "sources = [\"source.TYPE.NAME\"]";
@@ -47,7 +47,7 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, build: Item<'a>) {
 }
 
 /// Checks the sources of a build. Returns the names that they have in the build, if all names are known.
-fn check_sources<'a>(checker: &mut Checker<'a>, build: Item<'a>) -> Option<Vec<String>> {
+fn check_sources<'a>(checker: &mut TableChecker<'a>, build: TableItem<'a>) -> Option<Vec<String>> {
     let mut names = Vec::new();
 
     if let Some(list) = build.attribute("sources") {
@@ -69,8 +69,8 @@ fn check_sources<'a>(checker: &mut Checker<'a>, build: Item<'a>) -> Option<Vec<S
 
 /// Checks the address of a source in `item`. Returns the name of the source in the build.
 fn check_source<'a>(
-    checker: &mut Checker<'a>,
-    item: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    item: TableItem<'a>,
     address: WrittenString,
 ) -> Option<String> {
     let text = address.text?;
@@ -91,7 +91,11 @@ fn check_source<'a>(
 }
 
 /// Checks the attributes `only` and `except` of a step. `sources` has the names in its build, if they are known.
-fn check_filters<'a>(checker: &mut Checker<'a>, step: Item<'a>, sources: Option<&[String]>) {
+fn check_filters<'a>(
+    checker: &mut TableChecker<'a>,
+    step: TableItem<'a>,
+    sources: Option<&[String]>,
+) {
     let only = non_empty_list(checker, step, "only");
     let except = non_empty_list(checker, step, "except");
     if let Some(only) = only
@@ -107,7 +111,11 @@ fn check_filters<'a>(checker: &mut Checker<'a>, step: Item<'a>, sources: Option<
 }
 
 /// Returns an attribute of a block if its value is certainly a list with elements.
-fn non_empty_list<'a>(checker: &mut Checker<'a>, block: Item<'a>, name: &str) -> Option<Item<'a>> {
+fn non_empty_list<'a>(
+    checker: &mut TableChecker<'a>,
+    block: TableItem<'a>,
+    name: &str,
+) -> Option<TableItem<'a>> {
     let attribute = block.attribute(name)?;
     if checker.type_of(attribute).items()?.is_empty() {
         return None;
@@ -116,7 +124,11 @@ fn non_empty_list<'a>(checker: &mut Checker<'a>, block: Item<'a>, name: &str) ->
 }
 
 /// Reports the entries of `only` or `except` that name no source. They are warnings, since Packer ignores them.
-fn check_filter_entries<'a>(checker: &mut Checker<'a>, filter: Item<'a>, sources: &[String]) {
+fn check_filter_entries<'a>(
+    checker: &mut TableChecker<'a>,
+    filter: TableItem<'a>,
+    sources: &[String],
+) {
     for WrittenString { text, span } in checker.strings(filter) {
         let Some(name) = text else { continue };
         if sources.contains(&name) {
@@ -133,7 +145,7 @@ fn check_filter_entries<'a>(checker: &mut Checker<'a>, filter: Item<'a>, sources
         let has_same_end = |source: &&str| name.ends_with(source) || source.ends_with(&name);
         let mut candidates = sources.iter().map(String::as_str);
         let suggestion = checker
-            .searches
+            .similar_name_budget
             .similar_name(&name, candidates.clone())
             .or_else(|| candidates.find(has_same_end));
 
@@ -143,7 +155,7 @@ fn check_filter_entries<'a>(checker: &mut Checker<'a>, filter: Item<'a>, sources
 }
 
 /// Checks the names of the buckets in HCP Packer.
-pub(super) fn check_bucket_names(checker: &mut Checker<'_>) {
+pub(super) fn check_bucket_names(checker: &mut TableChecker<'_>) {
     let unit = checker.unit;
     for attribute in BUCKET_NAMES.iter().flat_map(|path| unit.select(path)) {
         if let Some(name) = checker.type_of(attribute).as_str()

@@ -8,7 +8,7 @@ use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::schema::{Body, BodyId};
 use crate::span::Name;
-use crate::table_checker::{Checker, Item};
+use crate::table_checker::{TableChecker, TableItem};
 use crate::types::Type;
 
 /// The settings of each component, as a block whose type is the name of the component.
@@ -18,7 +18,7 @@ static COMPONENTS: BuiltIn = BuiltIn::new(include_str!("components.schema.hcl"))
 const SCRIPTS: [&str; 4] = ["command", "inline", "script", "scripts"];
 
 /// Checks a step, a source or a data source. Its first label selects the component: `provisioner "shell"`.
-pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
+pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
     if let Some(overrides) = block.attribute("override")
         && overrides.rules.is_some()
     {
@@ -45,13 +45,13 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
 }
 
 /// Checks that `override` has an object with settings for each source.
-fn check_overrides<'a>(checker: &mut Checker<'a>, overrides: Item<'a>) {
+fn check_overrides<'a>(checker: &mut TableChecker<'a>, overrides: TableItem<'a>) {
     checker.expect_kind(overrides, Type::is_keyed, "an object");
 
     for source in checker.type_of(overrides).fields().unwrap_or_default() {
-        if source.of.is_primitive() || source.of.is_sequence() {
+        if source.value.is_primitive() || source.value.is_sequence() {
             let name = format!("override.{}", source.name);
-            let reason = source.of.instead_of("an object with the settings for this source");
+            let reason = source.value.instead_of("an object with the settings for this source");
             let diagnostic = wrong_type::mismatch(overrides.span(), &name, &reason, None);
             checker.report_structure(overrides, diagnostic);
         }
@@ -59,21 +59,26 @@ fn check_overrides<'a>(checker: &mut Checker<'a>, overrides: Item<'a>) {
 }
 
 /// Checks whether a required plugin may provide a component, as `amazon` provides `amazon-ebs`.
-fn is_from_required_plugin(checker: &Checker<'_>, component: &str) -> bool {
+fn is_from_required_plugin(checker: &TableChecker<'_>, component: &str) -> bool {
     let requirements = checker.unit.select("packer.required_plugins");
-    let mut plugins = requirements.into_iter().flat_map(Item::children);
+    let mut plugins = requirements.into_iter().flat_map(TableItem::children);
     plugins.any(|plugin| component.starts_with(plugin.name()))
 }
 
 /// Warns about a label that is similar to the name of a built-in component. Any unknown label can also belong
 /// to a plugin that is installed.
-fn report_misspelled_component(checker: &mut Checker<'_>, block: Item<'_>, label: &Name<'_>) {
+fn report_misspelled_component(
+    checker: &mut TableChecker<'_>,
+    block: TableItem<'_>,
+    label: &Name<'_>,
+) {
     let built_in_names = match components_for(block.name()) {
         Some(components) => names(components, true),
         None => Vec::new(),
     };
 
-    if let Some(suggestion) = checker.searches.similar_name(&label.text, built_in_names.into_iter())
+    if let Some(suggestion) =
+        checker.similar_name_budget.similar_name(&label.text, built_in_names.into_iter())
     {
         let diagnostic = invalid_label::unknown_type(label, block.name(), Some(suggestion));
         checker.report_structure(block, diagnostic.warning());
@@ -82,8 +87,8 @@ fn report_misspelled_component(checker: &mut Checker<'_>, block: Item<'_>, label
 
 /// Returns the diagnostics for the settings that a block lacks, or that its component does not accept.
 fn check_against_schema(
-    checker: &Checker<'_>,
-    block: Item<'_>,
+    checker: &TableChecker<'_>,
+    block: TableItem<'_>,
     settings: BodyId,
 ) -> Vec<Diagnostic> {
     // An `override`, or a `source` block in a build, can add settings.
@@ -103,7 +108,7 @@ fn check_against_schema(
 }
 
 /// Checks whether a diagnostic is in a setting that belongs to Packer, and that all components accept.
-fn is_in_common_setting(block: Item<'_>, diagnostic: &Diagnostic) -> bool {
+fn is_in_common_setting(block: TableItem<'_>, diagnostic: &Diagnostic) -> bool {
     block
         .children()
         .filter(|item| item.rules.is_some() || item.name().starts_with("packer_"))
@@ -112,8 +117,8 @@ fn is_in_common_setting(block: Item<'_>, diagnostic: &Diagnostic) -> bool {
 
 /// Returns the diagnostics for settings of the wrong type, and for scripts that conflict.
 fn check_values<'a>(
-    checker: &mut Checker<'a>,
-    block: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    block: TableItem<'a>,
     settings: BodyId,
 ) -> Vec<Diagnostic> {
     let settings = body(settings);

@@ -16,16 +16,17 @@ use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::table_checker::{
-    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, DuplicateScope, Item, Kind,
-    ReferenceForm, RepeatPolicy, Rules, Tool, VARIABLE, failure, functions, is_default, object,
+    self, AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, NameDefiner,
+    ReferenceForm, RepeatPolicy, TableChecker, TableItem, ToolLanguage, ToolNameKind, ToolRules,
+    VARIABLE, failure, functions, is_default, uniform_object,
 };
-use crate::types::{Problem, Reference, Type};
-use crate::version::Release;
+use crate::types::{Type, TypeProblem, ValueReference};
+use crate::version::MinorRelease;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-pub(crate) static PACKER: Tool = Tool {
+pub(crate) static PACKER: ToolLanguage = ToolLanguage {
     language: "packer",
     family: Family::Packer,
     schema: BuiltIn::new(include_str!("packer.schema.hcl")),
@@ -37,54 +38,54 @@ pub(crate) static PACKER: Tool = Tool {
 };
 
 /// The release that the tables describe.
-const NEWEST: Release = Release::new(1, 16);
+const NEWEST: MinorRelease = MinorRelease::new(1, 16);
 
 /// Local values, which a `local` block can define too.
-const LOCAL: Kind = Kind {
-    definers: &[Definer::label("local"), Definer::Attributes { block_type: "locals" }],
+const LOCAL: ToolNameKind = ToolNameKind {
+    definers: &[NameDefiner::label("local"), NameDefiner::Attributes { block_type: "locals" }],
     repeats: RepeatPolicy::Rejected,
     ..table_checker::LOCAL
 };
 
 /// Data sources, such as `data "http" "ip"`.
-const DATA: Kind = Kind {
+const DATA: ToolNameKind = ToolNameKind {
     noun: "data source",
     reference: ReferenceForm::Root("data"),
-    definers: &[Definer::Labels { block_type: "data", count: 2 }],
+    definers: &[NameDefiner::Labels { block_type: "data", count: 2 }],
     is_value: false,
     ..LOCAL
 };
 
 /// Sources, such as `source "docker" "web"`. Builds refer to them in strings.
-const SOURCE: Kind = Kind {
+const SOURCE: ToolNameKind = ToolNameKind {
     noun: "source",
     reference: ReferenceForm::Custom,
-    definers: &[Definer::Labels { block_type: "source", count: 2 }],
-    fixed: Some("builders name their results after the source"),
+    definers: &[NameDefiner::Labels { block_type: "source", count: 2 }],
+    rename_refusal: Some("builders name their results after the source"),
     ..DATA
 };
 
 struct PackerRules;
 
-impl Rules for PackerRules {
+impl ToolRules for PackerRules {
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
         !variable_files::is_variable_file(path, file)
     }
 
     fn resolve<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        attribute: Item<'a>,
-        reference: &Reference<'_>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
     ) -> Option<(Type, usize)> {
         if is_default(attribute) {
             return Some(checker.resolve_in_default(attribute, reference, problems));
         }
 
         let value = match reference.root {
-            "path" => object(&["cwd", "root"], &Type::STRING),
-            "source" => object(&["name", "type"], &Type::STRING),
+            "path" => uniform_object(&["cwd", "root"], &Type::STRING),
+            "source" => uniform_object(&["name", "type"], &Type::STRING),
             // Only the dependency is recorded here. The table checker resolves the reference.
             "data" => {
                 let name = format!("{}.{}", reference.name(0)?, reference.name(1)?);
@@ -93,7 +94,7 @@ impl Rules for PackerRules {
                 return None;
             }
             "build" if matches!(attribute.top().name(), "local" | "locals") => {
-                object(&[], &Type::UNKNOWN)
+                uniform_object(&[], &Type::UNKNOWN)
             }
             "build" | "packer" => Type::UNKNOWN,
             _ => return None,
@@ -102,11 +103,11 @@ impl Rules for PackerRules {
     }
 
     /// A default can call `env` and nothing else, and no other value can call it.
-    fn call<'a>(
+    fn check_function_call<'a>(
         &self,
-        _: &mut Checker<'a>,
-        call: Call<'_, 'a>,
-        problems: &mut Vec<Problem>,
+        _: &mut TableChecker<'a>,
+        call: AttributeCall<'_, 'a>,
+        problems: &mut Vec<TypeProblem>,
     ) -> bool {
         let is_env = call.function() == "env";
         let is_allowed = is_env == is_default(call.attribute);
@@ -128,15 +129,21 @@ impl Rules for PackerRules {
         components::settings(block_type, label)
     }
 
-    fn base<'a>(&self, attribute: Item<'a>) -> Option<&'a Path> {
+    fn file_base_directory<'a>(&self, attribute: TableItem<'a>) -> Option<&'a Path> {
         Some(parent(attribute.path()))
     }
 
-    fn is_defined_elsewhere(&self, item: Item<'_>, _: &Kind, _: &str, files: Files<'_>) -> bool {
+    fn is_defined_elsewhere(
+        &self,
+        item: TableItem<'_>,
+        _: &ToolNameKind,
+        _: &str,
+        files: Files<'_>,
+    ) -> bool {
         files.is_target_of_links(item.path())
     }
 
-    fn is_used_elsewhere(&self, item: Item<'_>, _: &str, files: Files<'_>) -> bool {
+    fn is_used_elsewhere(&self, item: TableItem<'_>, _: &str, files: Files<'_>) -> bool {
         files.aliases(item.path()).len() > 1
     }
 
@@ -144,7 +151,7 @@ impl Rules for PackerRules {
         requirements::required_version(paths, files).is_at_least(NEWEST.next())
     }
 
-    fn check(&self, checker: &mut Checker<'_>) {
+    fn check(&self, checker: &mut TableChecker<'_>) {
         let unit = checker.unit;
         let builds = unit.select("build");
         let files_with_builds: HashSet<_> = builds.iter().map(|build| build.file).collect();
@@ -176,7 +183,7 @@ impl Rules for PackerRules {
         }
     }
 
-    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
+    fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
         let is_fragment = checker.unit.select("build").is_empty();
         let used_sources = checker.names.used(&SOURCE);
 
@@ -193,7 +200,7 @@ impl Rules for PackerRules {
     }
 }
 
-fn is_unused_source(block: Item<'_>, used_sources: &HashSet<String>) -> bool {
+fn is_unused_source(block: TableItem<'_>, used_sources: &HashSet<String>) -> bool {
     let [source_type, name, ..] = block.labels() else { return false };
     block.name() == "source"
         && !used_sources.contains(&format!("{}.{}", source_type.text, name.text))

@@ -15,18 +15,18 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{
     invalid_type, invalid_value, invalid_version, missing_attribute, unknown_attribute,
 };
-use crate::table_checker::{Checker, Item, final_text};
+use crate::table_checker::{TableChecker, TableItem, final_text};
 use crate::types::Type;
-use crate::version::{Constraint, Release};
+use crate::version::{MinorRelease, VersionConstraint};
 use std::path::PathBuf;
 
 /// The attributes of a required plugin.
 const PLUGIN_KEYS: [&str; 2] = ["source", "version"];
 
 /// The first release with optional attributes in types.
-const FIRST_WITH_OPTIONAL: Release = Release::new(1, 16);
+const FIRST_WITH_OPTIONAL: MinorRelease = MinorRelease::new(1, 16);
 
-pub(super) fn check(checker: &mut Checker<'_>) {
+pub(super) fn check(checker: &mut TableChecker<'_>) {
     let unit = checker.unit;
 
     let versions = required_version(unit.paths, checker.files);
@@ -39,14 +39,14 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     for version in unit.select("packer.required_version") {
         checker.expect_versions(version);
     }
-    for plugin in unit.select("packer.required_plugins").into_iter().flat_map(Item::children) {
+    for plugin in unit.select("packer.required_plugins").into_iter().flat_map(TableItem::children) {
         check_plugin(checker, plugin);
     }
 }
 
 /// Returns the versions of Packer that all of these files allow.
-pub(super) fn required_version(paths: &[PathBuf], files: Files<'_>) -> Constraint {
-    let mut versions = Constraint::default();
+pub(super) fn required_version(paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
+    let mut versions = VersionConstraint::default();
     for path in paths {
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { continue };
@@ -54,7 +54,7 @@ pub(super) fn required_version(paths: &[PathBuf], files: Files<'_>) -> Constrain
         for settings in document.top_level().blocks("packer", 0) {
             if let Some(attribute) = settings.attribute("required_version")
                 && let Some(literal) = attribute.literal()
-                && let Ok(constraint) = Constraint::parse(&literal.text)
+                && let Ok(constraint) = VersionConstraint::parse(&literal.text)
             {
                 versions.clauses.extend(constraint.clauses);
             }
@@ -63,7 +63,7 @@ pub(super) fn required_version(paths: &[PathBuf], files: Files<'_>) -> Constrain
     versions
 }
 
-fn check_plugin<'a>(checker: &mut Checker<'a>, plugin: Item<'a>) {
+fn check_plugin<'a>(checker: &mut TableChecker<'a>, plugin: TableItem<'a>) {
     checker.expect_kind(plugin, Type::is_keyed, "an object");
     let requirement = checker.type_of(plugin);
 
@@ -80,8 +80,8 @@ fn check_plugin<'a>(checker: &mut Checker<'a>, plugin: Item<'a>) {
     }
 
     if let Some(version) = requirement.field("version").and_then(final_text) {
-        if let Err(clause) = Constraint::parse(version) {
-            checker.report(plugin, invalid_version::invalid(plugin.span(), clause));
+        if let Err(clause) = VersionConstraint::parse(version) {
+            checker.report(plugin, invalid_version::malformed_constraint(plugin.span(), clause));
         } else if version.contains('-') {
             checker.report(plugin, invalid_version::prerelease(plugin.span(), version));
         }
@@ -89,7 +89,7 @@ fn check_plugin<'a>(checker: &mut Checker<'a>, plugin: Item<'a>) {
 }
 
 /// Returns a diagnostic for the first unknown key of a plugin, or else for the first missing key.
-fn check_keys(plugin: Item<'_>, requirement: &Type) -> Option<Diagnostic> {
+fn check_keys(plugin: TableItem<'_>, requirement: &Type) -> Option<Diagnostic> {
     if let Some(key) = requirement.names().into_iter().find(|key| !PLUGIN_KEYS.contains(key)) {
         return Some(unknown_attribute::of_object(plugin.span(), key, &PLUGIN_KEYS));
     }

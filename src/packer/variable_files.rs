@@ -5,12 +5,12 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::FileId;
 use crate::messages::unknown_argument;
 use crate::syntax::document::{Node, ValueRef};
-use crate::table_checker::{Checker, Item, Mention, VARIABLE, mismatches};
+use crate::table_checker::{NameMention, TableChecker, TableItem, VARIABLE, mismatches};
 use crate::types::{NoScope, Type, convert, infer_attribute};
 use std::path::Path;
 
 /// Checks a file of the unit if it is a variable file.
-pub(super) fn check(checker: &mut Checker<'_>, file: FileId) {
+pub(super) fn check(checker: &mut TableChecker<'_>, file: FileId) {
     let path = &checker.unit.paths[file];
     let parsed = &checker.unit.parsed[file];
     let Some(document) = parsed.document() else { return };
@@ -26,13 +26,13 @@ pub(super) fn check(checker: &mut Checker<'_>, file: FileId) {
         let name = &*attribute.name();
         let span = attribute.name_span();
 
-        let assignment = Mention { kind: &VARIABLE, name: name.to_owned(), file, span };
+        let assignment = NameMention { kind: &VARIABLE, name: name.to_owned(), file, span };
         checker.names.assignments.push(assignment);
 
         match *checker.names.find(&VARIABLE, name) {
             [] => {
                 let variables = checker.names.defined(&VARIABLE);
-                let suggestion = checker.searches.similar_name(name, variables);
+                let suggestion = checker.similar_name_budget.similar_name(name, variables);
                 if is_always_loaded || suggestion.is_some() {
                     let diagnostic = unknown_argument::ignored(span, name, suggestion);
                     checker.report_in(file, [diagnostic]);
@@ -40,7 +40,8 @@ pub(super) fn check(checker: &mut Checker<'_>, file: FileId) {
             }
             [id] => {
                 let severity = Severity::error_if(is_always_loaded);
-                for diagnostic in check_value(checker, checker.defining(id), attribute, value) {
+                for diagnostic in check_value(checker, checker.defining_item(id), attribute, value)
+                {
                     checker.report_in(file, [diagnostic.at_most(severity)]);
                 }
             }
@@ -52,8 +53,8 @@ pub(super) fn check(checker: &mut Checker<'_>, file: FileId) {
 /// Returns the diagnostics for the `value` of an attribute that does not fit the type or the validations of
 /// its variable.
 fn check_value<'a>(
-    checker: &mut Checker<'a>,
-    variable: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    variable: TableItem<'a>,
     attribute: Node<'_>,
     value: ValueRef<'_>,
 ) -> Vec<Diagnostic> {
@@ -62,7 +63,7 @@ fn check_value<'a>(
         None => Type::UNKNOWN,
     };
     let actual = match infer_attribute(&mut NoScope, attribute) {
-        Some(inferred) => inferred.of,
+        Some(inferred) => inferred.value,
         None => Type::UNKNOWN,
     };
 

@@ -8,7 +8,7 @@ mod offsets;
 use crate::config::ConfigError;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
-use crate::lint::Declaration;
+use crate::lint::LintDeclaration;
 use crate::project::{FileDiagnostics, FormatMode, FormatOutcome, Project, RunOptions};
 use crate::sort;
 use offsets::Utf16Offsets;
@@ -227,7 +227,7 @@ impl PlaygroundProblem {
             line: offsets.line(diagnostic.span.start),
             level: level.word(),
             lint: Some(diagnostic.lint),
-            has_page: Declaration::named(diagnostic.lint).is_some(),
+            has_page: LintDeclaration::named(diagnostic.lint).is_some(),
             message: diagnostic.message.clone(),
             help: diagnostic.help.clone(),
             fix: diagnostic.fix.as_ref().map(|fix| QuickFix {

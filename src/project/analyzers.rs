@@ -1,17 +1,17 @@
 //! The list of analyzers, which selects one for each file, and the [`Engine`] that they call back.
 
 use super::check::results::SingleCheck;
-use super::discovery::affected::Change;
-use crate::analysis::{Analyzer, Engine, FileReport, Passes, Summary};
+use super::discovery::affected::RunChange;
+use crate::analysis::{Analyzer, EnabledPasses, Engine, FileReport, UnitFileSummary};
 use crate::bake::BAKE;
 use crate::db::{Files, Workspace};
 use crate::languages::FileType;
-use crate::lint::settings::Settings;
+use crate::lint::settings::FileLintSettings;
 use crate::nomad::NOMAD;
 use crate::packer::PACKER;
 use crate::rootform::analyzer::Rootform;
 use crate::schema::built_in::BuiltIn;
-use crate::table_checker::{TableAnalyzer, Tool, Tools};
+use crate::table_checker::{TableAnalyzer, ToolLanguage, ToolRegistry};
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::deployment::Orchestrator;
 use crate::terraform::example_calls::ExampleCalls;
@@ -26,13 +26,13 @@ pub(super) static ALL: &[&dyn Analyzer] =
     &[&Rootform, &Terraform, &TableAnalyzer, &Terragrunt, &ExampleCalls];
 
 /// The languages that only consist of tables and rules. A new one only needs an entry here.
-static TOOLS: &[&Tool] = &[&NOMAD, &PACKER, &BAKE];
+static TOOLS: &[&ToolLanguage] = &[&NOMAD, &PACKER, &BAKE];
 
 /// Connects the languages with each other and with the lints.
 pub(super) fn install(workspace: &mut Workspace) {
     workspace.set_option::<&dyn Engine>(&ProjectEngine);
     workspace.set_option::<&dyn Orchestrator>(&Terragrunt);
-    workspace.set_option(Tools { standalone: TOOLS, of_other_file: terragrunt::tool_of });
+    workspace.set_option(ToolRegistry { standalone: TOOLS, of_other_file: terragrunt::tool_of });
 
     if let Some(directory) = std::env::var_os("TF_DATA_DIR")
         && !directory.is_empty()
@@ -66,15 +66,20 @@ struct ProjectEngine;
 
 impl Engine for ProjectEngine {
     fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
-        of(path, files)
+        analyzer_for(path, files)
     }
 
     fn has_changed_inputs(&self, path: &Path, files: Files<'_>) -> bool {
-        files.option::<Change>().is_some_and(|change| change.affects_inputs_in(path, files))
+        files.option::<RunChange>().is_some_and(|change| change.affects_inputs_in(path, files))
     }
 
-    fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes> {
-        let mut file_settings = paths.map(|path| Settings::of(path, &files.config(path), files));
+    fn passes(
+        &self,
+        paths: &mut dyn Iterator<Item = &Path>,
+        files: Files<'_>,
+    ) -> Arc<EnabledPasses> {
+        let mut file_settings =
+            paths.map(|path| FileLintSettings::of(path, &files.config(path), files));
         // The empty path is the key for the settings of files without a configuration.
         let first = file_settings.next().unwrap_or_else(|| files.get(Path::new("")));
 
@@ -90,8 +95,8 @@ impl Engine for ProjectEngine {
 
         // A lint runs if any of the files enables it.
         let passes = running.passes(first.passes.options.clone());
-        let Passes { custom, migrations, custom_names, .. } = &*first.passes;
-        Arc::new(Passes {
+        let EnabledPasses { custom, migrations, custom_names, .. } = &*first.passes;
+        Arc::new(EnabledPasses {
             has_mixed_options,
             custom: custom.clone(),
             migrations: migrations.clone(),
@@ -104,18 +109,18 @@ impl Engine for ProjectEngine {
         Arc::clone(&files.get::<SingleCheck>(path).linted.report)
     }
 
-    fn summary(&self, path: &Path, files: Files<'_>) -> Option<Summary> {
+    fn summary(&self, path: &Path, files: Files<'_>) -> Option<UnitFileSummary> {
         files.get::<SingleCheck>(path).summary.clone()
     }
 }
 
 /// Returns the analyzer of the file at `path`, if it has one.
-pub(crate) fn of(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
-    of_type(path, files.file_type(path), files)
+pub(crate) fn analyzer_for(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
+    analyzer_for_type(path, files.file_type(path), files)
 }
 
 /// Like [`of`], for a file whose type is already known.
-pub(super) fn of_type(
+pub(super) fn analyzer_for_type(
     path: &Path,
     file_type: FileType,
     files: Files<'_>,
@@ -136,6 +141,6 @@ pub(super) fn language_of(path: &Path, files: Files<'_>) -> &'static str {
 /// Returns the main file of the unit in `directory`, such as `main.tf`. The language of the file at `from`
 /// is preferred.
 pub(crate) fn main_file(from: &Path, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-    let preferred = of(from, files);
+    let preferred = analyzer_for(from, files);
     preferred.iter().chain(ALL).find_map(|analyzer| analyzer.editor().main_file(directory, files))
 }

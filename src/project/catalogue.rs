@@ -6,7 +6,7 @@ use super::{Project, RunOptions};
 use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
 use crate::languages::Family;
 use crate::lint::custom::CustomLints;
-use crate::lint::{Declaration, Scope};
+use crate::lint::{LintDeclaration, Scope};
 use crate::lints::{ALL, CATALOGUE};
 use crate::text::on_one_line;
 use serde::Serialize;
@@ -31,12 +31,12 @@ impl Project {
 
     /// Returns the custom lints of all configurations of the files. A name can occur several times.
     pub(crate) fn custom_lints(&self) -> Vec<Arc<CustomLint>> {
-        let configs = self.workspace.finder.all();
+        let configs = self.workspace.finder.loaded_configs();
         configs.iter().flat_map(|config| self.custom_lints_in(config)).collect()
     }
 
     fn custom_lints_in(&self, config: &LoadedConfig) -> Vec<Arc<CustomLint>> {
-        CustomLints::of(config, self.workspace.files()).all.clone()
+        CustomLints::of(config, self.workspace.files()).lints.clone()
     }
 }
 
@@ -62,7 +62,7 @@ pub(crate) fn lint_rows(custom: &[Arc<CustomLint>]) -> Vec<LintRow<'_>> {
 }
 
 impl<'a> LintRow<'a> {
-    fn built_in(lint: &'a Declaration, scope: Scope) -> Self {
+    fn built_in(lint: &'a LintDeclaration, scope: Scope) -> Self {
         Self {
             name: lint.name,
             group: lint.group.name(),

@@ -1,8 +1,8 @@
 //! The environments of root modules: listing them, and replacing them with the inputs on the command line.
 
-pub(crate) use super::graph::affected_roots::Affected;
-pub(crate) use crate::terraform::environments::declared::{Environment, ValueSource};
-pub(crate) use crate::terraform::environments::listing::Overview;
+pub(crate) use super::graph::affected_roots::AffectedRoots;
+pub(crate) use crate::terraform::environments::declared::{DeclaredEnvironment, ValueSource};
+pub(crate) use crate::terraform::environments::listing::EnvironmentOverview;
 pub(crate) use crate::terraform::environments::overview::EnvironmentSummary;
 pub(crate) use crate::terraform::evaluation::UnknownInputReason;
 
@@ -12,18 +12,22 @@ use crate::db::{ParsedFile, parent};
 use crate::languages::FileType;
 use crate::source::text::LineIndex;
 use crate::source::{ReadErrorKind, Source};
-use crate::terraform::environments::declared::Flags;
+use crate::terraform::environments::declared::FlagEnvironment;
 use std::path::{Path, PathBuf};
 
 impl Project {
     /// Returns the environments of the root modules and Terragrunt units that the files belong to.
-    pub(crate) fn environments(&self) -> Overview {
+    pub(crate) fn environments(&self) -> EnvironmentOverview {
         let paths: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
-        Overview::of(&paths, &self.workspace.finder.all(), self.workspace.files())
+        EnvironmentOverview::of(
+            &paths,
+            &self.workspace.finder.loaded_configs(),
+            self.workspace.files(),
+        )
     }
 
     /// Returns the environments in the current repository whose plan a change of these files can alter.
-    pub(crate) fn affected_environments(&self, changed: &[PathBuf]) -> Affected {
+    pub(crate) fn affected_environments(&self, changed: &[PathBuf]) -> AffectedRoots {
         let files = self.workspace.files();
         let current = self.workspace.key(Path::new("."));
         let repository = files.repository(&current);
@@ -34,12 +38,12 @@ impl Project {
             let is_from_top = !parent(&current.join(path)).exists() && from_top.exists();
             self.workspace.key(if is_from_top { &from_top } else { path })
         };
-        Affected::by(changed.iter().map(to_key).collect(), &repository, files)
+        AffectedRoots::for_changed_files(changed.iter().map(to_key).collect(), &repository, files)
     }
 
     /// Replaces the environments of all root modules. Call it before the first check.
-    pub(crate) fn set_environment(&mut self, environment: Environment) {
-        let flags = Flags::new(environment, |path| self.workspace.key(path));
+    pub(crate) fn set_environment(&mut self, environment: DeclaredEnvironment) {
+        let flags = FlagEnvironment::new(environment, |path| self.workspace.key(path));
         self.workspace.set_option(flags);
         self.scope.has_one_environment = true;
     }

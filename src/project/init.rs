@@ -2,7 +2,7 @@
 
 use super::tflint::{self, ConvertedSettings, TflintError};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
-use crate::lint::{Declaration, Group, known_names};
+use crate::lint::{Group, LintDeclaration, known_names};
 use crate::lints::renamed;
 use crate::source::temp_file::write_whole;
 use std::io::{self, Write};
@@ -78,13 +78,14 @@ fn find_config_above() -> Option<String> {
 
 /// Returns the JSON Schema of `rf-lint.toml`.
 pub(crate) fn config_schema() -> serde_json::Value {
-    let keys: Vec<_> = known_names().chain(renamed::former()).map(describe_lint_key).collect();
+    let keys: Vec<_> =
+        known_names().chain(renamed::accepted_aliases()).map(describe_lint_key).collect();
     json_schema(&keys)
 }
 
 /// Describes a key of `[lints]`: a lint, a group, `all` or `warnings`.
 fn describe_lint_key(name: &'static str) -> Leveled<'static> {
-    if let Some(lint) = Declaration::named(name) {
+    if let Some(lint) = LintDeclaration::named(name) {
         return Leveled {
             name,
             about: lint.summary,

@@ -1,7 +1,7 @@
 //! The pages that `rf explain` prints for built-in lints, groups and diagnostic codes.
 
 use super::discovery_error::CODE_PAGES;
-use crate::lint::{Declaration, Group};
+use crate::lint::{Group, LintDeclaration};
 use crate::lints::{CATALOGUE, renamed};
 use crate::report::page_of;
 use crate::rootform::run_time_codes;
@@ -13,11 +13,11 @@ pub(crate) fn built_in_page(name: &str) -> Option<String> {
     }
 
     let code = name.to_ascii_uppercase();
-    let lint_pages: Vec<String> = if Declaration::named(name).is_some() {
+    let lint_pages: Vec<String> = if LintDeclaration::named(name).is_some() {
         let lints = CATALOGUE.iter().filter(|lint| renamed::refers_to(name, lint));
         lints.map(|lint| lint_page(lint)).collect()
     } else {
-        Declaration::with_code(&code).map(lint_page).collect()
+        LintDeclaration::with_code(&code).map(lint_page).collect()
     };
     if !lint_pages.is_empty() {
         return Some(lint_pages.join("\n"));
@@ -41,7 +41,7 @@ pub(crate) fn names_and_codes() -> Vec<&'static str> {
 }
 
 /// Returns the page of a lint, followed by its options.
-fn lint_page(lint: &Declaration) -> String {
+fn lint_page(lint: &LintDeclaration) -> String {
     let mut page = lint.page.to_owned();
     if !lint.options.is_empty() {
         page.push('\n');

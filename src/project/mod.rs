@@ -42,8 +42,8 @@ pub(crate) mod upgrade;
 pub use crate::lint::settings::LintOverrides;
 pub use discovery::error::Problem;
 pub use discovery::{discover, error as discovery_error};
-pub(crate) use editor::FileEdits;
 pub use editor::FileOccurrences;
+pub(crate) use editor::RenameEdits;
 pub use file::FileDiagnostics;
 pub(crate) use file::FullDiagnostics;
 pub use fix::migrate::{Conflict, Migrated, Migration};
@@ -60,8 +60,8 @@ use crate::config::ConfigError;
 use crate::db::{STACK_SIZE, Workspace};
 use crate::syntax::other_format::OtherFormat;
 use diagnostics::baseline::Baselines;
-use discovery::{Discovery, FileList, Scope};
-use file::State;
+use discovery::{FileDiscovery, FileList, RunScope};
+use file::CheckState;
 use fix::write::WriteGroups;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -72,7 +72,7 @@ use threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 
 /// A set of HCL files and the results of checking them.
 pub struct Project {
-    scope: Scope,
+    scope: RunScope,
     workspace: Workspace,
     files: FileList,
     baselines: Baselines,
@@ -112,8 +112,12 @@ impl Project {
     }
 
     /// Returns the parts of the project that are needed to add and remove files.
-    const fn discovery(&mut self) -> Discovery<'_> {
-        Discovery { scope: &mut self.scope, workspace: &mut self.workspace, files: &mut self.files }
+    const fn discovery(&mut self) -> FileDiscovery<'_> {
+        FileDiscovery {
+            scope: &mut self.scope,
+            workspace: &mut self.workspace,
+            files: &mut self.files,
+        }
     }
 
     /// Returns the text that was set for the file at `path`.
@@ -135,7 +139,9 @@ impl Project {
     /// are detected by [`Project::check`].
     pub fn other_formats(&self) -> impl Iterator<Item = (&Path, OtherFormat)> {
         self.files.requested().filter_map(|file| match file.state {
-            State::Skipped(skip) => Some((&*file.entry.path, not_hcl::closest_format(skip.cause))),
+            CheckState::Skipped(skip) => {
+                Some((&*file.entry.path, not_hcl::closest_format(skip.cause)))
+            }
             _ => None,
         })
     }

@@ -1,8 +1,8 @@
 //! Opening a project from paths, texts or standard input.
 
 use super::diagnostics::baseline::Baselines;
-use super::discovery::affected::Change;
-use super::discovery::{FileList, Scope, discover, is_unrelated};
+use super::discovery::affected::RunChange;
+use super::discovery::{FileList, RunScope, discover, is_unrelated};
 use super::fix::write::WriteGroups;
 use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
@@ -55,7 +55,7 @@ impl Project {
         let files = project.workspace.files();
         let given = paths.iter().map(|path| project.workspace.key(path));
         let links = project.files.iter().flat_map(|file| files.aliases(&file.key));
-        let change = Change::new(given.chain(links).collect(), files);
+        let change = RunChange::new(given.chain(links).collect(), files);
         project.workspace.set_option(change);
         Ok(project)
     }
@@ -95,7 +95,7 @@ impl Project {
                 || discover::selected_type_with(path, &config, || Some((*text).to_owned()))
                     .is_some();
             if is_source && !is_hidden && !finder.excludes(&absolute) {
-                project.discovery().add_found(path.clone(), super::file::Purpose::Requested);
+                project.discovery().add_found(path.clone(), super::file::FilePurpose::Requested);
             }
         }
 
@@ -207,7 +207,7 @@ impl Project {
 
         Self {
             threads: Threads::new(overrides.threads),
-            scope: Scope::new(paths, options),
+            scope: RunScope::new(paths, options),
             workspace,
             files: FileList::default(),
             baselines: Baselines::default(),
@@ -230,7 +230,7 @@ impl Project {
 
 /// Returns the errors in all configurations that were read, and an error for each missing variable file that they name.
 pub(super) fn config_errors(workspace: &Workspace) -> Vec<ConfigError> {
-    let configs = workspace.finder.all();
+    let configs = workspace.finder.loaded_configs();
     let mut errors = workspace.finder.errors();
     for (table, directory) in all_tables(&configs) {
         errors.extend(missing_file_errors(table, directory, workspace.files()));

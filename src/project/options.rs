@@ -46,7 +46,7 @@ impl RunOptions {
     /// Creates a finder of configurations, which has not read any yet.
     pub(super) fn finder(&self, documents: &Arc<Documents>) -> ConfigFinder {
         let choice = self.overrides.config.clone();
-        ConfigFinder::with(
+        ConfigFinder::with_exclude(
             choice,
             Arc::clone(documents),
             Box::new(check_config),

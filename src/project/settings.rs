@@ -1,16 +1,16 @@
 //! The effective settings of a file, for `rf lint --show-settings`.
 
 use super::discovery::discover::{
-    self, Bounds, Discovered, FileEntry, LeavesOut, belongs_to_tool, is_skipped,
+    self, Discovered, FileEntry, LeavesOut, SearchBounds, belongs_to_tool, is_skipped,
 };
-use super::file::State;
+use super::file::CheckState;
 use super::{Project, analyzers};
 use crate::config::LoadedConfig;
 use crate::db::parent;
 use crate::diagnostic::omission::SkipCause;
 use crate::languages::{Family, FileType, is_template};
 use crate::lint::Level;
-use crate::lint::settings::Settings;
+use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOGUE;
 use std::path::{Path, PathBuf};
 use thiserror::Error;
@@ -82,7 +82,8 @@ impl Project {
             .filter(|lint| lint.applies_to(language))
             .map(|lint| lint.name);
 
-        let settings = Settings::of(&self.workspace.key(path), config, self.workspace.files());
+        let settings =
+            FileLintSettings::of(&self.workspace.key(path), config, self.workspace.files());
         let mut levels = Vec::new();
         for name in built_in_names.chain(custom_names) {
             let level =
@@ -96,7 +97,7 @@ impl Project {
     /// Returns why the last check has skipped the file at `path`, if it has.
     fn why_skipped(&self, path: &Path) -> Option<UncheckedReason> {
         match self.files[self.position(path)?].state {
-            State::Skipped(skip) => Some(UncheckedReason::Skipped(skip.cause)),
+            CheckState::Skipped(skip) => Some(UncheckedReason::Skipped(skip.cause)),
             _ => None,
         }
     }
@@ -145,7 +146,7 @@ impl Project {
     /// Like [`Self::search_finds`], for a search that does not read ignore files.
     fn search_finds_with_ignored(&self, start: &Path, file: &Path) -> bool {
         let options = self.scope.search_options(LeavesOut::Excluded, &self.workspace);
-        let unbounded = Bounds { may_leave: &|_, _| true, is_entered: &|_| true };
+        let unbounded = SearchBounds { may_leave: &|_, _| true, is_entered: &|_| true };
         let (discovered, links) = discover::discover_with(&[start.to_owned()], &options, unbounded);
         contains_file(&discovered, &links, file)
     }

@@ -1,18 +1,18 @@
 //! Requested files that are neither checked nor formatted.
 
-use super::discovery::Scope;
-use super::file::File;
+use super::discovery::RunScope;
+use super::file::ProjectFile;
 use super::{FullDiagnostics, Project};
 use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
-use crate::lint::settings::Settings;
+use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, Level};
 use crate::messages::skipped_file;
 use std::path::PathBuf;
 
 /// The reason for skipping a file, and the level at which that is reported.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Skip {
+pub(crate) struct FileSkip {
     pub(crate) cause: SkipCause,
     /// The level of `skipped-file`; [`Level::Allow`] if it is not reported.
     pub(crate) level: Level,
@@ -23,26 +23,26 @@ pub(crate) struct Skip {
 pub(crate) struct SkippedFile {
     /// The path, as it is shown.
     pub(crate) path: PathBuf,
-    pub(crate) skip: Skip,
+    pub(crate) skip: FileSkip,
 }
 
-impl Skip {
+impl FileSkip {
     /// Returns how a file is skipped for `cause`. `directives` are the suppressions in it.
     ///
     /// Returns `None` if the file has to be checked anyway. That is the case if the cause is only guessed
     /// from the syntax, and the user has named the file.
-    pub(super) fn of(
-        file: &File,
+    pub(super) fn for_cause(
+        file: &ProjectFile,
         cause: SkipCause,
         directives: &Directives,
-        scope: &Scope,
+        scope: &RunScope,
         workspace: &Workspace,
     ) -> Option<Self> {
         if cause.is_guess() && file.entry.named && !scope.is_list_of_changes() {
             return None;
         }
 
-        let settings = Settings::of(&file.key, &file.entry.config, workspace.files());
+        let settings = FileLintSettings::of(&file.key, &file.entry.config, workspace.files());
         let (remaining, _) = directives.suppress(vec![skipped_file::skipped(&cause)], |_| false);
         let is_suppressed = remaining.is_empty();
 

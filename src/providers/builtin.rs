@@ -2,7 +2,7 @@
 
 use super::release::SchemaRelease;
 use super::store::StoredRelease;
-use super::{Kind, Member};
+use super::{DefinitionKind, SchemaMember};
 use crate::sort;
 use crate::version::Version;
 use std::borrow::Cow;
@@ -46,7 +46,7 @@ pub(super) static RELEASES: LazyLock<Vec<Arc<SchemaRelease>>> = LazyLock::new(||
 
 /// Checks whether `rf` has a schema for the provider with an [address](super::address).
 pub(crate) fn is_built_in(address: &str) -> bool {
-    !releases(original(address)).is_empty()
+    !releases(schema_address(address)).is_empty()
 }
 
 /// Checks whether the export of exactly this version of a provider is built in.
@@ -55,8 +55,12 @@ pub(crate) fn is_built_in_release(address: &str, version: &Version) -> bool {
 }
 
 /// Returns a definition from the newest built-in release that has it.
-pub(crate) fn in_any_release(address: &str, kind: Kind, name: &str) -> Option<Arc<Member>> {
-    releases(original(address)).iter().rev().find_map(|release| release.get(kind, name))
+pub(crate) fn in_any_release(
+    address: &str,
+    kind: DefinitionKind,
+    name: &str,
+) -> Option<Arc<SchemaMember>> {
+    releases(schema_address(address)).iter().rev().find_map(|release| release.get(kind, name))
 }
 
 /// Returns the main address of a built-in provider that has several. Any other address is returned as it is.
@@ -80,7 +84,7 @@ fn main_addresses() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the address of the built-in schemas for a provider: `hashicorp/google` for `hashicorp/google-beta`.
-pub(crate) fn original(address: &str) -> &str {
+pub(crate) fn schema_address(address: &str) -> &str {
     let address = main_address(address);
     match VARIANTS.iter().find(|(variant, _)| *variant == address) {
         Some((_, original)) => original,
@@ -89,7 +93,7 @@ pub(crate) fn original(address: &str) -> &str {
 }
 
 pub(super) fn is_variant(address: &str) -> bool {
-    original(address) != main_address(address)
+    schema_address(address) != main_address(address)
 }
 
 /// Returns the releases of a provider, starting with the oldest.
@@ -115,5 +119,5 @@ pub(super) fn first_major_with_rules(address: &str) -> Option<u64> {
 
 /// Checks whether a major version is so old that it is hardly in use where a newer version is allowed.
 pub(super) fn is_outdated(address: &str, major: u64) -> bool {
-    first_major_with_rules(original(address)).is_some_and(|first| major < first)
+    first_major_with_rules(schema_address(address)).is_some_and(|first| major < first)
 }

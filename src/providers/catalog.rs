@@ -5,56 +5,56 @@ use super::export::InvalidExport;
 use super::release::SchemaRelease;
 use super::saved::SavedFiles;
 use super::store::StoredRelease;
-use super::{Fit, NoSchema, Provider, Upgrade, is_built_in};
+use super::{NoSchema, ProviderSchema, ProviderUpgrade, VersionFit, is_built_in};
 use crate::config::FILE_NAME;
-use crate::db::{Derived, Files, Text};
+use crate::db::{Derived, FileText, Files};
 use crate::diagnostic::omission::SchemaSource;
 use crate::source::is_outside;
-use crate::version::Constraint;
+use crate::version::VersionConstraint;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// Options of the command line.
 #[derive(Default)]
-pub(crate) struct Options {
+pub(crate) struct CatalogOptions {
     /// Absolute paths of exports.
     pub(crate) exports: Vec<PathBuf>,
-    pub(crate) upgrades: Vec<Upgrade>,
+    pub(crate) upgrades: Vec<ProviderUpgrade>,
     pub(crate) no_builtin: bool,
 }
 
 /// A provider that a unit uses.
-pub(crate) struct Use {
+pub(crate) struct UsedProvider {
     pub(crate) address: String,
     /// A constraint for each way in which the unit is run.
-    pub(crate) versions: Vec<Constraint>,
+    pub(crate) versions: Vec<VersionConstraint>,
     pub(crate) schema: SchemaChoice,
 }
 
 /// The schema of a provider, or why there is none.
-type SchemaChoice = Result<Arc<Provider>, NoSchema>;
+type SchemaChoice = Result<Arc<ProviderSchema>, NoSchema>;
 
 /// The schemas for the files with one configuration.
-pub(crate) struct Catalog {
+pub(crate) struct ProviderCatalog {
     /// The providers in exports, which apply to all versions. The last provider with an address takes precedence.
-    exported: Vec<Arc<Provider>>,
-    upgrades: Vec<Upgrade>,
+    exported: Vec<Arc<ProviderSchema>>,
+    upgrades: Vec<ProviderUpgrade>,
     has_builtin: bool,
     /// Why an export cannot be read. Nothing is checked then.
     pub(crate) error: Option<String>,
     /// The choices among built-in schemas. Most modules of a repository have the same constraints.
-    choices: Mutex<HashMap<(String, Vec<Constraint>), SchemaChoice>>,
+    choices: Mutex<HashMap<(String, Vec<VersionConstraint>), SchemaChoice>>,
 }
 
-impl Catalog {
+impl ProviderCatalog {
     /// Returns the schemas for the file at `path`.
-    pub(crate) fn of(path: &Path, files: Files<'_>) -> Arc<Self> {
+    pub(crate) fn for_file(path: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.config(path).directory)
     }
 
     /// Returns the version of a provider that applies whatever version is in use.
-    pub(crate) fn upgrade(&self, address: &str) -> Option<&Upgrade> {
+    pub(crate) fn upgrade(&self, address: &str) -> Option<&ProviderUpgrade> {
         self.upgrades.iter().rfind(|upgrade| upgrade.address == address)
     }
 
@@ -67,7 +67,7 @@ impl Catalog {
         address: &str,
         directory: &Path,
         files: Files<'_>,
-        constraints: impl FnOnce() -> Vec<Constraint>,
+        constraints: impl FnOnce() -> Vec<VersionConstraint>,
     ) -> SchemaChoice {
         match self.upgrade(address) {
             Some(upgrade) => self.choose_for_upgrade(upgrade, directory, files),
@@ -78,7 +78,7 @@ impl Catalog {
     /// Returns the schema of the new version. An upgrade ignores exports, and always has the built-in schemas.
     fn choose_for_upgrade(
         &self,
-        upgrade: &Upgrade,
+        upgrade: &ProviderUpgrade,
         directory: &Path,
         files: Files<'_>,
     ) -> SchemaChoice {
@@ -89,7 +89,7 @@ impl Catalog {
         let address = &upgrade.address;
         let saved = files.get::<SavedFiles>(&files.repository(directory));
         let candidates = saved.candidates(address, ReleaseCandidate::built_in(address), files);
-        choose(address, &candidates, &[Constraint::exactly(&upgrade.version)])
+        choose(address, &candidates, &[VersionConstraint::exactly(&upgrade.version)])
     }
 
     /// Like [`Self::choose`], but for the version in use, even if an upgrade replaces it.
@@ -98,7 +98,7 @@ impl Catalog {
         address: &str,
         directory: &Path,
         files: Files<'_>,
-        constraints: impl FnOnce() -> Vec<Constraint>,
+        constraints: impl FnOnce() -> Vec<VersionConstraint>,
     ) -> SchemaChoice {
         if self.error.is_some() {
             return Err(NoSchema::BrokenExport);
@@ -130,7 +130,7 @@ impl Catalog {
     }
 }
 
-impl Derived for Catalog {
+impl Derived for ProviderCatalog {
     /// `directory` contains the configuration file. It is empty for the default configuration.
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let config = if directory.has_root() {
@@ -139,7 +139,7 @@ impl Derived for Catalog {
             Arc::default()
         };
         let settings = &config.more;
-        let default_options = Options::default();
+        let default_options = CatalogOptions::default();
         let options = files.option().unwrap_or(&default_options);
 
         let mut exported = Vec::new();
@@ -171,7 +171,7 @@ impl Derived for Catalog {
 
 /// A file with the output of `terraform providers schema -json`.
 struct ExportFile {
-    providers: Result<Vec<Arc<Provider>>, ExportError>,
+    providers: Result<Vec<Arc<ProviderSchema>>, ExportError>,
 }
 
 /// The reason why an export cannot be read.
@@ -187,8 +187,8 @@ impl Derived for ExportFile {
     }
 }
 
-fn read_export(path: &Path, files: Files<'_>) -> Result<Vec<Arc<Provider>>, ExportError> {
-    let file = files.get::<Text>(path);
+fn read_export(path: &Path, files: Files<'_>) -> Result<Vec<Arc<ProviderSchema>>, ExportError> {
+    let file = files.get::<FileText>(path);
     let shown_path = files.shown(path);
 
     let Some(text) = &file.text else {
@@ -211,7 +211,7 @@ fn read_export(path: &Path, files: Files<'_>) -> Result<Vec<Arc<Provider>>, Expo
     for stored in releases {
         let release = Arc::new(SchemaRelease::from(stored));
         let source = SchemaSource::Export { path: shown_path.to_owned() };
-        providers.push(Arc::new(Provider::new(vec![release], Fit::Exact, source)));
+        providers.push(Arc::new(ProviderSchema::new(vec![release], VersionFit::Exact, source)));
     }
     Ok(providers)
 }

@@ -5,10 +5,10 @@
 
 use super::release::SchemaRelease;
 use super::saved::SavedFile;
-use super::{Fit, NoSchema, Provider, builtin, original};
+use super::{NoSchema, ProviderSchema, VersionFit, builtin, schema_address};
 use crate::db::Files;
 use crate::diagnostic::omission::SchemaSource;
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
@@ -16,7 +16,8 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 const LIKELY_MAJORS: usize = 2;
 
 /// The providers that were chosen so far. Each caches its definitions.
-static CHOSEN: LazyLock<Mutex<HashMap<ChoiceKey, Arc<Provider>>>> = LazyLock::new(Mutex::default);
+static CHOSEN: LazyLock<Mutex<HashMap<ChoiceKey, Arc<ProviderSchema>>>> =
+    LazyLock::new(Mutex::default);
 
 /// What identifies a chosen provider. Releases are identified by their addresses in memory, which the provider
 /// keeps alive.
@@ -24,7 +25,7 @@ static CHOSEN: LazyLock<Mutex<HashMap<ChoiceKey, Arc<Provider>>>> = LazyLock::ne
 struct ChoiceKey {
     previous_major: Option<usize>,
     releases: Vec<usize>,
-    fit: Fit,
+    fit: VersionFit,
     is_of_variant: bool,
 }
 
@@ -33,8 +34,8 @@ struct ChoiceKey {
 pub(super) fn choose(
     address: &str,
     candidates: &[ReleaseCandidate<'_>],
-    constraints: &[Constraint],
-) -> Result<Arc<Provider>, NoSchema> {
+    constraints: &[VersionConstraint],
+) -> Result<Arc<ProviderSchema>, NoSchema> {
     let majors: Vec<_> = candidates
         .chunk_by(|a, b| a.version().major == b.version().major)
         .map(|releases| MajorVersion { releases })
@@ -47,8 +48,8 @@ pub(super) fn choose(
         [bounds] if !is_of_variant => constraints
             .iter()
             .map(|constraint| bounds.fit(address, constraint))
-            .fold(Fit::Exact, Fit::max),
-        _ => Fit::Uncertain,
+            .fold(VersionFit::Exact, VersionFit::max),
+        _ => VersionFit::Uncertain,
     };
 
     let mut releases = Vec::new();
@@ -77,7 +78,7 @@ pub(super) fn choose(
     let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
     let provider = chosen.entry(key).or_insert_with(|| {
         let versions = releases.iter().map(|release| release.version.clone()).collect();
-        let mut provider = Provider::new(releases, fit, SchemaSource::Releases { versions });
+        let mut provider = ProviderSchema::new(releases, fit, SchemaSource::Releases { versions });
         provider.is_of_variant = is_of_variant;
         provider.previous_major = previous_major;
         provider.next_major = next_major;
@@ -89,27 +90,30 @@ pub(super) fn choose(
 /// Like [`choose`], among the built-in releases.
 pub(super) fn choose_built_in(
     address: &str,
-    constraint: Constraint,
-) -> Result<Arc<Provider>, NoSchema> {
+    constraint: VersionConstraint,
+) -> Result<Arc<ProviderSchema>, NoSchema> {
     choose(address, &ReleaseCandidate::built_in(address), &[constraint])
 }
 
 /// Returns a constraint that selects the newest built-in schema, if `constraint` only allows newer major versions.
-pub(crate) fn stand_in(address: &str, constraint: &Constraint) -> Option<Constraint> {
-    let newest_built_in = &builtin::releases(original(address)).last()?.version;
+pub(crate) fn fallback_constraint(
+    address: &str,
+    constraint: &VersionConstraint,
+) -> Option<VersionConstraint> {
+    let newest_built_in = &builtin::releases(schema_address(address)).last()?.version;
     let lowest_allowed = constraint.lowest_from(&Version::default())?;
     if lowest_allowed.major <= newest_built_in.major {
         return None;
     }
 
-    Constraint::parse(&format!(">= {newest_built_in}")).ok()
+    VersionConstraint::parse(&format!(">= {newest_built_in}")).ok()
 }
 
 /// Returns the releases of each major version that is likely in use. There is at least one.
 fn used_majors<'a>(
     address: &str,
     majors: &[MajorVersion<'a>],
-    constraints: &[Constraint],
+    constraints: &[VersionConstraint],
 ) -> Result<Vec<ReleaseBounds<'a>>, NoSchema> {
     if majors.is_empty() {
         return Err(NoSchema::Provider);
@@ -139,7 +143,7 @@ pub(super) enum ReleaseCandidate<'a> {
 impl<'a> ReleaseCandidate<'a> {
     /// Returns the built-in releases for a provider, starting with the oldest.
     pub(super) fn built_in(address: &str) -> Vec<Self> {
-        builtin::releases(original(address)).iter().map(Self::BuiltIn).collect()
+        builtin::releases(schema_address(address)).iter().map(Self::BuiltIn).collect()
     }
 
     pub(super) fn version(self) -> &'a Version {
@@ -190,18 +194,18 @@ impl<'a> MajorVersion<'a> {
     }
 
     /// Returns the first version with this major number that a constraint allows.
-    fn lowest_in(self, constraint: &Constraint) -> Option<Version> {
+    fn lowest_in(self, constraint: &VersionConstraint) -> Option<Version> {
         constraint
             .lowest_from(&Version::start_of(self.number()))
             .filter(|lowest| lowest.major == self.number())
     }
 
-    fn is_allowed_by(self, constraint: &Constraint) -> bool {
+    fn is_allowed_by(self, constraint: &VersionConstraint) -> bool {
         self.lowest_in(constraint).is_some()
     }
 
     /// Checks whether this is among the newest of the `majors` that a constraint allows.
-    fn is_likely(self, address: &str, constraint: &Constraint, majors: &[Self]) -> bool {
+    fn is_likely(self, address: &str, constraint: &VersionConstraint, majors: &[Self]) -> bool {
         if !self.is_allowed_by(constraint) {
             return false;
         }
@@ -218,7 +222,7 @@ impl<'a> MajorVersion<'a> {
     }
 
     /// Returns the releases that enclose the versions in use as closely as possible.
-    fn bounds(self, constraints: &[Constraint]) -> ReleaseBounds<'a> {
+    fn bounds(self, constraints: &[VersionConstraint]) -> ReleaseBounds<'a> {
         ReleaseBounds {
             major: self,
             early: self.lower_bound(constraints).unwrap_or(self.releases[0]),
@@ -227,14 +231,14 @@ impl<'a> MajorVersion<'a> {
     }
 
     /// Returns the last release that is not newer than any version in use.
-    fn lower_bound(self, constraints: &[Constraint]) -> Option<ReleaseCandidate<'a>> {
+    fn lower_bound(self, constraints: &[VersionConstraint]) -> Option<ReleaseCandidate<'a>> {
         let oldest =
             constraints.iter().filter_map(|constraint| self.lowest_in(constraint)).min()?;
         self.releases.iter().rfind(|release| *release.version() <= oldest).copied()
     }
 
     /// Returns the first release that is not older than any version in use.
-    fn upper_bound(self, constraints: &[Constraint]) -> Option<ReleaseCandidate<'a>> {
+    fn upper_bound(self, constraints: &[VersionConstraint]) -> Option<ReleaseCandidate<'a>> {
         let last_export = self
             .releases
             .iter()
@@ -266,7 +270,7 @@ struct ReleaseBounds<'a> {
 
 impl ReleaseBounds<'_> {
     /// Returns how well the two releases describe the versions that a constraint allows.
-    fn fit(&self, address: &str, constraint: &Constraint) -> Fit {
+    fn fit(&self, address: &str, constraint: &VersionConstraint) -> VersionFit {
         let early = self.early.version();
         let newest = self.newest.version();
 
@@ -276,19 +280,21 @@ impl ReleaseBounds<'_> {
             newest.next()
         };
         if constraint.lowest_from(&first_unknown).is_some() {
-            return Fit::Uncertain;
+            return VersionFit::Uncertain;
         }
 
-        let Some(oldest_allowed) = self.major.lowest_in(constraint) else { return Fit::Uncertain };
+        let Some(oldest_allowed) = self.major.lowest_in(constraint) else {
+            return VersionFit::Uncertain;
+        };
         if constraint.allows(newest) {
-            Fit::Exact
+            VersionFit::Exact
         } else if oldest_allowed >= *early {
-            Fit::Between
+            VersionFit::Between
         } else if early == newest {
             // A single release does not show what earlier releases had.
-            Fit::Uncertain
+            VersionFit::Uncertain
         } else {
-            Fit::Earlier
+            VersionFit::Earlier
         }
     }
 }

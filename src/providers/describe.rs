@@ -1,6 +1,6 @@
 //! Members as they are shown to users.
 
-use super::{Member, Rules, flag};
+use super::{MemberRules, SchemaMember, flag};
 use crate::eval::{Number, Value};
 use crate::schema::Item;
 use crate::schema::rules::{AttributeRules, BlockRules, Located};
@@ -8,7 +8,7 @@ use crate::schema::types::Type;
 use crate::syntax::parse::expression;
 use crate::text::listed;
 
-impl Member {
+impl SchemaMember {
     /// Returns its flags and its rules as sentences, such as "Required. Length: 1 to 64 characters."
     pub(crate) fn notes(&self) -> String {
         let mut notes = Vec::new();
@@ -109,7 +109,7 @@ impl Member {
 }
 
 /// Returns what a provider demands of a value as sentences.
-fn describe_rules(rules: &Rules) -> Vec<String> {
+fn describe_rules(rules: &MemberRules) -> Vec<String> {
     let mut sentences = Vec::new();
 
     if let Some(limits) = rules.length.in_words() {

@@ -2,7 +2,7 @@
 
 /// Kind of a definition of a provider.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum Kind {
+pub(crate) enum DefinitionKind {
     Resource,
     Data,
     Ephemeral,
@@ -16,7 +16,7 @@ pub(crate) enum Kind {
     Identity,
 }
 
-impl Kind {
+impl DefinitionKind {
     /// Returns the kind that the first label of a block of this type names.
     pub(crate) fn of_block(block_type: &str) -> Option<Self> {
         Some(match block_type {

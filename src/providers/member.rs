@@ -1,21 +1,21 @@
 //! Attributes and blocks of providers, as types and as schema bodies.
 
 use super::flag;
-use super::rules::{LazyRules, Rules};
+use super::rules::{LazyRules, MemberRules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
 use crate::text::compare_names;
-use crate::types::{Collection, Field, Shape, Type};
+use crate::types::{CollectionKind, ObjectField, Type, TypeShape};
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock};
 
 /// An attribute, a type of nested blocks, or a whole definition such as a resource type.
 #[derive(Clone)]
-pub(crate) struct Member {
+pub(crate) struct SchemaMember {
     pub(crate) name: SmolStr,
     pub(super) flags: u32,
     /// The collections around the leaf, starting with the outermost. A single block has none.
-    pub(crate) layers: Box<[Collection]>,
-    pub(crate) leaf: Leaf,
+    pub(crate) layers: Box<[CollectionKind]>,
+    pub(crate) leaf: MemberLeaf,
     /// Minimum number of blocks.
     pub(crate) min: usize,
     /// Maximum number of blocks.
@@ -30,17 +30,17 @@ pub(crate) struct Member {
 
 /// The type of a member without the collections around it.
 #[derive(Clone)]
-pub(crate) enum Leaf {
+pub(crate) enum MemberLeaf {
     /// A primitive or unknown type.
     Value(Type),
-    Object(Arc<Body>),
+    Object(Arc<MemberBody>),
 }
 
 /// The members of a block or an object.
 #[derive(Default)]
-pub(crate) struct Body {
+pub(crate) struct MemberBody {
     /// The members, sorted by name. For a function, the result and then the parameters.
-    pub(crate) members: Vec<Arc<Member>>,
+    pub(crate) members: Vec<Arc<SchemaMember>>,
     /// The flags of all members at any depth.
     flags: u32,
     /// The type of a reference to the object.
@@ -50,14 +50,14 @@ pub(crate) struct Body {
     schema: OnceLock<(Schema, BodyId)>,
 }
 
-impl Member {
+impl SchemaMember {
     /// Returns a definition that accepts anything.
     pub(super) fn unknown(name: &str) -> Self {
         Self {
             name: name.into(),
             flags: 0,
             layers: Box::default(),
-            leaf: Leaf::Value(Type::UNKNOWN),
+            leaf: MemberLeaf::Value(Type::UNKNOWN),
             min: 0,
             max: None,
             replacement: None,
@@ -82,15 +82,15 @@ impl Member {
 
     /// Checks whether it or its elements are numbers.
     pub(crate) fn is_number(&self) -> bool {
-        matches!(&self.leaf, Leaf::Value(leaf) if *leaf == Type::NUMBER)
+        matches!(&self.leaf, MemberLeaf::Value(leaf) if *leaf == Type::NUMBER)
     }
 
-    pub(crate) fn rules(&self) -> Option<&Rules> {
+    pub(crate) fn rules(&self) -> Option<&MemberRules> {
         self.rules.as_deref().map(LazyRules::get)
     }
 
-    pub(crate) fn body(&self) -> Option<&Body> {
-        if let Leaf::Object(body) = &self.leaf { Some(body) } else { None }
+    pub(crate) fn body(&self) -> Option<&MemberBody> {
+        if let MemberLeaf::Object(body) = &self.leaf { Some(body) } else { None }
     }
 
     pub(crate) fn members(&self) -> &[Arc<Self>] {
@@ -104,12 +104,12 @@ impl Member {
 
     /// Returns the type that a reference to it has.
     pub(crate) fn value(&self) -> Type {
-        self.type_in(&self.layers, Body::value_type)
+        self.type_in(&self.layers, MemberBody::value_type)
     }
 
     /// Returns the type that an assigned value is converted to.
     pub(crate) fn constraint(&self) -> Type {
-        let constraint = self.type_in(&self.layers, Body::constraint);
+        let constraint = self.type_in(&self.layers, MemberBody::constraint);
 
         // The elements of a collection of `any` would have to be of one type.
         if constraint.is_open() && !self.layers.is_empty() { Type::UNKNOWN } else { constraint }
@@ -126,20 +126,22 @@ impl Member {
     }
 
     /// Returns the constraint for a part of a value that has these collections around its objects.
-    fn constraint_of_part(&self, part: &Type, layers: &[Collection]) -> Type {
-        let general = self.type_in(layers, Body::constraint);
+    fn constraint_of_part(&self, part: &Type, layers: &[CollectionKind]) -> Type {
+        let general = self.type_in(layers, MemberBody::constraint);
 
         match (part.shape(), layers) {
             // `[{ … }, { … }]` for a list or a set.
-            (Shape::Tuple(elements), [outer, inner @ ..]) if !outer.is_keyed() => {
+            (TypeShape::Tuple(elements), [outer, inner @ ..]) if !outer.is_keyed() => {
                 Type::tuple(elements.iter().map(|element| self.constraint_of_part(element, inner)))
             }
             // `{ a = { … }, b = { … } }` for a map.
-            (Shape::Object(entries), [outer, inner @ ..]) if outer.is_keyed() => Type::object(
-                entries.iter().map(|entry| entry.with(self.constraint_of_part(&entry.of, inner))),
+            (TypeShape::Object(entries), [outer, inner @ ..]) if outer.is_keyed() => Type::object(
+                entries
+                    .iter()
+                    .map(|entry| entry.with_value(self.constraint_of_part(&entry.value, inner))),
             ),
             // The object itself.
-            (Shape::Object(_), []) => {
+            (TypeShape::Object(_), []) => {
                 let fields = general.fields().unwrap_or_default();
                 Type::object(fields.iter().map(|field| self.constraint_of_field(field, part)))
             }
@@ -148,20 +150,20 @@ impl Member {
     }
 
     /// Adapts the constraint of a `field` to the value that it has in an `object`.
-    fn constraint_of_field(&self, field: &Field, object: &Type) -> Field {
+    fn constraint_of_field(&self, field: &ObjectField, object: &Type) -> ObjectField {
         if let Some(member) = self.get(&field.name)
             && let Some(value) = object.field(&field.name)
         {
-            return Field { of: member.constraint_for(value), ..field.clone() };
+            return ObjectField { value: member.constraint_for(value), ..field.clone() };
         }
         field.clone()
     }
 
     /// Returns the type of its leaf inside of the collections `layers`. `object_type` gives the type of a body.
-    fn type_in(&self, layers: &[Collection], object_type: fn(&Body) -> &Type) -> Type {
+    fn type_in(&self, layers: &[CollectionKind], object_type: fn(&MemberBody) -> &Type) -> Type {
         let leaf = match &self.leaf {
-            Leaf::Value(leaf) => leaf,
-            Leaf::Object(body) => object_type(body),
+            MemberLeaf::Value(leaf) => leaf,
+            MemberLeaf::Object(body) => object_type(body),
         };
         layers
             .iter()
@@ -181,7 +183,7 @@ impl Member {
     /// Returns its declaration as a type of blocks in a schema.
     fn block_schema(&self, body: BodyId) -> schema::Block {
         // The key of a block in a map is its label.
-        let label_count = usize::from(*self.layers == [Collection::Map]);
+        let label_count = usize::from(*self.layers == [CollectionKind::Map]);
         schema::Block {
             block_type: self.name.to_string().into(),
             labels: Labels::Exactly(label_count),
@@ -194,8 +196,8 @@ impl Member {
     }
 }
 
-impl Body {
-    pub(super) fn new(members: Vec<Arc<Member>>) -> Self {
+impl MemberBody {
+    pub(super) fn new(members: Vec<Arc<SchemaMember>>) -> Self {
         let mut flags = 0;
         for member in &members {
             flags |= member.flags;
@@ -208,8 +210,10 @@ impl Body {
 
     fn value_type(&self) -> &Type {
         self.value_type.get_or_init(|| {
-            let fields =
-                self.members.iter().map(|member| Field::new(member.name.clone(), member.value()));
+            let fields = self
+                .members
+                .iter()
+                .map(|member| ObjectField::new(member.name.clone(), member.value()));
             Type::object(fields).or_null()
         })
     }
@@ -220,13 +224,13 @@ impl Body {
                 let constraint = member.constraint();
                 let is_optional = !member.is(flag::REQUIRED | flag::FIELD);
                 let default = is_optional.then(|| constraint.null().into());
-                Field { name: member.name.clone(), of: constraint, default }
+                ObjectField { name: member.name.clone(), value: constraint, default }
             });
             Type::object(fields).or_null()
         })
     }
 
-    pub(crate) fn get(&self, name: &str) -> Option<&Arc<Member>> {
+    pub(crate) fn get(&self, name: &str) -> Option<&Arc<SchemaMember>> {
         let index =
             self.members.binary_search_by(|member| compare_names(&member.name, name)).ok()?;
         Some(&self.members[index])

@@ -1,7 +1,7 @@
 //! Union of two versions of a definition, which accepts what either of them accepts.
 
 use super::flag;
-use super::member::{Body, Leaf, Member};
+use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use crate::sort;
 use crate::types::Type;
 use foldhash::HashMap;
@@ -29,18 +29,26 @@ impl VersionGap {
 }
 
 /// Returns the union of two versions of a definition. Within a major version, the deprecations of `new` apply.
-pub(super) fn merge(old: &Arc<Member>, new: &Arc<Member>, gap: VersionGap) -> Arc<Member> {
+pub(super) fn merge(
+    old: &Arc<SchemaMember>,
+    new: &Arc<SchemaMember>,
+    gap: VersionGap,
+) -> Arc<SchemaMember> {
     MemberMerger { gap, merged_bodies: HashMap::default() }.merge_members(old, new)
 }
 
 struct MemberMerger {
     gap: VersionGap,
     /// The results by the addresses of both bodies. The same bodies can occur thousands of times in a definition.
-    merged_bodies: HashMap<[*const Body; 2], Arc<Body>>,
+    merged_bodies: HashMap<[*const MemberBody; 2], Arc<MemberBody>>,
 }
 
 impl MemberMerger {
-    fn merge_members(&mut self, old: &Arc<Member>, new: &Arc<Member>) -> Arc<Member> {
+    fn merge_members(
+        &mut self,
+        old: &Arc<SchemaMember>,
+        new: &Arc<SchemaMember>,
+    ) -> Arc<SchemaMember> {
         if Arc::ptr_eq(old, new) {
             return Arc::clone(new);
         }
@@ -56,7 +64,7 @@ impl MemberMerger {
             if old.contains(flag::SECRET) || new.contains(flag::SECRET) {
                 flags |= flag::SECRET_IN_SOME;
             }
-            (Box::default(), Leaf::Value(Type::UNKNOWN))
+            (Box::default(), MemberLeaf::Value(Type::UNKNOWN))
         };
 
         let max = match (old.max, new.max) {
@@ -68,7 +76,7 @@ impl MemberMerger {
             _ => None,
         };
 
-        Arc::new(Member {
+        Arc::new(SchemaMember {
             name: new.name.clone(),
             flags,
             layers,
@@ -82,21 +90,23 @@ impl MemberMerger {
     }
 
     /// Returns the union of the leaves of two members, unless their types differ.
-    fn merge_leaves(&mut self, old: &Member, new: &Member) -> Option<Leaf> {
+    fn merge_leaves(&mut self, old: &SchemaMember, new: &SchemaMember) -> Option<MemberLeaf> {
         if old.layers != new.layers {
             return None;
         }
 
         match (&old.leaf, &new.leaf) {
-            (Leaf::Object(old), Leaf::Object(new)) => {
-                Some(Leaf::Object(self.merge_bodies(old, new)))
+            (MemberLeaf::Object(old), MemberLeaf::Object(new)) => {
+                Some(MemberLeaf::Object(self.merge_bodies(old, new)))
             }
-            (Leaf::Value(old), Leaf::Value(new)) if old == new => Some(Leaf::Value(new.clone())),
+            (MemberLeaf::Value(old), MemberLeaf::Value(new)) if old == new => {
+                Some(MemberLeaf::Value(new.clone()))
+            }
             _ => None,
         }
     }
 
-    fn merge_bodies(&mut self, old: &Arc<Body>, new: &Arc<Body>) -> Arc<Body> {
+    fn merge_bodies(&mut self, old: &Arc<MemberBody>, new: &Arc<MemberBody>) -> Arc<MemberBody> {
         if Arc::ptr_eq(old, new) {
             return Arc::clone(new);
         }
@@ -115,12 +125,12 @@ impl MemberMerger {
         }
         sort::by(&mut members, |a, b| a.name.cmp(&b.name));
 
-        let merged = Arc::new(Body::new(members));
+        let merged = Arc::new(MemberBody::new(members));
         self.merged_bodies.insert(key, Arc::clone(&merged));
         merged
     }
 
-    fn merge_flags(&self, old: &Member, new: &Member) -> u32 {
+    fn merge_flags(&self, old: &SchemaMember, new: &SchemaMember) -> u32 {
         let in_both = old.flags & new.flags;
         let permissions = (old.flags | new.flags) & PERMISSIONS;
         let deprecation = match self.gap {
@@ -130,8 +140,8 @@ impl MemberMerger {
         in_both | permissions | deprecation
     }
 
-    /// Returns the [`Member::newest`] of a union with the member `new`.
-    fn newest_with_rules(&self, new: &Arc<Member>) -> Option<Arc<Member>> {
+    /// Returns the [`SchemaMember::newest`] of a union with the member `new`.
+    fn newest_with_rules(&self, new: &Arc<SchemaMember>) -> Option<Arc<SchemaMember>> {
         if let Some(newest) = &new.newest {
             return Some(Arc::clone(newest));
         }
@@ -143,6 +153,6 @@ impl MemberMerger {
 }
 
 /// Returns the union for a member that only one of the versions has.
-fn as_optional(member: &Member) -> Arc<Member> {
-    Arc::new(Member { flags: member.flags & !OBLIGATIONS, min: 0, ..member.clone() })
+fn as_optional(member: &SchemaMember) -> Arc<SchemaMember> {
+    Arc::new(SchemaMember { flags: member.flags & !OBLIGATIONS, min: 0, ..member.clone() })
 }

@@ -1,7 +1,7 @@
 //! Schemas of Terraform providers: built-in ones, and those that the user has saved or exported.
 //!
-//! [`Catalog::choose`] returns the [`Provider`] for an [`address`] and the versions that can be in
-//! use. Its definitions are trees of [`Member`]s. This module knows no language.
+//! [`ProviderCatalog::choose`] returns the [`ProviderSchema`] for an [`address`] and the versions that can be in
+//! use. Its definitions are trees of [`SchemaMember`]s. This module knows no language.
 
 mod builtin;
 mod catalog;
@@ -25,17 +25,17 @@ mod upgrade;
 
 pub(crate) use crate::diagnostic::omission::{CORE, NoSchema};
 pub(crate) use builtin::{
-    in_any_release, is_built_in, is_built_in_release, main_address, original,
+    in_any_release, is_built_in, is_built_in_release, main_address, schema_address,
 };
-pub(crate) use catalog::{Catalog, Options, Use};
-pub(crate) use choice::stand_in;
+pub(crate) use catalog::{CatalogOptions, ProviderCatalog, UsedProvider};
+pub(crate) use choice::fallback_constraint;
 pub(crate) use export::InvalidExport;
 pub(crate) use format::{address, flag};
-pub(crate) use kind::Kind;
-pub(crate) use member::{Body, Leaf, Member};
-pub(crate) use provider::{Fit, Provider};
-pub(crate) use rules::Rules;
+pub(crate) use kind::DefinitionKind;
+pub(crate) use member::{MemberBody, MemberLeaf, SchemaMember};
+pub(crate) use provider::{ProviderSchema, VersionFit};
+pub(crate) use rules::MemberRules;
 pub(crate) use spelling::{corrected_name, is_misspelled};
-pub(crate) use stability::Changeable;
-pub(crate) use string_formats::Format;
-pub(crate) use upgrade::Upgrade;
+pub(crate) use stability::ChangeableRule;
+pub(crate) use string_formats::StringFormat;
+pub(crate) use upgrade::ProviderUpgrade;

@@ -3,16 +3,16 @@
 use super::choice::choose_built_in;
 use super::merge::{VersionGap, merge};
 use super::release::SchemaRelease;
-use super::{Kind, Member, builtin, flag, is_misspelled, replacements};
+use super::{DefinitionKind, SchemaMember, builtin, flag, is_misspelled, replacements};
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 
 /// How well a schema describes the version in use.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub(crate) enum Fit {
+pub(crate) enum VersionFit {
     /// The schema is an export, or belongs to exactly that version.
     Exact,
     /// The version is between two known releases of its major version.
@@ -24,7 +24,7 @@ pub(crate) enum Fit {
     Uncertain,
 }
 
-impl Fit {
+impl VersionFit {
     /// Checks whether the version is an older release of the same major version.
     pub(crate) const fn is_older(self) -> bool {
         matches!(self, Self::Between | Self::Earlier)
@@ -35,8 +35,8 @@ impl Fit {
 ///
 /// Several methods take a `path`. That is the name of a definition, followed by the names of members:
 /// `["aws_instance", "root_block_device", "iops"]`.
-pub(crate) struct Provider {
-    pub(crate) fit: Fit,
+pub(crate) struct ProviderSchema {
+    pub(crate) fit: VersionFit,
     pub(crate) label: SchemaLabel,
     /// Whether the provider in use is only a variant of this provider, as `google-beta` is of `google`.
     pub(crate) is_of_variant: bool,
@@ -48,12 +48,16 @@ pub(crate) struct Provider {
     pub(super) next_major: Option<Arc<SchemaRelease>>,
     /// The built-in schema that a module without constraints gets.
     unconstrained: OnceLock<Option<Arc<Self>>>,
-    /// The definitions that have been looked up so far, for each [`Kind`].
-    definitions: [RwLock<HashMap<SmolStr, Arc<Member>>>; 8],
+    /// The definitions that have been looked up so far, for each [`DefinitionKind`].
+    definitions: [RwLock<HashMap<SmolStr, Arc<SchemaMember>>>; 8],
 }
 
-impl Provider {
-    pub(super) fn new(releases: Vec<Arc<SchemaRelease>>, fit: Fit, source: SchemaSource) -> Self {
+impl ProviderSchema {
+    pub(super) fn new(
+        releases: Vec<Arc<SchemaRelease>>,
+        fit: VersionFit,
+        source: SchemaSource,
+    ) -> Self {
         let label = SchemaLabel { address: releases[0].address.clone(), source };
         Self {
             fit,
@@ -110,16 +114,20 @@ impl Provider {
     }
 
     /// Checks whether the schema is from bindings that would not show the name at `path` if the provider had it.
-    pub(crate) fn may_omit(&self, kind: Kind, path: &[&str]) -> bool {
+    pub(crate) fn may_omit(&self, kind: DefinitionKind, path: &[&str]) -> bool {
         let newest = self.newest();
         if !newest.is_from_bindings() {
             return false;
         }
 
         match kind {
-            Kind::Function | Kind::Action | Kind::List | Kind::Identity => true,
-            Kind::Ephemeral => newest.names(kind).is_empty(),
-            Kind::Resource | Kind::Data | Kind::Configuration => (1..path.len())
+            DefinitionKind::Function
+            | DefinitionKind::Action
+            | DefinitionKind::List
+            | DefinitionKind::Identity => true,
+            DefinitionKind::Ephemeral => newest.names(kind).is_empty(),
+            DefinitionKind::Resource | DefinitionKind::Data | DefinitionKind::Configuration => (1
+                ..path.len())
                 .filter_map(|end| newest.member_at(kind, &path[..end]))
                 .any(|parent| parent.is(flag::INHERITED)),
         }
@@ -140,8 +148,8 @@ impl Provider {
     }
 
     /// Returns how well the learned rules describe the version in use.
-    pub(crate) fn fit_of_rules(&self) -> Fit {
-        self.releases.iter().map(|release| release.fit_of_rules()).fold(self.fit, Fit::max)
+    pub(crate) fn fit_of_rules(&self) -> VersionFit {
+        self.releases.iter().map(|release| release.fit_of_rules()).fold(self.fit, VersionFit::max)
     }
 
     /// Returns the label for deprecations, which come from the newest release of a major version.
@@ -158,7 +166,7 @@ impl Provider {
     }
 
     /// Returns a definition, such as the resource type `aws_vpc`.
-    pub(crate) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    pub(crate) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         let cache = &self.definitions[kind as usize];
         if let Some(definition) = cache.read().unwrap_or_else(PoisonError::into_inner).get(name) {
             return Some(Arc::clone(definition));
@@ -172,7 +180,7 @@ impl Provider {
     }
 
     /// Returns the union of a definition in all releases. For a function, returns its newest definition.
-    fn merge_releases(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    fn merge_releases(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         let mut newest_first = self
             .releases
             .iter()
@@ -180,7 +188,7 @@ impl Provider {
             .filter_map(|release| Some((release.version.major, release.get(kind, name)?)));
 
         let (mut later_major, mut union) = newest_first.next()?;
-        if kind == Kind::Function {
+        if kind == DefinitionKind::Function {
             return Some(union);
         }
 
@@ -192,7 +200,7 @@ impl Provider {
     }
 
     /// Returns the sorted names of the definitions of a kind.
-    pub(crate) fn names(&self, kind: Kind) -> Vec<&str> {
+    pub(crate) fn names(&self, kind: DefinitionKind) -> Vec<&str> {
         let mut names: Vec<&str> =
             self.releases.iter().flat_map(|release| release.names(kind)).collect();
         names.sort_unstable();
@@ -201,14 +209,18 @@ impl Provider {
     }
 
     /// Returns the names of the definitions that `name` can be a misspelling of.
-    pub(crate) fn similar(&self, kind: Kind, name: &str) -> Vec<&str> {
+    pub(crate) fn similar_names(&self, kind: DefinitionKind, name: &str) -> Vec<&str> {
         let mut names = self.names(kind);
         names.retain(|candidate| is_misspelled(name, candidate));
         names
     }
 
     /// Returns the major version that has removed the name at `path`, and the member that it had before.
-    pub(crate) fn removed(&self, kind: Kind, path: &[&str]) -> Option<(u64, Arc<Member>)> {
+    pub(crate) fn removed_member(
+        &self,
+        kind: DefinitionKind,
+        path: &[&str],
+    ) -> Option<(u64, Arc<SchemaMember>)> {
         let member = self.previous_major.as_ref()?.member_at(kind, path)?;
         Some((self.oldest().version.major, member))
     }
@@ -216,10 +228,10 @@ impl Provider {
     /// Like [`Self::removed`], but also searches the built-in releases before the previous major version.
     pub(crate) fn removed_at_any_time(
         &self,
-        kind: Kind,
+        kind: DefinitionKind,
         path: &[&str],
-    ) -> Option<(u64, Arc<Member>)> {
-        if let Some(removal) = self.removed(kind, path) {
+    ) -> Option<(u64, Arc<SchemaMember>)> {
+        if let Some(removal) = self.removed_member(kind, path) {
             return Some(removal);
         }
 
@@ -231,11 +243,11 @@ impl Provider {
     }
 
     /// Checks whether the name at `path` is only known from a release after the version in use.
-    pub(crate) fn may_precede(&self, kind: Kind, path: &[&str]) -> bool {
+    pub(crate) fn may_precede(&self, kind: DefinitionKind, path: &[&str]) -> bool {
         let lower_bound = match self.fit {
-            Fit::Between => self.releases.first(),
-            Fit::Earlier => self.previous_major.as_ref(),
-            Fit::Exact | Fit::Uncertain => return false,
+            VersionFit::Between => self.releases.first(),
+            VersionFit::Earlier => self.previous_major.as_ref(),
+            VersionFit::Exact | VersionFit::Uncertain => return false,
         };
 
         let has_name = |release: &Arc<SchemaRelease>| release.member_at(kind, path).is_some();
@@ -243,26 +255,26 @@ impl Provider {
     }
 
     /// Checks whether the next major version has the name at `path`.
-    pub(crate) fn is_in_next_major(&self, kind: Kind, path: &[&str]) -> bool {
+    pub(crate) fn is_in_next_major(&self, kind: DefinitionKind, path: &[&str]) -> bool {
         self.next_major.as_ref().is_some_and(|release| release.member_at(kind, path).is_some())
     }
 
     /// Returns the identity of a resource type. What identifies an object in the cloud does not depend on the
     /// version of the provider, but only recent versions describe it.
-    pub(crate) fn identity_in_any_version(&self, name: &str) -> Option<Arc<Member>> {
-        let identity = self.get(Kind::Identity, name);
+    pub(crate) fn identity_in_any_version(&self, name: &str) -> Option<Arc<SchemaMember>> {
+        let identity = self.get(DefinitionKind::Identity, name);
         if identity.is_some() || self.next_major.is_none() {
             return identity;
         }
 
         let recent_schema = self
             .unconstrained
-            .get_or_init(|| choose_built_in(self.address(), Constraint::default()).ok());
-        recent_schema.as_ref()?.get(Kind::Identity, name)
+            .get_or_init(|| choose_built_in(self.address(), VersionConstraint::default()).ok());
+        recent_schema.as_ref()?.get(DefinitionKind::Identity, name)
     }
 
     /// Returns the URL of the documentation of a definition, if the provider is in the public registry.
-    pub(crate) fn documentation(&self, kind: Kind, name: &str) -> Option<String> {
+    pub(crate) fn documentation(&self, kind: DefinitionKind, name: &str) -> Option<String> {
         let address = self.address();
         let is_public = address.matches('/').count() == 1;
         if !is_public || !is_plain_url_path(address) || !is_plain_url_path(name) {
@@ -272,13 +284,13 @@ impl Provider {
         // The page of `aws_vpc` is called `vpc`.
         let page = name.split_once('_').map_or(name, |(_, page)| page);
         let path = match kind {
-            Kind::Resource | Kind::Identity => format!("/resources/{page}"),
-            Kind::Data => format!("/data-sources/{page}"),
-            Kind::Ephemeral => format!("/ephemeral-resources/{page}"),
-            Kind::Function => format!("/functions/{name}"),
-            Kind::Action => format!("/actions/{page}"),
-            Kind::List => format!("/list-resources/{page}"),
-            Kind::Configuration => String::new(),
+            DefinitionKind::Resource | DefinitionKind::Identity => format!("/resources/{page}"),
+            DefinitionKind::Data => format!("/data-sources/{page}"),
+            DefinitionKind::Ephemeral => format!("/ephemeral-resources/{page}"),
+            DefinitionKind::Function => format!("/functions/{name}"),
+            DefinitionKind::Action => format!("/actions/{page}"),
+            DefinitionKind::List => format!("/list-resources/{page}"),
+            DefinitionKind::Configuration => String::new(),
         };
 
         let version = if self.is_user_export() {

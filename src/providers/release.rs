@@ -2,7 +2,7 @@
 
 use super::saved::SavedDefinitions;
 use super::store::StoredRelease;
-use super::{Fit, Kind, Member, builtin};
+use super::{DefinitionKind, SchemaMember, VersionFit, builtin};
 use crate::version::Version;
 use std::sync::Arc;
 
@@ -57,22 +57,24 @@ impl SchemaRelease {
     }
 
     /// Returns how well the learned rules describe this release. Only built-in exports have rules of their own.
-    pub(super) fn fit_of_rules(&self) -> Fit {
+    pub(super) fn fit_of_rules(&self) -> VersionFit {
         match &self.definitions {
-            ReleaseDefinitions::Stored(stored) if stored.is_from_bindings() => Fit::Uncertain,
-            ReleaseDefinitions::Stored(_) => Fit::Exact,
+            ReleaseDefinitions::Stored(stored) if stored.is_from_bindings() => {
+                VersionFit::Uncertain
+            }
+            ReleaseDefinitions::Stored(_) => VersionFit::Exact,
             ReleaseDefinitions::Saved(saved) => saved.fit_of_rules(),
         }
     }
 
-    pub(super) fn names(&self, kind: Kind) -> Vec<&str> {
+    pub(super) fn names(&self, kind: DefinitionKind) -> Vec<&str> {
         match &self.definitions {
             ReleaseDefinitions::Stored(stored) => stored.names(kind).collect(),
             ReleaseDefinitions::Saved(saved) => saved.names(kind).collect(),
         }
     }
 
-    pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    pub(super) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         match &self.definitions {
             ReleaseDefinitions::Stored(stored) => stored.get(kind, name),
             ReleaseDefinitions::Saved(saved) => saved.get(kind, name),
@@ -80,7 +82,11 @@ impl SchemaRelease {
     }
 
     /// Returns a definition or a part of it. `path` is its name, followed by the names of members.
-    pub(super) fn member_at(&self, kind: Kind, path: &[&str]) -> Option<Arc<Member>> {
+    pub(super) fn member_at(
+        &self,
+        kind: DefinitionKind,
+        path: &[&str],
+    ) -> Option<Arc<SchemaMember>> {
         let (definition_name, member_names) = path.split_first()?;
         let definition = self.get(kind, definition_name)?;
         member_names.iter().try_fold(&definition, |member, name| member.get(name)).cloned()

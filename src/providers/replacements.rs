@@ -2,15 +2,15 @@
 //! say that something is deprecated.
 
 use super::flag;
-use super::member::{Body, Leaf, Member};
+use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use std::sync::Arc;
 
 /// Returns a definition with replacements for itself and its members. They come from the
 /// `successor` of the definition in the next major version.
 pub(super) fn add_missing(
-    mut definition: Arc<Member>,
-    successor: impl FnOnce() -> Option<Arc<Member>>,
-) -> Arc<Member> {
+    mut definition: Arc<SchemaMember>,
+    successor: impl FnOnce() -> Option<Arc<SchemaMember>>,
+) -> Arc<SchemaMember> {
     let is_incomplete = lacks_replacement(&definition)
         || definition.members().iter().any(|member| lacks_replacement(member));
     if !is_incomplete {
@@ -29,7 +29,7 @@ pub(super) fn add_missing(
     }
 
     let completed = Arc::make_mut(&mut definition);
-    completed.leaf = Leaf::Object(Arc::new(Body::new(members)));
+    completed.leaf = MemberLeaf::Object(Arc::new(MemberBody::new(members)));
     if lacks_replacement(completed)
         && let Some(successor) = &successor
     {
@@ -38,6 +38,6 @@ pub(super) fn add_missing(
     definition
 }
 
-fn lacks_replacement(member: &Member) -> bool {
+fn lacks_replacement(member: &SchemaMember) -> bool {
     member.is(flag::DEPRECATED) && member.replacement.is_none()
 }

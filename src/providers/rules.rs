@@ -1,7 +1,7 @@
 //! What a provider demands of a member besides its type. The rules are learned from the provider by
 //! `generator/rules`, and stored as the JSON that it writes.
 
-use super::{Format, is_misspelled};
+use super::{StringFormat, is_misspelled};
 use crate::lints::out_of_bounds::messages::BrokenLimit;
 use regex::Regex;
 use serde::Deserialize;
@@ -12,7 +12,7 @@ use std::sync::{Arc, OnceLock};
 #[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_excessive_bools, reason = "they are the fields of the data")]
-pub(crate) struct Rules {
+pub(crate) struct MemberRules {
     /// The allowed strings or numbers. This and the next rules also hold for each element of a collection.
     pub(crate) values: Vec<Value>,
     /// Whether the case of one of the `values` does not matter.
@@ -27,7 +27,7 @@ pub(crate) struct Rules {
     pub(crate) forbidden: String,
     /// Whether `length` and `forbidden` only hold for names, and not for ARNs and paths.
     pub(crate) is_name: bool,
-    pub(crate) format: Option<Format>,
+    pub(crate) format: Option<StringFormat>,
     /// Whether `""` or 0 is allowed in spite of the other rules.
     pub(crate) allows_empty: bool,
 
@@ -48,9 +48,9 @@ pub(crate) struct Rules {
     regex: OnceLock<Option<Regex>>,
 }
 
-impl Rules {
+impl MemberRules {
     /// Returns the allowed values as texts.
-    pub(crate) fn allowed(&self) -> Vec<String> {
+    pub(crate) fn allowed_texts(&self) -> Vec<String> {
         self.values
             .iter()
             .map(|value| match value {
@@ -63,14 +63,14 @@ impl Rules {
     /// Returns the allowed value that only differs in case or punctuation, such as `read-only` for `ReadOnly`.
     pub(crate) fn respelled(&self, text: &str) -> Option<String> {
         let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
-        self.allowed().into_iter().find(|allowed| letters(allowed) == letters(text))
+        self.allowed_texts().into_iter().find(|allowed| letters(allowed) == letters(text))
     }
 
     /// Checks whether a text is a typo of an allowed value. A value that a later release adds rarely looks like a
     /// typo, unless it has a number.
     pub(crate) fn is_near_miss(&self, text: &str) -> bool {
         let is_typo = !text.contains(|c: char| c.is_ascii_digit())
-            && self.allowed().iter().any(|allowed| is_misspelled(text, allowed));
+            && self.allowed_texts().iter().any(|allowed| is_misspelled(text, allowed));
         is_typo || self.respelled(text).is_some()
     }
 
@@ -161,7 +161,7 @@ pub(super) struct LazyRules {
     json: Box<str>,
     /// The rules of the same member in an older version.
     older: Option<Arc<Self>>,
-    parsed: OnceLock<Rules>,
+    parsed: OnceLock<MemberRules>,
 }
 
 impl LazyRules {
@@ -182,9 +182,9 @@ impl LazyRules {
         Arc::new(Self { older: Some(older), ..Self::new(&self.json) })
     }
 
-    pub(super) fn get(&self) -> &Rules {
+    pub(super) fn get(&self) -> &MemberRules {
         self.parsed.get_or_init(|| {
-            let rules: Rules =
+            let rules: MemberRules =
                 serde_json::from_str(&self.json).expect("the built-in rules are valid");
             match &self.older {
                 Some(older) => rules.union(older.get()),

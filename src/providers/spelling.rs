@@ -1,6 +1,6 @@
 //! Recognizes misspellings of the names that providers define.
 
-use super::{Kind, address, builtin};
+use super::{DefinitionKind, address, builtin};
 use crate::suggest::similar_name;
 
 /// Checks whether `name` is within two typos of the name `intended`.
@@ -10,7 +10,7 @@ pub(crate) fn is_misspelled(name: &str, intended: &str) -> bool {
 
 /// Returns the correct spelling of the first name in `path` that no built-in release has. The path starts with
 /// a type such as `aws_instance`, and goes on with its members.
-pub(crate) fn corrected_name(kind: Kind, path: &[&str]) -> Option<String> {
+pub(crate) fn corrected_name(kind: DefinitionKind, path: &[&str]) -> Option<String> {
     let (provider_name, _) = path.first()?.split_once('_')?;
     let releases = builtin::releases(&address(provider_name));
 

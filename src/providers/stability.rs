@@ -3,7 +3,7 @@
 //! A rule is *stable* if no built-in release has changed it, from the end of the previous major version on.
 
 use super::release::SchemaRelease;
-use super::{Kind, Provider, Rules, builtin};
+use super::{DefinitionKind, MemberRules, ProviderSchema, builtin};
 
 /// Words in the names of arguments whose allowed values follow the offers of a cloud.
 const GROWING_LISTS: [&str; 9] = [
@@ -20,22 +20,22 @@ const GROWING_LISTS: [&str; 9] = [
 
 /// A rule that providers relax so often that it only applies to newer releases if it is stable.
 #[derive(Clone, Copy)]
-pub(crate) enum Changeable {
+pub(crate) enum ChangeableRule {
     /// The list of allowed values.
     Values,
     /// The regular expression for a string.
     Pattern,
 }
 
-impl Changeable {
-    fn is_in(self, rules: &Rules) -> bool {
+impl ChangeableRule {
+    fn is_in(self, rules: &MemberRules) -> bool {
         match self {
             Self::Values => !rules.values.is_empty(),
             Self::Pattern => rules.pattern.is_some(),
         }
     }
 
-    fn is_same_in(self, old: &Rules, new: &Rules) -> bool {
+    fn is_same_in(self, old: &MemberRules, new: &MemberRules) -> bool {
         match self {
             Self::Values => {
                 old.values.len() == new.values.len()
@@ -46,14 +46,19 @@ impl Changeable {
     }
 }
 
-impl Provider {
+impl ProviderSchema {
     /// Checks whether a rule of the member at `path` is stable. The path starts with the name of a definition.
-    pub(crate) fn is_stable(&self, rule: Changeable, kind: Kind, path: &[&str]) -> bool {
+    pub(crate) fn is_stable(
+        &self,
+        rule: ChangeableRule,
+        kind: DefinitionKind,
+        path: &[&str],
+    ) -> bool {
         let members: Vec<_> =
             self.compared_exports().filter_map(|export| export.member_at(kind, path)).collect();
 
         // Only releases with the rule are compared: the others predate it, or their rules were not learned.
-        let history: Vec<&Rules> = members
+        let history: Vec<&MemberRules> = members
             .iter()
             .filter_map(|member| member.rules())
             .filter(|rules| rule.is_in(rules))
@@ -66,15 +71,15 @@ impl Provider {
         }
 
         match rule {
-            Changeable::Values => !is_growing_list(&members[0].name, first),
-            Changeable::Pattern => true,
+            ChangeableRule::Values => !is_growing_list(&members[0].name, first),
+            ChangeableRule::Pattern => true,
         }
     }
 
     /// Returns the built-in exports of the major versions in use, after the last export of an earlier version.
     /// Bindings are left out, since they only repeat the rules of an export.
     fn compared_exports(&self) -> impl Iterator<Item = &'static SchemaRelease> {
-        let address = builtin::original(self.address());
+        let address = builtin::schema_address(self.address());
         let majors = self.oldest().major_of_rules()..=self.newest().major_of_rules();
 
         let previous =
@@ -86,7 +91,7 @@ impl Provider {
 }
 
 /// Checks whether the argument `name` takes a list of versions, machine types or regions.
-fn is_growing_list(name: &str, rules: &Rules) -> bool {
+fn is_growing_list(name: &str, rules: &MemberRules) -> bool {
     let padded_name = format!("_{name}_");
     if GROWING_LISTS.iter().any(|words| padded_name.contains(&format!("_{words}_"))) {
         return true;

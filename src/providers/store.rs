@@ -1,11 +1,11 @@
 //! Reading of [stored facts](super::format). A definition is decoded when it is first used.
 
-use super::Kind;
+use super::DefinitionKind;
 use super::export::{InvalidExport, SchemaWriter};
 use super::format::{MemberRecord, WORD, provider_field};
-use super::member::{Body, Leaf, Member};
+use super::member::{MemberBody, MemberLeaf, SchemaMember};
 use super::rules::LazyRules;
-use crate::types::{Collection, Type};
+use crate::types::{CollectionKind, Type};
 use crate::version::Version;
 use foldhash::HashMap;
 use std::borrow::Cow;
@@ -52,11 +52,11 @@ impl StoredRelease {
         self.field(provider_field::IS_FROM_BINDINGS) != 0
     }
 
-    pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
+    pub(super) fn names(&self, kind: DefinitionKind) -> impl Iterator<Item = &str> {
         self.definitions(kind).iter().map(|&definition| self.definition_name(definition))
     }
 
-    pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    pub(super) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         let definitions = self.definitions(kind);
         let index = definitions
             .binary_search_by(|&definition| self.definition_name(definition).cmp(name))
@@ -71,7 +71,7 @@ impl StoredRelease {
     }
 
     /// Returns the offsets of the definitions of a kind, sorted by their names.
-    fn definitions(&self, kind: Kind) -> &[Word] {
+    fn definitions(&self, kind: DefinitionKind) -> &[Word] {
         self.store.record(self.field(provider_field::FIRST_BODY + kind as usize))
     }
 
@@ -97,8 +97,8 @@ struct SchemaStore {
 /// The members, bodies and rules that have been decoded so far, by their offsets.
 #[derive(Default)]
 struct DecodedEntries {
-    members: HashMap<usize, Arc<Member>>,
-    bodies: HashMap<usize, Arc<Body>>,
+    members: HashMap<usize, Arc<SchemaMember>>,
+    bodies: HashMap<usize, Arc<MemberBody>>,
     rules: HashMap<usize, Arc<LazyRules>>,
 }
 
@@ -124,7 +124,7 @@ impl SchemaStore {
         self.record(offset).get(index).copied().map_or(0, decode_number)
     }
 
-    fn decode_member(&self, offset: usize, decoded: &mut DecodedEntries) -> Arc<Member> {
+    fn decode_member(&self, offset: usize, decoded: &mut DecodedEntries) -> Arc<SchemaMember> {
         if let Some(member) = decoded.members.get(&offset) {
             return Arc::clone(member);
         }
@@ -133,16 +133,16 @@ impl SchemaStore {
             MemberRecord::from_numbers(std::array::from_fn(|index| self.field(offset, index)));
 
         // These lists are in the order of `LAYERS` and `LEAVES`.
-        let collections = [Collection::List, Collection::Set, Collection::Map];
+        let collections = [CollectionKind::List, CollectionKind::Set, CollectionKind::Map];
         let primitives = [Type::UNKNOWN, Type::STRING, Type::NUMBER, Type::BOOL];
 
         let layers = record.shape.layer_positions().map(|position| collections[position]).collect();
         let leaf = match primitives.get(record.shape.leaf) {
-            Some(primitive) => Leaf::Value(primitive.clone()),
-            None => Leaf::Object(self.decode_body(record.shape.leaf, decoded)),
+            Some(primitive) => MemberLeaf::Value(primitive.clone()),
+            None => MemberLeaf::Object(self.decode_body(record.shape.leaf, decoded)),
         };
 
-        let member = Arc::new(Member {
+        let member = Arc::new(SchemaMember {
             name: self.text(record.name).into(),
             flags: record.flags,
             layers,
@@ -157,7 +157,7 @@ impl SchemaStore {
         member
     }
 
-    fn decode_body(&self, offset: usize, decoded: &mut DecodedEntries) -> Arc<Body> {
+    fn decode_body(&self, offset: usize, decoded: &mut DecodedEntries) -> Arc<MemberBody> {
         if let Some(body) = decoded.bodies.get(&offset) {
             return Arc::clone(body);
         }
@@ -168,7 +168,7 @@ impl SchemaStore {
             .map(|&member| self.decode_member(decode_number(member), decoded))
             .collect();
 
-        let body = Arc::new(Body::new(members));
+        let body = Arc::new(MemberBody::new(members));
         decoded.bodies.insert(offset, Arc::clone(&body));
         body
     }

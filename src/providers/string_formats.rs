@@ -1,13 +1,13 @@
 //! The formats of strings that providers demand. Each is checked loosely, so that no version of a
 //! provider accepts what is rejected here.
 
-use crate::types::Network;
+use crate::types::IpNetwork;
 use serde::Deserialize;
 
 /// A format that a string must have.
 #[derive(Clone, Copy, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Format {
+pub(crate) enum StringFormat {
     Arn,
     AccountId,
     Json,
@@ -23,7 +23,7 @@ pub(crate) enum Format {
     NotEmpty,
 }
 
-impl Format {
+impl StringFormat {
     /// Returns what messages call a value of this format, with its article.
     pub(crate) const fn noun(self) -> &'static str {
         match self {
@@ -47,9 +47,9 @@ impl Format {
             Self::Arn => text.starts_with("arn:") && text.split(':').count() >= 6,
             Self::AccountId => text.len() == 12 && text.bytes().all(|byte| byte.is_ascii_digit()),
             Self::Json => serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok(),
-            Self::Cidr => Network::parse(text).is_some(),
-            Self::NetworkCidr => Network::parse(text).is_some_and(Network::is_aligned),
-            Self::Ip => Network::of_address(text).is_some(),
+            Self::Cidr => IpNetwork::parse(text).is_some(),
+            Self::NetworkCidr => IpNetwork::parse(text).is_some_and(IpNetwork::is_aligned),
+            Self::Ip => IpNetwork::of_address(text).is_some(),
             Self::Uuid => {
                 text.len() == 36
                     && text.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit())
@@ -74,11 +74,11 @@ mod tests {
 
     #[test]
     fn lenient_spellings_are_accepted() {
-        assert!(Format::Rfc3339.accepts("Everything"));
-        assert!(!Format::Rfc3339.accepts("2030-01-31"));
+        assert!(StringFormat::Rfc3339.accepts("Everything"));
+        assert!(!StringFormat::Rfc3339.accepts("2030-01-31"));
 
-        assert!(Format::AzureId.accepts("subscriptions/a"));
-        assert!(!Format::AzureId.accepts("a"));
+        assert!(StringFormat::AzureId.accepts("subscriptions/a"));
+        assert!(!StringFormat::AzureId.accepts("a"));
     }
 
     #[test]
@@ -91,8 +91,8 @@ mod tests {
             ("10.0.0.0/33", false, false),
             ("10.0.0.0", false, false),
         ] {
-            assert_eq!(Format::Cidr.accepts(text), is_block, "{text}");
-            assert_eq!(Format::NetworkCidr.accepts(text), is_network, "{text}");
+            assert_eq!(StringFormat::Cidr.accepts(text), is_block, "{text}");
+            assert_eq!(StringFormat::NetworkCidr.accepts(text), is_network, "{text}");
         }
     }
 }

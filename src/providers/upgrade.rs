@@ -4,13 +4,13 @@ use super::choice::{ReleaseCandidate, choose};
 use super::saved::SavedFiles;
 use super::{address, builtin};
 use crate::db::Files;
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 use std::path::Path;
 use std::sync::Arc;
 
 /// An argument such as `aws=6` or `aws=5..6`.
 #[derive(Clone, Debug)]
-pub(crate) struct Upgrade {
+pub(crate) struct ProviderUpgrade {
     pub(crate) address: String,
     /// The version whose schema applies.
     pub(crate) version: Arc<Version>,
@@ -24,7 +24,7 @@ pub(crate) struct Upgrade {
     written_version: String,
 }
 
-impl Upgrade {
+impl ProviderUpgrade {
     /// Parses `NAME=NEW` or `NAME=OLD..NEW`. The result still has to be [resolved](Self::resolve).
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let expected = "expected a provider and a version, such as `aws=6` or `aws=5..6`";
@@ -88,7 +88,7 @@ impl Upgrade {
             self.version = newest.version().clone().into();
         }
 
-        match choose(&self.address, &candidates, &[Constraint::exactly(&self.version)]) {
+        match choose(&self.address, &candidates, &[VersionConstraint::exactly(&self.version)]) {
             Ok(_) => Ok(()),
             Err(reason) => Err(format!(
                 "cannot use `{}={}`: {reason}; `rf providers --save` adds one",

@@ -2,7 +2,7 @@
 
 use super::{FileReport, unformatted};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::{Declaration, Group, Level, LintTopic};
+use crate::lint::{Group, Level, LintDeclaration, LintTopic};
 use crate::lints::{unpinned_module, unused_definition};
 use crate::text::counted;
 use foldhash::HashMap;
@@ -81,7 +81,8 @@ fn take_advice<'a>(
 /// asked for it too.
 fn may_fold(level: Level, name: &str, is_asked_for: &dyn Fn(&str) -> bool) -> bool {
     let is_raised = level == Level::Deny
-        && Declaration::named(name).is_some_and(|lint| lint.group.default_level() != Level::Deny);
+        && LintDeclaration::named(name)
+            .is_some_and(|lint| lint.group.default_level() != Level::Deny);
     !is_raised && name != unformatted::NAME && !is_asked_for(name)
 }
 
@@ -89,7 +90,7 @@ fn is_advice(level: Level, name: &str) -> bool {
     if level != Level::Warn {
         return false;
     }
-    let Some(lint) = Declaration::named(name) else { return false };
+    let Some(lint) = LintDeclaration::named(name) else { return false };
 
     let is_housekeeping = [unused_definition::NAME, unpinned_module::NAME].contains(&name)
         || lint.topic == Some(LintTopic::LegacyCode);

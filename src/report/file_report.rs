@@ -32,11 +32,11 @@ impl<'a> FileReport<'a> {
     pub fn new(path: &'a str, text: &'a str, diagnostics: Vec<(Level, Diagnostic)>) -> Self {
         let diagnostics =
             diagnostics.into_iter().map(|(level, diagnostic)| (level, diagnostic.into())).collect();
-        Self::of(path, text, diagnostics)
+        Self::from_full_diagnostics(path, text, diagnostics)
     }
 
     /// Like [`Self::new`], for the diagnostics of the engine.
-    pub(crate) fn of(
+    pub(crate) fn from_full_diagnostics(
         path: &'a str,
         text: &'a str,
         mut diagnostics: Vec<(Level, FullDiagnostic)>,
@@ -88,7 +88,7 @@ impl<'a> FileReport<'a> {
     pub fn counts(&self) -> Counts {
         let mut counts = Counts::default();
         for (level, diagnostic) in &self.diagnostics {
-            counts += Counts::of(*level, diagnostic);
+            counts += Counts::for_diagnostic(*level, diagnostic);
         }
         counts
     }

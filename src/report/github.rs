@@ -4,7 +4,7 @@
 //! ::error file=main.tf,line=2,col=3,endColumn=6,endLine=2,title=LINT::main.tf:2:3: [LINT] MESSAGE
 //! ```
 
-use super::omissions::{Notice, description};
+use super::omissions::{OmissionNotice, describe_omission};
 use super::{FileReport, Root, escape, headline, help_text, logs};
 use crate::diagnostic::Level;
 use crate::diagnostic::full::FullDiagnostic;
@@ -52,8 +52,8 @@ fn message(diagnostic: &FullDiagnostic, path: &str, Position { line, column }: P
 
 /// Returns the annotations for what was not checked. There is one annotation for each kind, since GitHub only shows
 /// ten notices for a step.
-pub(super) fn end(notices: &[Notice<'_>], root: &Root) -> String {
-    let mut by_kind: BTreeMap<OmissionKind, Vec<&Notice<'_>>> = BTreeMap::new();
+pub(super) fn end(notices: &[OmissionNotice<'_>], root: &Root) -> String {
+    let mut by_kind: BTreeMap<OmissionKind, Vec<&OmissionNotice<'_>>> = BTreeMap::new();
     for notice in notices {
         by_kind.entry(notice.omission.kind).or_default().push(notice);
     }
@@ -62,14 +62,15 @@ pub(super) fn end(notices: &[Notice<'_>], root: &Root) -> String {
 }
 
 /// Returns the command that lists the `notices` of one kind.
-fn annotation(kind: OmissionKind, notices: &[&Notice<'_>], root: &Root) -> String {
+fn annotation(kind: OmissionKind, notices: &[&OmissionNotice<'_>], root: &Root) -> String {
     let count = notices.iter().map(|notice| notice.omission.count()).sum();
     let title = format!("not checked: {}", kind.describe(count));
 
     let mut lines = vec![title.clone()];
     let (listed, others) = notices.split_at(notices.len().min(MAX_OMISSIONS));
-    for Notice { path, omission, .. } in listed {
-        let line = format!("in `{}`: {}", root.directory_or_file(path), description(omission));
+    for OmissionNotice { path, omission, .. } in listed {
+        let line =
+            format!("in `{}`: {}", root.directory_or_file(path), describe_omission(omission));
         lines.push(escape::line(&line));
     }
     if !others.is_empty() {

@@ -4,7 +4,7 @@
 //! skipped tests.
 
 use super::list::DiagnosticList;
-use super::omissions::{Notice, description};
+use super::omissions::{OmissionNotice, describe_omission};
 use super::xml::escaped;
 use super::{FileReport, Root, headline, help_text};
 use crate::diagnostic::Diagnostic;
@@ -99,7 +99,7 @@ fn write_skipped_suite(path: &str, reason: &Diagnostic, out: &mut String) {
 }
 
 /// Returns the end of the report.
-pub(super) fn end(list: DiagnosticList, notices: &[Notice<'_>], root: &Root) -> String {
+pub(super) fn end(list: DiagnosticList, notices: &[OmissionNotice<'_>], root: &Root) -> String {
     let mut out = String::new();
     if list == DiagnosticList::Empty {
         out.push_str(PASSED_SUITE);
@@ -111,7 +111,7 @@ pub(super) fn end(list: DiagnosticList, notices: &[Notice<'_>], root: &Root) -> 
 }
 
 /// Appends the suite for what was not checked. An omission that makes the run fail is a failed test.
-fn write_omissions(notices: &[Notice<'_>], root: &Root, out: &mut String) {
+fn write_omissions(notices: &[OmissionNotice<'_>], root: &Root, out: &mut String) {
     let tests = notices.len();
     let failures = notices.iter().filter(|notice| notice.level == Level::Deny).count();
     let skipped = tests - failures;
@@ -121,11 +121,11 @@ fn write_omissions(notices: &[Notice<'_>], root: &Root, out: &mut String) {
     );
 
     let mut names = TestNames::default();
-    for Notice { path, omission, level } in notices {
+    for OmissionNotice { path, omission, level } in notices {
         let path = escaped(&root.directory_or_file(path));
         let name = names.unique(format!("not checked: {} ({path})", omission.kind.name()));
         let element = if *level == Level::Deny { r#"failure type="error""# } else { "skipped" };
-        let message = escaped(&description(omission));
+        let message = escaped(&describe_omission(omission));
         let _ = writeln!(
             out,
             r#"    <testcase name="{name}" classname="{path}">

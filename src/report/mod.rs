@@ -38,7 +38,7 @@ pub(crate) use escape::wrapped;
 pub use file_report::FileReport;
 pub use format::Format;
 pub(crate) use format::OutputFormat;
-pub(crate) use omissions::NotChecked;
+pub(crate) use omissions::UncheckedParts;
 pub(crate) use plain::message_with_secrets;
 pub use plain::{LabeledSpan, message, message_at};
 pub use redact::masked;
@@ -49,7 +49,7 @@ pub use summary::Counts;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::{Declaration, Group};
+use crate::lint::{Group, LintDeclaration};
 use crate::lint_files::custom::CustomLint;
 
 /// Properties of the terminal or other output.
@@ -79,7 +79,7 @@ pub(crate) fn page_of(name: &str) -> Option<&'static str> {
 
 /// Returns the name of the group that the diagnostics with this `name` belong to.
 fn group_of(name: &str) -> &'static str {
-    if let Some(lint) = Declaration::named(name) {
+    if let Some(lint) = LintDeclaration::named(name) {
         return lint.group.name();
     }
 

@@ -19,9 +19,9 @@ const MAX_NAMES: usize = 10;
 
 /// What a run has not checked, for the end of a report.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct NotChecked<'a> {
+pub(crate) struct UncheckedParts<'a> {
     /// The omissions, with the paths of their files or units.
-    pub(crate) all: &'a [(PathBuf, Omission)],
+    pub(crate) omissions: &'a [(PathBuf, Omission)],
     /// The kinds that make the run fail.
     pub(crate) denied: &'a [OmissionKind],
     /// The sorted paths of the skipped files that the report already has as diagnostics.
@@ -29,17 +29,17 @@ pub(crate) struct NotChecked<'a> {
 }
 
 /// An omission with its level, for a format of a CI service.
-pub(crate) struct Notice<'a> {
+pub(crate) struct OmissionNotice<'a> {
     pub(crate) path: Cow<'a, str>,
     pub(crate) omission: &'a Omission,
     pub(crate) level: Level,
 }
 
-impl<'a> NotChecked<'a> {
+impl<'a> UncheckedParts<'a> {
     /// Returns the omissions that make the run fail, and the omissions that no diagnostic stands for.
-    pub(crate) fn notices(self) -> Vec<Notice<'a>> {
+    pub(crate) fn notices(self) -> Vec<OmissionNotice<'a>> {
         let mut notices = Vec::new();
-        for (path, omission) in self.all {
+        for (path, omission) in self.omissions {
             let is_reported = omission.kind == OmissionKind::File
                 && self.reported_files.binary_search(path).is_ok();
             let is_denied = self.denied.contains(&omission.kind);
@@ -48,14 +48,14 @@ impl<'a> NotChecked<'a> {
             }
 
             let level = if is_denied { Level::Deny } else { Level::Warn };
-            notices.push(Notice { path: path.to_string_lossy(), omission, level });
+            notices.push(OmissionNotice { path: path.to_string_lossy(), omission, level });
         }
         notices
     }
 }
 
 /// Describes an omission, as in ``1 module call (`module.net`): the module is not installed``.
-pub(crate) fn description(omission: &Omission) -> String {
+pub(crate) fn describe_omission(omission: &Omission) -> String {
     let Omission { kind, reason, names } = omission;
     let amount = kind.describe(omission.count());
     if names.is_empty() {

@@ -2,7 +2,7 @@
 
 use super::{FileReport, unformatted};
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Declaration, Group, Level, LintTopic};
+use crate::lint::{Group, Level, LintDeclaration, LintTopic};
 use crate::sort;
 use std::mem;
 
@@ -52,7 +52,7 @@ impl OutputSection {
 
 /// Checks whether the diagnostics with this `name` point to wrong code, and are not only advice.
 fn is_about_mistakes(name: &str) -> bool {
-    let Some(lint) = Declaration::named(name) else {
+    let Some(lint) = LintDeclaration::named(name) else {
         // Custom lints and files that cannot be checked count as mistakes.
         return name != unformatted::NAME;
     };

@@ -2,12 +2,12 @@
 
 use super::list::DiagnosticList;
 use super::{
-    Counts, FileReport, Format, NotChecked, OutputFormat, Root, Style, checkstyle, concise, github,
-    gitlab, json, junit, logs, sarif, text,
+    Counts, FileReport, Format, OutputFormat, Root, Style, UncheckedParts, checkstyle, concise,
+    github, gitlab, json, junit, logs, sarif, text,
 };
 use crate::diagnostic::omission::Omission;
 use crate::lint_files::custom::CustomLint;
-use crate::source::raw_bytes::Escapes;
+use crate::source::raw_bytes::ByteEscapes;
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -37,11 +37,11 @@ impl NotedLints {
 impl Reporter {
     /// Creates a reporter.
     pub fn new(format: Format, style: Style) -> Self {
-        Self::of(format.into(), style)
+        Self::with_output_format(format.into(), style)
     }
 
     /// Like [`Self::new`], with all formats.
-    pub(crate) fn of(format: OutputFormat, style: Style) -> Self {
+    pub(crate) fn with_output_format(format: OutputFormat, style: Style) -> Self {
         Self {
             format,
             style,
@@ -99,7 +99,7 @@ impl Reporter {
         }
         self.list = DiagnosticList::Started;
 
-        self.make_safe_for_logs(Escapes::of(report.text).display(out))
+        self.make_safe_for_logs(ByteEscapes::of(report.text).display(out))
     }
 
     /// Returns a reporter that can write `report` in another thread. `self` continues as if it had written `report`.
@@ -114,15 +114,15 @@ impl Reporter {
 
     /// Returns the end of the report, with the total `counts` of all files.
     pub fn end(&self, counts: &Counts) -> String {
-        self.end_with(counts, NotChecked::default())
+        self.end_with(counts, UncheckedParts::default())
     }
 
     /// Like [`Reporter::end`], with what was not checked.
-    pub(crate) fn end_with(&self, counts: &Counts, not_checked: NotChecked<'_>) -> String {
+    pub(crate) fn end_with(&self, counts: &Counts, not_checked: UncheckedParts<'_>) -> String {
         let root = &self.root;
         let end = match self.format {
             OutputFormat::Text | OutputFormat::Concise => return String::new(),
-            OutputFormat::Json => json::end(self.list, counts, not_checked.all, None),
+            OutputFormat::Json => json::end(self.list, counts, not_checked.omissions, None),
             OutputFormat::Sarif => sarif::end(self.list, &not_checked.notices(), root),
             OutputFormat::Github => github::end(&not_checked.notices(), root),
             OutputFormat::Gitlab => gitlab::end(self.list),

@@ -21,7 +21,7 @@ pub struct Counts {
 
 impl Counts {
     /// Counts one diagnostic.
-    pub(crate) fn of(level: Level, diagnostic: &FullDiagnostic) -> Self {
+    pub(crate) fn for_diagnostic(level: Level, diagnostic: &FullDiagnostic) -> Self {
         let safety = diagnostic.fix.as_ref().map(|fix| fix.safety);
         let is_fixable = safety == Some(Safety::Safe) || diagnostic.is_fixed_by_formatting();
         Self {

@@ -16,13 +16,13 @@ pub(super) const NAME: &str = "unchecked-file";
 pub(super) const PAGE: &str = include_str!("unchecked.md");
 
 /// A file or directory that was not checked, with the cause.
-pub(crate) struct Unchecked {
+pub(crate) struct UncheckedFile {
     path: String,
     level: Level,
     diagnostic: Diagnostic,
 }
 
-impl Unchecked {
+impl UncheckedFile {
     /// Creates the entry for a path that could not be checked.
     pub(crate) fn failed(
         path: &Path,

@@ -57,7 +57,7 @@ pub(super) fn type_of(text: &str, value: ValueRef<'_>) -> types::Type {
     let parse = || ValueTree::of_text(text.get(value.span().range())?);
 
     match infer_value(&mut NoScope, text, value, parse) {
-        Some(inferred) if inferred.problems.is_empty() => inferred.of,
+        Some(inferred) if inferred.problems.is_empty() => inferred.value,
         _ => types::Type::UNKNOWN,
     }
 }

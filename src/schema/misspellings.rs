@@ -16,7 +16,7 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::parse::key_name;
 use crate::syntax::token::{Token, TokenKind};
-use crate::types::{Key, Type};
+use crate::types::{PathKey, Type};
 use hcl_edit::expr::{Expression, ObjectKey};
 
 /// Reports the key at a `path` in the value of the attribute `name`, which its type drops.
@@ -24,10 +24,10 @@ pub(crate) fn dropped_key(
     name: &str,
     text: &str,
     value: ValueRef<'_>,
-    path: &[Key],
+    path: &[PathKey],
     suggestion: &str,
 ) -> Diagnostic {
-    let full_name = format!("{name}{}", Key::written(path));
+    let full_name = format!("{name}{}", PathKey::format_path(path));
     let part = place(text, value, &Step::path(path));
 
     let before_part = Span { start: value.span().start, end: part.start };
@@ -40,8 +40,8 @@ pub(crate) fn dropped_key(
 }
 
 /// Returns the span of `key`, without quotes, if the code at `span` ends with `key =` or `"key":`.
-fn find_trailing_key(text: &str, span: Span, key: &Key) -> Option<Span> {
-    let Key::Name(name) = key else { return None };
+fn find_trailing_key(text: &str, span: Span, key: &PathKey) -> Option<Span> {
+    let PathKey::Name(name) = key else { return None };
     let source = text.get(span.range())?;
 
     // Both syntaxes have the same tokens here.

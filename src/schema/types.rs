@@ -8,7 +8,7 @@ mod tests;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_schema, invalid_type};
 use crate::span::Span;
-use crate::types::{Collection, Constructor, Shape};
+use crate::types::{CollectionKind, TypeConstructor, TypeShape};
 use hcl_edit::expr::{Expression, Object, ObjectKey};
 use std::fmt;
 
@@ -56,24 +56,24 @@ impl Type {
         }
 
         let parsed = match read_constructor(expr)? {
-            Constructor::Keyword(keyword) => match keyword.shape() {
-                Shape::String(_) => Self::String,
-                Shape::Number(_) => Self::Number,
-                Shape::Bool(_) => Self::Bool,
+            TypeConstructor::Keyword(keyword) => match keyword.shape() {
+                TypeShape::String(_) => Self::String,
+                TypeShape::Number(_) => Self::Number,
+                TypeShape::Bool(_) => Self::Bool,
                 _ => Self::Any,
             },
-            Constructor::Collection(collection, element) => {
+            TypeConstructor::Collection(collection, element) => {
                 let element = Box::new(Self::read(element)?);
                 match collection {
-                    Collection::Set => Self::Set(element),
-                    Collection::Map => Self::Map(element),
+                    CollectionKind::Set => Self::Set(element),
+                    CollectionKind::Map => Self::Map(element),
                     _ => Self::List(element),
                 }
             }
-            Constructor::Tuple(elements) => {
+            TypeConstructor::Tuple(elements) => {
                 Self::Tuple(elements.iter().map(Self::read).collect::<Result<_, _>>()?)
             }
-            Constructor::Object(object) => Self::Object(read_fields(object)?),
+            TypeConstructor::Object(object) => Self::Object(read_fields(object)?),
         };
         Ok(parsed)
     }
@@ -95,7 +95,7 @@ impl Type {
 }
 
 /// Returns the outermost keyword or call of a type expression.
-fn read_constructor(expr: &Expression) -> Result<Constructor<'_>, Box<Diagnostic>> {
+fn read_constructor(expr: &Expression) -> Result<TypeConstructor<'_>, Box<Diagnostic>> {
     let span = span_of(expr);
 
     // list(string...)
@@ -103,10 +103,11 @@ fn read_constructor(expr: &Expression) -> Result<Constructor<'_>, Box<Diagnostic
         && call.args.expand_final()
     {
         let diagnostic = invalid_type::invalid_constructor(span, &call.name.name);
-        return Err(invalid_schema::of_type(diagnostic).into());
+        return Err(invalid_schema::type_expression(diagnostic).into());
     }
 
-    Constructor::of(expr, span).map_err(|diagnostic| invalid_schema::of_type(*diagnostic).into())
+    TypeConstructor::of(expr, span)
+        .map_err(|diagnostic| invalid_schema::type_expression(*diagnostic).into())
 }
 
 /// Reads the argument of `object({ … })`.

@@ -3,11 +3,11 @@
 
 use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
-use crate::analysis::editor::{Cursor, Editor};
+use crate::analysis::editor::{EditorCursor, LanguageEditor};
 use crate::schema::Item;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
-use crate::types::Signature;
+use crate::types::FunctionSignature;
 use foldhash::HashSet;
 use std::mem;
 
@@ -15,8 +15,8 @@ use std::mem;
 pub(super) struct CursorContext<'a> {
     pub(super) document: &'a DocumentContext<'a>,
     pub(super) syntax: &'a DocumentSyntax<'a>,
-    pub(super) editor: &'static dyn Editor,
-    pub(super) cursor: Cursor<'a>,
+    pub(super) editor: &'static dyn LanguageEditor,
+    pub(super) cursor: EditorCursor<'a>,
     /// The innermost block, as an index of the outline.
     pub(super) block: Option<usize>,
     /// The body of the innermost block or of the file, followed by the brackets and quotes that are open in it.
@@ -84,7 +84,7 @@ impl<'a> CursorContext<'a> {
     }
 
     /// Returns the function that is called, if the token with the index `parenthesis` starts its arguments.
-    pub(super) fn called_function(&self, parenthesis: usize) -> Option<&'static Signature> {
+    pub(super) fn called_function(&self, parenthesis: usize) -> Option<&'static FunctionSignature> {
         let [before @ .., name, opening] = self.syntax.tokens().get(..=parenthesis)? else {
             return None;
         };

@@ -6,7 +6,7 @@ use super::session::{ProjectFolder, Session, SessionView};
 use super::{inlay_hints, pages};
 use crate::config::ConfigError;
 use crate::diagnostic::{Diagnostic, Level, Related};
-use crate::lint::{Declaration, Group, LintTopic};
+use crate::lint::{Group, LintDeclaration, LintTopic};
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
     Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams,
@@ -269,7 +269,7 @@ fn full_message(diagnostic: &Diagnostic) -> String {
 
 /// Returns the tag with which editors fade or strike out the code.
 fn tag(diagnostic: &Diagnostic) -> Option<DiagnosticTag> {
-    let lint = Declaration::named(diagnostic.lint);
+    let lint = LintDeclaration::named(diagnostic.lint);
     let is_unused = lint.is_some_and(|lint| lint.topic == Some(LintTopic::UnusedCode));
 
     if lint.is_some_and(|lint| lint.group == Group::Deprecated) {

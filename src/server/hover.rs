@@ -5,7 +5,7 @@ use super::session::{DocumentContext, Session};
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::HIDDEN;
 use crate::eval;
-use crate::lint::{Declaration, Group};
+use crate::lint::{Group, LintDeclaration};
 use crate::project::FileOccurrences;
 use crate::schema::docs::{description, sentences};
 use crate::schema::evaluate::value_of;
@@ -194,7 +194,7 @@ fn describe_lint(context: &CursorContext<'_>) -> Option<HoverText> {
     let name_span = word_at(comment, cursor.offset - token.span.start as usize)?;
     let name = &comment[name_span.range()];
 
-    let page = if let Some(lint) = Declaration::named(name) {
+    let page = if let Some(lint) = LintDeclaration::named(name) {
         lint.page.to_owned()
     } else if let Some(group) = Group::from_name(name) {
         group.about().to_owned()

@@ -3,7 +3,7 @@
 use super::options::ServerFeature;
 use super::positions::PositionIndex;
 use super::session::Session;
-use crate::analysis::editor::Hint;
+use crate::analysis::editor::EditorHint;
 use crate::span::Span;
 use gen_lsp_types::{InlayHint, InlayHintParams, Label, MarkupContent, MarkupKind, Tooltip};
 use lsp_server::Request;
@@ -22,7 +22,7 @@ pub(super) fn hints(session: &mut Session, params: &InlayHintParams) -> Option<V
     Some(hints.into_iter().map(|hint| convert(hint, positions)).collect())
 }
 
-fn convert(hint: Hint, positions: &PositionIndex<'_>) -> InlayHint {
+fn convert(hint: EditorHint, positions: &PositionIndex<'_>) -> InlayHint {
     let tooltip = MarkupContent { kind: MarkupKind::Markdown, value: hint.tooltip };
     InlayHint {
         position: positions.position(hint.offset),

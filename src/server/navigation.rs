@@ -6,7 +6,7 @@ use super::session::{DocumentContext, Session, SessionView};
 use super::syntax::DocumentSyntax;
 use super::{links, sync};
 use crate::diagnostic::edit::Edit;
-use crate::project::{FileEdits, FileOccurrences, Project};
+use crate::project::{FileOccurrences, Project, RenameEdits};
 use crate::symbol::{Occurrence, Role, Symbol};
 use gen_lsp_types::{
     Definition, DefinitionParams, DefinitionResponse, DocumentHighlight, DocumentHighlightKind,
@@ -104,7 +104,7 @@ pub(super) fn rename(
     }
 
     let mut changes = HashMap::new();
-    for FileEdits { path, text, edits } in files {
+    for RenameEdits { path, text, edits } in files {
         let Some(uri) = document.view.uri(&path) else {
             return Err(RequestError::failed(format!("cannot edit `{}`", path.display())));
         };
@@ -119,7 +119,7 @@ fn rename_edits(
     document: &DocumentContext<'_>,
     offset: usize,
     new_name: &str,
-) -> Result<Vec<FileEdits>, String> {
+) -> Result<Vec<RenameEdits>, String> {
     let DocumentContext { project, path, text, .. } = document;
     let syntax = DocumentSyntax::or_empty(document);
     let loops = LoopScopes::at(&syntax, offset);
@@ -146,7 +146,7 @@ fn rename_edits(
     loops.check_new_name(definition.name, new_name)?;
 
     let edits = occurrences.iter().map(|occurrence| Edit::replace(occurrence.name, new_name));
-    Ok(vec![FileEdits { path: path.clone(), text: (*text).into(), edits: edits.collect() }])
+    Ok(vec![RenameEdits { path: path.clone(), text: (*text).into(), edits: edits.collect() }])
 }
 
 /// Returns the occurrences of the loop variable whose name is at `offset`.

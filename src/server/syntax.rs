@@ -1,7 +1,7 @@
 //! The tree of a document in native syntax, and what is at an offset.
 
 use super::session::DocumentContext;
-use crate::analysis::editor::Header;
+use crate::analysis::editor::CursorBlock;
 use crate::languages::FileType;
 use crate::span::{Name, Span};
 use crate::syntax::document::Document;
@@ -82,17 +82,17 @@ impl<'t> DocumentSyntax<'t> {
     }
 
     /// Returns the type and the labels of a block.
-    pub(super) fn block_header(&self, block: &Item) -> Header {
+    pub(super) fn block_header(&self, block: &Item) -> CursorBlock {
         self.read_header(&self.tokens()[block.name..block.labels().end])
     }
 
     /// Reads the type and the labels of a block from their tokens. The block need not be complete.
-    pub(super) fn read_header(&self, tokens: &[Token]) -> Header {
+    pub(super) fn read_header(&self, tokens: &[Token]) -> CursorBlock {
         let mut words = tokens
             .iter()
             .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText))
             .map(|token| token.text(self.text).to_owned());
-        Header { block_type: words.next().unwrap_or_default(), labels: words.collect() }
+        CursorBlock { block_type: words.next().unwrap_or_default(), labels: words.collect() }
     }
 
     /// Returns the index of the innermost item that contains the byte at `offset` or ends there.

@@ -39,7 +39,7 @@ pub(super) fn copy_rights(old: &Path, new: &File) -> io::Result<()> {
 #[cfg(unix)]
 mod attributes {
     use super::{File, Path, io};
-    use crate::source::sentence;
+    use crate::source::describe_io_error;
     use std::collections::BTreeSet;
     use std::ffi::{OsStr, OsString};
     use xattr::FileExt;
@@ -66,7 +66,7 @@ mod attributes {
 
             let name = name.to_string_lossy();
             if ACCESS_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
-                let reason = sentence(&error);
+                let reason = describe_io_error(&error);
                 let message = format!("cannot preserve its access rights in `{name}`: {reason}");
                 return Err(io::Error::other(message));
             }

@@ -2,10 +2,10 @@
 //! new one, by renaming a temporary file from [`super::temp_file`].
 
 use super::locked_file::{FileContent, LockedFile};
-use super::raw_bytes::Escapes;
+use super::raw_bytes::ByteEscapes;
 use super::signals::with_signals_delayed;
 use super::temp_file::{self, ReadAccess, directory_of};
-use super::{Source, access, sentence};
+use super::{Source, access, describe_io_error};
 use std::collections::HashSet;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -121,7 +121,7 @@ fn replace_file(
     old_text: &str,
     new_text: &str,
 ) -> Result<(), ReplaceErrorKind> {
-    let escapes = Escapes::of(old_text);
+    let escapes = ByteEscapes::of(old_text);
     let old_bytes = escapes.encode(old_text);
     let new_bytes = escapes.encode(new_text);
 
@@ -232,9 +232,9 @@ impl fmt::Display for ReplaceError {
                 write!(f, "cannot preserve its ownership by {owner}; run the command as its owner")
             }
             ReplaceErrorKind::Directory(error) => {
-                write!(f, "cannot create a file in its directory: {}", sentence(error))
+                write!(f, "cannot create a file in its directory: {}", describe_io_error(error))
             }
-            ReplaceErrorKind::Io(error) => f.write_str(&sentence(error)),
+            ReplaceErrorKind::Io(error) => f.write_str(&describe_io_error(error)),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Converting the bytes of a file to its text.
 
 use super::ReadErrorKind;
-use super::raw_bytes::{self, Escapes};
+use super::raw_bytes::{self, ByteEscapes};
 use super::read::MAX_FILE_SIZE;
 use super::text::LineIndex;
 use crate::languages::{FileType, Semantics, is_markdown};
@@ -28,7 +28,7 @@ pub(super) fn decode(
     match String::from_utf8(bytes) {
         // Without a byte order mark, UTF-16 can be valid UTF-8, and even a single comment.
         Ok(text) if is_utf16(text.as_bytes()) => Err(encoding_error(text.as_bytes(), 0)),
-        Ok(text) if Escapes::of(&text).is_empty() => Ok(text),
+        Ok(text) if ByteEscapes::of(&text).is_empty() => Ok(text),
         // The comments contain characters that would be taken for escapes, so these are escaped too.
         Ok(text) => decode_with_escapes(text.as_bytes()),
         Err(error) => {

@@ -19,5 +19,5 @@ pub use crate::path::{absolute, is_url};
 pub(crate) use boundary::{is_outside, repository_of};
 pub use documents::Documents;
 pub use read::Source;
-pub(crate) use read_error::sentence;
+pub(crate) use read_error::describe_io_error;
 pub use read_error::{ReadError, ReadErrorKind};

@@ -56,14 +56,14 @@ fn push_valid_text(text: &mut String, valid: &str) {
 
 /// Returns the bytes of the file with this text.
 pub(crate) fn encode(text: &str) -> Cow<'_, [u8]> {
-    Escapes::of(text).encode(text)
+    ByteEscapes::of(text).encode(text)
 }
 
 /// Offsets of the escapes in the text of a file.
 #[derive(Clone, Debug)]
-pub(crate) struct Escapes(Vec<usize>);
+pub(crate) struct ByteEscapes(Vec<usize>);
 
-impl Escapes {
+impl ByteEscapes {
     /// Finds the escapes in `text`. There are none if such a character also occurs outside of comments.
     pub(crate) fn of(text: &str) -> Self {
         let offsets = possible_escapes(text);

@@ -114,7 +114,7 @@ impl fmt::Display for ReadError {
                 "invalid UTF-8 at line {}, column {} (byte {offset})",
                 position.line, position.column,
             ),
-            ReadErrorKind::Io(error) => f.write_str(&sentence(error)),
+            ReadErrorKind::Io(error) => f.write_str(&describe_io_error(error)),
         }
     }
 }
@@ -123,7 +123,7 @@ impl std::error::Error for ReadError {}
 
 /// Returns a message of the operating system in the style of our messages: `Permission denied (os error 13)` becomes
 /// `permission denied`.
-pub(crate) fn sentence(error: &io::Error) -> String {
+pub(crate) fn describe_io_error(error: &io::Error) -> String {
     let message = error.to_string();
     let message = match message.split_once(" (os error") {
         Some((description, _)) => description,
@@ -148,9 +148,9 @@ mod tests {
 
     #[test]
     fn system_errors_are_written_in_lower_case() {
-        let message = sentence(&io::Error::from_raw_os_error(5));
+        let message = describe_io_error(&io::Error::from_raw_os_error(5));
         assert!(!message.contains("os error"), "{message}");
-        assert_eq!(sentence(&io::Error::other("I/O trouble")), "I/O trouble");
-        assert_eq!(sentence(&io::Error::other("Not now")), "not now");
+        assert_eq!(describe_io_error(&io::Error::other("I/O trouble")), "I/O trouble");
+        assert_eq!(describe_io_error(&io::Error::other("Not now")), "not now");
     }
 }

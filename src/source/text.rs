@@ -1,6 +1,6 @@
 //! Positions in a text: lines and columns of byte offsets, line endings and byte order marks.
 
-use super::raw_bytes::Escapes;
+use super::raw_bytes::ByteEscapes;
 use crate::span::Span;
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -52,7 +52,7 @@ pub struct LineIndex<'t> {
     /// The number of characters before each multiple of [`STRIDE`]. Computed for the first position
     /// in a long line, so that not every position has to count them again.
     character_counts: OnceLock<Vec<u32>>,
-    escapes: OnceLock<Escapes>,
+    escapes: OnceLock<ByteEscapes>,
 }
 
 impl<'t> LineIndex<'t> {
@@ -66,7 +66,7 @@ impl<'t> LineIndex<'t> {
 
     /// Converts an offset in the text to an offset in the file, whose comments may not be UTF-8.
     pub(crate) fn file_offset(&self, offset: u32) -> u32 {
-        self.escapes.get_or_init(|| Escapes::of(self.text)).file_offset(offset)
+        self.escapes.get_or_init(|| ByteEscapes::of(self.text)).file_offset(offset)
     }
 
     /// Returns the text.

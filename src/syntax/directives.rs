@@ -41,7 +41,7 @@ pub(crate) enum CommentPosition {
 
 /// A directive for `rf`. The ranges are in the text of the comment.
 #[derive(PartialEq, Eq, Debug)]
-pub(crate) struct Directive {
+pub(crate) struct CommentDirective {
     /// The range from [`MARK`] to the end of the reason.
     pub(crate) range: Range<usize>,
     /// Whether it continues a sentence, as in `# never add rf-lint: allow(style) here`. The author may
@@ -52,7 +52,7 @@ pub(crate) struct Directive {
 }
 
 /// Returns the directives for `rf` in the text of a comment, which must be without its delimiters.
-pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<Directive> {
+pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<CommentDirective> {
     if !comment.contains(MARK) {
         return Vec::new();
     }
@@ -69,7 +69,7 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<Directive> {
 
         let previous = parts[..index].last();
         let follows_text = previous.is_some_and(|previous| previous.kind == CommentPartKind::Text);
-        directives.push(Directive {
+        directives.push(CommentDirective {
             range: part.words.clone(),
             is_in_sentence: follows_text && !part.has_delimiter(),
             removal: part.removal(previous, parts.get(index + 1)),

@@ -9,9 +9,9 @@ const LANGUAGES: [&str; 6] = ["hcl", "rf", "terraform", "tf", "tfvars", "tofu"];
 
 /// What `rf` reads of a Markdown file.
 #[derive(Default)]
-pub(crate) struct Markdown {
+pub(crate) struct MarkdownFile {
     pub(crate) blocks: Vec<CodeBlock>,
-    pub(crate) comments: Vec<Comment>,
+    pub(crate) comments: Vec<HtmlComment>,
 }
 
 /// A fenced block of HCL.
@@ -36,14 +36,14 @@ struct CodeLineStart {
 }
 
 /// An HTML comment.
-pub(crate) struct Comment {
+pub(crate) struct HtmlComment {
     /// The text between `<!--` and `-->`.
     pub(crate) content: Span,
     /// The index of the next block, unless a block in another language comes first.
     pub(crate) block: Option<usize>,
 }
 
-impl Markdown {
+impl MarkdownFile {
     pub(crate) fn parse(text: &str) -> Self {
         let content = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
         let content_start = text.len() - content.len();
@@ -90,7 +90,8 @@ impl Markdown {
             && let Some(length) = after_opening.find("-->")
         {
             let start = html.end as usize - after_opening.len();
-            self.comments.push(Comment { content: Span::new(start, start + length), block: None });
+            self.comments
+                .push(HtmlComment { content: Span::new(start, start + length), block: None });
             rest = &after_opening[length..];
         }
     }

@@ -8,13 +8,16 @@ use hcl_edit::visit::{self, Visit};
 use std::iter;
 
 /// Visits an expression, and then its parts.
-pub(crate) fn visit_parts(expression: &Expression, visit: &mut dyn FnMut(&Expression, Reach<'_>)) {
-    ReachVisitor { reach: Reach::default(), visit }.visit_expr(expression);
+pub(crate) fn visit_parts(
+    expression: &Expression,
+    visit: &mut dyn FnMut(&Expression, ExpressionReach<'_>),
+) {
+    ReachVisitor { reach: ExpressionReach::default(), visit }.visit_expr(expression);
 }
 
 /// The circumstances under which a part is evaluated.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Reach<'a> {
+pub(crate) struct ExpressionReach<'a> {
     /// The first link in the list of the conditions around the part.
     innermost: Option<&'a ReachCondition<'a>>,
     /// Whether `try` or `can` catches its failure.
@@ -32,7 +35,7 @@ struct ReachCondition<'a> {
     outer: Option<&'a Self>,
 }
 
-impl<'a> Reach<'a> {
+impl<'a> ExpressionReach<'a> {
     /// Returns the conditions around the part with the values that they need, starting with the innermost.
     pub(crate) fn conditions(self) -> impl Iterator<Item = (&'a Expression, bool)> {
         iter::successors(self.innermost, |condition| condition.outer)
@@ -79,14 +82,14 @@ pub(super) fn visit_loop_body(visitor: &mut impl Visit, node: &ForExpr) {
 
 struct ReachVisitor<'a> {
     /// The circumstances of the current expression.
-    reach: Reach<'a>,
-    visit: &'a mut dyn FnMut(&Expression, Reach<'_>),
+    reach: ExpressionReach<'a>,
+    visit: &'a mut dyn FnMut(&Expression, ExpressionReach<'_>),
 }
 
 impl ReachVisitor<'_> {
     /// Visits a `part` that depends on one more condition than the current expression.
     fn visit_under(&mut self, condition: &ReachCondition<'_>, part: &Expression) {
-        let reach = Reach { innermost: Some(condition), ..self.reach };
+        let reach = ExpressionReach { innermost: Some(condition), ..self.reach };
         ReachVisitor { reach, visit: self.visit }.visit_expr(part);
     }
 }
@@ -136,7 +139,7 @@ impl Visit for ReachVisitor<'_> {
     }
 
     fn visit_directive(&mut self, node: &Directive) {
-        let reach = Reach { is_in_loop: true, ..self.reach };
+        let reach = ExpressionReach { is_in_loop: true, ..self.reach };
         visit::visit_directive(&mut ReachVisitor { reach, visit: self.visit }, node);
     }
 }

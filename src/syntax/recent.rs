@@ -16,7 +16,7 @@ const MAX_TEXT_SIZE: usize = 64 << 10;
 ///
 /// New results go into the current *generation*. When that is full, it becomes the previous generation. A
 /// result that is not used for a whole generation is dropped.
-pub(crate) struct Recent<T>(LazyLock<Mutex<CacheState<T>>>);
+pub(crate) struct RecentCache<T>(LazyLock<Mutex<CacheState<T>>>);
 
 struct CacheState<T> {
     current: CacheGeneration<T>,
@@ -34,7 +34,7 @@ struct CachedResult<T> {
     result: T,
 }
 
-impl<T: Clone> Recent<T> {
+impl<T: Clone> RecentCache<T> {
     pub(crate) const fn new() -> Self {
         Self(LazyLock::new(|| {
             Mutex::new(CacheState {
@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     /// Adds enough other texts to start a new generation.
-    fn fill(recent: &Recent<u8>, filler: &str) {
+    fn fill(recent: &RecentCache<u8>, filler: &str) {
         for size in [GENERATION_SIZE, 1] {
             recent.lock().insert(0, CachedResult { text: filler.repeat(size).into(), result: 0 });
         }
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn text_with_the_same_hash_does_not_get_the_result() {
-        let recent = Recent::new();
+        let recent = RecentCache::new();
         recent.lock().insert(7, CachedResult { text: "a".into(), result: 1 });
         assert_eq!(recent.lock().get(7, "a"), Some(1));
         assert_eq!(recent.lock().get(7, "b"), None);
@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn only_results_that_are_used_again_are_kept() {
-        let recent = Recent::new();
+        let recent = RecentCache::new();
         recent.get("used", |_| Some(1));
         recent.get("unused", |_| Some(1));
         fill(&recent, "a");

@@ -4,20 +4,20 @@
 //! modules and environments are copies of each other. Spans in a tree start at its value, so one tree
 //! serves all of them.
 
-use super::recent::Recent;
+use super::recent::RecentCache;
 use super::{parse, repeated_keys};
 use hcl_edit::expr::Expression;
 use std::sync::Arc;
 
 /// Like [`parse::expression`], but a text that was parsed recently is not parsed again.
 pub(crate) fn expression(text: &str) -> Option<Arc<Expression>> {
-    static TREES: Recent<Arc<Expression>> = Recent::new();
+    static TREES: RecentCache<Arc<Expression>> = RecentCache::new();
     TREES.get(text, |text| parse::expression(text).map(Arc::new))
 }
 
 /// Like [`expression`], for [`repeated_keys::parse`]. The outline does not keep a tree with repeated
 /// keys, and each scenario asks for it.
 pub(super) fn with_repeated_keys(text: &str) -> Option<Arc<Expression>> {
-    static TREES: Recent<Arc<Expression>> = Recent::new();
+    static TREES: RecentCache<Arc<Expression>> = RecentCache::new();
     TREES.get(text, |text| repeated_keys::parse(text).map(Arc::new))
 }

@@ -13,14 +13,14 @@ use hcl_edit::visit::{Visit, visit_expr};
 
 /// A value with all that is selected from it in a row, such as `a.b[0]["c"]`, or a name by itself.
 #[derive(Default)]
-pub(crate) struct Selection {
+pub(crate) struct SelectionChain {
     /// The name that it starts with. It is `None` for the variable of a loop, and for any other expression.
     pub(crate) root: Option<Name<'static>>,
     /// The selected names. A splat, or an index that is not a literal string, is `None`.
     pub(crate) steps: Vec<Option<Name<'static>>>,
 }
 
-impl Selection {
+impl SelectionChain {
     /// Returns its root if that is `name`.
     pub(crate) fn root_named(&self, name: &str) -> Option<&Name<'static>> {
         self.root.as_ref().filter(|root| root.text == name)
@@ -52,7 +52,7 @@ impl Selection {
 
 /// The selections in some values of a document.
 pub(crate) struct Selections {
-    pub(crate) found: Vec<Selection>,
+    pub(crate) chains: Vec<SelectionChain>,
     /// Whether all of these values could be parsed.
     pub(crate) is_complete: bool,
 }
@@ -66,17 +66,17 @@ impl Selections {
         let mut in_document = Vec::new();
         let is_complete =
             document.visit_trees(may_have_name, |tree| in_document.extend(selections(tree)));
-        Self { found: in_document, is_complete }
+        Self { chains: in_document, is_complete }
     }
 
     /// Checks whether a selection passes `test`, or may do so in a value that cannot be parsed.
-    pub(crate) fn may_have(&self, test: impl Fn(&Selection) -> bool) -> bool {
-        !self.is_complete || self.found.iter().any(test)
+    pub(crate) fn may_have(&self, test: impl Fn(&SelectionChain) -> bool) -> bool {
+        !self.is_complete || self.chains.iter().any(test)
     }
 }
 
 /// Returns the selections in a value.
-pub(crate) fn selections(tree: &ValueTree<'_>) -> Vec<Selection> {
+pub(crate) fn selections(tree: &ValueTree<'_>) -> Vec<SelectionChain> {
     SelectionFinder::search(tree).selections
 }
 
@@ -92,7 +92,7 @@ struct SelectionFinder<'a> {
     loop_variables: Vec<String>,
     /// The variables of the loops that have ended.
     former_variables: Vec<String>,
-    selections: Vec<Selection>,
+    selections: Vec<SelectionChain>,
 }
 
 impl<'a> SelectionFinder<'a> {
@@ -108,10 +108,10 @@ impl<'a> SelectionFinder<'a> {
     }
 
     /// Returns `expression` as a selection, and adds the selections in its other parts, such as indexes.
-    fn read(&mut self, expression: &Expression) -> Selection {
+    fn read(&mut self, expression: &Expression) -> SelectionChain {
         match unwrapped(expression) {
-            Expression::Variable(name) if self.is_loop_variable(name) => Selection::default(),
-            Expression::Variable(name) => Selection {
+            Expression::Variable(name) if self.is_loop_variable(name) => SelectionChain::default(),
+            Expression::Variable(name) => SelectionChain {
                 root: Some(owned_name(name, self.tree.span_of(name))),
                 steps: Vec::new(),
             },
@@ -125,15 +125,15 @@ impl<'a> SelectionFinder<'a> {
             Expression::FuncCall(call) if is_lookup(call) => self.read_lookup(call),
             other => {
                 visit_expr(self, other);
-                Selection::default()
+                SelectionChain::default()
             }
         }
     }
 
     /// Reads `lookup(object, "key", default)` like `object["key"]`.
-    fn read_lookup(&mut self, call: &FuncCall) -> Selection {
+    fn read_lookup(&mut self, call: &FuncCall) -> SelectionChain {
         let mut arguments = call.args.iter();
-        let Some(object) = arguments.next() else { return Selection::default() };
+        let Some(object) = arguments.next() else { return SelectionChain::default() };
 
         let mut selection = self.read(object);
         if let Some(key) = arguments.next() {
@@ -162,7 +162,7 @@ impl<'a> SelectionFinder<'a> {
         };
 
         let quoted = name.span()?;
-        Some(owned_name(name, self.tree.place(Span::new(quoted.start + 1, quoted.end - 1))))
+        Some(owned_name(name, self.tree.span_in_file(Span::new(quoted.start + 1, quoted.end - 1))))
     }
 
     fn is_loop_variable(&self, name: &str) -> bool {
@@ -225,7 +225,7 @@ mod tests {
         selections(&tree).iter().map(|selection| join_with_dots(selection, source)).collect()
     }
 
-    fn join_with_dots(selection: &Selection, source: &str) -> String {
+    fn join_with_dots(selection: &SelectionChain, source: &str) -> String {
         let names: Vec<_> = [&selection.root]
             .into_iter()
             .chain(&selection.steps)

@@ -17,7 +17,7 @@ const HCL_ROOTS: [&str; 6] = ["count.", "data.", "each.", "local.", "module.", "
 
 /// Syntax of a tag.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Syntax {
+pub(crate) enum TagSyntax {
     /// `${{ values.name }}`
     Backstage,
     /// `<%= name %>`
@@ -33,19 +33,19 @@ pub(crate) enum Syntax {
 }
 
 /// The opening and closing delimiters of each syntax. The first opening delimiter that matches applies.
-const DELIMITERS: [(Syntax, &str, &str); 6] = [
-    (Syntax::Backstage, "${{", "}}"),
-    (Syntax::Erb, "<%", "%>"),
-    (Syntax::Jinja, "{%", "%}"),
-    (Syntax::Braces, "{{", "}}"),
-    (Syntax::Brackets, "[[", "]]"),
-    (Syntax::Token, "<", ">"),
+const DELIMITERS: [(TagSyntax, &str, &str); 6] = [
+    (TagSyntax::Backstage, "${{", "}}"),
+    (TagSyntax::Erb, "<%", "%>"),
+    (TagSyntax::Jinja, "{%", "%}"),
+    (TagSyntax::Braces, "{{", "}}"),
+    (TagSyntax::Brackets, "[[", "]]"),
+    (TagSyntax::Token, "<", ">"),
 ];
 
 /// A tag in a text.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Tag {
-    pub(crate) syntax: Syntax,
+pub(crate) struct TemplateTag {
+    pub(crate) syntax: TagSyntax,
     /// Whether it is in a string, or between two quotes that are meant to be in one.
     pub(crate) is_quoted: bool,
 }
@@ -67,7 +67,7 @@ pub(crate) fn are_hcl_sequences(text: &str, errors: &[Span]) -> bool {
 
 /// Returns the tag that causes `error`: a tag that contains the start of the error, or that starts in
 /// the first line of the error.
-pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
+pub(crate) fn at_error(text: &str, error: Span) -> Option<TemplateTag> {
     let error_start = error.start as usize;
     let line_start = text.get(..error_start)?.rfind('\n').map_or(0, |line_break| line_break + 1);
     let first_line = text.get(error.range())?.lines().next().unwrap_or_default();
@@ -87,10 +87,13 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
 
         // Outside of a string, `a<NAME_B>` is the start of a comparison, so the error comes after it.
         let causes_error =
-            tag_end > error_start || (syntax == Syntax::Token && !ends_in_string(before));
+            tag_end > error_start || (syntax == TagSyntax::Token && !ends_in_string(before));
         if causes_error {
             let is_between_quotes = before.ends_with('"') && text[tag_end..].starts_with('"');
-            return Some(Tag { syntax, is_quoted: is_between_quotes || ends_in_string(before) });
+            return Some(TemplateTag {
+                syntax,
+                is_quoted: is_between_quotes || ends_in_string(before),
+            });
         }
         offset = tag_end;
     }
@@ -103,7 +106,7 @@ fn ends_in_string(line: &str) -> bool {
 }
 
 /// Returns the syntax and the length of the tag that `text` starts with.
-fn parse_tag(text: &str) -> Option<(Syntax, usize)> {
+fn parse_tag(text: &str) -> Option<(TagSyntax, usize)> {
     let (syntax, opening, closing) =
         DELIMITERS.into_iter().find(|(_, opening, _)| text.starts_with(opening))?;
 
@@ -117,17 +120,17 @@ fn parse_tag(text: &str) -> Option<(Syntax, usize)> {
 }
 
 /// Checks whether the text between the delimiters of a syntax is meant for a template engine.
-fn is_tag_content(content: &str, syntax: Syntax) -> bool {
+fn is_tag_content(content: &str, syntax: TagSyntax) -> bool {
     // The dashes in `{{- .Name -}}` only control white space.
     let code = content.strip_prefix("- ").unwrap_or(content).trim_end_matches('-').trim();
 
     match syntax {
         // `${{ secrets.NAME }}` is meant for GitHub Actions, and lacks a second `$`.
-        Syntax::Backstage => code.starts_with("values.") || code.starts_with("parameters."),
-        Syntax::Erb | Syntax::Jinja => true,
-        Syntax::Braces => is_go_action(code) || is_jinja_expression(code),
-        Syntax::Brackets => is_go_action(code),
-        Syntax::Token => {
+        TagSyntax::Backstage => code.starts_with("values.") || code.starts_with("parameters."),
+        TagSyntax::Erb | TagSyntax::Jinja => true,
+        TagSyntax::Braces => is_go_action(code) || is_jinja_expression(code),
+        TagSyntax::Brackets => is_go_action(code),
+        TagSyntax::Token => {
             content.contains('_') && content.chars().all(|c| is_name_part(c) && !c.is_lowercase())
         }
     }

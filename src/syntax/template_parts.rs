@@ -14,15 +14,15 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 /// Part of a template, with unescaped and stripped literals.
-pub(crate) enum Part<'t> {
+pub(crate) enum TemplatePart<'t> {
     /// Text between tags. One literal of a heredoc can be split into a part for each line.
     Literal(Cow<'t, str>),
     /// `${ expression }`
     Interpolation(&'t Expression),
     /// `%{ if condition }yes%{ else }no%{ endif }`
-    If { directive: &'t IfDirective, yes: Vec<Part<'t>>, no: Option<Vec<Part<'t>>> },
+    If { directive: &'t IfDirective, yes: Vec<TemplatePart<'t>>, no: Option<Vec<TemplatePart<'t>>> },
     /// `%{ for item in list }body%{ endfor }`
-    For { directive: &'t ForDirective, body: Vec<Part<'t>> },
+    For { directive: &'t ForDirective, body: Vec<TemplatePart<'t>> },
 }
 
 /// Source of the literals of a template.
@@ -72,7 +72,7 @@ impl StripMarkers {
 }
 
 /// Returns the parts of a template in quotes that was parsed from `text`.
-pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &'t str) -> Vec<Part<'t>> {
+pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &'t str) -> Vec<TemplatePart<'t>> {
     let source = &|range| text.get(range).unwrap_or_default();
     read_parts(template, LiteralSource { source, form: TemplateForm::Quoted }, StripMarkers::NONE)
 }
@@ -81,12 +81,15 @@ pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &'t str) -> Vec<Par
 pub(crate) fn file_parts<'t>(
     template: &'t Template,
     source: &dyn Fn(Range<usize>) -> &'t str,
-) -> Vec<Part<'t>> {
+) -> Vec<TemplatePart<'t>> {
     read_parts(template, LiteralSource { source, form: TemplateForm::Heredoc }, StripMarkers::NONE)
 }
 
 /// Returns the parts of a heredoc that was parsed from `text`.
-pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &'t str) -> Vec<Part<'t>> {
+pub(crate) fn heredoc_parts<'t>(
+    heredoc: &'t HeredocTemplate,
+    text: &'t str,
+) -> Vec<TemplatePart<'t>> {
     let source = &|range| text.get(range).unwrap_or_default();
     let is_indented = source(heredoc.span().unwrap_or_default()).starts_with("<<-");
     if !is_indented {
@@ -104,7 +107,7 @@ fn read_parts<'t>(
     template: &'t Template,
     literals: LiteralSource<'_, 't>,
     outer: StripMarkers,
-) -> Vec<Part<'t>> {
+) -> Vec<TemplatePart<'t>> {
     let elements: Vec<&Element> = template.iter().collect();
     let mut parts = Vec::with_capacity(elements.len());
     for (index, element) in elements.iter().enumerate() {
@@ -113,10 +116,10 @@ fn read_parts<'t>(
                 let raw = literal.span().map(literals.source).unwrap_or_default();
                 let markers = markers_around(&elements, index, outer);
                 let texts = literal_texts(raw, literals.form, markers);
-                parts.extend(texts.into_iter().map(Part::Literal));
+                parts.extend(texts.into_iter().map(TemplatePart::Literal));
             }
             Element::Interpolation(interpolation) => {
-                parts.push(Part::Interpolation(&interpolation.expr));
+                parts.push(TemplatePart::Interpolation(&interpolation.expr));
             }
             Element::Directive(directive) => parts.push(match &**directive {
                 Directive::If(directive) => read_if(directive, literals),
@@ -127,18 +130,18 @@ fn read_parts<'t>(
     parts
 }
 
-fn read_if<'t>(directive: &'t IfDirective, literals: LiteralSource<'_, 't>) -> Part<'t> {
+fn read_if<'t>(directive: &'t IfDirective, literals: LiteralSource<'_, 't>) -> TemplatePart<'t> {
     let IfDirective { if_expr, else_expr, endif_expr, .. } = directive;
     let read_branch =
         |template, open, close| read_parts(template, literals, StripMarkers { open, close });
 
     match else_expr {
-        Some(else_expr) => Part::If {
+        Some(else_expr) => TemplatePart::If {
             directive,
             yes: read_branch(&if_expr.template, if_expr.strip, else_expr.strip),
             no: Some(read_branch(&else_expr.template, else_expr.strip, endif_expr.strip)),
         },
-        None => Part::If {
+        None => TemplatePart::If {
             directive,
             yes: read_branch(&if_expr.template, if_expr.strip, endif_expr.strip),
             no: None,
@@ -146,10 +149,13 @@ fn read_if<'t>(directive: &'t IfDirective, literals: LiteralSource<'_, 't>) -> P
     }
 }
 
-fn read_for<'t>(directive: &'t ForDirective, literals: LiteralSource<'_, 't>) -> Part<'t> {
+fn read_for<'t>(directive: &'t ForDirective, literals: LiteralSource<'_, 't>) -> TemplatePart<'t> {
     let markers =
         StripMarkers { open: directive.for_expr.strip, close: directive.endfor_expr.strip };
-    Part::For { directive, body: read_parts(&directive.for_expr.template, literals, markers) }
+    TemplatePart::For {
+        directive,
+        body: read_parts(&directive.for_expr.template, literals, markers),
+    }
 }
 
 /// Returns the markers of the tags right before and right after the element with this `index`. At the
@@ -215,7 +221,7 @@ fn unescape_heredoc(raw: &str) -> Cow<'_, str> {
 
 /// Removes the common indentation, in characters, from the lines of a `<<-` heredoc. Blank lines are
 /// ignored and not changed.
-fn unindent(parts: &mut [Part<'_>]) {
+fn unindent(parts: &mut [TemplatePart<'_>]) {
     let mut lines = LineStarts { literals: Vec::new(), has_tag: false, is_at_line_start: true };
     lines.add(parts);
     // A line that starts with a tag has no indentation.
@@ -240,18 +246,18 @@ struct LineStarts<'p, 't> {
 }
 
 impl<'p, 't> LineStarts<'p, 't> {
-    fn add(&mut self, parts: &'p mut [Part<'t>]) {
+    fn add(&mut self, parts: &'p mut [TemplatePart<'t>]) {
         for part in parts {
             match part {
-                Part::Literal(text) => {
+                TemplatePart::Literal(text) => {
                     let starts_line = self.is_at_line_start;
                     self.is_at_line_start = text.ends_with('\n');
                     if starts_line && !is_blank_line(text) {
                         self.literals.push(text);
                     }
                 }
-                Part::Interpolation(_) => self.add_tag(),
-                Part::If { yes, no, .. } => {
+                TemplatePart::Interpolation(_) => self.add_tag(),
+                TemplatePart::If { yes, no, .. } => {
                     self.add_tag();
                     self.add(yes);
                     if let Some(no) = no {
@@ -260,7 +266,7 @@ impl<'p, 't> LineStarts<'p, 't> {
                     }
                     self.add_tag();
                 }
-                Part::For { body, .. } => {
+                TemplatePart::For { body, .. } => {
                     self.add_tag();
                     self.add(body);
                     self.add_tag();

@@ -1,16 +1,16 @@
-//! The analyzer of the languages that a [`Tool`] describes.
+//! The analyzer of the languages that a [`ToolLanguage`] describes.
 
 use super::checker::UnitAnalysis;
-use super::units::{Tools, former_unit, members, tool_of};
-use super::{Tool, secrets};
-use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, Edge, Passes, TypedUnit, UnitFile, UnitReport};
+use super::units::{ToolRegistry, former_unit, members, tool_of};
+use super::{ToolLanguage, secrets};
+use crate::analysis::editor::LanguageEditor;
+use crate::analysis::{Analyzer, EnabledPasses, TypedUnit, UnitEdge, UnitFile, UnitReport};
 use crate::db::{Files, ParsedFile, Storage};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::id::{FileId, Id};
 use crate::languages::FileType;
-use crate::lint_files::custom::{BlockSchema, CustomCheck, Recorded};
+use crate::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -18,13 +18,13 @@ use crate::types::{StepBudget, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The analyzer that checks a unit with the tables of its [`Tool`].
+/// The analyzer that checks a unit with the tables of its [`ToolLanguage`].
 #[derive(Default)]
 pub(crate) struct TableAnalyzer;
 
 impl Analyzer for TableAnalyzer {
     fn handles(&self, _: &Path, file_type: FileType, files: Files<'_>) -> bool {
-        Tools::of(files).for_file_type(file_type).is_some()
+        ToolRegistry::of(files).for_file_type(file_type).is_some()
     }
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
@@ -38,7 +38,7 @@ impl Analyzer for TableAnalyzer {
         members(unit, files).to_vec()
     }
 
-    fn edges(&self, _: &Path, _: Files<'_>) -> Vec<Edge> {
+    fn edges(&self, _: &Path, _: Files<'_>) -> Vec<UnitEdge> {
         Vec::new()
     }
 
@@ -58,7 +58,7 @@ impl Analyzer for TableAnalyzer {
         tool_of(path, files).rules.needs_newer_tool(&members(path, files), files)
     }
 
-    fn editor(&self) -> &'static dyn Editor {
+    fn editor(&self) -> &'static dyn LanguageEditor {
         &Self
     }
 
@@ -93,7 +93,7 @@ impl Analyzer for TableAnalyzer {
 
 /// A unit as lints see it. It is only analyzed if a lint asks for a type.
 struct LintedUnit<'a> {
-    tool: &'static Tool,
+    tool: &'static ToolLanguage,
     /// The path that identifies the unit.
     path: &'a Path,
     /// The paths of its files, in the order of `parsed`.
@@ -116,7 +116,11 @@ impl<'a> LintedUnit<'a> {
         valid_files
     }
 
-    fn run_custom_lints(&self, passes: &Passes, omissions: &mut Omissions) -> Vec<UnitDiagnostic> {
+    fn run_custom_lints(
+        &self,
+        passes: &EnabledPasses,
+        omissions: &mut Omissions,
+    ) -> Vec<UnitDiagnostic> {
         let budget = || {
             let size = self.parsed.iter().map(|file| file.text.len()).sum();
             StepBudget::for_size(size).into()
@@ -127,7 +131,7 @@ impl<'a> LintedUnit<'a> {
 
         let analysis = self.files.get::<UnitAnalysis>(self.path);
         let mut values =
-            Recorded(|value: Node<'_>| analysis.types.get(value.file, value.value_span()));
+            RecordedValues(|value: Node<'_>| analysis.types.get(value.file, value.value_span()));
 
         let mut diagnostics = Vec::new();
         for (index, file) in FileId::enumerate(self.parsed.iter()) {

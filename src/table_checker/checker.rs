@@ -3,7 +3,7 @@
 use super::placeholders::is_about_placeholder;
 use super::structure::has_user_schema;
 use super::units::{members, tool_of};
-use super::{Item, Mention, NamePattern, NameTable, Tool, UnitItems};
+use super::{NameMention, NamePattern, NameTable, TableItem, ToolLanguage, UnitItems};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
@@ -12,7 +12,7 @@ use crate::id::{FileId, Id};
 use crate::messages::wrong_type;
 use crate::schema::built_in::from_table;
 use crate::span::Span;
-use crate::suggest::Budget;
+use crate::suggest::SuggestionBudget;
 use crate::types::{StepBudget, Type, TypeTable};
 use foldhash::{HashMap, HashSet};
 use std::iter::zip;
@@ -50,11 +50,11 @@ impl Derived for UnitAnalysis {
         let parsed: Vec<Arc<ParsedFile>> = paths.iter().map(|path| files.get(path)).collect();
         let items = UnitItems::new(tool, &paths, &parsed);
 
-        let mut checker = Checker::new(tool, &items, files);
+        let mut checker = TableChecker::new(tool, &items, files);
         checker.run();
         let diagnostics = checker.take_diagnostics();
 
-        let Checker { names, expression_types, mut omissions, step_budget, .. } = checker;
+        let TableChecker { names, expression_types, mut omissions, step_budget, .. } = checker;
         if step_budget.is_exhausted() {
             omissions.add(OmissionKind::Values, UncheckedValues::InferenceBudget, None);
         }
@@ -67,8 +67,8 @@ impl Derived for UnitAnalysis {
 }
 
 /// The state of the check of one unit.
-pub(crate) struct Checker<'a> {
-    pub(crate) tool: &'static Tool,
+pub(crate) struct TableChecker<'a> {
+    pub(crate) tool: &'static ToolLanguage,
     pub(crate) unit: &'a UnitItems<'a>,
     pub(crate) files: Files<'a>,
     /// For each file, whether a schema of the user replaces the built-in schema.
@@ -78,13 +78,13 @@ pub(crate) struct Checker<'a> {
     /// The patterns of the definitions whose names are computed, once they are needed.
     pub(crate) name_patterns: Option<Vec<NamePattern>>,
     /// The names that misspelled references probably mean. They are not reported as unused.
-    pub(super) intended_names: Vec<Mention>,
+    pub(super) intended_names: Vec<NameMention>,
     /// The indexes of the definitions by the ids of their items.
     pub(super) definition_of_item: HashMap<usize, usize>,
     /// For each definition, the definitions that it needs, each with the span of the reference.
     pub(super) dependencies: Vec<Vec<(usize, Span)>>,
     /// Limits the searches for similar names.
-    pub(crate) searches: Budget,
+    pub(crate) similar_name_budget: SuggestionBudget,
 
     /// The type of each item, once its inference has started.
     pub(super) item_types: Vec<Option<Type>>,
@@ -98,8 +98,8 @@ pub(crate) struct Checker<'a> {
     pub(crate) omissions: Omissions,
 }
 
-impl<'a> Checker<'a> {
-    fn new(tool: &'static Tool, unit: &'a UnitItems<'a>, files: Files<'a>) -> Self {
+impl<'a> TableChecker<'a> {
+    fn new(tool: &'static ToolLanguage, unit: &'a UnitItems<'a>, files: Files<'a>) -> Self {
         let names = NameTable::new(tool, unit);
         let definition_of_item = names
             .definitions
@@ -124,7 +124,7 @@ impl<'a> Checker<'a> {
             intended_names: Vec::new(),
             definition_of_item,
             dependencies,
-            searches: Budget::default(),
+            similar_name_budget: SuggestionBudget::default(),
             item_types: vec![None; unit.all().len()],
             expression_types: TypeTable::default(),
             inference_depth: 0,
@@ -185,7 +185,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports a diagnostic in the file of `item`.
-    pub(crate) fn report(&mut self, item: Item<'_>, diagnostic: Diagnostic) {
+    pub(crate) fn report(&mut self, item: TableItem<'_>, diagnostic: Diagnostic) {
         self.report_in(item.file, [diagnostic]);
     }
 

@@ -1,6 +1,6 @@
 //! The checks of definitions: duplicates, unused definitions and cycles.
 
-use super::{Checker, Item, Kind, Mention, RepeatPolicy};
+use super::{NameMention, RepeatPolicy, TableChecker, TableItem, ToolNameKind};
 use crate::analysis::cycles::find_cycles;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::{Location, RelatedFile};
@@ -17,14 +17,19 @@ pub(crate) enum DuplicateScope {
     Unit,
 }
 
-impl<'a> Checker<'a> {
+impl<'a> TableChecker<'a> {
     /// Returns the item of a definition.
-    pub(crate) fn defining(&self, id: usize) -> Item<'a> {
+    pub(crate) fn defining_item(&self, id: usize) -> TableItem<'a> {
         self.unit.item(self.names.definitions[id].item)
     }
 
     /// Returns the definition that a name has in `file`, if that is certain.
-    pub(crate) fn definition(&self, kind: &Kind, name: &str, file: FileId) -> Option<usize> {
+    pub(crate) fn definition(
+        &self,
+        kind: &ToolNameKind,
+        name: &str,
+        file: FileId,
+    ) -> Option<usize> {
         let candidates = self.names.find(kind, name);
         if let [only] = candidates {
             return Some(*only);
@@ -33,7 +38,7 @@ impl<'a> Checker<'a> {
         match kind.repeats {
             // Files whose names clash can still be used on their own.
             RepeatPolicy::Rejected => {
-                candidates.iter().copied().find(|id| self.defining(*id).file == file)
+                candidates.iter().copied().find(|id| self.defining_item(*id).file == file)
             }
             RepeatPolicy::Allowed => None,
         }
@@ -50,7 +55,7 @@ impl<'a> Checker<'a> {
             // This also skips the first definition itself. The same attribute twice in one block is a
             // mistake in any language, and is not reported here.
             let first_id = self.first_definition(mention, scope).unwrap_or(id);
-            if self.defining(first_id).top().id == self.defining(id).top().id {
+            if self.defining_item(first_id).top().id == self.defining_item(id).top().id {
                 continue;
             }
 
@@ -71,10 +76,12 @@ impl<'a> Checker<'a> {
     }
 
     /// Returns the first definition of a name in the file of its mention, or in the whole unit.
-    fn first_definition(&self, mention: &Mention, scope: DuplicateScope) -> Option<usize> {
+    fn first_definition(&self, mention: &NameMention, scope: DuplicateScope) -> Option<usize> {
         let mut candidates = self.names.find(mention.kind, &mention.name).iter().copied();
         match scope {
-            DuplicateScope::File => candidates.find(|id| self.defining(*id).file == mention.file),
+            DuplicateScope::File => {
+                candidates.find(|id| self.defining_item(*id).file == mention.file)
+            }
             DuplicateScope::Unit => candidates.next(),
         }
     }
@@ -88,14 +95,14 @@ impl<'a> Checker<'a> {
             self.names.computed.iter().map(|computed| computed.kind.noun).collect();
 
         for (id, definition) in self.names.definitions.iter().enumerate() {
-            let Mention { kind, name, file, span } = &definition.mention;
+            let NameMention { kind, name, file, span } = &definition.mention;
             if !kind.is_value {
                 continue;
             }
 
             let may_be_used = used_names.contains(&(kind.noun, name))
                 || computed_kinds.contains(kind.noun)
-                || self.tool.rules.is_used_elsewhere(self.defining(id), name, self.files);
+                || self.tool.rules.is_used_elsewhere(self.defining_item(id), name, self.files);
             if !may_be_used {
                 let diagnostic = unused_definition::unused(*span, kind.noun, name);
                 self.diagnostics.push(UnitDiagnostic::new(*file, diagnostic));
@@ -109,7 +116,7 @@ impl<'a> Checker<'a> {
         for cycle in find_cycles(ids, |id| self.dependencies[id].iter().copied()) {
             let diagnostic =
                 reference_cycle::cycle(cycle.edge, &self.names.addresses(&cycle.vertices));
-            self.report(self.defining(cycle.vertices[0]), diagnostic);
+            self.report(self.defining_item(cycle.vertices[0]), diagnostic);
         }
     }
 }

@@ -2,17 +2,17 @@
 
 use super::checker::UnitAnalysis;
 use super::units::tool_of;
-use super::{Mention, NameTable, ReferenceForm, TableAnalyzer, named_step};
-use crate::analysis::editor::{Cursor, Editor};
+use super::{NameMention, NameTable, ReferenceForm, TableAnalyzer, named_step};
+use crate::analysis::editor::{EditorCursor, LanguageEditor};
 use crate::schema::Item;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use crate::types::{Functions, Problem, Reference, Scope, Type, infer_tree};
+use crate::types::{FunctionTable, InferenceScope, Type, TypeProblem, ValueReference, infer_tree};
 
-impl Editor for TableAnalyzer {
+impl LanguageEditor for TableAnalyzer {
     /// Returns the items that depend on a label, and those in the `content` of a `dynamic` block. The grammar
     /// has all other items.
-    fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
+    fn items(&self, cursor: &EditorCursor<'_>) -> Vec<Item> {
         let tool = tool_of(&cursor.path, cursor.files);
 
         // provisioner "shell" { … }
@@ -36,11 +36,11 @@ impl Editor for TableAnalyzer {
         }
     }
 
-    fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
+    fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {
         Some(&tool_of(&cursor.path, cursor.files).functions)
     }
 
-    fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
+    fn type_at(&self, cursor: &EditorCursor<'_>) -> Option<(Span, Type)> {
         let (analysis, file) = UnitAnalysis::containing(&cursor.path, cursor.files);
         let names = &analysis.names;
 
@@ -51,10 +51,10 @@ impl Editor for TableAnalyzer {
         Some((mention.span, names.definitions[*only].value_type.clone()))
     }
 
-    fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+    fn type_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         let (analysis, _) = UnitAnalysis::containing(&cursor.path, cursor.files);
         let mut scope = DefinedNames { names: &analysis.names };
-        let result = infer_tree(&mut scope, &ValueTree::of_text(source)?).of;
+        let result = infer_tree(&mut scope, &ValueTree::of_text(source)?).value;
         if result.is_unknown() { None } else { Some(result) }
     }
 }
@@ -64,8 +64,12 @@ struct DefinedNames<'a> {
     names: &'a NameTable,
 }
 
-impl Scope for DefinedNames<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for DefinedNames<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         for definition in &self.names.definitions {
             if let Some(steps) = steps_to_name(reference, &definition.mention) {
                 return (definition.value_type.clone(), steps);
@@ -76,7 +80,7 @@ impl Scope for DefinedNames<'_> {
 }
 
 /// Returns the number of steps that a reference takes to reach a name, or `None` if it refers to another name.
-fn steps_to_name(reference: &Reference<'_>, mention: &Mention) -> Option<usize> {
+fn steps_to_name(reference: &ValueReference<'_>, mention: &NameMention) -> Option<usize> {
     match mention.kind.reference {
         ReferenceForm::Bare if reference.root == mention.name => Some(0),
         ReferenceForm::Root(root)

@@ -1,14 +1,14 @@
-//! Tables of functions. They have the format of [`Functions`], with one more entry: `use a b` takes
+//! Tables of functions. They have the format of [`FunctionTable`], with one more entry: `use a b` takes
 //! the signatures of `a` and `b` from Terraform.
 
-use crate::types::{Functions, STANDARD_TABLE};
+use crate::types::{FunctionTable, STANDARD_TABLE};
 use foldhash::HashMap;
 
 /// The functions that Nomad, Packer and Bake share.
 pub(crate) const COMMON_FUNCTIONS: &str = include_str!("functions.txt");
 
 /// Reads tables. Later entries replace earlier entries.
-pub(crate) fn functions(tables: &[&'static str]) -> Functions {
+pub(crate) fn functions(tables: &[&'static str]) -> FunctionTable {
     let terraform_lines: HashMap<_, _> =
         STANDARD_TABLE.lines().filter_map(|line| Some((line.split_once('(')?.0, line))).collect();
 
@@ -19,5 +19,5 @@ pub(crate) fn functions(tables: &[&'static str]) -> Functions {
             None => lines.push(line),
         }
     }
-    Functions::new(&lines)
+    FunctionTable::new(&lines)
 }

@@ -1,16 +1,16 @@
 //! Infers the types of attributes and definitions, each at most once.
 
 use super::scope::CheckerScope;
-use super::{Checker, Item};
+use super::{TableChecker, TableItem};
 use crate::diagnostic::Severity;
-use crate::types::{Inferred, Problem, Type, declared_type, infer_attribute};
+use crate::types::{InferredValue, Type, TypeProblem, declared_type, infer_attribute};
 
 /// Maximum length of a chain of definitions that inference follows at once.
 const MAX_DEPTH: usize = 12;
 
-impl<'a> Checker<'a> {
+impl<'a> TableChecker<'a> {
     /// Returns the type of an attribute. The first call reports the mistakes in its value.
-    pub(crate) fn type_of(&mut self, attribute: Item<'a>) -> Type {
+    pub(crate) fn type_of(&mut self, attribute: TableItem<'a>) -> Type {
         if let Some(cached) = &self.item_types[attribute.id] {
             return cached.clone();
         }
@@ -22,7 +22,7 @@ impl<'a> Checker<'a> {
         self.item_types[attribute.id] = Some(Type::UNKNOWN);
 
         self.inference_depth += 1;
-        let result = match (attribute.parent().map(Item::name), attribute.name()) {
+        let result = match (attribute.parent().map(TableItem::name), attribute.name()) {
             (Some("variable"), "type") if attribute.rules.is_some() => {
                 self.read_type_constraint(attribute)
             }
@@ -39,7 +39,7 @@ impl<'a> Checker<'a> {
 
     /// Returns the type that a reference to a definition has.
     pub(super) fn type_of_definition(&mut self, id: usize) -> Type {
-        let item = self.defining(id);
+        let item = self.defining_item(id);
         let block_type = item.top().name();
 
         // locals { name = … }
@@ -72,12 +72,12 @@ impl<'a> Checker<'a> {
 
     /// Returns the type of a variable with this default. Another value can replace the default, but has to
     /// be of the same kind.
-    fn type_of_default(&mut self, default: Item<'a>) -> Type {
+    fn type_of_default(&mut self, default: TableItem<'a>) -> Type {
         self.type_of(default).outline()
     }
 
     /// Returns the type that an attribute such as `type = list(string)` declares.
-    fn read_type_constraint(&mut self, attribute: Item<'a>) -> Type {
+    fn read_type_constraint(&mut self, attribute: TableItem<'a>) -> Type {
         let Some(tree) = attribute.node.tree() else { return Type::UNKNOWN };
 
         let mut errors = Vec::new();
@@ -86,7 +86,7 @@ impl<'a> Checker<'a> {
         constraint
     }
 
-    fn infer(&mut self, attribute: Item<'a>) -> Type {
+    fn infer(&mut self, attribute: TableItem<'a>) -> Type {
         let Some(value) = attribute.value() else { return Type::UNKNOWN };
 
         // Parsing long heredocs would take most of the time.
@@ -95,7 +95,8 @@ impl<'a> Checker<'a> {
         }
 
         let mut scope = CheckerScope { checker: self, attribute };
-        let Some(Inferred { of: result, problems }) = infer_attribute(&mut scope, attribute.node)
+        let Some(InferredValue { value: result, problems }) =
+            infer_attribute(&mut scope, attribute.node)
         else {
             // A value that cannot be read may use any name.
             for kind in self.tool.kinds {
@@ -110,7 +111,7 @@ impl<'a> Checker<'a> {
         if self.is_in_confidential_file(attribute) { result.hidden() } else { result }
     }
 
-    fn report_problems(&mut self, attribute: Item<'a>, problems: Vec<Problem>) {
+    fn report_problems(&mut self, attribute: TableItem<'a>, problems: Vec<TypeProblem>) {
         // An unknown item is reported as a whole.
         if attribute.ancestors().any(|item| self.is_unknown_item(item)) {
             return;
@@ -123,7 +124,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks whether the schema rejects an item since it does not declare it.
-    fn is_unknown_item(&self, item: Item<'a>) -> bool {
+    fn is_unknown_item(&self, item: TableItem<'a>) -> bool {
         let is_in_closed_body = match item.parent() {
             Some(parent) => parent.body.is_some_and(|id| !self.tool.body(id).open),
             None => item.is_block,
@@ -132,8 +133,8 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks whether an item is in a `dynamic` block that may have no elements.
-    fn may_not_be_generated(&mut self, item: Item<'a>) -> bool {
-        for dynamic in item.ancestors().filter_map(Item::generator) {
+    fn may_not_be_generated(&mut self, item: TableItem<'a>) -> bool {
+        for dynamic in item.ancestors().filter_map(TableItem::generator) {
             let Some(collection) = dynamic.attribute("for_each") else { continue };
             if matches!(self.type_of(collection).length(), None | Some(0)) {
                 return true;
@@ -144,7 +145,7 @@ impl<'a> Checker<'a> {
 
     /// Checks whether an item is in a confidential file that was not requested. Diagnostics in the other files
     /// of the unit must not show its value.
-    fn is_in_confidential_file(&self, item: Item<'a>) -> bool {
+    fn is_in_confidential_file(&self, item: TableItem<'a>) -> bool {
         self.unit.paths.len() > 1
             && !self.files.is_requested(item.path())
             && self.files.is_confidential(item.path())

@@ -2,13 +2,13 @@
 //!
 //! The `content` of `dynamic "x"` appears as a block `x` without labels, next to the `dynamic` block.
 
-use super::Tool;
+use super::ToolLanguage;
 use crate::db::ParsedFile;
 use crate::id::{FileId, Id};
 use crate::schema::rules::AttributeRules;
 use crate::schema::{BodyId, Labels};
 use crate::span::{Name, Span};
-use crate::syntax::document::{Dynamic, Items, Node, ValueRef};
+use crate::syntax::document::{BodyItems, DynamicNode, Node, ValueRef};
 use std::borrow::Cow;
 use std::iter::successors;
 use std::ops::Deref;
@@ -24,14 +24,14 @@ pub(crate) struct UnitItems<'t> {
     pub(crate) parsed: &'t [Arc<ParsedFile>],
     /// Whether all items of all files were read.
     pub(crate) is_complete: bool,
-    tool: &'static Tool,
+    tool: &'static ToolLanguage,
     /// The items at any depth, by their ids.
     entries: Vec<ItemData<'t>>,
     /// The ids of the items at the top level of all files.
     top_level: Vec<usize>,
 }
 
-/// The data of an [`Item`]. It refers to other items by their ids.
+/// The data of an [`TableItem`]. It refers to other items by their ids.
 pub(crate) struct ItemData<'t> {
     pub(crate) node: Node<'t>,
     /// The index of its file.
@@ -54,7 +54,7 @@ pub(crate) struct ItemData<'t> {
 
 /// An attribute or a block, with access to the items around it.
 #[derive(Clone, Copy)]
-pub(crate) struct Item<'t> {
+pub(crate) struct TableItem<'t> {
     unit: &'t UnitItems<'t>,
     /// Its index in the unit.
     pub(crate) id: usize,
@@ -73,7 +73,7 @@ struct BodyContext {
 
 impl<'t> UnitItems<'t> {
     pub(super) fn new(
-        tool: &'static Tool,
+        tool: &'static ToolLanguage,
         paths: &'t [PathBuf],
         parsed: &'t [Arc<ParsedFile>],
     ) -> Self {
@@ -101,7 +101,7 @@ impl<'t> UnitItems<'t> {
         unit
     }
 
-    fn add_all(&mut self, items: Items<'t>, context: BodyContext) {
+    fn add_all(&mut self, items: BodyItems<'t>, context: BodyContext) {
         for node in items.iter() {
             self.add(node, context);
         }
@@ -147,7 +147,7 @@ impl<'t> UnitItems<'t> {
         let inside = BodyContext { parent: Some(id), declared, depth: context.depth + 1 };
         if block.is("dynamic")
             && context.depth > 0
-            && let Some(dynamic) = Dynamic::new(block)
+            && let Some(dynamic) = DynamicNode::new(block)
         {
             // The `dynamic` block keeps its other items, such as `for_each`.
             let is_content = |node: &Node<'_>| node.is("content") && node.is_block();
@@ -162,7 +162,7 @@ impl<'t> UnitItems<'t> {
     }
 
     /// Adds the blocks that a `dynamic` block generates. `generator` is the id of the `dynamic` block.
-    fn add_generated(&mut self, dynamic: &Dynamic<'t>, generator: usize, context: BodyContext) {
+    fn add_generated(&mut self, dynamic: &DynamicNode<'t>, generator: usize, context: BodyContext) {
         self.entries[generator].iterator = Some(dynamic.iterator.clone());
 
         for content in dynamic.generated() {
@@ -196,26 +196,26 @@ impl<'t> UnitItems<'t> {
         id
     }
 
-    pub(super) fn item(&'t self, id: usize) -> Item<'t> {
-        Item { unit: self, id }
+    pub(super) fn item(&'t self, id: usize) -> TableItem<'t> {
+        TableItem { unit: self, id }
     }
 
     /// Returns the items at any depth, each before the items inside it.
-    pub(crate) fn all(&'t self) -> impl ExactSizeIterator<Item = Item<'t>> {
+    pub(crate) fn all(&'t self) -> impl ExactSizeIterator<Item = TableItem<'t>> {
         (0..self.entries.len()).map(|id| self.item(id))
     }
 
-    pub(crate) fn top_level(&'t self) -> impl Iterator<Item = Item<'t>> {
+    pub(crate) fn top_level(&'t self) -> impl Iterator<Item = TableItem<'t>> {
         self.top_level.iter().map(|id| self.item(*id))
     }
 
     /// Returns the items at a path of names from the top level, such as `job.group`.
-    pub(crate) fn select(&'t self, path: &str) -> Vec<Item<'t>> {
+    pub(crate) fn select(&'t self, path: &str) -> Vec<TableItem<'t>> {
         select(self.top_level(), path)
     }
 
     /// Returns the innermost item in which a span of a file starts.
-    pub(super) fn item_around(&'t self, file: FileId, span: Span) -> Option<Item<'t>> {
+    pub(super) fn item_around(&'t self, file: FileId, span: Span) -> Option<TableItem<'t>> {
         let mut innermost = None;
         let mut siblings = &self.top_level;
         while let Some(id) = self.sibling_at(siblings, file, span.start) {
@@ -241,7 +241,7 @@ impl<'t> UnitItems<'t> {
 }
 
 /// Returns the items at a path of names, such as `job.group`, whose first name is among `items`.
-fn select<'t>(items: impl Iterator<Item = Item<'t>>, path: &str) -> Vec<Item<'t>> {
+fn select<'t>(items: impl Iterator<Item = TableItem<'t>>, path: &str) -> Vec<TableItem<'t>> {
     match path.split_once('.') {
         Some((name, rest)) => {
             items.filter(|item| item.name() == name).flat_map(|item| item.select(rest)).collect()
@@ -250,7 +250,7 @@ fn select<'t>(items: impl Iterator<Item = Item<'t>>, path: &str) -> Vec<Item<'t>
     }
 }
 
-impl<'t> Deref for Item<'t> {
+impl<'t> Deref for TableItem<'t> {
     type Target = ItemData<'t>;
 
     fn deref(&self) -> &ItemData<'t> {
@@ -258,7 +258,7 @@ impl<'t> Deref for Item<'t> {
     }
 }
 
-impl<'t> Item<'t> {
+impl<'t> TableItem<'t> {
     fn entry(self) -> &'t ItemData<'t> {
         &self.unit.entries[self.id]
     }

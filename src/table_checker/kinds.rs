@@ -5,18 +5,18 @@ use crate::symbol::Symbol;
 /// A kind of names, such as the variables or the targets of a language.
 ///
 /// Each language declares its own kinds as constants. Compare them with `==`.
-pub(crate) struct Kind {
+pub(crate) struct ToolNameKind {
     /// The word for users, which also identifies the kind in its language.
     pub(crate) noun: &'static str,
     pub(crate) reference: ReferenceForm,
-    pub(crate) definers: &'static [Definer],
+    pub(crate) definers: &'static [NameDefiner],
     pub(crate) repeats: RepeatPolicy,
     /// Whether it names a value, which is useless without a reference and cannot refer to itself.
     pub(crate) is_value: bool,
     /// Whether command lines and files outside of the unit can use the name.
     pub(crate) is_public: bool,
     /// The reason why names of this kind cannot be renamed, if there is one.
-    pub(crate) fixed: Option<&'static str>,
+    pub(crate) rename_refusal: Option<&'static str>,
 }
 
 /// Input variables:
@@ -25,14 +25,17 @@ pub(crate) struct Kind {
 /// variable "region" {}
 /// variables { zone = "a" }
 /// ```
-pub(crate) const VARIABLE: Kind = Kind {
+pub(crate) const VARIABLE: ToolNameKind = ToolNameKind {
     noun: "variable",
     reference: ReferenceForm::Root("var"),
-    definers: &[Definer::label("variable"), Definer::Attributes { block_type: "variables" }],
+    definers: &[
+        NameDefiner::label("variable"),
+        NameDefiner::Attributes { block_type: "variables" },
+    ],
     repeats: RepeatPolicy::Rejected,
     is_value: true,
     is_public: true,
-    fixed: None,
+    rename_refusal: None,
 };
 
 /// Local values:
@@ -40,19 +43,19 @@ pub(crate) const VARIABLE: Kind = Kind {
 /// ```hcl
 /// locals { prefix = "shop" }
 /// ```
-pub(crate) const LOCAL: Kind = Kind {
+pub(crate) const LOCAL: ToolNameKind = ToolNameKind {
     noun: "local value",
     reference: ReferenceForm::Root("local"),
-    definers: &[Definer::Attributes { block_type: "locals" }],
+    definers: &[NameDefiner::Attributes { block_type: "locals" }],
     repeats: RepeatPolicy::Allowed,
     is_value: true,
     is_public: false,
-    fixed: None,
+    rename_refusal: None,
 };
 
-impl Kind {
+impl ToolNameKind {
     /// Returns a kind whose names are labels that may repeat. Its references start with `noun`.
-    pub(crate) const fn block(noun: &'static str, definers: &'static [Definer]) -> Self {
+    pub(crate) const fn block(noun: &'static str, definers: &'static [NameDefiner]) -> Self {
         Self {
             noun,
             reference: ReferenceForm::Root(noun),
@@ -60,7 +63,7 @@ impl Kind {
             repeats: RepeatPolicy::Allowed,
             is_value: false,
             is_public: true,
-            fixed: None,
+            rename_refusal: None,
         }
     }
 
@@ -75,7 +78,7 @@ impl Kind {
     /// Returns the number of parts of a name, such as two for `docker.ubuntu`.
     pub(super) fn part_count(&self) -> usize {
         match self.definers.first() {
-            Some(Definer::Labels { count, .. }) => *count,
+            Some(NameDefiner::Labels { count, .. }) => *count,
             _ => 1,
         }
     }
@@ -86,7 +89,7 @@ impl Kind {
     }
 }
 
-impl PartialEq for Kind {
+impl PartialEq for ToolNameKind {
     fn eq(&self, other: &Self) -> bool {
         self.noun == other.noun
     }
@@ -104,7 +107,7 @@ pub(crate) enum ReferenceForm {
 }
 
 /// Items that define names.
-pub(crate) enum Definer {
+pub(crate) enum NameDefiner {
     /// The labels of the top-level blocks of this type, joined with dots.
     Labels { block_type: &'static str, count: usize },
     /// The attributes in the top-level blocks of this type.
@@ -113,7 +116,7 @@ pub(crate) enum Definer {
     TopLevel,
 }
 
-impl Definer {
+impl NameDefiner {
     /// Returns the definer for blocks with one label.
     pub(crate) const fn label(block_type: &'static str) -> Self {
         Self::Labels { block_type, count: 1 }

@@ -1,7 +1,7 @@
 //! A table-driven checker for the languages of tools such as Nomad and Packer.
 //!
-//! A [`Tool`] describes a language with a schema, a table of functions and its kinds of names. The [`Checker`]
-//! checks a unit against these tables, and calls the [`Rules`] of the language for everything else.
+//! A [`ToolLanguage`] describes a language with a schema, a table of functions and its kinds of names. The [`TableChecker`]
+//! checks a unit against these tables, and calls the [`ToolRules`] of the language for everything else.
 
 mod analyzer;
 mod checker;
@@ -24,17 +24,17 @@ mod values;
 mod variables;
 
 pub(crate) use analyzer::TableAnalyzer;
-pub(crate) use checker::Checker;
+pub(crate) use checker::TableChecker;
 pub(crate) use definitions::DuplicateScope;
 pub(crate) use functions::{COMMON_FUNCTIONS, functions};
-pub(crate) use items::{Item, UnitItems};
-pub(crate) use kinds::{Definer, Kind, LOCAL, ReferenceForm, RepeatPolicy, VARIABLE};
-pub(crate) use names::{Mention, NamePattern, NameTable, last_part};
+pub(crate) use items::{TableItem, UnitItems};
+pub(crate) use kinds::{LOCAL, NameDefiner, ReferenceForm, RepeatPolicy, ToolNameKind, VARIABLE};
+pub(crate) use names::{NameMention, NamePattern, NameTable, last_part};
 pub(crate) use placeholders::has_placeholder;
 pub(crate) use references::{NamedStep, fits_step, named_step, unknown_name};
 pub(crate) use rename::{check_unit, find_word};
-pub(crate) use scope::{Call, failure, object};
-pub(crate) use units::Tools;
+pub(crate) use scope::{AttributeCall, failure, uniform_object};
+pub(crate) use units::ToolRegistry;
 pub(crate) use values::{WrittenString, final_text, mismatches};
 pub(crate) use variables::is_default;
 
@@ -43,26 +43,26 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::Family;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
-use crate::types::{Functions, Problem, Reference, Type};
+use crate::types::{FunctionTable, Type, TypeProblem, ValueReference};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 /// Description of a language.
-pub(crate) struct Tool {
+pub(crate) struct ToolLanguage {
     /// The name in [`crate::languages`].
     pub(crate) language: &'static str,
     pub(crate) family: Family,
     pub(crate) schema: BuiltIn,
-    pub(crate) functions: LazyLock<Functions>,
-    pub(crate) kinds: &'static [&'static Kind],
+    pub(crate) functions: LazyLock<FunctionTable>,
+    pub(crate) kinds: &'static [&'static ToolNameKind],
     /// Attributes of the schema whose strings are durations.
     pub(crate) durations: &'static [&'static str],
     /// Whether the files of a directory are read together.
     pub(crate) reads_directory: bool,
-    pub(crate) rules: &'static dyn Rules,
+    pub(crate) rules: &'static dyn ToolRules,
 }
 
-impl Tool {
+impl ToolLanguage {
     /// Returns a body of the schema.
     pub(crate) fn body(&'static self, id: BodyId) -> &'static Body {
         let (schema, _) = self.schema.root();
@@ -76,22 +76,22 @@ impl Tool {
     }
 
     /// Returns the kind of the names whose references start with `root`, such as `var`.
-    fn kind_with_root(&self, root: &str) -> Option<&'static Kind> {
+    fn kind_with_root(&self, root: &str) -> Option<&'static ToolNameKind> {
         self.kinds.iter().copied().find(|kind| kind.root() == Some(root))
     }
 
     /// Returns the kind of the names whose references have no root, if the language has such names.
-    fn bare_kind(&self) -> Option<&'static Kind> {
+    fn bare_kind(&self) -> Option<&'static ToolNameKind> {
         self.kinds.iter().copied().find(|kind| kind.reference == ReferenceForm::Bare)
     }
 }
 
 /// Adjusts a diagnostic, given the innermost item around it. Returns `None` if the tool accepts the code.
 pub(crate) type DiagnosticFilter<'a> =
-    Box<dyn Fn(Option<Item<'a>>, Diagnostic) -> Option<Diagnostic> + 'a>;
+    Box<dyn Fn(Option<TableItem<'a>>, Diagnostic) -> Option<Diagnostic> + 'a>;
 
 /// Hooks for the rules that the tables of a language cannot express.
-pub(crate) trait Rules: Sync {
+pub(crate) trait ToolRules: Sync {
     /// Checks whether the schema describes a file of the language.
     fn describes(&self, _path: &Path, _file: &ParsedFile) -> bool {
         true
@@ -111,30 +111,30 @@ pub(crate) trait Rules: Sync {
     /// reference to the kinds of names.
     fn resolve<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        attribute: Item<'a>,
-        reference: &Reference<'_>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
     ) -> Option<(Type, usize)>;
 
     /// Checks a call of a function. Returns `true` if the call must not be checked against the table of functions.
-    fn call<'a>(
+    fn check_function_call<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        call: Call<'_, 'a>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        call: AttributeCall<'_, 'a>,
+        problems: &mut Vec<TypeProblem>,
     ) -> bool;
 
     /// Returns the directory at which the relative paths in calls of `file` start, if it is known.
-    fn base<'a>(&self, _attribute: Item<'a>) -> Option<&'a Path> {
+    fn file_base_directory<'a>(&self, _attribute: TableItem<'a>) -> Option<&'a Path> {
         None
     }
 
     /// Checks whether a file outside of the unit may define a name that `item` uses.
     fn is_defined_elsewhere(
         &self,
-        _item: Item<'_>,
-        _kind: &Kind,
+        _item: TableItem<'_>,
+        _kind: &ToolNameKind,
         _name: &str,
         _: Files<'_>,
     ) -> bool {
@@ -142,7 +142,7 @@ pub(crate) trait Rules: Sync {
     }
 
     /// Checks whether a file outside of the unit may use a name that `item` defines.
-    fn is_used_elsewhere(&self, _item: Item<'_>, _name: &str, _: Files<'_>) -> bool {
+    fn is_used_elsewhere(&self, _item: TableItem<'_>, _name: &str, _: Files<'_>) -> bool {
         false
     }
 
@@ -152,9 +152,9 @@ pub(crate) trait Rules: Sync {
     }
 
     /// Runs further checks, after all values are inferred.
-    fn check(&self, checker: &mut Checker<'_>);
+    fn check(&self, checker: &mut TableChecker<'_>);
 
     /// Returns the filter for the diagnostics of all checks. The tables say what is wrong, but each tool
     /// overlooks some mistakes.
-    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a>;
+    fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a>;
 }

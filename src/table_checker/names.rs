@@ -1,6 +1,6 @@
 //! The definitions and uses of names in a unit.
 
-use super::{Definer, Item, Kind, Tool, UnitItems};
+use super::{NameDefiner, TableItem, ToolLanguage, ToolNameKind, UnitItems};
 use crate::id::FileId;
 use crate::span::{Name, Span};
 use crate::types::Type;
@@ -12,9 +12,9 @@ use std::slice;
 #[derive(Default)]
 pub(crate) struct NameTable {
     pub(crate) definitions: Vec<NameDefinition>,
-    pub(crate) uses: Vec<Mention>,
+    pub(crate) uses: Vec<NameMention>,
     /// The names of variables in variable files. Setting a variable does not use it.
-    pub(crate) assignments: Vec<Mention>,
+    pub(crate) assignments: Vec<NameMention>,
     pub(crate) computed: Vec<ComputedName>,
     pub(crate) imported: Vec<ImportedName>,
     /// The indexes of the definitions, by the noun of their kind and by their name.
@@ -22,8 +22,8 @@ pub(crate) struct NameTable {
 }
 
 /// A place that defines or uses a name.
-pub(crate) struct Mention {
-    pub(crate) kind: &'static Kind,
+pub(crate) struct NameMention {
+    pub(crate) kind: &'static ToolNameKind,
     pub(crate) name: String,
     pub(crate) file: FileId,
     /// The last part of the name, or the expression that computes it.
@@ -32,7 +32,7 @@ pub(crate) struct Mention {
 
 /// A definition of a name. Other code refers to it by its index in [`NameTable::definitions`].
 pub(crate) struct NameDefinition {
-    pub(crate) mention: Mention,
+    pub(crate) mention: NameMention,
     /// The id of its item.
     pub(super) item: usize,
     /// The span of the whole item.
@@ -44,14 +44,14 @@ pub(crate) struct NameDefinition {
 
 /// A place that may use any name of a kind, such as `var[key]`.
 pub(crate) struct ComputedName {
-    pub(super) kind: &'static Kind,
+    pub(super) kind: &'static ToolNameKind,
     pub(super) file: FileId,
     pub(super) span: Span,
 }
 
 /// A use of a name that another file defines.
 pub(crate) struct ImportedName {
-    pub(super) mention: Mention,
+    pub(super) mention: NameMention,
     /// The file with the definition.
     pub(super) home: PathBuf,
 }
@@ -70,9 +70,14 @@ impl NamePattern {
     }
 }
 
-impl Mention {
+impl NameMention {
     /// Returns a mention in `item`. Quotes and the first parts of the name may be in `span`.
-    pub(crate) fn new(kind: &'static Kind, name: &str, item: Item<'_>, span: Span) -> Self {
+    pub(crate) fn new(
+        kind: &'static ToolNameKind,
+        name: &str,
+        item: TableItem<'_>,
+        span: Span,
+    ) -> Self {
         let span = last_part(item.node.text(span), span, name).unwrap_or(span);
         Self { kind, name: name.to_owned(), file: item.file, span }
     }
@@ -102,7 +107,7 @@ pub(crate) fn last_part(code: &str, span: Span, name: &str) -> Option<Span> {
 }
 
 impl NameTable {
-    pub(super) fn new<'t>(tool: &Tool, unit: &'t UnitItems<'t>) -> Self {
+    pub(super) fn new<'t>(tool: &ToolLanguage, unit: &'t UnitItems<'t>) -> Self {
         let mut names = Self::default();
         for item in unit.top_level() {
             for kind in tool.kinds {
@@ -115,17 +120,22 @@ impl NameTable {
     }
 
     /// Adds the names that `definer` finds in a top-level item.
-    fn add_definitions(&mut self, kind: &'static Kind, definer: &Definer, item: Item<'_>) {
+    fn add_definitions(
+        &mut self,
+        kind: &'static ToolNameKind,
+        definer: &NameDefiner,
+        item: TableItem<'_>,
+    ) {
         match *definer {
-            Definer::Labels { block_type, .. } if block_type == item.name() => {
+            NameDefiner::Labels { block_type, .. } if block_type == item.name() => {
                 self.define(kind, item, item.labels());
             }
-            Definer::Attributes { block_type } if block_type == item.name() => {
+            NameDefiner::Attributes { block_type } if block_type == item.name() => {
                 for attribute in item.children() {
                     self.define(kind, attribute, slice::from_ref(attribute.key()));
                 }
             }
-            Definer::TopLevel if !item.is_block => {
+            NameDefiner::TopLevel if !item.is_block => {
                 self.define(kind, item, slice::from_ref(item.key()));
             }
             _ => {}
@@ -133,33 +143,33 @@ impl NameTable {
     }
 
     /// Adds the definition of the name that consists of the first `parts`, unless there are too few.
-    fn define(&mut self, kind: &'static Kind, item: Item<'_>, parts: &[Name<'_>]) {
+    fn define(&mut self, kind: &'static ToolNameKind, item: TableItem<'_>, parts: &[Name<'_>]) {
         let Some(parts @ [.., last]) = parts.get(..kind.part_count()) else { return };
         let name = parts.iter().map(|part| &*part.text).collect::<Vec<_>>().join(".");
 
         let id = self.definitions.len();
         self.definitions.push(NameDefinition {
-            mention: Mention::new(kind, &name, item, last.span),
+            mention: NameMention::new(kind, &name, item, last.span),
             item: item.id,
             extent: item.node.extent(),
             value_type: Type::UNKNOWN,
-            fixed: kind.fixed,
+            fixed: kind.rename_refusal,
         });
         self.index.entry(kind.noun).or_default().entry(name).or_default().push(id);
     }
 
     /// Records a place that may use any name of a kind.
-    pub(crate) fn add_computed(&mut self, kind: &'static Kind, file: FileId, span: Span) {
+    pub(crate) fn add_computed(&mut self, kind: &'static ToolNameKind, file: FileId, span: Span) {
         self.computed.push(ComputedName { kind, file, span });
     }
 
     /// Records a use of a name that the file at `home` defines.
-    pub(crate) fn add_imported(&mut self, mention: Mention, home: PathBuf) {
+    pub(crate) fn add_imported(&mut self, mention: NameMention, home: PathBuf) {
         self.imported.push(ImportedName { mention, home });
     }
 
     /// Returns the indexes of the definitions of a name.
-    pub(crate) fn find(&self, kind: &Kind, name: &str) -> &[usize] {
+    pub(crate) fn find(&self, kind: &ToolNameKind, name: &str) -> &[usize] {
         let ids = self.index.get(kind.noun).and_then(|names| names.get(name));
         ids.map(Vec::as_slice).unwrap_or_default()
     }
@@ -170,23 +180,23 @@ impl NameTable {
     }
 
     /// Returns the names of a kind that are defined.
-    pub(crate) fn defined(&self, kind: &Kind) -> impl Iterator<Item = &str> {
+    pub(crate) fn defined(&self, kind: &ToolNameKind) -> impl Iterator<Item = &str> {
         self.index.get(kind.noun).into_iter().flat_map(HashMap::keys).map(String::as_str)
     }
 
     /// Returns the names of a kind that are used.
-    pub(crate) fn used(&self, kind: &Kind) -> HashSet<String> {
+    pub(crate) fn used(&self, kind: &ToolNameKind) -> HashSet<String> {
         let uses = self.uses.iter().filter(|mention| mention.kind == kind);
         uses.map(|mention| mention.name.clone()).collect()
     }
 
     /// Returns the uses and assignments of the names in this unit.
-    pub(super) fn references(&self) -> impl Iterator<Item = &Mention> {
+    pub(super) fn references(&self) -> impl Iterator<Item = &NameMention> {
         self.uses.iter().chain(&self.assignments)
     }
 
     /// Returns all mentions of the names in this unit.
-    pub(super) fn mentions(&self) -> impl Iterator<Item = &Mention> {
+    pub(super) fn mentions(&self) -> impl Iterator<Item = &NameMention> {
         self.references().chain(self.definitions.iter().map(|definition| &definition.mention))
     }
 }

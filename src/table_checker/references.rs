@@ -1,19 +1,21 @@
 //! Resolves references such as `var.region` to their definitions, and records them as uses.
 
-use super::{Checker, Item, Kind, Mention, ReferenceForm, failure, last_part};
+use super::{
+    NameMention, ReferenceForm, TableChecker, TableItem, ToolNameKind, failure, last_part,
+};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
-use crate::types::{Access, Problem, Reference, Type};
+use crate::types::{StepAccess, Type, TypeProblem, ValueReference};
 
-impl<'a> Checker<'a> {
+impl<'a> TableChecker<'a> {
     /// Resolves a reference to a name of this kind, like [`crate::types::Scope::resolve`].
     pub(crate) fn resolve(
         &mut self,
-        kind: &'static Kind,
-        attribute: Item<'a>,
-        reference: &Reference<'_>,
-        problems: &mut Vec<Problem>,
+        kind: &'static ToolNameKind,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
     ) -> (Type, usize) {
         let Some(ReferencedName { name, span, steps }) = ReferencedName::read(kind, reference)
         else {
@@ -38,9 +40,9 @@ impl<'a> Checker<'a> {
     /// Reports a reference in a default that has to be constant.
     pub(crate) fn resolve_in_default(
         &mut self,
-        default: Item<'a>,
-        reference: &Reference<'_>,
-        problems: &mut Vec<Problem>,
+        default: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
     ) -> (Type, usize) {
         let diagnostic = non_constant_value::reference(reference.span_to(1), default.name());
         problems.push(failure(diagnostic));
@@ -49,13 +51,13 @@ impl<'a> Checker<'a> {
         if let Some(kind) = self.tool.kind_with_root(reference.root)
             && let Some(step) = named_step(reference, 0)
         {
-            self.names.uses.push(Mention::new(kind, step.name, default, step.span));
+            self.names.uses.push(NameMention::new(kind, step.name, default, step.span));
         }
         (Type::UNKNOWN, 0)
     }
 
     /// Records that the definition around `item` needs the definition `id`.
-    pub(crate) fn add_dependency(&mut self, item: Item<'_>, id: usize, span: Span) {
+    pub(crate) fn add_dependency(&mut self, item: TableItem<'_>, id: usize, span: Span) {
         let owner = item.ancestors().find_map(|outer| self.definition_of_item.get(&outer.id));
         if let Some(&owner) = owner {
             self.dependencies[owner].push((id, span));
@@ -65,12 +67,12 @@ impl<'a> Checker<'a> {
     /// Records a use of a name. Returns a diagnostic if nothing defines it.
     pub(crate) fn add_use(
         &mut self,
-        kind: &'static Kind,
+        kind: &'static ToolNameKind,
         name: &str,
-        item: Item<'a>,
+        item: TableItem<'a>,
         span: Span,
     ) -> Option<Diagnostic> {
-        self.names.uses.push(Mention::new(kind, name, item, span));
+        self.names.uses.push(NameMention::new(kind, name, item, span));
 
         let may_be_defined = !self.names.find(kind, name).is_empty()
             || !self.unit.is_complete
@@ -79,9 +81,9 @@ impl<'a> Checker<'a> {
             return None;
         }
 
-        let suggestion = self.searches.similar_name(name, self.names.defined(kind));
+        let suggestion = self.similar_name_budget.similar_name(name, self.names.defined(kind));
         if let Some(suggestion) = suggestion {
-            self.intended_names.push(Mention::new(kind, suggestion, item, span));
+            self.intended_names.push(NameMention::new(kind, suggestion, item, span));
         }
         Some(unknown_name(item, span, kind.noun, name, suggestion))
     }
@@ -98,7 +100,7 @@ struct ReferencedName {
 
 impl ReferencedName {
     /// Reads a name of this kind. Returns `None` if a part is missing or computed, as in `var[key]`.
-    fn read(kind: &Kind, reference: &Reference<'_>) -> Option<Self> {
+    fn read(kind: &ToolNameKind, reference: &ValueReference<'_>) -> Option<Self> {
         if kind.reference == ReferenceForm::Bare {
             return Some(Self { name: reference.root.to_owned(), span: reference.span, steps: 0 });
         }
@@ -114,7 +116,7 @@ impl ReferencedName {
 
 /// Returns the diagnostic for a name in `item` that is not defined. It has a fix if the name is written out.
 pub(crate) fn unknown_name(
-    item: Item<'_>,
+    item: TableItem<'_>,
     span: Span,
     noun: &str,
     name: &str,
@@ -141,21 +143,24 @@ pub(crate) struct NamedStep<'r> {
 }
 
 /// Returns a step of a reference, if it is an attribute or a quoted index.
-pub(crate) fn named_step<'r>(reference: &Reference<'r>, index: usize) -> Option<NamedStep<'r>> {
+pub(crate) fn named_step<'r>(
+    reference: &ValueReference<'r>,
+    index: usize,
+) -> Option<NamedStep<'r>> {
     let step = reference.steps.get(index)?;
     let name = match step.access {
-        Access::Attribute(name) => name,
-        Access::Index(key) => key.as_str()?,
+        StepAccess::Attribute(name) => name,
+        StepAccess::Index(key) => key.as_str()?,
         _ => return None,
     };
     Some(NamedStep { name, span: step.span })
 }
 
 /// Checks whether the step of a reference with this index can be applied to a value. A missing step fits any value.
-pub(crate) fn fits_step(value: &Type, reference: &Reference<'_>, index: usize) -> bool {
+pub(crate) fn fits_step(value: &Type, reference: &ValueReference<'_>, index: usize) -> bool {
     match reference.steps.get(index).map(|step| step.access) {
-        Some(Access::Attribute(_)) => !value.is_primitive() && !value.is_sequence(),
-        Some(Access::Index(_) | Access::LegacyIndex(_)) => !value.is_primitive(),
-        Some(Access::Splat | Access::LegacySplat) | None => true,
+        Some(StepAccess::Attribute(_)) => !value.is_primitive() && !value.is_sequence(),
+        Some(StepAccess::Index(_) | StepAccess::LegacyIndex(_)) => !value.is_primitive(),
+        Some(StepAccess::Splat | StepAccess::LegacySplat) | None => true,
     }
 }

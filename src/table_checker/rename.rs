@@ -3,8 +3,8 @@
 use super::checker::UnitAnalysis;
 use super::names::NameDefinition;
 use super::units::{members, tool_of};
-use super::{Kind, ReferenceForm, Tool, VARIABLE};
-use crate::analysis::symbols::Rename;
+use super::{ReferenceForm, ToolLanguage, ToolNameKind, VARIABLE};
+use crate::analysis::symbols::SymbolRename;
 use crate::db::{Files, ParsedFile, parent};
 use crate::id::{FileId, Id};
 use crate::languages::is_markdown;
@@ -19,7 +19,11 @@ const RESERVED: [&str; 9] =
     ["true", "false", "null", "for", "if", "in", "default", "target", "group"];
 
 /// Refuses a rename that could change the meaning of the unit `home`.
-pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> Result<(), String> {
+pub(crate) fn check_unit(
+    rename: &SymbolRename<'_>,
+    home: &Path,
+    files: Files<'_>,
+) -> Result<(), String> {
     let analysis = files.get::<UnitAnalysis>(home);
     let check = RenameCheck { rename, tool: tool_of(home, files), analysis: &analysis, files };
 
@@ -30,8 +34,8 @@ pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> 
 
 /// A rename with one of the units that define its symbol.
 struct RenameCheck<'a> {
-    rename: &'a Rename<'a>,
-    tool: &'static Tool,
+    rename: &'a SymbolRename<'a>,
+    tool: &'static ToolLanguage,
     analysis: &'a UnitAnalysis,
     files: Files<'a>,
 }
@@ -52,7 +56,7 @@ impl RenameCheck<'_> {
         Ok(())
     }
 
-    fn is_new_name_reserved(&self, kind: &Kind) -> bool {
+    fn is_new_name_reserved(&self, kind: &ToolNameKind) -> bool {
         let new_name = self.rename.name;
         let is_built_in_function =
             kind.reference == ReferenceForm::Custom && self.tool.functions.get(new_name).is_some();
@@ -99,7 +103,7 @@ impl RenameCheck<'_> {
                 return self.refuse("the new name is already used", index, span);
             }
 
-            let resolved_count = self.rename.uses.found.get(path).map_or(0, Vec::len);
+            let resolved_count = self.rename.uses.occurrences_by_path.get(path).map_or(0, Vec::len);
             if string_may_use(&file, old_name, resolved_count) {
                 let span = word_spans(&file.text, old_name).last().unwrap_or_default();
                 return self.refuse("a string may use it", index, span);
@@ -121,7 +125,7 @@ impl RenameCheck<'_> {
 }
 
 /// Checks whether the names of a kind can stand alone, without a root such as `var`.
-fn has_bare_names(kind: &Kind) -> bool {
+fn has_bare_names(kind: &ToolNameKind) -> bool {
     let is_variable_with_root = *kind == VARIABLE && kind.root().is_some();
     kind.is_public && !is_variable_with_root
 }
@@ -169,7 +173,7 @@ fn word_spans<'a>(text: &'a str, word: &'a str) -> impl Iterator<Item = Span> + 
 /// Refuses to rename a name that other files of the repository may set or request, such as variable files,
 /// scripts and workflows.
 pub(super) fn check_scripts(
-    rename: &Rename<'_>,
+    rename: &SymbolRename<'_>,
     home: &Path,
     files: Files<'_>,
 ) -> Result<(), String> {
@@ -183,7 +187,7 @@ pub(super) fn check_scripts(
         files.other_texts(parent(home)).map(|source| (source.path, Arc::from(source.text)));
 
     for (path, text) in sources.chain(scripts).chain(environment_file) {
-        if unit_members.contains(&path) || rename.uses.found.contains_key(&path) {
+        if unit_members.contains(&path) || rename.uses.occurrences_by_path.contains_key(&path) {
             continue;
         }
 
@@ -206,7 +210,7 @@ pub(super) fn check_scripts(
 }
 
 /// Checks whether a file in another language may pass names to `tool`.
-fn may_pass_names(path: &Path, text: &str, tool: &Tool, symbol: &Symbol) -> bool {
+fn may_pass_names(path: &Path, text: &str, tool: &ToolLanguage, symbol: &Symbol) -> bool {
     if is_markdown(path) {
         return false;
     }

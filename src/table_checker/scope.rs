@@ -1,27 +1,31 @@
-//! The scope through which inference asks a [`Checker`] for names, functions and files.
+//! The scope through which inference asks a [`TableChecker`] for names, functions and files.
 
-use super::{Checker, Item, Mention};
+use super::{NameMention, TableChecker, TableItem};
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::types::{
-    Certainty, Field, File, FileRequest, Functions, Marks, Problem, Reference, Scope, StepBudget,
-    Type,
+    Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, Marks, ObjectField,
+    StepBudget, Type, TypeProblem, ValueReference,
 };
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
 
 /// The scope of the value of an attribute.
 pub(super) struct CheckerScope<'c, 'a> {
-    pub(super) checker: &'c mut Checker<'a>,
-    pub(super) attribute: Item<'a>,
+    pub(super) checker: &'c mut TableChecker<'a>,
+    pub(super) attribute: TableItem<'a>,
 }
 
-impl Scope for CheckerScope<'_, '_> {
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for CheckerScope<'_, '_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         if self.is_iterator(reference.root) {
-            return (object(&["key", "value"], &Type::UNKNOWN), 0);
+            return (uniform_object(&["key", "value"], &Type::UNKNOWN), 0);
         }
 
         let tool = self.checker.tool;
@@ -45,7 +49,7 @@ impl Scope for CheckerScope<'_, '_> {
         Some(Rc::clone(&self.checker.step_budget))
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(&self.checker.tool.functions)
     }
 
@@ -53,30 +57,32 @@ impl Scope for CheckerScope<'_, '_> {
         &mut self,
         expression: &FuncCall,
         span: Span,
-        problems: &mut Vec<Problem>,
+        problems: &mut Vec<TypeProblem>,
     ) -> bool {
-        let call = Call { expression, span, attribute: self.attribute };
-        self.checker.tool.rules.call(self.checker, call, problems)
+        let call = AttributeCall { expression, span, attribute: self.attribute };
+        self.checker.tool.rules.check_function_call(self.checker, call, problems)
     }
 
-    fn file(&mut self, path: &Type, request: FileRequest) -> File {
+    fn file(&mut self, path: &Type, request: FileRequest) -> FileLookup {
         let files = self.checker.files;
-        let Some(path) = path.as_str() else { return File::Unknown };
-        let Some(base) = self.checker.tool.rules.base(self.attribute) else { return File::Unknown };
+        let Some(path) = path.as_str() else { return FileLookup::Unknown };
+        let Some(base) = self.checker.tool.rules.file_base_directory(self.attribute) else {
+            return FileLookup::Unknown;
+        };
 
         // The home directory differs between machines.
         if path.starts_with('~') {
-            return File::Unknown;
+            return FileLookup::Unknown;
         }
 
         match files.locate(base, path.as_ref()) {
-            None if files.is_build_product(base, path.as_ref()) => File::Unknown,
-            None if files.is_in_missing_submodule(base, path.as_ref()) => File::Unknown,
-            None => File::Missing,
+            None if files.is_build_product(base, path.as_ref()) => FileLookup::Unknown,
+            None if files.is_in_missing_submodule(base, path.as_ref()) => FileLookup::Unknown,
+            None => FileLookup::Missing,
             Some((path, EntryKind::File)) if request == FileRequest::Template => {
-                File::Template(files.get(&path), Marks::OF_FILE)
+                FileLookup::Template(files.get(&path), Marks::OF_FILE)
             }
-            Some(_) => File::Unknown,
+            Some(_) => FileLookup::Unknown,
         }
     }
 
@@ -97,42 +103,42 @@ impl CheckerScope<'_, '_> {
     }
 
     /// Returns the diagnostic for a reference that starts with an unknown word, such as `vars.region`.
-    fn unknown_root(&mut self, reference: &Reference<'_>) -> Diagnostic {
+    fn unknown_root(&mut self, reference: &ValueReference<'_>) -> Diagnostic {
         let kinds = self.checker.tool.kinds;
 
         // The reference may mean a `region` of any kind.
         let name = reference.name(0).unwrap_or(reference.root);
         let intended =
-            kinds.iter().map(|kind| Mention::new(kind, name, self.attribute, reference.span));
+            kinds.iter().map(|kind| NameMention::new(kind, name, self.attribute, reference.span));
         self.checker.intended_names.extend(intended);
 
         let roots = kinds.iter().filter_map(|kind| kind.root());
-        let suggestion = self.checker.searches.similar_name(reference.root, roots);
+        let suggestion = self.checker.similar_name_budget.similar_name(reference.root, roots);
         unknown_symbol::unknown(reference.span, "name", reference.root, suggestion)
     }
 }
 
 /// A call of a function.
 #[derive(Clone, Copy)]
-pub(crate) struct Call<'e, 'a> {
+pub(crate) struct AttributeCall<'e, 'a> {
     pub(crate) expression: &'e FuncCall,
     pub(crate) span: Span,
     /// The attribute whose value contains it.
-    pub(crate) attribute: Item<'a>,
+    pub(crate) attribute: TableItem<'a>,
 }
 
-impl<'e> Call<'e, '_> {
+impl<'e> AttributeCall<'e, '_> {
     pub(crate) fn function(self) -> &'e str {
         self.expression.name.name.as_str()
     }
 }
 
 /// Returns a problem that `try` catches.
-pub(crate) fn failure(diagnostic: Diagnostic) -> Problem {
-    Problem::failure(Certainty::Always, diagnostic)
+pub(crate) fn failure(diagnostic: Diagnostic) -> TypeProblem {
+    TypeProblem::failure(Certainty::Always, diagnostic)
 }
 
 /// Returns the type of an object whose attributes all have the same type.
-pub(crate) fn object(names: &[&str], attribute_type: &Type) -> Type {
-    Type::object(names.iter().map(|name| Field::new(*name, attribute_type.clone())))
+pub(crate) fn uniform_object(names: &[&str], attribute_type: &Type) -> Type {
+    Type::object(names.iter().map(|name| ObjectField::new(*name, attribute_type.clone())))
 }

@@ -1,6 +1,6 @@
 //! Checks the attributes and blocks of a unit against the schema of its tool.
 
-use super::{Checker, Item};
+use super::{TableChecker, TableItem};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
@@ -10,7 +10,7 @@ use crate::schema::find::Subject;
 use crate::schema::match_body::names;
 use std::path::Path;
 
-impl<'a> Checker<'a> {
+impl<'a> TableChecker<'a> {
     pub(super) fn check_structure(&mut self) {
         let unit = self.unit;
 
@@ -42,7 +42,7 @@ impl<'a> Checker<'a> {
     ///   content { to = port.value }
     /// }
     /// ```
-    fn check_generated(&mut self, content: Item<'a>, dynamic: Item<'a>) {
+    fn check_generated(&mut self, content: TableItem<'a>, dynamic: TableItem<'a>) {
         let Some(outer_id) = content.parent().and_then(|parent| parent.body) else { return };
         let outer_body = self.tool.body(outer_id);
 
@@ -67,16 +67,17 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports a diagnostic about the structure, unless the file has a schema of the user, which then decides.
-    pub(crate) fn report_structure(&mut self, item: Item<'_>, diagnostic: Diagnostic) {
+    pub(crate) fn report_structure(&mut self, item: TableItem<'_>, diagnostic: Diagnostic) {
         if !self.has_user_schema[item.file] {
             self.report(item, diagnostic);
         }
     }
 
     /// Reports a block whose type is none of `block_types`.
-    pub(crate) fn report_unknown_block(&mut self, block: Item<'_>, block_types: &[&str]) {
-        let suggestion = self.searches.similar_name(block.name(), block_types.iter().copied());
-        let parent = block.parent().map(Item::name);
+    pub(crate) fn report_unknown_block(&mut self, block: TableItem<'_>, block_types: &[&str]) {
+        let suggestion =
+            self.similar_name_budget.similar_name(block.name(), block_types.iter().copied());
+        let parent = block.parent().map(TableItem::name);
         self.report_structure(block, unknown_block::unknown_type(block.key(), parent, suggestion));
     }
 }

@@ -3,15 +3,15 @@
 use super::checker::UnitAnalysis;
 use super::rename::{check_scripts, check_unit};
 use super::units::{members, tool_of};
-use super::{Mention, ReferenceForm, TableAnalyzer};
-use crate::analysis::symbols::{Rename, Symbols};
+use super::{NameMention, ReferenceForm, TableAnalyzer};
+use crate::analysis::symbols::{SymbolRename, SymbolResolver};
 use crate::db::{Files, ParsedFile};
 use crate::sort;
 use crate::symbol::{Occurrence, Role, Symbol};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-impl Mention {
+impl NameMention {
     /// Returns the symbol of the name. In a name such as `docker.web`, `docker` is the type.
     pub(super) fn symbol(&self) -> Symbol {
         let (type_name, name) = match self.name.rsplit_once('.') {
@@ -22,7 +22,7 @@ impl Mention {
     }
 }
 
-impl Symbols for TableAnalyzer {
+impl SymbolResolver for TableAnalyzer {
     fn occurrences(
         &self,
         path: &Path,
@@ -36,7 +36,7 @@ impl Symbols for TableAnalyzer {
 
         let (analysis, index) = UnitAnalysis::containing(path, files);
         let mut occurrences = Vec::new();
-        let mut add = |mention: &Mention, role: Role, home: Option<&Path>| {
+        let mut add = |mention: &NameMention, role: Role, home: Option<&Path>| {
             let owner = home.map(|home| home.to_string_lossy().into_owned());
             let symbol = Symbol { owner, ..mention.symbol() };
             let is_written_out = file.text.get(mention.span.range()) == Some(&symbol.name);
@@ -76,14 +76,18 @@ impl Symbols for TableAnalyzer {
             .iter()
             .map(|definition| &definition.mention)
             .filter(|mention| mention.kind.reference != ReferenceForm::Custom)
-            .map(Mention::address)
+            .map(NameMention::address)
             .collect();
         addresses.sort();
         addresses.dedup();
         addresses
     }
 
-    fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
+    fn complete_rename(
+        &self,
+        rename: &mut SymbolRename<'_>,
+        files: Files<'_>,
+    ) -> Result<(), String> {
         for home in &rename.uses.homes {
             check_unit(rename, home, files)?;
 

@@ -2,7 +2,7 @@
 //!
 //! A unit is identified by its first file, since a directory can have units of several languages.
 
-use super::Tool;
+use super::ToolLanguage;
 use crate::db::{Derived, Files, Listing, parent};
 use crate::languages::FileType;
 use foldhash::HashMap;
@@ -10,27 +10,27 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The tools of a workspace, which the engine sets as an option.
-pub(crate) struct Tools {
+pub(crate) struct ToolRegistry {
     /// The tools that need no analyzer of their own.
-    pub(crate) standalone: &'static [&'static Tool],
+    pub(crate) standalone: &'static [&'static ToolLanguage],
     /// Returns the tool of a file that another analyzer hands to the table checker.
-    pub(crate) of_other_file: fn(&Path) -> &'static Tool,
+    pub(crate) of_other_file: fn(&Path) -> &'static ToolLanguage,
 }
 
-impl Tools {
+impl ToolRegistry {
     pub(super) fn of(files: Files<'_>) -> &Self {
         files.option().expect("a project gives its workspace the tools")
     }
 
     /// Returns the standalone tool for a type of file.
-    pub(super) fn for_file_type(&self, file_type: FileType) -> Option<&'static Tool> {
+    pub(super) fn for_file_type(&self, file_type: FileType) -> Option<&'static ToolLanguage> {
         self.standalone.iter().copied().find(|tool| tool.language == file_type.language.name)
     }
 }
 
 /// Returns the tool that reads the file at `path`.
-pub(super) fn tool_of(path: &Path, files: Files<'_>) -> &'static Tool {
-    let tools = Tools::of(files);
+pub(super) fn tool_of(path: &Path, files: Files<'_>) -> &'static ToolLanguage {
+    let tools = ToolRegistry::of(files);
     tools.for_file_type(files.file_type(path)).unwrap_or_else(|| (tools.of_other_file)(path))
 }
 

@@ -1,6 +1,6 @@
 //! Checks the values of attributes against the types and formats that they should have.
 
-use super::{Checker, Item, has_placeholder};
+use super::{TableChecker, TableItem, has_placeholder};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_value, invalid_version, unknown_block, wrong_type};
 use crate::schema::evaluate::place;
@@ -9,8 +9,8 @@ use crate::schema::types::Type as SchemaType;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
-use crate::types::{Key, Marks, Type, convert};
-use crate::version::Constraint;
+use crate::types::{Marks, PathKey, Type, convert};
+use crate::version::VersionConstraint;
 
 /// The units of a duration in Go. Microseconds can be written with two different characters.
 const DURATION_UNITS: [&str; 8] = ["ns", "us", "µs", "μs", "ms", "s", "m", "h"];
@@ -28,12 +28,12 @@ impl WrittenString {
     }
 }
 
-impl<'a> Checker<'a> {
+impl<'a> TableChecker<'a> {
     /// Infers the type of an item, and checks it against its declaration in the schema.
-    pub(super) fn check_value(&mut self, item: Item<'a>) {
+    pub(super) fn check_value(&mut self, item: TableItem<'a>) {
         let value = self.type_of(item);
 
-        let has_only_attributes = |block: Item<'_>| {
+        let has_only_attributes = |block: TableItem<'_>| {
             block.body.is_some() && matches!(block.name(), "locals" | "variables")
         };
         if item.is_block && item.parent().is_some_and(has_only_attributes) {
@@ -46,7 +46,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    fn check_type(&mut self, attribute: Item<'a>, rules: &AttributeRules, value: &Type) {
+    fn check_type(&mut self, attribute: TableItem<'a>, rules: &AttributeRules, value: &Type) {
         // The default of a variable has to fit the `type` next to it.
         let expected = if attribute.name() == "default"
             && let Some(variable) = attribute.parent()
@@ -71,7 +71,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks the format of numbers and durations. All numbers except weights have to be whole.
-    fn check_format(&mut self, attribute: Item<'a>, rules: &AttributeRules, value: &Type) {
+    fn check_format(&mut self, attribute: TableItem<'a>, rules: &AttributeRules, value: &Type) {
         if matches!(rules.of, SchemaType::Number) {
             if attribute.name() != "weight"
                 && value.as_number().is_some_and(|number| !number.is_whole())
@@ -88,21 +88,30 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports the parts of an attribute that do not fit the `expected` type.
-    pub(crate) fn expect(&mut self, attribute: Item<'a>, expected: &Type) {
+    pub(crate) fn expect(&mut self, attribute: TableItem<'a>, expected: &Type) {
         for diagnostic in self.mismatches(attribute, expected) {
             self.report_structure(attribute, diagnostic);
         }
     }
 
     /// Returns the diagnostics for the parts of an attribute that do not fit the `expected` type.
-    pub(crate) fn mismatches(&mut self, attribute: Item<'a>, expected: &Type) -> Vec<Diagnostic> {
+    pub(crate) fn mismatches(
+        &mut self,
+        attribute: TableItem<'a>,
+        expected: &Type,
+    ) -> Vec<Diagnostic> {
         let actual = self.type_of(attribute);
         let Some(value) = attribute.value() else { return Vec::new() };
         mismatches(attribute.node.document(), attribute.name(), value, &actual, expected)
     }
 
     /// Reports an attribute whose type is known and fails `test`. `noun` describes the expected type.
-    pub(crate) fn expect_kind(&mut self, attribute: Item<'a>, test: fn(&Type) -> bool, noun: &str) {
+    pub(crate) fn expect_kind(
+        &mut self,
+        attribute: TableItem<'a>,
+        test: fn(&Type) -> bool,
+        noun: &str,
+    ) {
         let value = self.type_of(attribute);
         if value.is_unknown() || value.is_null() || test(&value) {
             return;
@@ -114,24 +123,24 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports an attribute that is not a version constraint.
-    pub(crate) fn expect_versions(&mut self, attribute: Item<'a>) {
+    pub(crate) fn expect_versions(&mut self, attribute: TableItem<'a>) {
         let value = self.type_of(attribute);
         if let Some(text) = final_text(&value)
             && !text.is_empty()
-            && let Err(clause) = Constraint::parse(text)
+            && let Err(clause) = VersionConstraint::parse(text)
         {
-            self.report(attribute, invalid_version::invalid(attribute.span(), clause));
+            self.report(attribute, invalid_version::malformed_constraint(attribute.span(), clause));
         }
     }
 
     /// Reports an attribute whose value is not what `expected` describes.
-    pub(crate) fn report_invalid(&mut self, attribute: Item<'a>, expected: &str) {
+    pub(crate) fn report_invalid(&mut self, attribute: TableItem<'a>, expected: &str) {
         let diagnostic = invalid_value::expected(attribute.span(), attribute.name(), expected);
         self.report_structure(attribute, diagnostic);
     }
 
     /// Returns the string of an attribute, or the strings in its list or map.
-    pub(crate) fn strings(&mut self, attribute: Item<'a>) -> Vec<WrittenString> {
+    pub(crate) fn strings(&mut self, attribute: TableItem<'a>) -> Vec<WrittenString> {
         if attribute.is_block {
             return Vec::new();
         }
@@ -152,7 +161,7 @@ impl<'a> Checker<'a> {
 }
 
 /// Returns the strings of an attribute whose value is a list of these `elements`.
-fn strings_in_list(attribute: Item<'_>, elements: &[Type]) -> Vec<WrittenString> {
+fn strings_in_list(attribute: TableItem<'_>, elements: &[Type]) -> Vec<WrittenString> {
     let written_elements = attribute.node.elements().unwrap_or_default();
 
     // The elements of a computed list, such as `concat(a, b)`, have no spans of their own.
@@ -182,7 +191,7 @@ pub(crate) fn mismatches(
     let mut diagnostics = Vec::new();
     for mismatch in mismatches {
         let span = place(document.text(), value, &Step::path(&mismatch.path));
-        let keys = Key::written(if is_secret { &[] } else { &mismatch.path });
+        let keys = PathKey::format_path(if is_secret { &[] } else { &mismatch.path });
         let diagnostic =
             wrong_type::mismatch(span, &format!("{name}{keys}"), &mismatch.reason, None);
         diagnostics.push(diagnostic.at_most(Severity::error_if(mismatch.is_certain)));

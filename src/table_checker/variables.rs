@@ -1,6 +1,6 @@
 //! The defaults and the `validation` blocks of variables.
 
-use super::{Checker, Item, Kind, VARIABLE};
+use super::{TableChecker, TableItem, ToolNameKind, VARIABLE};
 use crate::diagnostic::Diagnostic;
 use crate::messages::failed_validation;
 use crate::span::Span;
@@ -9,14 +9,14 @@ use crate::syntax::token::TokenKind;
 use crate::types::{Type, ValidationScope, convert, infer_attribute};
 
 /// Checks whether an attribute is the default of a variable.
-pub(crate) fn is_default(attribute: Item<'_>) -> bool {
+pub(crate) fn is_default(attribute: TableItem<'_>) -> bool {
     let block_type = attribute.top().name();
     block_type == "variables" || (block_type == "variable" && attribute.name() == "default")
 }
 
-impl<'a> Checker<'a> {
+impl<'a> TableChecker<'a> {
     /// Reports the default of a variable if a validation rejects it.
-    pub(super) fn validate_default(&mut self, default: Item<'a>, declared_type: &Type) {
+    pub(super) fn validate_default(&mut self, default: TableItem<'a>, declared_type: &Type) {
         let Ok(value) = convert(&self.type_of(default), declared_type) else { return };
 
         // An empty default that fails a validation is a way to require a value.
@@ -31,7 +31,7 @@ impl<'a> Checker<'a> {
     /// Returns a diagnostic at `span` for each validation of a variable that rejects a value.
     pub(crate) fn validate(
         &mut self,
-        variable: Item<'a>,
+        variable: TableItem<'a>,
         value: &Type,
         span: Span,
     ) -> Vec<Diagnostic> {
@@ -53,11 +53,11 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks whether a condition is certainly false if the variable `name` has this value.
-    fn is_false_for(&self, condition: Item<'a>, name: &str, value: &Type) -> bool {
+    fn is_false_for(&self, condition: TableItem<'a>, name: &str, value: &Type) -> bool {
         // A condition refers to its variable as `var.NAME`, or by its bare name.
         let variable_kind = self.tool.kinds.iter().copied().find(|kind| **kind == VARIABLE);
         let mut scope = ValidationScope {
-            root: variable_kind.and_then(Kind::root),
+            root: variable_kind.and_then(ToolNameKind::root),
             name,
             value,
             functions: &self.tool.functions,
@@ -65,7 +65,7 @@ impl<'a> Checker<'a> {
         };
 
         let result = infer_attribute(&mut scope, condition.node);
-        result.is_some_and(|result| result.of.as_bool() == Some(false))
+        result.is_some_and(|result| result.value.as_bool() == Some(false))
     }
 
     /// Reports each `optional(…)` in the types of variables.

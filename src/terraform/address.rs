@@ -6,12 +6,12 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, number_as_text, quoted};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::Repetition;
-use crate::types::{Collection, Type};
+use crate::types::{CollectionKind, Type};
 use std::iter::successors;
 
 /// A name or an index in an address.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum Step {
+pub(crate) enum AddressStep {
     Name(String),
     /// A literal index, as HCL would write it: `0`, or `"a"` with its quotes.
     Key(String),
@@ -21,13 +21,13 @@ pub(crate) enum Step {
 
 /// A name that is followed by attributes and indexes, such as `module.a["x"].id`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Address {
-    pub(crate) steps: Vec<Step>,
+pub(crate) struct ObjectAddress {
+    pub(crate) steps: Vec<AddressStep>,
 }
 
 /// A module call, a resource or a data source within an address.
 #[derive(Clone, Copy)]
-pub(crate) struct Object {
+pub(crate) struct AddressedObject {
     pub(crate) kind: SymbolKind,
     /// The index of its first step.
     start: usize,
@@ -35,7 +35,7 @@ pub(crate) struct Object {
     pub(crate) end: usize,
 }
 
-impl Step {
+impl AddressStep {
     /// Parses the `.name`, `.0` or `[key]` at the start of `tokens`. Returns it with the remaining tokens.
     fn parse<'t>(text: &str, tokens: &'t [Token]) -> Option<(Self, &'t [Token])> {
         let [first, second, rest @ ..] = tokens else { return None };
@@ -74,7 +74,7 @@ impl Step {
     }
 }
 
-impl Address {
+impl ObjectAddress {
     /// Parses the address in a value of the file with this `text`. The address can be in quotes.
     pub(crate) fn of(text: &str, value: ValueRef<'_>) -> Option<Self> {
         if let Some(string) = value.string(text) {
@@ -95,9 +95,9 @@ impl Address {
             return None;
         }
 
-        let mut steps = vec![Step::Name(root.text(text).into())];
+        let mut steps = vec![AddressStep::Name(root.text(text).into())];
         while !rest.is_empty() {
-            let (step, after) = Step::parse(text, rest)?;
+            let (step, after) = AddressStep::parse(text, rest)?;
             steps.push(step);
             rest = after;
         }
@@ -107,33 +107,33 @@ impl Address {
     /// Returns the step at a position, if it is a name.
     pub(crate) fn name(&self, position: usize) -> Option<&str> {
         match self.steps.get(position)? {
-            Step::Name(name) => Some(name),
-            Step::Key(_) | Step::Computed => None,
+            AddressStep::Name(name) => Some(name),
+            AddressStep::Key(_) | AddressStep::Computed => None,
         }
     }
 
     /// Checks whether all of its indexes are literals.
     pub(crate) fn is_constant(&self) -> bool {
-        !self.steps.contains(&Step::Computed)
+        !self.steps.contains(&AddressStep::Computed)
     }
 
     /// Checks whether it has an index anywhere, as `module.a[0].aws_vpc.b` does.
     pub(crate) fn has_keys(&self) -> bool {
-        self.steps.iter().any(|step| !matches!(step, Step::Name(_)))
+        self.steps.iter().any(|step| !matches!(step, AddressStep::Name(_)))
     }
 
     /// Checks whether it ends with an index, as `aws_instance.a[0]` does.
     pub(crate) fn is_instance(&self) -> bool {
-        !matches!(self.steps.last(), Some(Step::Name(_)))
+        !matches!(self.steps.last(), Some(AddressStep::Name(_)))
     }
 
     /// Returns the object with which the address starts, such as `module.a` in `module.a.aws_vpc.b`.
-    pub(crate) fn first_object(&self) -> Option<Object> {
+    pub(crate) fn first_object(&self) -> Option<AddressedObject> {
         self.object_at(0)
     }
 
     /// Returns the object that starts at the step `from`.
-    fn object_at(&self, from: usize) -> Option<Object> {
+    fn object_at(&self, from: usize) -> Option<AddressedObject> {
         let (kind, name_count) = match self.name(from)? {
             "module" => (SymbolKind::Module, 2),
             "data" => (SymbolKind::Data, 3),
@@ -149,11 +149,11 @@ impl Address {
         }
 
         let has_key = end < self.steps.len() && self.name(end).is_none();
-        Some(Object { kind, start: from, end: end + usize::from(has_key) })
+        Some(AddressedObject { kind, start: from, end: end + usize::from(has_key) })
     }
 
     /// Returns the calls that the address leads through, followed by the object that it names.
-    pub(crate) fn objects(&self) -> impl Iterator<Item = Object> {
+    pub(crate) fn objects(&self) -> impl Iterator<Item = AddressedObject> {
         successors(self.first_object(), |outer| {
             if outer.kind == SymbolKind::Module { self.object_at(outer.end) } else { None }
         })
@@ -166,18 +166,18 @@ impl Address {
     }
 
     /// Checks whether no step follows an object of the address.
-    pub(super) const fn ends_with(&self, object: Object) -> bool {
+    pub(super) const fn ends_with(&self, object: AddressedObject) -> bool {
         object.end == self.steps.len()
     }
 
     /// Returns the instance key of an object in the address.
-    pub(crate) fn key_of(&self, object: Object) -> Option<&Step> {
-        self.steps.get(object.end - 1).filter(|step| !matches!(step, Step::Name(_)))
+    pub(crate) fn key_of(&self, object: AddressedObject) -> Option<&AddressStep> {
+        self.steps.get(object.end - 1).filter(|step| !matches!(step, AddressStep::Name(_)))
     }
 
     /// Returns the address of an object in its own module, without its key: `aws_instance.a` for the resource in
     /// `module.m.aws_instance.a[0]`.
-    pub(crate) fn symbol_of(&self, object: Object) -> String {
+    pub(crate) fn symbol_of(&self, object: AddressedObject) -> String {
         // The optional prefix `resource.` is not a part of the address of a symbol.
         let start = object.start + usize::from(self.name(object.start) == Some("resource"));
         let names: Vec<&str> =
@@ -186,7 +186,7 @@ impl Address {
     }
 }
 
-/// Checks whether the text of a [`Step::Key`] is a string, such as `"a"`.
+/// Checks whether the text of a [`AddressStep::Key`] is a string, such as `"a"`.
 pub(super) fn is_string_key(key: &str) -> bool {
     key.starts_with('"')
 }
@@ -205,7 +205,7 @@ pub(super) fn lacks_key(instances: &Type, repetition: Repetition, key: &str) -> 
     }
 
     let names: Vec<&str> = match instances.kind() {
-        Some(Collection::Set) => instances.parts().map(Type::as_str).collect::<Option<_>>()?,
+        Some(CollectionKind::Set) => instances.parts().map(Type::as_str).collect::<Option<_>>()?,
         _ => instances.fields()?.iter().map(|field| &*field.name).collect(),
     };
     Some(names.iter().all(|name| format!("{name:?}") != key))

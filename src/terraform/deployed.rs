@@ -3,7 +3,7 @@
 use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
-use crate::terraform::model::{Gap, Module, ModuleFile};
+use crate::terraform::model::{Module, ModuleFile, ModuleGap};
 use foldhash::HashSet;
 use std::sync::Arc;
 
@@ -23,14 +23,14 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
     let UnitAdditions { added, mut gaps } = UnitAdditions::of(module, &deployments, files);
 
     if is_copied {
-        gaps.push(Gap::unknown(GapReason::CopiedByUnit));
+        gaps.push(ModuleGap::unknown(GapReason::CopiedByUnit));
     }
     let mut definitions = added.iter().flat_map(|file| &file.definitions);
     if definitions.any(|definition| definition.symbol.address.contains(UNKNOWN_NAME)) {
-        gaps.push(Gap::unknown(GapReason::UnknownGeneratedNames));
+        gaps.push(ModuleGap::unknown(GapReason::UnknownGeneratedNames));
     }
     if deployments.iter().any(|deployment| deployment.is_partial) {
-        gaps.push(Gap::unknown(GapReason::UnknownAddedFiles));
+        gaps.push(ModuleGap::unknown(GapReason::UnknownAddedFiles));
     }
 
     let mut extended = module.with_files(module.files.iter().cloned().chain(added).collect());
@@ -47,7 +47,7 @@ struct UnitAdditions {
     /// The configuration files that the units generate, or copy from their own directories.
     added: Vec<ModuleFile>,
     /// The files that would be copied too, but that a build still has to create, such as from `main.tf.j2`.
-    gaps: Vec<Gap>,
+    gaps: Vec<ModuleGap>,
 }
 
 impl UnitAdditions {

@@ -4,12 +4,12 @@
 //! [`Orchestrator`].
 
 use super::editor::UseSearch;
-use super::environments::declared::Environment;
-use super::evaluation::Purpose;
+use super::environments::declared::DeclaredEnvironment;
+use super::evaluation::EvaluationPurpose;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::span::Span;
-use crate::types::{Field, Type};
+use crate::types::{ObjectField, Type};
 use foldhash::HashMap;
 use smol_str::SmolStr;
 use std::path::{Path, PathBuf};
@@ -27,7 +27,7 @@ pub(crate) struct Deployment {
     /// The directories of the local modules that it runs; several if that depends on a condition.
     pub(crate) modules: Vec<PathBuf>,
     /// The files that its `generate` blocks write.
-    pub(crate) generated: Vec<Generated>,
+    pub(crate) generated: Vec<GeneratedSource>,
     /// Whether it may generate further files.
     pub(crate) is_partial: bool,
     /// The files whose text it reads.
@@ -36,7 +36,7 @@ pub(crate) struct Deployment {
 
 /// A Terraform file that a deployment generates.
 #[derive(PartialEq, Eq, Hash)]
-pub(crate) struct Generated {
+pub(crate) struct GeneratedSource {
     /// The configuration with the `generate` block.
     pub(crate) origin: PathBuf,
     /// The span of the header of the `generate` block.
@@ -50,27 +50,27 @@ pub(crate) struct Generated {
 #[derive(Default)]
 pub(crate) struct UnitValues {
     /// The objects that are merged into its inputs. Later ones take precedence.
-    pub(crate) inputs: Arc<[Inputs]>,
+    pub(crate) inputs: Arc<[InputsObject]>,
     /// The variable files and the variables that it passes as arguments. They take precedence over the inputs.
-    pub(crate) arguments: Environment,
+    pub(crate) arguments: DeclaredEnvironment,
     /// Its local values. They are only collected to answer a question, as `rf eval` does.
-    pub(crate) locals: Vec<Field>,
+    pub(crate) locals: Vec<ObjectField>,
     /// The notes on the values that an answer only assumes, by their addresses.
     pub(crate) assumptions: HashMap<String, String>,
 }
 
 /// An object that is merged into the `inputs` of a deployment.
-pub(crate) struct Inputs {
+pub(crate) struct InputsObject {
     /// The file in which its keys are written.
     pub(crate) path: PathBuf,
-    pub(crate) values: Vec<Input>,
+    pub(crate) values: Vec<InputEntry>,
     /// Whether it sets no other variables.
     pub(crate) is_complete: bool,
     /// The value of any other variable that it may set. It can carry the reason why it is unknown.
     pub(crate) other: Type,
 }
 
-impl Inputs {
+impl InputsObject {
     /// Returns the value that a variable gets when `objects` are merged, or `None` if none of them can set it.
     pub(crate) fn last_value(objects: &[Self], name: &str) -> Option<Type> {
         for object in objects.iter().rev() {
@@ -86,7 +86,7 @@ impl Inputs {
 }
 
 /// An entry of `inputs`, which sets a variable.
-pub(crate) struct Input {
+pub(crate) struct InputEntry {
     pub(crate) name: SmolStr,
     pub(crate) value: Type,
     pub(crate) name_span: Span,
@@ -118,7 +118,7 @@ pub(crate) trait Orchestrator: Sync {
     fn values_of(
         &self,
         deployment: &Deployment,
-        purpose: Purpose,
+        purpose: EvaluationPurpose,
         files: Files<'_>,
     ) -> Result<UnitValues, UnknownUnitInputs>;
 

@@ -1,14 +1,15 @@
-//! The [`Edge`]s of a module: to the modules that it calls, to its inputs, and to the files that it reads.
+//! The [`UnitEdge`]s of a module: to the modules that it calls, to its inputs, and to the files that it reads.
 
 use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use super::editor::owning_module;
-use super::environments::declared::{Environments, ValueSource, users_of};
-use super::environments::guess::{Guess, files_of_module_above};
+use super::environments::declared::{DeclaredEnvironments, ValueSource, users_of};
+use super::environments::guess::{EnvironmentGuess, files_of_module_above};
 use super::model::{
-    Constants, LocalCalls, Module, ModuleFile, Role, Sources, has_finite_calls, module_paths,
+    ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, has_finite_calls,
+    module_paths,
 };
-use super::typing::Interface;
-use crate::analysis::{Edge, PathCollector, Reason};
+use super::typing::ModuleInterface;
+use crate::analysis::{EdgeReason, PathCollector, UnitEdge};
 use crate::db::{Derived, EntryKind, Files, ParsedFile};
 use crate::path::absolute;
 use crate::types::partial::UNKNOWN_TEXT;
@@ -17,42 +18,47 @@ use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// Returns the edges that the check of the Terraform files in a directory needs.
-pub(super) fn of_module(directory: &Path, files: Files<'_>) -> Vec<Edge> {
-    let mut edges = calls(directory, files);
+pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+    let mut edges = call_edges(directory, files);
 
     // A directory with only tests or variable files belongs to a module elsewhere.
     let paths = module_paths(directory, files);
     let has_configuration = paths.iter().any(|path| Role::of_file(path).is_configuration());
     if !has_configuration {
         let owner = paths.first().and_then(|path| owning_module(path, files));
-        edges.extend(Edge::all(Reason::Runs, owner));
+        edges.extend(UnitEdge::all(EdgeReason::Runs, owner));
     }
 
     for variable_file in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
-        edges.extend(Edge::all(Reason::Uses, users_of(variable_file, files).iter()));
+        edges.extend(UnitEdge::all(EdgeReason::Uses, users_of(variable_file, files).iter()));
     }
 
     for unit in orchestrator(files).deployments_of(directory, files) {
         let unit_paths = unit.configs.iter().chain(&unit.templates).chain([&unit.directory]);
-        edges.extend(Edge::all(Reason::Uses, unit_paths));
+        edges.extend(UnitEdge::all(EdgeReason::Uses, unit_paths));
     }
     edges
 }
 
 /// Returns the edges to the modules of the repository that a module calls, also to those that are removed.
-pub(crate) fn calls(directory: &Path, files: Files<'_>) -> Vec<Edge> {
+pub(crate) fn call_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let calls = files.get::<LocalCalls>(directory);
 
-    let mut edges = Edge::all(Reason::Calls, calls.found.iter());
+    let mut edges = UnitEdge::all(EdgeReason::Calls, calls.directories.iter());
     for source in &calls.other_sources {
-        edges.extend(sources(Reason::Calls, directory, source, files));
+        edges.extend(source_edges(EdgeReason::Calls, directory, source, files));
     }
     edges
 }
 
 /// Returns the edges to the directories that the source `path` may name, relative to `start`. The path can have
 /// gaps for its unknown parts.
-pub(crate) fn sources(reason: Reason, start: &Path, path: &str, files: Files<'_>) -> Vec<Edge> {
+pub(crate) fn source_edges(
+    reason: EdgeReason,
+    start: &Path,
+    path: &str,
+    files: Files<'_>,
+) -> Vec<UnitEdge> {
     if path.contains(is_gap) {
         return possible_sources(reason, start, path, files);
     }
@@ -60,20 +66,25 @@ pub(crate) fn sources(reason: Reason, start: &Path, path: &str, files: Files<'_>
     let target = absolute(start, path.as_ref());
     match files.locate(start, &target) {
         // A change can replace a symlink, or edit its target.
-        Some((real_path, EntryKind::Directory)) => Edge::all(reason, [real_path, target]),
+        Some((real_path, EntryKind::Directory)) => UnitEdge::all(reason, [real_path, target]),
         Some(_) => Vec::new(),
-        None => vec![Edge::new(reason, target)],
+        None => vec![UnitEdge::new(reason, target)],
     }
 }
 
 /// Returns the edges to the directories that fit a source with gaps, such as `../modules/${local.name}`.
-fn possible_sources(reason: Reason, start: &Path, path: &str, files: Files<'_>) -> Vec<Edge> {
+fn possible_sources(
+    reason: EdgeReason,
+    start: &Path,
+    path: &str,
+    files: Files<'_>,
+) -> Vec<UnitEdge> {
     let pattern = if path.starts_with(is_gap) {
         path.replace("/..", "").replace("//", "/").into()
     } else {
         absolute(start, path.as_ref())
     };
-    let pattern = Edge::new(reason, pattern);
+    let pattern = UnitEdge::new(reason, pattern);
 
     // Other roots are only candidates if a part of the path is known.
     let has_known_part = path.contains(char::is_alphanumeric);
@@ -84,7 +95,7 @@ fn possible_sources(reason: Reason, start: &Path, path: &str, files: Files<'_>) 
     let mut edges = Vec::new();
     for (directory, _) in &files.tree(start).directories {
         if pattern.fits(directory) && (has_known_part || !is_root(directory)) {
-            edges.push(Edge::new(reason, directory).possible());
+            edges.push(UnitEdge::new(reason, directory).possible());
         }
     }
     edges
@@ -93,21 +104,25 @@ fn possible_sources(reason: Reason, start: &Path, path: &str, files: Files<'_>) 
 /// Returns the calls among the `edges` of a module whose arguments depend on an output of one of the `sources`.
 pub(crate) fn receivers_of_outputs(
     directory: &Path,
-    edges: &[Edge],
+    edges: &[UnitEdge],
     sources: &HashSet<&Path>,
     files: Files<'_>,
-) -> Vec<Edge> {
-    let calls_source = |edge: &Edge| edge.reason == Reason::Calls && sources.contains(&*edge.to);
+) -> Vec<UnitEdge> {
+    let calls_source =
+        |edge: &UnitEdge| edge.reason == EdgeReason::Calls && sources.contains(&*edge.to);
     if !edges.iter().any(calls_source) || !has_finite_calls(directory, files) {
         return Vec::new();
     }
-    Edge::all(Reason::Calls, Interface::of(directory, files).receivers_of_outputs(sources))
+    UnitEdge::all(
+        EdgeReason::Calls,
+        ModuleInterface::of(directory, files).receivers_of_outputs(sources),
+    )
 }
 
 /// Returns the edges from a root to its own files and its inputs, and the paths that the inputs name.
-pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
+pub(crate) fn root_input_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let module = files.get::<Module>(directory);
-    let mut edges = vec![Edge::new(Reason::Runs, directory)];
+    let mut edges = vec![UnitEdge::new(EdgeReason::Runs, directory)];
     let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut edges };
 
     let mut loaded = collect_inputs(&module, &mut collector, files);
@@ -123,7 +138,7 @@ pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
 
     // A configuration that `rf-lint.toml` extends can declare the environments.
     loaded.extend(files.config_in(directory).inputs.iter().cloned());
-    edges.extend(Edge::all(Reason::Loads, loaded));
+    edges.extend(UnitEdge::all(EdgeReason::Loads, loaded));
     edges
 }
 
@@ -134,9 +149,10 @@ fn collect_inputs(
     collector: &mut PathCollector<'_>,
     files: Files<'_>,
 ) -> Vec<PathBuf> {
-    let Guess { automatic: mut loaded, shared, selected, .. } = Guess::of(module, files);
+    let EnvironmentGuess { automatic: mut loaded, shared, selected, .. } =
+        EnvironmentGuess::of(module, files);
 
-    if let Some(environments) = Environments::of(module, files) {
+    if let Some(environments) = DeclaredEnvironments::of(module, files) {
         loaded.extend(environments.absent.iter().map(|(_, missing)| missing.clone()));
         for source in environments.sources() {
             match source {
@@ -148,14 +164,15 @@ fn collect_inputs(
         loaded.extend(selected.into_iter().map(|environment| environment.path));
         loaded.extend(shared);
 
-        let to_module_above = Edge::all(Reason::Reads, files_of_module_above(module, files));
-        collector.edges.extend(to_module_above.into_iter().map(Edge::possible));
+        let to_module_above =
+            UnitEdge::all(EdgeReason::Reads, files_of_module_above(module, files));
+        collector.edges.extend(to_module_above.into_iter().map(UnitEdge::possible));
     }
     loaded
 }
 
 /// Returns the calls and the paths in the files that a Terragrunt unit generates, or copies into its module.
-pub(crate) fn of_generated(unit: &Deployment, files: Files<'_>) -> Vec<Edge> {
+pub(crate) fn generated_file_edges(unit: &Deployment, files: Files<'_>) -> Vec<UnitEdge> {
     let directory = unit.modules.first().unwrap_or(&unit.directory);
     let generated = unit.generated.iter().map(|file| ModuleFile::generated(file, files));
     let copied = files.get::<Module>(&unit.directory).files.clone();
@@ -164,13 +181,13 @@ pub(crate) fn of_generated(unit: &Deployment, files: Files<'_>) -> Vec<Edge> {
     let mut edges = paths_in(&module, files);
     for source in module.call_blocks().filter_map(|block| block.call.source.as_ref()) {
         let path = source.text.replace(UNKNOWN_NAME, UNKNOWN_TEXT);
-        edges.extend(sources(Reason::Calls, directory, &path, files));
+        edges.extend(source_edges(EdgeReason::Calls, directory, &path, files));
     }
     edges
 }
 
 /// The paths in the expressions of a module.
-pub(crate) struct ModulePaths(pub(crate) Vec<Edge>);
+pub(crate) struct ModulePaths(pub(crate) Vec<UnitEdge>);
 
 impl Derived for ModulePaths {
     fn is_temporary(&self) -> bool {
@@ -183,11 +200,11 @@ impl Derived for ModulePaths {
 }
 
 /// Returns the edges to the paths that the expressions of a module name, as in `file("init.sh")`.
-fn paths_in(module: &Module, files: Files<'_>) -> Vec<Edge> {
-    let sources = Sources::new(module, files);
+fn paths_in(module: &Module, files: Files<'_>) -> Vec<UnitEdge> {
+    let sources = ModuleSources::new(module, files);
     let mut edges = Vec::new();
     let mut collector = PathCollector {
-        scope: &mut Constants::new(&sources),
+        scope: &mut ConstantScope::new(&sources),
         directory: &module.directory,
         edges: &mut edges,
     };

@@ -5,7 +5,7 @@
 
 use crate::syntax::parse::unwrapped;
 use crate::types::partial::{BUCKET_ARN, ONE_FIELD, SOME_ARN};
-use crate::types::{Access, Step};
+use crate::types::{StepAccess, TraversalStep};
 use hcl_edit::expr::{Expression, TraversalOperator};
 use smallvec::SmallVec;
 
@@ -20,9 +20,10 @@ const FIELD_NAMES: [&str; 3] = ["account_id", "partition", "region"];
 
 /// Checks whether a reference is certainly a string that is not empty. This holds for an identifier of a
 /// resource, such as `aws_vpc.a.id`, and for a document that a data source renders.
-pub(super) fn is_always_set(root: &str, steps: &[Step<'_>]) -> bool {
+pub(super) fn is_always_set(root: &str, steps: &[TraversalStep<'_>]) -> bool {
     let [first, .., last] = steps else { return false };
-    let (Access::Attribute(first), Access::Attribute(last)) = (first.access, last.access) else {
+    let (StepAccess::Attribute(first), StepAccess::Attribute(last)) = (first.access, last.access)
+    else {
         return false;
     };
 
@@ -30,13 +31,14 @@ pub(super) fn is_always_set(root: &str, steps: &[Step<'_>]) -> bool {
     let is_resource = root == "data" || root.contains('_');
     let is_document = root == "data" && DOCUMENT_SOURCES.contains(&first);
     // A splat gives a list, not a string.
-    let has_splat =
-        || steps.iter().any(|step| matches!(step.access, Access::Splat | Access::LegacySplat));
+    let has_splat = || {
+        steps.iter().any(|step| matches!(step.access, StepAccess::Splat | StepAccess::LegacySplat))
+    };
     (is_document || (is_resource && IDENTIFIERS.contains(&last))) && !has_splat()
 }
 
 /// Returns the text, with gaps, of a reference to an ARN or to one field of an ARN.
-pub(super) fn form_of(expression: &Expression) -> Option<&'static str> {
+pub(super) fn arn_form(expression: &Expression) -> Option<&'static str> {
     match reference_names(expression)?[..] {
         ["aws_s3_bucket", _, "arn"] => Some(BUCKET_ARN),
         [type_name, _, "arn"] if type_name.starts_with("aws_") => Some(SOME_ARN),

@@ -1,6 +1,6 @@
 //! Reads the `ignore_changes` in the `lifecycle` block of a resource.
 
-use super::address::{Address, Step};
+use super::address::{AddressStep, ObjectAddress};
 use crate::syntax::document::{Node, ValueRef};
 
 /// Checks whether `ignore_changes` may cover the item `name` or a part of it, as `tags["Date"]` does for `tags`.
@@ -15,11 +15,11 @@ pub(crate) fn may_cover(ignore_changes: Node<'_>, name: &str) -> bool {
 /// Returns the name in an `entry` of `ignore_changes` that covers a whole item, such as `tags`.
 pub(crate) fn whole_item(ignore_changes: Node<'_>, entry: ValueRef<'_>) -> Option<String> {
     match &parse_entry(ignore_changes, entry)?.steps[..] {
-        [Step::Name(name)] => Some(name.clone()),
+        [AddressStep::Name(name)] => Some(name.clone()),
         _ => None,
     }
 }
 
-fn parse_entry(ignore_changes: Node<'_>, entry: ValueRef<'_>) -> Option<Address> {
-    Address::of(ignore_changes.document().text(), entry.without_parentheses())
+fn parse_entry(ignore_changes: Node<'_>, entry: ValueRef<'_>) -> Option<ObjectAddress> {
+    ObjectAddress::of(ignore_changes.document().text(), entry.without_parentheses())
 }

@@ -29,7 +29,9 @@ pub(crate) fn provider_calls(document: Document<'_>) -> Vec<ProviderCall> {
     document.visit_trees(
         |template| template.contains("::"),
         |tree| {
-            calls.extend(calls_in(tree.source(), &lex(tree.source()), |span| tree.place(span)));
+            calls.extend(calls_in(tree.source(), &lex(tree.source()), |span| {
+                tree.span_in_file(span)
+            }));
         },
     );
     calls

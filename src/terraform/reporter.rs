@@ -1,7 +1,7 @@
 //! Collects the diagnostics of a module: decides their severity, merges repeats, and adds the inputs that
 //! cause them.
 
-use super::evaluation::{Cause, ScenarioResults};
+use super::evaluation::{MistakeCause, ScenarioResults};
 use super::typing::context::Occasions;
 use super::typing::{Typing, legacy};
 use crate::db::Files;
@@ -12,7 +12,7 @@ use crate::messages::exposed_value;
 use crate::span::Span;
 use crate::terraform::model::{Module, callers};
 use crate::terraform::purpose::is_library;
-use crate::types::{Certainty, Problem, Type};
+use crate::types::{Certainty, Type, TypeProblem};
 use foldhash::HashMap;
 use indexmap::IndexMap;
 use indexmap::map::Entry;
@@ -23,7 +23,7 @@ use std::sync::Arc;
 pub(crate) const ENOUGH_RELATED: usize = 10;
 
 /// A mistake in a value.
-pub(crate) struct Finding {
+pub(crate) struct ValueFinding {
     pub(super) file: FileId,
     pub(super) diagnostic: FullDiagnostic,
     /// The [keys](super::typing::context::Context::keys) of the instance with the mistake.
@@ -32,14 +32,18 @@ pub(crate) struct Finding {
     pub(super) only_in_root: bool,
 }
 
-impl Finding {
+impl ValueFinding {
     pub(super) fn new(file: FileId, diagnostic: impl Into<FullDiagnostic>) -> Self {
         Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), only_in_root: false }
     }
 
     /// Returns the finding for a problem in a value that Terraform evaluates on these occasions. It is a
     /// warning, or there is none, if Terraform may not get to the problem.
-    pub(super) fn of(file: FileId, problem: Problem, occasions: Occasions) -> Option<Self> {
+    pub(super) fn for_problem(
+        file: FileId,
+        problem: TypeProblem,
+        occasions: Occasions,
+    ) -> Option<Self> {
         // A test such as `fileexists` can keep Terraform from evaluating the value when it would fail.
         let is_guarded = match occasions {
             Occasions::InGuardedPlans => problem.certainty < Certainty::Always,
@@ -73,9 +77,9 @@ pub(crate) struct InstanceId {
 
 /// The diagnostics of a module, with one for each mistake.
 #[derive(Default)]
-pub(crate) struct Reporter {
+pub(crate) struct ModuleReporter {
     /// The findings by their site and their message, in the order in which they were reported.
-    findings: IndexMap<(FindingSite, String), Finding, foldhash::fast::RandomState>,
+    findings: IndexMap<(FindingSite, String), ValueFinding, foldhash::fast::RandomState>,
     first_at: HashMap<FindingSite, FirstFinding>,
 }
 
@@ -89,7 +93,7 @@ struct FindingSite {
 }
 
 impl FindingSite {
-    fn of(Finding { file, diagnostic, .. }: &Finding) -> Self {
+    fn of(ValueFinding { file, diagnostic, .. }: &ValueFinding) -> Self {
         let is_superseded = diagnostic.is_superseded();
         Self { file: *file, span: diagnostic.span, lint: diagnostic.lint, is_superseded }
     }
@@ -98,14 +102,14 @@ impl FindingSite {
 /// The first finding at a [`FindingSite`].
 #[derive(Clone, Copy)]
 struct FirstFinding {
-    /// Its index in [`Reporter::findings`].
+    /// Its index in [`ModuleReporter::findings`].
     position: usize,
-    origin: Origin,
+    origin: FindingOrigin,
 }
 
 /// The evaluation in which a mistake was found.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Origin {
+pub(super) enum FindingOrigin {
     /// The mistake is there whatever the inputs are.
     AllInputs,
     /// It shows in the plan of a scenario.
@@ -114,11 +118,11 @@ pub(super) enum Origin {
     Instance(InstanceId),
 }
 
-impl Reporter {
+impl ModuleReporter {
     /// Reports a mistake that is there for all inputs. A repeat with the same place and message only adds its
     /// related places: a loop or a local value can be checked several times.
     pub(crate) fn report(&mut self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
-        self.insert(Finding::new(file, diagnostic), Origin::AllInputs);
+        self.insert(ValueFinding::new(file, diagnostic), FindingOrigin::AllInputs);
     }
 
     /// Reports the first of several mistakes with one cause. It refers to the others, which it supersedes.
@@ -149,18 +153,22 @@ impl Reporter {
         instance: InstanceId,
         file: FileId,
         diagnostic: FullDiagnostic,
-        causes: impl FnOnce() -> Cause,
+        causes: impl FnOnce() -> MistakeCause,
     ) {
-        self.report_failure(Finding::new(file, diagnostic), Origin::Instance(instance), causes);
+        self.report_failure(
+            ValueFinding::new(file, diagnostic),
+            FindingOrigin::Instance(instance),
+            causes,
+        );
     }
 
     /// Reports a mistake that depends on the inputs of one scenario. It is a warning, and has no fix, since
     /// other inputs may need the code as it is.
     pub(super) fn report_failure(
         &mut self,
-        mut finding: Finding,
-        origin: Origin,
-        causes: impl FnOnce() -> Cause,
+        mut finding: ValueFinding,
+        origin: FindingOrigin,
+        causes: impl FnOnce() -> MistakeCause,
     ) {
         // An exposed value keeps its severity, since a value is sensitive whatever its content is.
         if finding.diagnostic.lint != exposed_value::NAME {
@@ -174,15 +182,15 @@ impl Reporter {
     /// this place, so they only add their inputs.
     pub(super) fn report_with_causes(
         &mut self,
-        finding: Finding,
-        origin: Origin,
-        causes: impl FnOnce() -> Cause,
+        finding: ValueFinding,
+        origin: FindingOrigin,
+        causes: impl FnOnce() -> MistakeCause,
     ) {
         let position = match self.first_at.get(&FindingSite::of(&finding)).copied() {
             // No input is the cause of a mistake that is there for all inputs.
-            Some(first) if first.origin == Origin::AllInputs => return,
+            Some(first) if first.origin == FindingOrigin::AllInputs => return,
             // Another scenario or another instance repeats the mistake.
-            Some(first) if first.origin != origin || origin == Origin::Plan => {
+            Some(first) if first.origin != origin || origin == FindingOrigin::Plan => {
                 let reported = &mut self.findings[first.position].diagnostic;
                 reported.add_superseders(&finding.diagnostic);
                 reported.add_failing_runs(&finding.diagnostic);
@@ -246,16 +254,20 @@ impl Reporter {
 
     /// Reports a mistake unless its lint has reported this place.
     pub(crate) fn report_once(&mut self, UnitDiagnostic { file, diagnostic }: UnitDiagnostic) {
-        self.report_with_causes(Finding::new(file, diagnostic), Origin::Plan, Cause::default);
+        self.report_with_causes(
+            ValueFinding::new(file, diagnostic),
+            FindingOrigin::Plan,
+            MistakeCause::default,
+        );
     }
 
     /// Checks whether the lint of a finding has a diagnostic at exactly its span.
-    pub(super) fn has_place_of(&self, finding: &Finding) -> bool {
+    pub(super) fn has_place_of(&self, finding: &ValueFinding) -> bool {
         self.first_at.contains_key(&FindingSite::of(finding))
     }
 
     /// Adds a finding, or merges it into an earlier one with the same site and message. Returns its position.
-    fn insert(&mut self, finding: Finding, origin: Origin) -> usize {
+    fn insert(&mut self, finding: ValueFinding, origin: FindingOrigin) -> usize {
         let site = FindingSite::of(&finding);
         let entry = self.findings.entry((site, finding.diagnostic.message.clone()));
         let position = entry.index();
@@ -273,19 +285,19 @@ impl Reporter {
         position
     }
 
-    pub(super) fn into_findings(self) -> Vec<Finding> {
+    pub(super) fn into_findings(self) -> Vec<ValueFinding> {
         self.findings.into_values().collect()
     }
 
     pub(crate) fn into_diagnostics(self) -> Vec<UnitDiagnostic> {
         self.findings
             .into_values()
-            .map(|Finding { file, diagnostic, .. }| UnitDiagnostic { file, diagnostic })
+            .map(|ValueFinding { file, diagnostic, .. }| UnitDiagnostic { file, diagnostic })
             .collect()
     }
 }
 
-impl Extend<UnitDiagnostic> for Reporter {
+impl Extend<UnitDiagnostic> for ModuleReporter {
     fn extend<I: IntoIterator<Item = UnitDiagnostic>>(&mut self, diagnostics: I) {
         for UnitDiagnostic { file, diagnostic } in diagnostics {
             self.report(file, diagnostic);
@@ -302,7 +314,10 @@ fn merge_repeat(first: &mut FullDiagnostic, repeat: FullDiagnostic) {
 }
 
 /// Adds the environment, the files and the places of the inputs that cause a mistake.
-fn add_cause(diagnostic: &mut FullDiagnostic, Cause { places, environment, input_files }: Cause) {
+fn add_cause(
+    diagnostic: &mut FullDiagnostic,
+    MistakeCause { places, environment, input_files }: MistakeCause,
+) {
     diagnostic.add_inputs(environment.as_slice(), &input_files);
 
     let diagnostic = diagnostic.text_mut();

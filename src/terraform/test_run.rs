@@ -1,12 +1,12 @@
 //! The `run` blocks of test files such as `main.tftest.hcl`.
 
-use super::address::Address;
+use super::address::ObjectAddress;
 use super::environments::declared::ValueSource;
-use super::model::{Module, Role, Sources};
+use super::model::{Module, ModuleSources, Role};
 use super::scripts::may_pass_to_tests;
 use crate::db::{AllEntries, Files, parent};
 use crate::span::Span;
-use crate::syntax::document::{Items, Node};
+use crate::syntax::document::{BodyItems, Node};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
@@ -14,14 +14,14 @@ use std::path::{Path, PathBuf};
 #[derive(Clone, Copy)]
 pub(super) struct TestRun<'a> {
     pub(super) block: Node<'a>,
-    pub(super) top_level: Items<'a>,
+    pub(super) top_level: BodyItems<'a>,
     /// The `variables` block of its file.
     shared: Option<Node<'a>>,
 }
 
 impl<'a> TestRun<'a> {
     /// Returns the runs of a module. Those in JSON are left out, since their values are not inferred.
-    pub(super) fn all(sources: &'a Sources<'a>) -> Vec<Self> {
+    pub(super) fn all(sources: &'a ModuleSources<'a>) -> Vec<Self> {
         // Tests in a directory of their own belong to a module that is not known.
         if !sources.module.has_primary_file() {
             return Vec::new();
@@ -127,7 +127,7 @@ fn attributes_in(block: Node<'_>) -> impl Iterator<Item = Node<'_>> {
 fn addresses_in(list: Node<'_>) -> Vec<(String, Span)> {
     let mut addresses = Vec::new();
     for element in list.elements().unwrap_or_default() {
-        if let Some(address) = Address::of(list.document().text(), element)
+        if let Some(address) = ObjectAddress::of(list.document().text(), element)
             && let Some(object) = address.first_object()
         {
             addresses.push((address.symbol_of(object), element.span()));

@@ -2,14 +2,14 @@
 //! stacks, tests, scripts and variable files. In doubt, a variable counts as set.
 
 use super::deployment::orchestrator;
-use super::editor::{follow, owning_module};
-use super::environments::declared::Environments;
+use super::editor::{follow_module_step, owning_module};
+use super::environments::declared::DeclaredEnvironments;
 use super::environments::value_files::hidden_value_files;
 use super::model::{
-    Argument, Call, CallingFiles, FileDefinitions, FileReferences, Module, Role, SymbolKind,
-    callers,
+    CallDetails, CallingFiles, FileDefinitions, FileReferences, Module, Role, SymbolKind,
+    VariableArgument, callers,
 };
-use super::scripts::Scripts;
+use super::scripts::RepositoryScripts;
 use crate::db::{Derived, Files, Listing};
 use crate::diagnostic::refusal::VariableSetter;
 use crate::languages::{FileType, Semantics};
@@ -32,7 +32,7 @@ pub(crate) struct VariableSetters<'a> {
     unread_texts: Vec<Arc<str>>,
     /// The assignments in variable files, in tests, and in calls that are not resolved locally.
     assignments: Arc<RepositoryAssignments>,
-    scripts: Arc<Scripts>,
+    scripts: Arc<RepositoryScripts>,
 }
 
 impl<'a> VariableSetters<'a> {
@@ -47,7 +47,7 @@ impl<'a> VariableSetters<'a> {
         let unread_paths = assignments.unread.iter().chain(&hidden_files);
         unread_texts.extend(unread_paths.filter_map(|path| files.text(path)));
 
-        let scripts = Scripts::around(directory, files);
+        let scripts = RepositoryScripts::around(directory, files);
         Self { directory, files, is_called, arguments, unread_texts, assignments, scripts }
     }
 
@@ -114,8 +114,8 @@ impl<'a> VariableSetters<'a> {
     /// Checks whether a declared environment of the module may set a variable.
     fn is_set_by_environment(&self, name: &str) -> bool {
         let Self { directory, files, .. } = *self;
-        let configured = Environments::configured(directory, files);
-        let in_this_run = Environments::of(&files.get(directory), files);
+        let configured = DeclaredEnvironments::configured(directory, files);
+        let in_this_run = DeclaredEnvironments::of(&files.get(directory), files);
 
         configured
             .iter()
@@ -154,7 +154,7 @@ impl<'a> VariableSetters<'a> {
     }
 }
 
-fn argument_names(arguments: &[Argument]) -> impl Iterator<Item = Box<str>> {
+fn argument_names(arguments: &[VariableArgument]) -> impl Iterator<Item = Box<str>> {
     arguments.iter().map(|argument| argument.name.name.clone())
 }
 
@@ -211,7 +211,7 @@ enum ValueReceiver {
 impl ValueReceiver {
     /// Returns the receiver of the arguments of a call. Returns `None` for an existing local module, which
     /// [`ReceivedArguments`] covers, and for a remote source without a subdirectory.
-    fn of_call(call: &Call, directory: &Path, files: Files<'_>) -> Option<Self> {
+    fn of_call(call: &CallDetails, directory: &Path, files: Files<'_>) -> Option<Self> {
         let Some(source) = &call.source else { return Some(Self::Any) };
         match source.local_path() {
             Some(path) if files.directory(directory, &*path).is_some() => None,
@@ -297,7 +297,7 @@ impl DirectoryAssignments {
         let references = files.get::<FileReferences>(path);
 
         let other_modules =
-            references.runs.iter().filter_map(|run| follow(&owner, &run.source, files));
+            references.runs.iter().filter_map(|run| follow_module_step(&owner, &run.source, files));
         for module in other_modules.chain([owner.clone()]) {
             let symbols = references.mentions.iter().map(|mention| &mention.symbol);
             let variables = symbols.filter(|symbol| symbol.kind == SymbolKind::Variable);

@@ -3,9 +3,9 @@
 
 use super::checks::reason_for_unchecked_inputs;
 use super::components::copied_configurations;
-use super::{Readers, TERRAGRUNT, TerragruntUnit};
-use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, Edge, UnitReport};
+use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
+use crate::analysis::editor::LanguageEditor;
+use crate::analysis::{Analyzer, UnitEdge, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
 use crate::languages::{FileType, Semantics};
@@ -33,7 +33,7 @@ impl Analyzer for Terragrunt {
         // sign is checked last, since it needs a search of the repository.
         let has_known_item = has_terragrunt_item(&files.get::<ParsedFile>(path));
         (is_named && has_known_item)
-            || ((is_named || has_known_item) && Readers::around(path, files).is_used(path))
+            || ((is_named || has_known_item) && ConfigReaders::around(path, files).is_used(path))
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
@@ -44,7 +44,7 @@ impl Analyzer for Terragrunt {
         vec![unit.to_owned()]
     }
 
-    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         super::edges::of_config(unit, files)
     }
 
@@ -60,7 +60,7 @@ impl Analyzer for Terragrunt {
         TableAnalyzer.needs_newer_tool(path, files)
     }
 
-    fn editor(&self) -> &'static dyn Editor {
+    fn editor(&self) -> &'static dyn LanguageEditor {
         &Self
     }
 

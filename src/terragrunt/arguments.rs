@@ -17,7 +17,7 @@ use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME};
 use crate::terraform::environments::declared::ValueSource;
-use crate::terraform::environments::guess::Guess;
+use crate::terraform::environments::guess::EnvironmentGuess;
 use crate::types::{Marks, Type};
 use indexmap::IndexMap;
 use std::path::Path;
@@ -54,7 +54,7 @@ pub(super) fn value_sources(
 
     let mut sources = Vec::new();
     if !unit.modules.contains(&unit.directory) {
-        let copied_files = Guess::of(&files.get(&unit.directory), files).automatic;
+        let copied_files = EnvironmentGuess::of(&files.get(&unit.directory), files).automatic;
         sources.extend(copied_files.into_iter().map(ValueSource::File));
     }
     sources.extend(sources_by_label.into_values().flatten());

@@ -1,4 +1,4 @@
-//! The [`Edge`]s of configurations, units and stacks.
+//! The [`UnitEdge`]s of configurations, units and stacks.
 
 use super::arguments::value_sources;
 use super::checks::UnitDependencies;
@@ -8,11 +8,11 @@ use super::reads::{UnitReads, config_at};
 use super::stacks::nearest_root_config;
 use super::unit::{SourcePath, config_in, evaluate_source};
 use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
-use crate::analysis::{Edge, Reason};
+use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::{Files, ParsedFile, parent};
 use crate::path::absolute;
 use crate::syntax::document::Node;
-use crate::terraform::edges::{of_generated, sources};
+use crate::terraform::edges::{generated_file_edges, source_edges};
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 
@@ -20,7 +20,7 @@ use std::path::{Path, PathBuf};
 const MAX_CONFIGS: usize = 4096;
 
 /// Returns the edges that the check of the configuration at `path` needs.
-pub(super) fn of_config(path: &Path, files: Files<'_>) -> Vec<Edge> {
+pub(super) fn of_config(path: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let reads = files.get::<UnitReads>(parent(path));
     let unit = files.get::<TerragruntUnit>(parent(path));
 
@@ -32,9 +32,9 @@ pub(super) fn of_config(path: &Path, files: Files<'_>) -> Vec<Edge> {
         .chain(&unit.configs)
         .chain(&reads.generated_configs);
 
-    let mut edges = Edge::all(Reason::Includes, included_files);
-    edges.extend(Edge::all(Reason::Uses, used_paths(path, &unit, files)));
-    edges.extend(Edge::all(Reason::Runs, &unit.modules));
+    let mut edges = UnitEdge::all(EdgeReason::Includes, included_files);
+    edges.extend(UnitEdge::all(EdgeReason::Uses, used_paths(path, &unit, files)));
+    edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules));
     edges
 }
 
@@ -63,13 +63,13 @@ fn paths_of_unit(unit: &TerragruntUnit) -> impl Iterator<Item = &PathBuf> {
 }
 
 /// Returns the edges of the plan of the unit or the stack in a directory.
-pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
+pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let mut collector = PlanEdgeCollector { edges: Vec::new(), configs: IndexSet::new(), files };
     collector.add_unit(directory, directory);
 
     let mut position = 0;
     while let Some(config) = collector.configs.get_index(position).cloned() {
-        collector.edges.push(Edge::new(Reason::Reads, &config.file));
+        collector.edges.push(UnitEdge::new(EdgeReason::Reads, &config.file));
         if position < MAX_CONFIGS {
             collector.visit(&config);
         }
@@ -80,7 +80,7 @@ pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
 
 /// The search through all configurations of a root.
 struct PlanEdgeCollector<'a> {
-    edges: Vec<Edge>,
+    edges: Vec<UnitEdge>,
     /// The configurations that are found so far. A visit can add more of them.
     configs: IndexSet<PlanConfig>,
     files: Files<'a>,
@@ -108,8 +108,8 @@ impl PlanEdgeCollector<'_> {
     /// Adds the unit or the stack in `directory`, which is run in `run_in`. A stack copies it there.
     fn add_unit(&mut self, directory: &Path, run_in: &Path) {
         let unit = self.files.get::<TerragruntUnit>(directory);
-        self.edges.extend(Edge::all(Reason::Runs, &unit.modules));
-        self.edges.extend(of_generated(&unit, self.files));
+        self.edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules));
+        self.edges.extend(generated_file_edges(&unit, self.files));
 
         let unit_file = config_in(directory, self.files);
         let stack_file = self.files.file(directory, STACK_FILE);
@@ -131,7 +131,7 @@ impl PlanEdgeCollector<'_> {
 
         for item in document.top_level().iter() {
             for edge in config.paths_in(item) {
-                if edge.reason == Reason::Reads {
+                if edge.reason == EdgeReason::Reads {
                     self.add_read_configs(&edge.to.to_string_lossy(), item, config, *role);
                 }
                 self.add_path(edge, config);
@@ -140,7 +140,7 @@ impl PlanEdgeCollector<'_> {
 
         if *role == ConfigRole::Run {
             for block in document.top_level().blocks("terraform", 0) {
-                self.edges.extend(source_edges(block, config));
+                self.edges.extend(unit_source_edges(block, config));
             }
             for component in StackComponent::all(file, document) {
                 self.add_component(component, config);
@@ -174,10 +174,10 @@ impl PlanEdgeCollector<'_> {
     }
 
     /// Adds the edge for a path as it is written. A relative path can start at the unit or at the file.
-    fn add_path(&mut self, edge: Edge, config: UnitConfig<'_>) {
-        if edge.reason != Reason::Names && !edge.to.to_string_lossy().starts_with(UNKNOWN) {
+    fn add_path(&mut self, edge: UnitEdge, config: UnitConfig<'_>) {
+        if edge.reason != EdgeReason::Names && !edge.to.to_string_lossy().starts_with(UNKNOWN) {
             for start in [config.unit, parent(config.file)] {
-                self.edges.push(Edge { to: absolute(start, &edge.to), ..edge });
+                self.edges.push(UnitEdge { to: absolute(start, &edge.to), ..edge });
             }
         }
         self.edges.push(edge);
@@ -191,11 +191,11 @@ impl PlanEdgeCollector<'_> {
         let destination = component.destination(files);
         let copy = unit.join(destination.strip_prefix(parent(file)).unwrap_or(&destination));
 
-        for source in source_edges(component.block, config) {
+        for source in unit_source_edges(component.block, config) {
             self.add_unit(&source.to, &copy);
 
             let copied_file = source.to.join(component.file_name());
-            self.edges.push(Edge { to: copied_file, reason: Reason::Reads, ..source });
+            self.edges.push(UnitEdge { to: copied_file, reason: EdgeReason::Reads, ..source });
             self.edges.push(source);
         }
 
@@ -210,7 +210,7 @@ impl PlanEdgeCollector<'_> {
 
     /// Records that unknown code may read the files above a unit, as `find_in_parent_folders` does.
     fn add_search(&mut self, unit: &Path) {
-        self.edges.extend(Edge::all(Reason::Searches, self.files.ancestors(unit)));
+        self.edges.extend(UnitEdge::all(EdgeReason::Searches, self.files.ancestors(unit)));
     }
 }
 
@@ -219,7 +219,7 @@ fn configs_at(start: &Path, path: &str, files: Files<'_>) -> Vec<PathBuf> {
     let mut configs = Vec::from_iter(config_at(start, path, files));
 
     if path.contains(UNKNOWN) && !path.ends_with(UNKNOWN) {
-        let pattern = Edge::new(Reason::Reads, absolute(start, path.as_ref()));
+        let pattern = UnitEdge::new(EdgeReason::Reads, absolute(start, path.as_ref()));
         for entry in files.tree(start).files() {
             if pattern.fits(&entry.path) {
                 configs.push(entry.path.clone());
@@ -232,7 +232,7 @@ fn configs_at(start: &Path, path: &str, files: Files<'_>) -> Vec<PathBuf> {
 }
 
 /// Returns the edges to the directories that the `source` in a block may name.
-fn source_edges(block: Node<'_>, config: UnitConfig<'_>) -> Vec<Edge> {
+fn unit_source_edges(block: Node<'_>, config: UnitConfig<'_>) -> Vec<UnitEdge> {
     let UnitConfig { files, file, unit, .. } = config;
     let Some(attribute) = block.attribute("source") else { return Vec::new() };
 
@@ -242,13 +242,14 @@ fn source_edges(block: Node<'_>, config: UnitConfig<'_>) -> Vec<Edge> {
 
         if is_remote {
             // It may be a copy of this repository.
-            let in_repository = sources(Reason::Runs, &files.repository(unit), path, files);
-            edges.extend(in_repository.into_iter().map(Edge::possible));
+            let in_repository =
+                source_edges(EdgeReason::Runs, &files.repository(unit), path, files);
+            edges.extend(in_repository.into_iter().map(UnitEdge::possible));
         } else {
             // In a copy that does not exist yet, a relative source starts at the original.
             let original = if files.directory(unit, "").is_some() { unit } else { parent(file) };
             for start in [unit, original] {
-                edges.extend(sources(Reason::Runs, start, path, files));
+                edges.extend(source_edges(EdgeReason::Runs, start, path, files));
             }
         }
     }

@@ -6,20 +6,20 @@ use super::components::{ReadValues, StackComponent};
 use super::symbols::module_names;
 use super::unit::config_in;
 use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
-use crate::analysis::editor::{Cursor, Editor};
-use crate::analysis::symbols::{Rename, Symbols};
+use crate::analysis::editor::{EditorCursor, LanguageEditor};
+use crate::analysis::symbols::{SymbolRename, SymbolResolver};
 use crate::db::{Files, ParsedFile, parent};
 use crate::schema::{self, Item};
 use crate::sort;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
-use crate::table_checker::{TableAnalyzer, object};
+use crate::table_checker::{TableAnalyzer, uniform_object};
 use crate::terraform;
-use crate::types::{Functions, Type};
+use crate::types::{FunctionTable, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-impl Symbols for Terragrunt {
+impl SymbolResolver for Terragrunt {
     fn occurrences(
         &self,
         path: &Path,
@@ -51,17 +51,21 @@ impl Symbols for Terragrunt {
         TableAnalyzer.references(path, block_type, attribute, files)
     }
 
-    fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
+    fn complete_rename(
+        &self,
+        rename: &mut SymbolRename<'_>,
+        files: Files<'_>,
+    ) -> Result<(), String> {
         rename.uses.homes.iter().try_for_each(|home| rename::check(rename, home, files))
     }
 }
 
-impl Editor for Terragrunt {
-    fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
+impl LanguageEditor for Terragrunt {
+    fn items(&self, cursor: &EditorCursor<'_>) -> Vec<Item> {
         Vec::from_iter(typed_inputs(cursor).or_else(|| typed_values(cursor)))
     }
 
-    fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
+    fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
         match (&cursor.block_types()[..], attribute) {
             (["terraform" | "unit" | "stack"], "source")
             | (["dependency"], "config_path")
@@ -70,15 +74,15 @@ impl Editor for Terragrunt {
         }
     }
 
-    fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
+    fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {
         TableAnalyzer.functions(cursor)
     }
 
-    fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
+    fn type_at(&self, cursor: &EditorCursor<'_>) -> Option<(Span, Type)> {
         TableAnalyzer.type_at(cursor)
     }
 
-    fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+    fn type_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         type_of_reference(cursor, source).or_else(|| TableAnalyzer.type_of(cursor, source))
     }
 
@@ -88,14 +92,14 @@ impl Editor for Terragrunt {
 }
 
 /// Returns the attribute `inputs`. Its type has the variables of the unit's module.
-fn typed_inputs(cursor: &Cursor<'_>) -> Option<Item> {
+fn typed_inputs(cursor: &EditorCursor<'_>) -> Option<Item> {
     let unit = cursor.files.get::<TerragruntUnit>(parent(&cursor.path));
     let module = unit.module()?;
     if !cursor.blocks.is_empty() || !unit.is_configured_by(&cursor.path) {
         return None;
     }
 
-    let variables = terraform::editor::inputs(module, cursor.files);
+    let variables = terraform::editor::variables_as_attributes(module, cursor.files);
     let fields = variables.into_iter().filter_map(|variable| {
         Some(schema::types::Field {
             name: variable.name.into_owned(),
@@ -111,8 +115,8 @@ fn typed_inputs(cursor: &Cursor<'_>) -> Option<Item> {
 
 /// Returns the attribute `values` of the `unit` or `stack` block at the cursor. Its type has the names that
 /// the source of the block reads.
-fn typed_values(cursor: &Cursor<'_>) -> Option<Item> {
-    let Cursor { path, files, .. } = cursor;
+fn typed_values(cursor: &EditorCursor<'_>) -> Option<Item> {
+    let EditorCursor { path, files, .. } = cursor;
     let [header] = &cursor.blocks[..] else { return None };
 
     // The cursor is in the last block that starts before it.
@@ -136,23 +140,23 @@ fn typed_values(cursor: &Cursor<'_>) -> Option<Item> {
 }
 
 /// Returns the type of a reference that the tables do not describe, such as `dependency.vpc.outputs`.
-fn type_of_reference(cursor: &Cursor<'_>, source: &str) -> Option<Type> {
-    let Cursor { path, files, .. } = cursor;
+fn type_of_reference(cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
+    let EditorCursor { path, files, .. } = cursor;
 
     let steps: Vec<&str> = source.split('.').collect();
     match steps[..] {
         ["values"] => {
             let read_values = ReadValues::of(path, *files);
             let names: Vec<&str> = read_values.names.iter().map(String::as_str).collect();
-            Some(object(&names, &Type::UNKNOWN))
+            Some(uniform_object(&names, &Type::UNKNOWN))
         }
-        ["dependency", _] => Some(object(&["outputs"], &Type::UNKNOWN)),
-        ["feature", _] => Some(object(&["value"], &Type::UNKNOWN)),
+        ["dependency", _] => Some(uniform_object(&["outputs"], &Type::UNKNOWN)),
+        ["feature", _] => Some(uniform_object(&["value"], &Type::UNKNOWN)),
         ["dependency", label, "outputs"] => dependency_outputs(path, label, *files),
         [root @ ("include" | "local"), name]
             if resolve_import(path, root, name, *files).is_some() =>
         {
-            Some(object(&["inputs", "locals"], &Type::UNKNOWN))
+            Some(uniform_object(&["inputs", "locals"], &Type::UNKNOWN))
         }
         [root @ ("include" | "local"), name, "locals"] => {
             Some(resolve_import(path, root, name, *files)?.locals)

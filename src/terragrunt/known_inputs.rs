@@ -9,7 +9,7 @@ use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::keys;
-use crate::terraform::deployment::{Deployment, Input, Inputs};
+use crate::terraform::deployment::{Deployment, InputEntry, InputsObject};
 use crate::types::Type;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
@@ -19,7 +19,7 @@ use std::sync::Arc;
 /// The inputs of the unit in a directory.
 pub(super) struct UnitInputs {
     /// The objects that are merged. A later object takes precedence.
-    pub(super) objects: Arc<[Inputs]>,
+    pub(super) objects: Arc<[InputsObject]>,
 }
 
 impl Derived for UnitInputs {
@@ -30,7 +30,7 @@ impl Derived for UnitInputs {
 }
 
 /// Evaluates the inputs of a unit.
-pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Vec<Inputs> {
+pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Vec<InputsObject> {
     let Some((own_config, included)) = unit.configs.split_first() else { return Vec::new() };
     let mut objects = input_objects(evaluator.config(own_config, &unit.directory));
 
@@ -49,7 +49,9 @@ pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> V
         let included_objects = input_objects(evaluator.config(path, &unit.directory));
         if strategy == MergeStrategy::Deep {
             for input in objects.iter_mut().flat_map(|object| &mut object.values) {
-                if let Some(included_value) = Inputs::last_value(&included_objects, &input.name) {
+                if let Some(included_value) =
+                    InputsObject::last_value(&included_objects, &input.name)
+                {
                     input.value = merge_deeply(&included_value, &input.value);
                 }
             }
@@ -80,7 +82,7 @@ fn merge_collections(parent: &Type, child: &Type) -> Option<Type> {
         && let Some(child_fields) = child.fields()
     {
         let merged_fields = child_fields.iter().map(|field| match parent.field(&field.name) {
-            Some(parent_value) => field.with(merge_deeply(parent_value, &field.of)),
+            Some(parent_value) => field.with_value(merge_deeply(parent_value, &field.value)),
             None => field.clone(),
         });
         return Some(Type::object(parent_fields.iter().cloned().chain(merged_fields)));
@@ -94,7 +96,7 @@ fn merge_collections(parent: &Type, child: &Type) -> Option<Type> {
 
 /// Returns the objects in the `inputs` of a file. Each argument of a `merge` is an object, so that in
 /// `merge(local.unknown, { a = 1 })` the value of `a` is still known.
-fn input_objects(config: UnitConfig<'_>) -> Vec<Inputs> {
+fn input_objects(config: UnitConfig<'_>) -> Vec<InputsObject> {
     let file = config.files.get::<ParsedFile>(config.file);
     let Some(document) = file.valid_document() else {
         return vec![unknown_object(config, &Type::UNKNOWN)];
@@ -113,18 +115,22 @@ fn input_objects(config: UnitConfig<'_>) -> Vec<Inputs> {
         .collect()
 }
 
-fn known_object(path: PathBuf, values: Vec<Input>) -> Inputs {
-    Inputs { path, values, is_complete: true, other: Type::UNKNOWN }
+fn known_object(path: PathBuf, values: Vec<InputEntry>) -> InputsObject {
+    InputsObject { path, values, is_complete: true, other: Type::UNKNOWN }
 }
 
 /// Returns an object whose keys are not known, so that it may set any variable.
-fn unknown_object(config: UnitConfig<'_>, object: &Type) -> Inputs {
+fn unknown_object(config: UnitConfig<'_>, object: &Type) -> InputsObject {
     let other = Type::UNKNOWN.due_to(object.first_cause());
-    Inputs { path: config.file.to_owned(), values: Vec::new(), is_complete: false, other }
+    InputsObject { path: config.file.to_owned(), values: Vec::new(), is_complete: false, other }
 }
 
 /// Evaluates an expression, and returns its attributes as inputs.
-fn evaluate_object(config: UnitConfig<'_>, tree: &ValueTree<'_>, part: &Expression) -> Inputs {
+fn evaluate_object(
+    config: UnitConfig<'_>,
+    tree: &ValueTree<'_>,
+    part: &Expression,
+) -> InputsObject {
     let object = config.value(tree, part);
     let fields = match object.fields() {
         Some(fields) if object.is_present() => fields,
@@ -149,11 +155,11 @@ fn evaluate_object(config: UnitConfig<'_>, tree: &ValueTree<'_>, part: &Expressi
             None => InputSpans { name_span: whole_span, value_span: whole_span },
         };
 
-        let value = field.of.clone().marked(object.marks());
+        let value = field.value.clone().marked(object.marks());
         let is_secret = config.files.is_confidential(&path)
             || secrets.iter().any(|secret| secret.covers(value_span));
         let value = if is_secret { value.hidden() } else { value };
-        inputs.push(Input { name: field.name.clone(), value, name_span, value_span });
+        inputs.push(InputEntry { name: field.name.clone(), value, name_span, value_span });
     }
     known_object(path, inputs)
 }
@@ -192,8 +198,10 @@ struct InputSpans {
 /// Returns the spans for each key of an object that is written out.
 fn spans_of_keys(tree: &ValueTree<'_>, object: &Expression) -> HashMap<String, InputSpans> {
     let entries = keys(object).map(|key| {
-        let spans =
-            InputSpans { name_span: tree.place(key.span), value_span: tree.span_of(key.value) };
+        let spans = InputSpans {
+            name_span: tree.span_in_file(key.span),
+            value_span: tree.span_of(key.value),
+        };
         (key.name.to_owned(), spans)
     });
     entries.collect()

@@ -28,7 +28,7 @@ mod unit_values;
 
 pub(crate) use analyzer::Terragrunt;
 pub(crate) use checks::{STACK, TERRAGRUNT, tool_of};
-pub(crate) use readers::Readers;
+pub(crate) use readers::ConfigReaders;
 use stacks::StackIndex;
 use unit::{TerragruntUnit, UnitIndex};
 

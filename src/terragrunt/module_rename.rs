@@ -6,14 +6,14 @@ use super::unit::mentions_directory;
 use super::{TerragruntUnit, UnitIndex};
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
-use crate::terraform::deployment::Generated;
-use crate::terraform::editor::{UseSearch, Verdict};
+use crate::terraform::deployment::GeneratedSource;
+use crate::terraform::editor::{RenameVerdict, UseSearch};
 use crate::terraform::model::{Role, SymbolKind, module_paths};
 use crate::text::find_word;
 use std::path::Path;
 
 /// Refuses the rename if any unit of the repository may have a use that it would miss.
-pub(super) fn check(search: &UseSearch<'_>) -> Verdict {
+pub(super) fn check(search: &UseSearch<'_>) -> RenameVerdict {
     let index = UnitIndex::around(search.home, search.files);
     for unit in index.running(search.home) {
         check_added_files(search, unit)?;
@@ -52,7 +52,7 @@ pub(super) fn check(search: &UseSearch<'_>) -> Verdict {
 
 /// Checks whether a generated file may use or define `name`, which is the old or the new name of the
 /// symbol.
-fn may_use_name(search: &UseSearch<'_>, generated: &Generated, name: &str) -> bool {
+fn may_use_name(search: &UseSearch<'_>, generated: &GeneratedSource, name: &str) -> bool {
     let text = &generated.text;
     if find_word(text, name).is_none() {
         return false;
@@ -65,7 +65,7 @@ fn may_use_name(search: &UseSearch<'_>, generated: &Generated, name: &str) -> bo
 }
 
 /// Refuses the rename if a file that a unit generates or copies into the module may use the symbol.
-fn check_added_files(search: &UseSearch<'_>, unit: &TerragruntUnit) -> Verdict {
+fn check_added_files(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVerdict {
     for path in &unit.configs {
         search.rename.check_syntax(path, search.files)?;
     }
@@ -95,8 +95,8 @@ fn check_added_files(search: &UseSearch<'_>, unit: &TerragruntUnit) -> Verdict {
 }
 
 /// Refuses the rename if a generated file may call the module and use the symbol.
-fn check_generated_call(search: &UseSearch<'_>, generated: &Generated) -> Verdict {
-    let Generated { origin, text, .. } = generated;
+fn check_generated_call(search: &UseSearch<'_>, generated: &GeneratedSource) -> RenameVerdict {
+    let GeneratedSource { origin, text, .. } = generated;
     if [search.name(), "module"].iter().all(|word| find_word(text, word).is_some())
         && mentions_directory(text, search.home)
     {
@@ -107,7 +107,7 @@ fn check_generated_call(search: &UseSearch<'_>, generated: &Generated) -> Verdic
 
 /// Refuses the rename if the file at `path` may read the symbol as an input or an output of `unit`, which
 /// runs or may run the module.
-fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &TerragruntUnit) -> Verdict {
+fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &TerragruntUnit) -> RenameVerdict {
     if !mentions_directory(&search.files.text(path).unwrap_or_default(), &unit.directory) {
         return Ok(());
     }
@@ -117,7 +117,7 @@ fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &TerragruntUnit) -> V
         return search.refuse_word(reason, path, &format!("inputs.{}", search.name()));
     }
 
-    let has_renamed_uses = search.rename.uses.found.contains_key(path);
+    let has_renamed_uses = search.rename.uses.occurrences_by_path.contains_key(path);
     if unit.certainly_runs(search.home) || has_renamed_uses {
         return Ok(());
     }
@@ -126,7 +126,7 @@ fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &TerragruntUnit) -> V
 }
 
 /// Refuses the rename if a unit may set the variable other than by a literal key of its own `inputs`.
-fn check_inputs(search: &UseSearch<'_>, unit: &TerragruntUnit) -> Verdict {
+fn check_inputs(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVerdict {
     let name = search.name();
 
     // The unit's own configuration comes first, so the flag is set before the included files are visited.
@@ -163,7 +163,7 @@ fn check_inputs(search: &UseSearch<'_>, unit: &TerragruntUnit) -> Verdict {
 }
 
 /// Refuses the rename if the configuration at `path` sets the variable with `TF_VAR_` or `-var`.
-fn check_environment_and_arguments(search: &UseSearch<'_>, path: &Path) -> Verdict {
+fn check_environment_and_arguments(search: &UseSearch<'_>, path: &Path) -> RenameVerdict {
     let name = search.name();
     search.refuse_word("an environment variable sets it", path, &format!("TF_VAR_{name}"))?;
 
@@ -174,7 +174,7 @@ fn check_environment_and_arguments(search: &UseSearch<'_>, path: &Path) -> Verdi
 }
 
 /// Refuses the rename if a unit may read the output from a dependency in a way that cannot be changed.
-fn check_dependent(search: &UseSearch<'_>, unit: &TerragruntUnit) -> Verdict {
+fn check_dependent(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVerdict {
     for path in &unit.configs {
         let text = search.files.text(path).unwrap_or_default();
         if text.contains(search.name()) {

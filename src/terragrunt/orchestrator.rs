@@ -6,14 +6,14 @@ use super::symbols::ModuleNames;
 use super::unit::{config_in, mentions_directory};
 use super::unit_values::unit_values;
 use super::{
-    Readers, STACK_FILE, StackIndex, Terragrunt, TerragruntUnit, UnitIndex, VALUES_FILE,
+    ConfigReaders, STACK_FILE, StackIndex, Terragrunt, TerragruntUnit, UnitIndex, VALUES_FILE,
     module_rename,
 };
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::terraform::deployment::{Deployment, Orchestrator, UnitValues};
-use crate::terraform::editor::{UseSearch, Verdict};
-use crate::terraform::evaluation::Purpose;
+use crate::terraform::editor::{RenameVerdict, UseSearch};
+use crate::terraform::evaluation::EvaluationPurpose;
 use crate::terraform::model::{Declaration, Module};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -58,13 +58,13 @@ impl Orchestrator for Terragrunt {
     fn values_of(
         &self,
         deployment: &Deployment,
-        purpose: Purpose,
+        purpose: EvaluationPurpose,
         files: Files<'_>,
     ) -> Result<UnitValues, UnknownUnitInputs> {
         unit_values(deployment, purpose, files)
     }
 
-    fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {
+    fn check_rename(&self, search: &UseSearch<'_>) -> RenameVerdict {
         module_rename::check(search)
     }
 }
@@ -78,7 +78,7 @@ fn is_planned_in(directory: &Path, config: &Path, files: Files<'_>) -> bool {
 
 /// Checks whether other units include a configuration, and nothing shows that it is run itself.
 fn is_only_included(config: &Path, files: Files<'_>) -> bool {
-    let readers = Readers::around(config, files);
+    let readers = ConfigReaders::around(config, files);
     if !readers.is_included(config) {
         return false;
     }

@@ -3,7 +3,7 @@
 //! If it is included, copied or linked, its relative paths start in another directory, and other files
 //! are around it. Most checks that look at the file system then have to be silent.
 
-use super::{Readers, StackIndex, VALUES_FILE};
+use super::{ConfigReaders, StackIndex, VALUES_FILE};
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::selections::Selections;
 use std::path::Path;
@@ -11,7 +11,7 @@ use std::path::Path;
 /// Checks whether a configuration is run in its own directory: it is neither included nor a template.
 /// Searches the repository.
 pub(super) fn runs_in_place(path: &Path, files: Files<'_>) -> bool {
-    !Readers::around(path, files).is_included(path) && !is_template(path, files)
+    !ConfigReaders::around(path, files).is_included(path) && !is_template(path, files)
 }
 
 /// Checks whether the file at `path` is copied or linked to the directory in which it is run.
@@ -31,7 +31,7 @@ pub(super) fn is_template(path: &Path, files: Files<'_>) -> bool {
 fn uses_values(file: &ParsedFile) -> bool {
     let Some(document) = file.document() else { return false };
 
-    let selections = Selections::with_name(document, "values").found;
+    let selections = Selections::with_name(document, "values").chains;
     selections
         .iter()
         .any(|selection| selection.root_named("values").is_some() && !selection.steps.is_empty())

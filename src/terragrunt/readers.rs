@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// For each configuration of a repository, the units that include it and the files that read it.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) struct Readers {
+pub(crate) struct ConfigReaders {
     /// The directories of the units that include a file.
     includers: HashMap<PathBuf, Vec<PathBuf>>,
     /// The readers of each file that was found.
@@ -24,7 +24,7 @@ pub(crate) struct Readers {
     read_by_generated_units: HashSet<PathBuf>,
 }
 
-impl Derived for Readers {
+impl Derived for ConfigReaders {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
@@ -44,7 +44,7 @@ impl Derived for Readers {
     }
 }
 
-impl Readers {
+impl ConfigReaders {
     /// Returns the index for the repository of the file at `path`.
     pub(crate) fn around(path: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.repository(parent(path)))

@@ -242,7 +242,7 @@ pub(super) fn names_read_from(
     }
 
     let mut names = Vec::new();
-    for step in selections.found.iter().flat_map(|selection| selection.steps_after(section)) {
+    for step in selections.chains.iter().flat_map(|selection| selection.steps_after(section)) {
         // Without a name, the section is used as a whole or with a computed key.
         names.push(step?.text.to_string());
     }

@@ -1,10 +1,10 @@
 //! Refuses to rename a local value or a block label of a configuration if a use of it may be missed.
 
-use super::Readers;
+use super::ConfigReaders;
 use super::checks::{INCLUDE, may_be_read_by_atlantis};
 use super::evaluation::{local_attributes, takes_include_label};
 use super::reads::READ_CONFIG;
-use crate::analysis::symbols::Rename;
+use crate::analysis::symbols::SymbolRename;
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
@@ -16,10 +16,14 @@ use std::borrow::Cow;
 use std::path::Path;
 
 /// Refuses to rename a symbol of the configuration at `home` if a use may be missed.
-pub(super) fn check(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> Result<(), String> {
+pub(super) fn check(
+    rename: &SymbolRename<'_>,
+    home: &Path,
+    files: Files<'_>,
+) -> Result<(), String> {
     check_unit(rename, home, files)?;
 
-    let readers = Readers::around(home, files);
+    let readers = ConfigReaders::around(home, files);
     for reader in readers.readers_of(home) {
         rename.check_syntax(reader, files)?;
         if let Some(span) = find_unresolved_use(rename, reader, files) {
@@ -76,9 +80,9 @@ impl RenamedKind {
 /// Refuses to rename the label of a block if it may be merged with a block of another file, or be given to
 /// a function.
 fn check_label(
-    rename: &Rename<'_>,
+    rename: &SymbolRename<'_>,
     home: &Path,
-    readers: &Readers,
+    readers: &ConfigReaders,
     files: Files<'_>,
 ) -> Result<(), String> {
     let units = readers.units_using(home, files);
@@ -143,17 +147,18 @@ fn find_call_with_label(file: &ParsedFile) -> Option<Span> {
 
 /// Returns a place in the file `reader` that may depend on the old or the new name of a symbol of another
 /// file, and that the rename does not change.
-fn find_unresolved_use(rename: &Rename<'_>, reader: &Path, files: Files<'_>) -> Option<Span> {
+fn find_unresolved_use(rename: &SymbolRename<'_>, reader: &Path, files: Files<'_>) -> Option<Span> {
     let file = files.get::<ParsedFile>(reader);
     let Some(document @ Document::Native { text, tokens, .. }) = file.document() else {
         return Some(Span::default());
     };
 
-    let renamed_uses = rename.uses.found.get(reader).map(Vec::as_slice).unwrap_or_default();
+    let renamed_uses =
+        rename.uses.occurrences_by_path.get(reader).map(Vec::as_slice).unwrap_or_default();
 
     // The result of a call cannot be followed if other files can see it. In an included file, the same call
     // can also read a different file for each unit.
-    let readers = Readers::around(reader, files);
+    let readers = ConfigReaders::around(reader, files);
     let is_shared = (readers.is_included(reader) && !renamed_uses.is_empty())
         || !readers.readers_of(reader).is_empty();
 
@@ -177,7 +182,7 @@ fn find_unresolved_use(rename: &Rename<'_>, reader: &Path, files: Files<'_>) -> 
 
 /// The search for uses of a symbol in one file that reads the configuration with its definition.
 struct ReaderSearch<'a> {
-    rename: &'a Rename<'a>,
+    rename: &'a SymbolRename<'a>,
     /// The attribute of a read configuration that has the symbol, such as `locals` in `local.env.locals`.
     section: &'static str,
     /// The occurrences in the file that the rename changes.

@@ -9,7 +9,7 @@
 //! inputs = { password = local.key }
 //! ```
 
-use super::Readers;
+use super::ConfigReaders;
 use super::evaluation::local_attributes;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
@@ -27,7 +27,7 @@ use std::sync::LazyLock;
 /// Returns the spans of the values of secret inputs, and of the local values that are passed to them
 /// unchanged.
 pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Vec<Span> {
-    let readers = Readers::around(path, files);
+    let readers = ConfigReaders::around(path, files);
     let mut secret_in_readers = HashSet::default();
     for reader in readers.readers_of(path) {
         secret_in_readers.extend(files.get::<ImportedSecrets>(reader).names.iter().cloned());
@@ -64,7 +64,7 @@ impl SecretFinder {
     /// Searches the file at `path`. `secret_in_readers` are the [`ImportedSecrets`] of the files that read it.
     fn search(path: &Path, secret_in_readers: &HashSet<String>, files: Files<'_>) -> Self {
         let file = files.get::<ParsedFile>(path);
-        let units = Readers::around(path, files).units_using(path, files);
+        let units = ConfigReaders::around(path, files).units_using(path, files);
         let modules: HashSet<PathBuf> =
             units.iter().flat_map(|unit| unit.modules.clone()).collect();
         let names = SecretNames::new(modules.into_iter().collect(), path, files);

@@ -37,7 +37,7 @@ impl MergeStrategy {
 
     fn of_include(block: Node<'_>) -> Self {
         match block.attribute("merge_strategy") {
-            Some(attribute) => Self::from_value(&infer_constant(attribute).of),
+            Some(attribute) => Self::from_value(&infer_constant(attribute).value),
             None => Self::Shallow,
         }
     }

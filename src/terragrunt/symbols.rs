@@ -103,7 +103,7 @@ impl ModuleNames {
         modules: &[PathBuf],
     ) {
         for key in keys(object) {
-            self.add(kind, key.name, tree.place(key.span), modules);
+            self.add(kind, key.name, tree.span_in_file(key.span), modules);
         }
     }
 
@@ -147,7 +147,7 @@ impl ModuleNames {
         document: Document<'_>,
         files: Files<'_>,
     ) {
-        for selection in Selections::with_name(document, "dependency").found {
+        for selection in Selections::with_name(document, "dependency").chains {
             let Some(root) = selection.root_named("dependency") else { continue };
             let modules =
                 selection.step(0).and_then(|label| dependency_modules(unit, &label.text, files));

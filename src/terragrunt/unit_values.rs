@@ -7,21 +7,21 @@ use super::placement::is_template;
 use super::settings::{MergeStrategy, merge_strategies};
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
-use crate::terraform::deployment::{Deployment, Generated, Inputs, UnitValues};
-use crate::terraform::environments::declared::Environment;
-use crate::terraform::evaluation::Purpose;
+use crate::terraform::deployment::{Deployment, GeneratedSource, InputsObject, UnitValues};
+use crate::terraform::environments::declared::DeclaredEnvironment;
+use crate::terraform::evaluation::EvaluationPurpose;
 use crate::terraform::model::{ModuleFile, Role, module_paths};
 use std::sync::Arc;
 
 /// Returns the values of a unit, or the reason why something else may replace any of its inputs.
 pub(super) fn unit_values(
     unit: &Deployment,
-    purpose: Purpose,
+    purpose: EvaluationPurpose,
     files: Files<'_>,
 ) -> Result<UnitValues, UnknownUnitInputs> {
     check_inputs_apply(unit, purpose, files)?;
 
-    let is_answer = purpose == Purpose::Answer;
+    let is_answer = purpose == EvaluationPurpose::Answer;
     let evaluator = if is_answer {
         UnitEvaluator::for_answer(EnvVariables::Unset, files)
     } else {
@@ -29,8 +29,11 @@ pub(super) fn unit_values(
     };
 
     let sources = value_sources(unit, &evaluator).ok_or(UnknownUnitInputs::ExtraArguments)?;
-    let arguments =
-        Environment { sources, has_secret_variables: !is_answer, ..Environment::default() };
+    let arguments = DeclaredEnvironment {
+        sources,
+        has_secret_variables: !is_answer,
+        ..DeclaredEnvironment::default()
+    };
 
     if is_answer {
         return Ok(UnitValues { arguments, ..values_for_answer(unit, &evaluator) });
@@ -42,12 +45,12 @@ pub(super) fn unit_values(
 /// Fails unless it is known how the inputs of a unit are merged, and which code gets them.
 fn check_inputs_apply(
     unit: &Deployment,
-    purpose: Purpose,
+    purpose: EvaluationPurpose,
     files: Files<'_>,
 ) -> Result<(), UnknownUnitInputs> {
     let own_config = unit.configs.first().ok_or(UnknownUnitInputs::Stack)?;
 
-    let is_answer = purpose == Purpose::Answer;
+    let is_answer = purpose == EvaluationPurpose::Answer;
     if unit.modules.is_empty() && !is_answer {
         return Err(UnknownUnitInputs::UnknownModule);
     }
@@ -85,7 +88,7 @@ fn replaces_code(unit: &Deployment, files: Files<'_>) -> bool {
 }
 
 /// Checks whether a generated file sets variables, or overrides their definitions.
-fn affects_variables(generated: &Generated, files: Files<'_>) -> bool {
+fn affects_variables(generated: &GeneratedSource, files: Files<'_>) -> bool {
     match Role::of_file(&generated.name) {
         Role::Values => true,
         Role::Override => {
@@ -131,7 +134,9 @@ fn differing_addresses(assumed: &UnitValues, certain: &UnitValues) -> Vec<String
 
     for input in assumed.inputs.iter().flat_map(|object| &object.values) {
         let name = &input.name;
-        if Inputs::last_value(&assumed.inputs, name) != Inputs::last_value(&certain.inputs, name) {
+        if InputsObject::last_value(&assumed.inputs, name)
+            != InputsObject::last_value(&certain.inputs, name)
+        {
             addresses.push(format!("var.{name}"));
         }
     }

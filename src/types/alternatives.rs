@@ -6,7 +6,7 @@
 
 use super::marks::Marks;
 use super::unify::{common, is_alike, is_same};
-use super::value::{Collection, Field, Shape, Type};
+use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use smol_str::SmolStr;
 use std::collections::BTreeMap;
 
@@ -31,12 +31,12 @@ pub(super) fn any_of(values: &[&Type], merged: MergedObjects) -> Type {
     let Some(first) = non_null().next() else { return Type::UNKNOWN.marked(Marks::DEFERRED) };
 
     let has_null = values.iter().any(|value| value.is_null());
-    if first.is_present() && first.kind() == Some(Collection::Map) && !has_null {
+    if first.is_present() && first.kind() == Some(CollectionKind::Map) && !has_null {
         return any_map_of(values, merged);
     }
 
     let can_merge = |value: &Type| {
-        let is_object = matches!(value.shape(), Shape::Object(_));
+        let is_object = matches!(value.shape(), TypeShape::Object(_));
         is_object && (merged == MergedObjects::All || is_alike(value, first))
     };
     if !non_null().all(can_merge) {
@@ -46,11 +46,11 @@ pub(super) fn any_of(values: &[&Type], merged: MergedObjects) -> Type {
     // Objects are combined attribute by attribute, which keeps the values on which they agree.
     let mut values_by_name: BTreeMap<&SmolStr, Vec<&Type>> = BTreeMap::new();
     for field in non_null().flat_map(|value| value.fields().unwrap_or_default()) {
-        values_by_name.entry(&field.name).or_default().push(&field.of);
+        values_by_name.entry(&field.name).or_default().push(&field.value);
     }
     let fields = values_by_name
         .into_iter()
-        .map(|(name, values)| Field::new(name.clone(), any_of(&values, merged)));
+        .map(|(name, values)| ObjectField::new(name.clone(), any_of(&values, merged)));
 
     // An object that is read from a file is never `null`, so `Type::is_merged_element` can recognize a merged
     // object by this.
@@ -69,10 +69,10 @@ fn any_map_of(maps: &[&Type], merged: MergedObjects) -> Type {
 
     let combined = fields.iter().map(|field| {
         let elements: Vec<&Type> = maps.iter().filter_map(|map| map.field(&field.name)).collect();
-        field.with(any_of(&elements, merged))
+        field.with_value(any_of(&elements, merged))
     });
     let marks = maps.iter().fold(Marks::DEFERRED, |marks, map| marks | map.marks());
-    Type::filled(Collection::Map, first.element(), Type::object(combined)).marked(marks)
+    Type::filled(CollectionKind::Map, first.element(), Type::object(combined)).marked(marks)
 }
 
 impl Type {
@@ -93,7 +93,7 @@ impl Type {
 
     /// Checks whether this is an object into which [`any_of`] has merged the objects of a data file.
     fn is_merged_element(&self) -> bool {
-        let is_object = matches!(self.shape(), Shape::Object(_));
+        let is_object = matches!(self.shape(), TypeShape::Object(_));
         let may_be_null = !self.is_present();
         is_object && may_be_null && self.marks().has(Marks::FROM_FILE)
     }
@@ -102,7 +102,7 @@ impl Type {
     /// attributes of all elements, which is wrong wherever the object is used as a whole.
     pub(super) fn without_alternatives(self) -> Self {
         if self.is_merged_element() {
-            return Self::collection(Collection::Mapping, Self::UNKNOWN).marked(self.marks());
+            return Self::collection(CollectionKind::Mapping, Self::UNKNOWN).marked(self.marks());
         }
         self
     }

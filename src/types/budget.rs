@@ -35,7 +35,7 @@ impl StepBudget {
         Self { remaining: Cell::new(steps), counted: RefCell::default() }
     }
 
-    pub(crate) fn left(&self) -> usize {
+    pub(crate) fn remaining_steps(&self) -> usize {
         self.remaining.get()
     }
 
@@ -60,7 +60,7 @@ impl StepBudget {
 
         let is_first_read = self.counted.borrow_mut().insert(path.to_owned());
         if is_first_read {
-            self.remaining.set(self.left() + STEPS_PER_BYTE_OF_DATA * bytes);
+            self.remaining.set(self.remaining_steps() + STEPS_PER_BYTE_OF_DATA * bytes);
         }
     }
 

@@ -4,7 +4,7 @@
 //! with its part through objects, conversions and modules, so no search has to guess it afterwards.
 
 use super::infer::Inference;
-use super::{Certainty, Problem, Property, STANDARD_FUNCTIONS, Type};
+use super::{Certainty, FunctionProperty, STANDARD_FUNCTIONS, Type, TypeProblem};
 use hcl_edit::expr::FuncCall;
 use indexmap::IndexSet;
 use std::num::NonZeroU32;
@@ -12,14 +12,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The reason why a value is not known, as it is shown to the user.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) enum Cause {
+pub(crate) enum UnknownCause {
     /// Something cannot be known here, as this sentence says.
     Unknown(String),
     /// The tool fails with this message.
     Failure(String),
 }
 
-/// The position of a [`Cause`] in its [`Causes`], starting at 1, or `None` for a value without a cause.
+/// The position of a [`UnknownCause`] in its [`CauseTable`], starting at 1, or `None` for a value without a cause.
 ///
 /// A cause is not a part of the value, so all IDs compare as equal.
 #[derive(Clone, Copy, Debug)]
@@ -37,10 +37,10 @@ impl CauseId {
 
 /// The causes of all values in a workspace.
 #[derive(Default)]
-pub(crate) struct Causes(Mutex<IndexSet<Cause>>);
+pub(crate) struct CauseTable(Mutex<IndexSet<UnknownCause>>);
 
-impl Causes {
-    pub(crate) fn add(&self, cause: Cause) -> CauseId {
+impl CauseTable {
+    pub(crate) fn add(&self, cause: UnknownCause) -> CauseId {
         let (index, _) = self.lock().insert_full(cause);
         CauseId(NonZeroU32::new(index as u32 + 1))
     }
@@ -50,11 +50,11 @@ impl Causes {
         if !value.lacks_cause() {
             return value;
         }
-        value.due_to(self.add(Cause::Unknown(reason())))
+        value.due_to(self.add(UnknownCause::Unknown(reason())))
     }
 
     /// Returns the causes of all unknown parts of a value.
-    pub(crate) fn of(&self, value: &Type) -> IndexSet<Cause> {
+    pub(crate) fn causes_of(&self, value: &Type) -> IndexSet<UnknownCause> {
         if let CauseId(Some(position)) = value.cause {
             let index = position.get() as usize - 1;
             return self.lock().get_index(index).cloned().into_iter().collect();
@@ -62,10 +62,10 @@ impl Causes {
         if value.is_constant() {
             return IndexSet::new();
         }
-        value.unknown_parts().flat_map(|part| self.of(part)).collect()
+        value.unknown_parts().flat_map(|part| self.causes_of(part)).collect()
     }
 
-    fn lock(&self) -> MutexGuard<'_, IndexSet<Cause>> {
+    fn lock(&self) -> MutexGuard<'_, IndexSet<UnknownCause>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -116,8 +116,8 @@ impl Type {
 
 /// The settings of an evaluation for a user, who needs all values and the cause of each unknown value.
 #[derive(Clone)]
-pub(crate) struct Answering {
-    pub(crate) causes: Arc<Causes>,
+pub(crate) struct AnswerSettings {
+    pub(crate) causes: Arc<CauseTable>,
     /// The code that is evaluated, such as `` `local.size` ``.
     pub(crate) place: String,
     /// Whether a message about that code could show a secret.
@@ -159,7 +159,9 @@ impl Inference<'_> {
         start: TraceStart,
         call: Option<&FuncCall>,
     ) -> Type {
-        let Some(Answering { causes, place, is_secret }) = &self.answering else { return value };
+        let Some(AnswerSettings { causes, place, is_secret }) = &self.answering else {
+            return value;
+        };
 
         let operands = self.operand_causes.drain(start.operand_count..);
         let main_operand = operands.min_by_key(|operand| operand.role);
@@ -168,9 +170,9 @@ impl Inference<'_> {
         // itself, unless it catches the failure.
         let problems = &self.problems[start.problem_count..];
         let failure = problems.iter().find(|problem| problem.certainty >= Certainty::Evaluated);
-        if let Some(Problem { diagnostic, .. }) = failure {
+        if let Some(TypeProblem { diagnostic, .. }) = failure {
             let message = if *is_secret { diagnostic.lint } else { &diagnostic.message };
-            let cause = causes.add(Cause::Failure(format!("{message}, in {place}")));
+            let cause = causes.add(UnknownCause::Failure(format!("{message}, in {place}")));
             return Type::UNKNOWN.due_to(cause);
         }
 
@@ -192,9 +194,9 @@ impl Inference<'_> {
         value
     }
 
-    /// Like [`Causes::explain`], with the place of the code, and only if a user asks for the value.
+    /// Like [`CauseTable::explain`], with the place of the code, and only if a user asks for the value.
     pub(super) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
-        let Some(Answering { causes, place, .. }) = &self.answering else { return value };
+        let Some(AnswerSettings { causes, place, .. }) = &self.answering else { return value };
         causes.explain(value, &|| format!("{}, in {place}", reason()))
     }
 
@@ -218,7 +220,7 @@ fn why_call_is_unknown(call: &FuncCall) -> String {
 
     // The results of `abspath` and `pathexpand` depend on the machine.
     let is_pure =
-        STANDARD_FUNCTIONS.get(name).is_some_and(|function| !function.is(Property::Impure));
+        STANDARD_FUNCTIONS.get(name).is_some_and(|function| !function.is(FunctionProperty::Impure));
     if is_pure && !name.contains("path") {
         return format!("`rf` does not compute `{name}` for these arguments");
     }

@@ -7,7 +7,7 @@ use super::infer::{Inference, Reachability};
 use super::marks::Marks;
 use super::scope::Certainty;
 use super::unify::{is_same, unify};
-use super::value::{Collection, Shape, Type};
+use super::value::{CollectionKind, Type, TypeShape};
 use crate::messages::wrong_type;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
@@ -180,7 +180,7 @@ impl<'a> Inference<'a> {
 
         // In a plan, two objects of the same type keep the values on which they agree.
         if self.is_planning
-            && matches!(if_true.shape(), Shape::Object(_))
+            && matches!(if_true.shape(), TypeShape::Object(_))
             && is_same(if_true, if_false)
         {
             return any_of(&branches.both(), MergedObjects::Alike).marked(marks);
@@ -221,7 +221,7 @@ fn convert_taken_branch(taken: &Type, unified: Type) -> Type {
     }
 
     // An empty value stays empty, but an unknown type can change its kind.
-    let is_kind_known = !unified.is_open() || unified.kind().is_some_and(Collection::is_exact);
+    let is_kind_known = !unified.is_open() || unified.kind().is_some_and(CollectionKind::is_exact);
     match convert(taken, &unified) {
         Ok(converted) if is_kind_known => converted,
         _ => unified.marked(Marks::GUARD),
@@ -234,8 +234,8 @@ fn convert_taken_branch(taken: &Type, unified: Type) -> Type {
 /// a list or a map, as in `true ? ["a"] : [local.empty[0], "b"]`.
 fn convert_beside_failed_branch(taken: Type, failed: &Expression) -> Type {
     let (kind, failed_length) = match (unwrapped(failed), taken.shape()) {
-        (Expression::Array(items), Shape::Tuple(_)) => (Collection::List, items.len()),
-        (Expression::Object(items), Shape::Object(_)) => (Collection::Map, items.len()),
+        (Expression::Array(items), TypeShape::Tuple(_)) => (CollectionKind::List, items.len()),
+        (Expression::Object(items), TypeShape::Object(_)) => (CollectionKind::Map, items.len()),
         _ => return taken,
     };
     if taken.length().is_none_or(|length| length == 0 || length == failed_length) {

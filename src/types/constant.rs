@@ -2,7 +2,7 @@
 
 use super::partial::may_equal;
 use super::unify::is_same;
-use super::value::{Collection, Field, Shape, Type};
+use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::eval::{self, Value};
 use std::cmp::Ordering;
 
@@ -13,9 +13,9 @@ pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
     }
 
     match (a.shape(), b.shape()) {
-        (Shape::String(a), Shape::String(b)) => a.cmp(b),
-        (Shape::Number(a), Shape::Number(b)) => a.cmp(b),
-        (Shape::Bool(a), Shape::Bool(b)) => a.cmp(b),
+        (TypeShape::String(a), TypeShape::String(b)) => a.cmp(b),
+        (TypeShape::Number(a), TypeShape::Number(b)) => a.cmp(b),
+        (TypeShape::Bool(a), TypeShape::Bool(b)) => a.cmp(b),
         _ => compare_parts(a, b),
     }
 }
@@ -88,9 +88,9 @@ impl From<&Value> for Type {
             Value::Tuple(items) | Value::List(_, items) => {
                 Self::tuple(items.iter().map(Self::from))
             }
-            Value::Object(items) | Value::Map(_, items) => {
-                Self::object(items.iter().map(|(name, item)| Field::new(&**name, item.into())))
-            }
+            Value::Object(items) | Value::Map(_, items) => Self::object(
+                items.iter().map(|(name, item)| ObjectField::new(&**name, item.into())),
+            ),
         }
     }
 }
@@ -106,17 +106,17 @@ impl Type {
         }
 
         let value = match self.shape() {
-            Shape::Unknown => return None,
-            Shape::Bool(value) => Value::Bool((*value)?),
-            Shape::Number(value) => Value::Number(value.as_deref()?.clone()),
-            Shape::String(value) => Value::String(value.as_deref()?.to_owned()),
-            Shape::Tuple(_) => Value::Tuple(self.item_values()?),
-            Shape::Object(_) => Value::Object(self.field_values()?),
-            Shape::Collection(Collection::Map, elements) => {
-                Value::Map(elements.of.value_type(), self.field_values()?)
+            TypeShape::Unknown => return None,
+            TypeShape::Bool(value) => Value::Bool((*value)?),
+            TypeShape::Number(value) => Value::Number(value.as_deref()?.clone()),
+            TypeShape::String(value) => Value::String(value.as_deref()?.to_owned()),
+            TypeShape::Tuple(_) => Value::Tuple(self.item_values()?),
+            TypeShape::Object(_) => Value::Object(self.field_values()?),
+            TypeShape::Collection(CollectionKind::Map, elements) => {
+                Value::Map(elements.element_type.value_type(), self.field_values()?)
             }
-            Shape::Collection(_, elements) => {
-                Value::List(elements.of.value_type(), self.item_values()?)
+            TypeShape::Collection(_, elements) => {
+                Value::List(elements.element_type.value_type(), self.item_values()?)
             }
         };
         Some(value)
@@ -127,26 +127,32 @@ impl Type {
     }
 
     fn field_values<C: FromIterator<(String, Value)>>(&self) -> Option<C> {
-        let to_entry = |field: &Field| Some((field.name.to_string(), field.of.to_value()?));
+        let to_entry =
+            |field: &ObjectField| Some((field.name.to_string(), field.value.to_value()?));
         self.fields()?.iter().map(to_entry).collect()
     }
 
     /// Returns the type in the form of [`crate::eval`], which has no sets.
     fn value_type(&self) -> eval::Type {
         match self.shape() {
-            Shape::Unknown => eval::Type::Dynamic,
-            Shape::Bool(_) => eval::Type::Bool,
-            Shape::Number(_) => eval::Type::Number,
-            Shape::String(_) => eval::Type::String,
-            Shape::Tuple(items) => eval::Type::Tuple(items.iter().map(Self::value_type).collect()),
-            Shape::Object(fields) => {
-                let entry = |field: &Field| (field.name.to_string(), field.of.value_type());
+            TypeShape::Unknown => eval::Type::Dynamic,
+            TypeShape::Bool(_) => eval::Type::Bool,
+            TypeShape::Number(_) => eval::Type::Number,
+            TypeShape::String(_) => eval::Type::String,
+            TypeShape::Tuple(items) => {
+                eval::Type::Tuple(items.iter().map(Self::value_type).collect())
+            }
+            TypeShape::Object(fields) => {
+                let entry =
+                    |field: &ObjectField| (field.name.to_string(), field.value.value_type());
                 eval::Type::Object(fields.iter().map(entry).collect())
             }
-            Shape::Collection(kind, elements) if kind.is_keyed() => {
-                eval::Type::Map(elements.of.value_type().into())
+            TypeShape::Collection(kind, elements) if kind.is_keyed() => {
+                eval::Type::Map(elements.element_type.value_type().into())
             }
-            Shape::Collection(_, elements) => eval::Type::List(elements.of.value_type().into()),
+            TypeShape::Collection(_, elements) => {
+                eval::Type::List(elements.element_type.value_type().into())
+            }
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Type constraints, such as `list(object({ port = optional(number, 80) }))`.
 
-use super::convert::{Key, convert};
+use super::convert::{PathKey, convert};
 use super::infer::SpanMapper;
 use super::scope::NoScope;
 use super::source::infer;
-use super::value::{Collection, Field, Type};
+use super::value::{CollectionKind, ObjectField, Type};
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, evaluate};
 use crate::messages::{invalid_type, wrong_type};
@@ -27,18 +27,18 @@ impl Type {
 }
 
 /// The outermost level of a type expression, in any language and in schemas.
-pub(crate) enum Constructor<'e> {
+pub(crate) enum TypeConstructor<'e> {
     /// `string`
     Keyword(Type),
     /// `list(string)`, with the expression for the type of the elements.
-    Collection(Collection, &'e Expression),
+    Collection(CollectionKind, &'e Expression),
     /// `tuple([string, number])`
     Tuple(&'e Array),
     /// `object({ name = string })`
     Object(&'e Object),
 }
 
-impl<'e> Constructor<'e> {
+impl<'e> TypeConstructor<'e> {
     /// Reads the expression at `span`, or returns the reason why it is not a type.
     pub(crate) fn of(expr: &'e Expression, span: Span) -> Result<Self, Box<Diagnostic>> {
         let call = match expr {
@@ -54,9 +54,9 @@ impl<'e> Constructor<'e> {
         let name = call.name.name.as_str();
         let only_argument = if call.args.len() == 1 { call.args.get(0) } else { None };
         match (name, only_argument) {
-            ("list", Some(element)) => Ok(Self::Collection(Collection::List, element)),
-            ("set", Some(element)) => Ok(Self::Collection(Collection::Set, element)),
-            ("map", Some(element)) => Ok(Self::Collection(Collection::Map, element)),
+            ("list", Some(element)) => Ok(Self::Collection(CollectionKind::List, element)),
+            ("set", Some(element)) => Ok(Self::Collection(CollectionKind::Set, element)),
+            ("map", Some(element)) => Ok(Self::Collection(CollectionKind::Map, element)),
             ("tuple", Some(Expression::Array(items))) => Ok(Self::Tuple(items)),
             ("object", Some(Expression::Object(object))) => Ok(Self::Object(object)),
             _ => {
@@ -69,7 +69,7 @@ impl<'e> Constructor<'e> {
 
 /// Reads the value of a `type` attribute like [`read_constraint`].
 pub(crate) fn declared_type(tree: &ValueTree<'_>, diagnostics: &mut Vec<Diagnostic>) -> Type {
-    read_constraint(tree.expression(), tree.source(), &|span| tree.place(span), diagnostics)
+    read_constraint(tree.expression(), tree.source(), &|span| tree.span_in_file(span), diagnostics)
         .bounded()
 }
 
@@ -99,15 +99,15 @@ impl ConstraintReader<'_> {
             return Type::UNKNOWN;
         }
 
-        match Constructor::of(expr, self.span(expr)) {
-            Ok(Constructor::Keyword(keyword)) => keyword,
-            Ok(Constructor::Collection(kind, element)) => {
+        match TypeConstructor::of(expr, self.span(expr)) {
+            Ok(TypeConstructor::Keyword(keyword)) => keyword,
+            Ok(TypeConstructor::Collection(kind, element)) => {
                 Type::collection(kind, self.read(element))
             }
-            Ok(Constructor::Tuple(items)) => {
+            Ok(TypeConstructor::Tuple(items)) => {
                 Type::tuple(items.iter().map(|item| self.read(item))).or_null()
             }
-            Ok(Constructor::Object(object)) => self.read_object(object),
+            Ok(TypeConstructor::Object(object)) => self.read_object(object),
             Err(diagnostic) => self.fail(*diagnostic),
         }
     }
@@ -125,7 +125,7 @@ impl ConstraintReader<'_> {
     }
 
     /// Reads an attribute of an object type, such as `port = optional(number, 80)`.
-    fn read_field(&mut self, key: &ObjectKey, value: &Expression) -> Option<Field> {
+    fn read_field(&mut self, key: &ObjectKey, value: &Expression) -> Option<ObjectField> {
         let name = match key {
             ObjectKey::Ident(name) => name.as_str(),
             // The parser reads the names `null`, `true` and `false` as literals.
@@ -145,7 +145,7 @@ impl ConstraintReader<'_> {
 
         let optional = match value.as_func_call() {
             Some(call) if call.name.name.as_str() == "optional" => call,
-            _ => return Some(Field::new(name, self.read(value))),
+            _ => return Some(ObjectField::new(name, self.read(value))),
         };
 
         let field_type = match optional.args.get(0) {
@@ -156,12 +156,12 @@ impl ConstraintReader<'_> {
             Some(argument) => self.read_default(name, argument, &field_type),
             None => field_type.null(),
         };
-        Some(Field { default: Some(Arc::new(default)), ..Field::new(name, field_type) })
+        Some(ObjectField { default: Some(Arc::new(default)), ..ObjectField::new(name, field_type) })
     }
 
     /// Reads the default of the optional attribute `name`, and converts it to `field_type`.
     fn read_default(&mut self, name: &str, expr: &Expression, field_type: &Type) -> Type {
-        let value = infer(&mut NoScope, expr, self.text, self.span_in_file).of;
+        let value = infer(&mut NoScope, expr, self.text, self.span_in_file).value;
 
         // The evaluator has to confirm that the default is not constant, since inference also gives up on
         // some constants, such as very large values.
@@ -175,7 +175,7 @@ impl ConstraintReader<'_> {
             Ok(converted) => converted.bounded(),
             Err(mismatches) => {
                 let mismatch = &mismatches[0];
-                let path = format!("{name}{}", Key::written(&mismatch.path));
+                let path = format!("{name}{}", PathKey::format_path(&mismatch.path));
                 self.fail(wrong_type::mismatch(self.span(expr), &path, &mismatch.reason, None))
             }
         }

@@ -4,7 +4,7 @@ use super::marks::Marks;
 use super::partial::may_equal;
 use super::set_order::set_elements;
 use super::unify::{is_same, unify};
-use super::value::{Collection, Field, Shape, Type};
+use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::text::counted;
 use smol_str::SmolStr;
 use std::fmt::Write as _;
@@ -14,16 +14,16 @@ const MAX_MISMATCHES: usize = 20;
 
 /// Step from a value to one of its parts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Key {
+pub(crate) enum PathKey {
     Index(usize),
     Name(SmolStr),
     /// Each element.
     All,
 }
 
-impl Key {
+impl PathKey {
     /// Returns a path as it is written in an expression, such as `[0].port`.
-    pub(crate) fn written(path: &[Self]) -> String {
+    pub(crate) fn format_path(path: &[Self]) -> String {
         let mut text = String::new();
         let is_plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
 
@@ -42,8 +42,8 @@ impl Key {
 
 /// Part of a value that cannot be converted.
 #[derive(Clone, Debug)]
-pub(crate) struct Mismatch {
-    pub(crate) path: Vec<Key>,
+pub(crate) struct TypeMismatch {
+    pub(crate) path: Vec<PathKey>,
     /// Description such as "expected a number, found a list".
     pub(crate) reason: String,
     /// Name of the required attribute that the part does not have.
@@ -53,7 +53,7 @@ pub(crate) struct Mismatch {
 }
 
 /// Converts `value` to `target`, or returns at least one mismatch.
-pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<Mismatch>> {
+pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<TypeMismatch>> {
     let mut conversion = ValueConversion { mismatches: Vec::new(), marks: Marks::NONE };
     let converted = conversion.convert_value(value, target);
     if conversion.mismatches.is_empty() { Ok(converted) } else { Err(conversion.mismatches) }
@@ -66,7 +66,7 @@ pub(crate) fn is_known_to_fit(value: &Type, target: &Type) -> bool {
 
 /// State of the conversion of one value.
 struct ValueConversion {
-    mismatches: Vec<Mismatch>,
+    mismatches: Vec<TypeMismatch>,
     /// Marks of the current part and of the values around it.
     marks: Marks,
 }
@@ -104,13 +104,13 @@ impl ValueConversion {
         }
 
         match target.shape() {
-            Shape::Collection(kind, elements)
+            TypeShape::Collection(kind, elements)
                 if !value.is_primitive() && kind.is_keyed() == value.is_keyed() =>
             {
-                self.convert_collection(value, *kind, &elements.of)
+                self.convert_collection(value, *kind, &elements.element_type)
             }
-            Shape::Tuple(item_types) => self.convert_tuple(value, item_types),
-            Shape::Object(fields) if value.is_keyed() => self.convert_object(value, fields),
+            TypeShape::Tuple(item_types) => self.convert_tuple(value, item_types),
+            TypeShape::Object(fields) if value.is_keyed() => self.convert_object(value, fields),
             _ => self.fail_with_types(value, target),
         }
     }
@@ -133,8 +133,8 @@ impl ValueConversion {
             _ => return target.erased(),
         };
         let converted = match target.shape() {
-            Shape::Bool(_) => constant.to_bool(),
-            Shape::Number(_) => constant.to_number(),
+            TypeShape::Bool(_) => constant.to_bool(),
+            TypeShape::Number(_) => constant.to_number(),
             _ => constant.to_string_value(),
         };
 
@@ -147,10 +147,16 @@ impl ValueConversion {
     }
 
     /// Converts `value` to a collection of this `kind` whose elements have the type `element_type`.
-    fn convert_collection(&mut self, value: &Type, kind: Collection, element_type: &Type) -> Type {
+    fn convert_collection(
+        &mut self,
+        value: &Type,
+        kind: CollectionKind,
+        element_type: &Type,
+    ) -> Type {
         // A collection without known elements still has an element type to convert.
         if value.kind().is_some() && matches!(value.length(), None | Some(0)) {
-            let element = self.convert_part(|| Key::All, &value.element(), element_type).erased();
+            let element =
+                self.convert_part(|| PathKey::All, &value.element(), element_type).erased();
             return match value.length() {
                 Some(_) => Type::filled(kind, element, self.convert_elements(value, element_type)),
                 None => Type::collection(kind, element),
@@ -170,7 +176,7 @@ impl ValueConversion {
     }
 
     /// Builds a collection for a target such as `list(any)`, in which the elements decide their common type.
-    fn unify_elements(&mut self, kind: Collection, content: Type) -> Type {
+    fn unify_elements(&mut self, kind: CollectionKind, content: Type) -> Type {
         self.marks = self.marks | (content.all_marks() & Marks::DEFERRED);
 
         let elements: Vec<&Type> = content.parts().collect();
@@ -194,8 +200,8 @@ impl ValueConversion {
     fn convert_elements(&mut self, value: &Type, element_type: &Type) -> Type {
         if let Some(fields) = value.fields() {
             let converted = fields.iter().map(|field| {
-                let key = || Key::Name(field.name.clone());
-                field.with(self.convert_part(key, &field.of, element_type))
+                let key = || PathKey::Name(field.name.clone());
+                field.with_value(self.convert_part(key, &field.value, element_type))
             });
             return Type::object(converted);
         }
@@ -203,7 +209,7 @@ impl ValueConversion {
         let converted = value
             .parts()
             .enumerate()
-            .map(|(index, item)| self.convert_part(|| Key::Index(index), item, element_type));
+            .map(|(index, item)| self.convert_part(|| PathKey::Index(index), item, element_type));
         Type::tuple(converted)
     }
 
@@ -211,7 +217,7 @@ impl ValueConversion {
     fn convert_tuple(&mut self, value: &Type, item_types: &[Type]) -> Type {
         let Some(items) = value.items() else {
             // A sequence can turn out to be a tuple of the right length.
-            if value.kind() == Some(Collection::Sequence) {
+            if value.kind() == Some(CollectionKind::Sequence) {
                 return Type::tuple(item_types.to_vec());
             }
             return self.fail(value.instead_of("a tuple"));
@@ -222,21 +228,20 @@ impl ValueConversion {
             return self.fail(format!("expected {expected}, found {}", items.len()));
         }
 
-        let converted = items
-            .iter()
-            .enumerate()
-            .map(|(index, item)| self.convert_part(|| Key::Index(index), item, &item_types[index]));
+        let converted = items.iter().enumerate().map(|(index, item)| {
+            self.convert_part(|| PathKey::Index(index), item, &item_types[index])
+        });
         Type::tuple(converted)
     }
 
     /// Converts an object or a map. Attributes that the type does not declare are dropped.
-    fn convert_object(&mut self, value: &Type, fields: &[Field]) -> Type {
+    fn convert_object(&mut self, value: &Type, fields: &[ObjectField]) -> Type {
         // If the keys of a map are unknown, any attribute can be one of its elements.
         let any_element = if value.fields().is_none() { Some(value.element()) } else { None };
 
         let converted = fields.iter().map(|field| match &any_element {
             // The map may not have the key of an optional attribute, so its elements do not have to fit.
-            Some(_) if field.default.is_some() => field.with(field.of.erased()),
+            Some(_) if field.default.is_some() => field.with_value(field.value.erased()),
             Some(element) => self.convert_attribute(Some(element), field),
             None => self.convert_attribute(value.field(&field.name), field),
         });
@@ -244,23 +249,27 @@ impl ValueConversion {
     }
 
     /// Converts the `given` value of a declared attribute. The default replaces a value that is missing or `null`.
-    fn convert_attribute(&mut self, given: Option<&Type>, declared: &Field) -> Field {
+    fn convert_attribute(&mut self, given: Option<&Type>, declared: &ObjectField) -> ObjectField {
         if let Some(default) = declared.default.as_deref()
             && given.is_none_or(Type::is_null)
         {
-            return declared.with(default.clone());
+            return declared.with_value(default.clone());
         }
 
         let name = &declared.name;
         let Some(given) = given else {
             self.record(format!("missing attribute `{name}`"), Some(name.clone()));
-            return declared.with(Type::UNKNOWN);
+            return declared.with_value(Type::UNKNOWN);
         };
-        declared.with(self.convert_part(|| Key::Name(name.clone()), given, &declared.of))
+        declared.with_value(self.convert_part(
+            || PathKey::Name(name.clone()),
+            given,
+            &declared.value,
+        ))
     }
 
     /// Converts an element or attribute, and puts its `key` in front of the paths of its mismatches.
-    fn convert_part(&mut self, key: impl Fn() -> Key, value: &Type, target: &Type) -> Type {
+    fn convert_part(&mut self, key: impl Fn() -> PathKey, value: &Type, target: &Type) -> Type {
         let start = self.mismatches.len();
         let converted = self.convert_value(value, target);
         for mismatch in &mut self.mismatches[start..] {
@@ -283,15 +292,15 @@ impl ValueConversion {
     fn record(&mut self, reason: String, missing: Option<SmolStr>) {
         if self.mismatches.len() < MAX_MISMATCHES {
             let is_certain = !self.marks.has(Marks::DEFERRED);
-            self.mismatches.push(Mismatch { path: Vec::new(), reason, missing, is_certain });
+            self.mismatches.push(TypeMismatch { path: Vec::new(), reason, missing, is_certain });
         }
     }
 }
 
 /// Returns the collection of the converted elements in the tuple or object `content`.
-fn collection_of(kind: Collection, element_type: Type, content: Type) -> Type {
+fn collection_of(kind: CollectionKind, element_type: Type, content: Type) -> Type {
     match kind {
-        Collection::Set => set_of(element_type, &content),
+        CollectionKind::Set => set_of(element_type, &content),
         _ => Type::filled(kind, element_type, content),
     }
 }
@@ -303,19 +312,19 @@ fn set_of(element_type: Type, content: &Type) -> Type {
         && let Some(items) = set_elements(content.parts().cloned().collect())
     {
         let items = items.into_iter().map(|item| item.unmarked(Marks::CONFIDENTIAL));
-        return Type::filled(Collection::Set, element_type, Type::tuple(items))
+        return Type::filled(CollectionKind::Set, element_type, Type::tuple(items))
             .marked(content.all_marks());
     }
-    Type::collection(Collection::Set, element_type).marked(content.all_marks())
+    Type::collection(CollectionKind::Set, element_type).marked(content.all_marks())
 }
 
 /// Checks whether the known parts of a value allow its conversion to the primitive type `target`.
 fn may_parse_as(value: &Type, target: &Type) -> bool {
     match (target.shape(), value.as_partial()) {
-        (Shape::Bool(_), Some(partial)) => {
+        (TypeShape::Bool(_), Some(partial)) => {
             ["true", "false", "1", "0"].iter().any(|word| may_equal(partial, word))
         }
-        (Shape::Number(_), _) => !value.is_word(),
+        (TypeShape::Number(_), _) => !value.is_word(),
         _ => true,
     }
 }

@@ -3,7 +3,7 @@
 use super::convert::convert;
 use super::marks::Marks;
 use super::partial::known_parts;
-use super::value::{Collection, Field, Shape, Type};
+use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::diagnostic::HIDDEN;
 use crate::syntax::escape::in_quotes;
 use std::fmt;
@@ -15,15 +15,15 @@ impl Type {
     /// Returns the kind of the value with an article, as in "found a list".
     pub(crate) fn noun(&self) -> &'static str {
         match self.shape() {
-            Shape::Unknown if self.is_null() => "`null`",
-            Shape::Unknown => "a value",
-            Shape::Bool(_) => "a boolean",
-            Shape::Number(_) => "a number",
-            Shape::String(_) => "a string",
-            Shape::Collection(Collection::Set, _) => "a set",
-            Shape::Collection(Collection::Map, _) => "a map",
-            Shape::Object(_) | Shape::Collection(Collection::Mapping, _) => "an object",
-            Shape::Tuple(_) | Shape::Collection(..) => "a list",
+            TypeShape::Unknown if self.is_null() => "`null`",
+            TypeShape::Unknown => "a value",
+            TypeShape::Bool(_) => "a boolean",
+            TypeShape::Number(_) => "a number",
+            TypeShape::String(_) => "a string",
+            TypeShape::Collection(CollectionKind::Set, _) => "a set",
+            TypeShape::Collection(CollectionKind::Map, _) => "a map",
+            TypeShape::Object(_) | TypeShape::Collection(CollectionKind::Mapping, _) => "an object",
+            TypeShape::Tuple(_) | TypeShape::Collection(..) => "a list",
         }
     }
 
@@ -74,13 +74,13 @@ impl Type {
         }
 
         match self.shape() {
-            Shape::Bool(Some(value)) => value.to_string(),
-            Shape::Number(_) if self.is_constant() => match convert(self, &Self::STRING) {
+            TypeShape::Bool(Some(value)) => value.to_string(),
+            TypeShape::Number(_) if self.is_constant() => match convert(self, &Self::STRING) {
                 Ok(text) => text.as_str().unwrap_or_default().to_owned(),
                 Err(_) => String::new(),
             },
-            Shape::String(Some(text)) if self.is_constant() => in_quotes(text),
-            Shape::String(Some(text)) => {
+            TypeShape::String(Some(text)) if self.is_constant() => in_quotes(text),
+            TypeShape::String(Some(text)) => {
                 in_quotes(&known_parts(text).collect::<Vec<_>>().join(placeholder))
             }
             _ if self.shows_parts() => self.parts_on_one_line(placeholder),
@@ -101,7 +101,9 @@ impl Type {
 
         let attributes: Vec<String> = fields
             .iter()
-            .map(|field| format!("{} = {}", written_key(field), field.of.on_one_line(placeholder)))
+            .map(|field| {
+                format!("{} = {}", written_key(field), field.value.on_one_line(placeholder))
+            })
             .collect();
         format!("{{ {} }}", attributes.join(", "))
     }
@@ -114,9 +116,9 @@ impl Type {
 }
 
 /// Returns `key = value` for each field, with aligned `=` signs.
-fn aligned_attributes(fields: &[Field]) -> Vec<String> {
+fn aligned_attributes(fields: &[ObjectField]) -> Vec<String> {
     let entries: Vec<(String, String)> =
-        fields.iter().map(|field| (written_key(field), field.of.formatted())).collect();
+        fields.iter().map(|field| (written_key(field), field.value.formatted())).collect();
 
     // As in `terraform fmt`, a value with several lines interrupts the alignment.
     let groups = entries.chunk_by(|(_, a), (_, b)| !a.contains('\n') && !b.contains('\n'));
@@ -135,7 +137,7 @@ fn indented(items: &[String]) -> String {
 }
 
 /// Returns the name of a field, in quotes unless it is an identifier.
-fn written_key(field: &Field) -> String {
+fn written_key(field: &ObjectField) -> String {
     // After `{`, a `for` starts a loop.
     let is_identifier = hcl_edit::Ident::try_new(&*field.name).is_ok() && &*field.name != "for";
     if is_identifier { field.name.to_string() } else { in_quotes(&field.name) }
@@ -147,33 +149,37 @@ impl fmt::Display for Type {
         let comma_before = |index: usize| if index == 0 { "" } else { ", " };
 
         match self.shape() {
-            Shape::Unknown => f.write_str("any"),
-            Shape::Bool(_) => f.write_str("bool"),
-            Shape::Number(_) => f.write_str("number"),
-            Shape::String(_) => f.write_str("string"),
-            Shape::Collection(Collection::Mapping, elements) if elements.of.is_unknown() => {
+            TypeShape::Unknown => f.write_str("any"),
+            TypeShape::Bool(_) => f.write_str("bool"),
+            TypeShape::Number(_) => f.write_str("number"),
+            TypeShape::String(_) => f.write_str("string"),
+            TypeShape::Collection(CollectionKind::Mapping, elements)
+                if elements.element_type.is_unknown() =>
+            {
                 f.write_str("object")
             }
-            Shape::Collection(Collection::Set, elements) => write!(f, "set({})", elements.of),
-            Shape::Collection(kind, elements) if kind.is_keyed() => {
-                write!(f, "map({})", elements.of)
+            TypeShape::Collection(CollectionKind::Set, elements) => {
+                write!(f, "set({})", elements.element_type)
             }
-            Shape::Collection(_, elements) => write!(f, "list({})", elements.of),
-            Shape::Tuple(items) => {
+            TypeShape::Collection(kind, elements) if kind.is_keyed() => {
+                write!(f, "map({})", elements.element_type)
+            }
+            TypeShape::Collection(_, elements) => write!(f, "list({})", elements.element_type),
+            TypeShape::Tuple(items) => {
                 f.write_str("tuple([")?;
                 for (index, item) in items.iter().enumerate() {
                     write!(f, "{}{item}", comma_before(index))?;
                 }
                 f.write_str("])")
             }
-            Shape::Object(fields) if fields.is_empty() => f.write_str("object({})"),
-            Shape::Object(fields) => {
+            TypeShape::Object(fields) if fields.is_empty() => f.write_str("object({})"),
+            TypeShape::Object(fields) => {
                 f.write_str("object({ ")?;
                 for (index, field) in fields.iter().enumerate() {
                     write!(f, "{}{} = ", comma_before(index), field.name)?;
                     match field.default {
-                        Some(_) => write!(f, "optional({})", field.of)?,
-                        None => write!(f, "{}", field.of)?,
+                        Some(_) => write!(f, "optional({})", field.value)?,
+                        None => write!(f, "{}", field.value)?,
                     }
                 }
                 f.write_str(" })")

@@ -1,12 +1,12 @@
 //! State of the inference of one value, and inference of literals and objects.
 
 use super::StepBudget;
-use super::causes::{Answering, OperandCause};
-use super::convert::{Key, convert};
+use super::causes::{AnswerSettings, OperandCause};
+use super::convert::{PathKey, convert};
 use super::marks::Marks;
-use super::scope::{Certainty, Problem, Scope};
+use super::scope::{Certainty, InferenceScope, TypeProblem};
 use super::unify::common;
-use super::value::{Collection, Field, Type};
+use super::value::{CollectionKind, ObjectField, Type};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::eval::number_literal;
@@ -71,13 +71,13 @@ impl Reachability {
 
 /// State of the inference of one value. Its methods are in one file for each kind of expression.
 pub(super) struct Inference<'a> {
-    pub(super) scope: &'a mut dyn Scope,
+    pub(super) scope: &'a mut dyn InferenceScope,
     /// Text from which the expression was parsed.
     pub(super) text: &'a str,
     pub(super) span_in_file: SpanMapper<'a>,
     /// Variables of the enclosing loops.
     pub(super) loop_variables: Vec<(&'a str, Type)>,
-    pub(super) problems: Vec<Problem>,
+    pub(super) problems: Vec<TypeProblem>,
     /// The spans of the arguments that are collections in place of primitive values. They fail for every input,
     /// so no test can prevent that.
     pub(super) misplaced_collections: Vec<Span>,
@@ -87,17 +87,17 @@ pub(super) struct Inference<'a> {
     pub(super) fuel: usize,
     /// Work that is left for the whole unit.
     pub(super) budget: Option<Rc<StepBudget>>,
-    /// See [`Scope::is_planning`].
+    /// See [`InferenceScope::is_planning`].
     pub(super) is_planning: bool,
-    /// See [`Scope::answering`].
-    pub(super) answering: Option<Answering>,
+    /// See [`InferenceScope::answering`].
+    pub(super) answering: Option<AnswerSettings>,
     /// The causes in the operands of the expressions that are being inferred.
     pub(super) operand_causes: Vec<OperandCause>,
 }
 
 impl<'a> Inference<'a> {
     pub(super) fn new(
-        scope: &'a mut dyn Scope,
+        scope: &'a mut dyn InferenceScope,
         text: &'a str,
         span_in_file: SpanMapper<'a>,
     ) -> Self {
@@ -119,7 +119,7 @@ impl<'a> Inference<'a> {
         }
     }
 
-    /// Infers the type of an expression, and passes it to [`Scope::observe`].
+    /// Infers the type of an expression, and passes it to [`InferenceScope::observe`].
     pub(super) fn infer_expression(&mut self, expr: &'a Expression) -> Type {
         let span = self.span(expr);
         let start = self.start_trace();
@@ -205,17 +205,17 @@ impl<'a> Inference<'a> {
 
     /// Records that an expression fails, and returns the unknown type as its result.
     pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) -> Type {
-        self.problems.push(Problem::failure(certainty, diagnostic));
+        self.problems.push(TypeProblem::failure(certainty, diagnostic));
         Type::UNKNOWN
     }
 
     /// Records a mistake that is reported even where failures are intended, such as in `try`.
     pub(super) fn report(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
-        self.problems.push(Problem { certainty, ..Problem::mistake(diagnostic) });
+        self.problems.push(TypeProblem { certainty, ..TypeProblem::mistake(diagnostic) });
     }
 
     /// Downgrades the problems from index `start` on, unless their code is always evaluated. They
-    /// become [`Certainty::Possible`]. Guarded code only keeps problems with [`Problem::is_reported_in_try`].
+    /// become [`Certainty::Possible`]. Guarded code only keeps problems with [`TypeProblem::is_reported_in_try`].
     pub(super) fn downgrade_problems(&mut self, start: usize, reach: Reachability) {
         if reach == Reachability::Always || self.problems.len() <= start {
             return;
@@ -230,7 +230,7 @@ impl<'a> Inference<'a> {
                 Reachability::Guarded => false,
             };
             if is_kept || problem.is_reported_in_try {
-                self.problems.push(Problem { certainty: Certainty::Possible, ..problem });
+                self.problems.push(TypeProblem { certainty: Certainty::Possible, ..problem });
             }
         }
     }
@@ -280,7 +280,7 @@ impl<'a> Inference<'a> {
         let reason = if mismatch.path.is_empty() || value.all_marks().has(Marks::HIDDEN) {
             mismatch.reason
         } else {
-            format!("{} at `{}`", mismatch.reason, Key::written(&mismatch.path))
+            format!("{} at `{}`", mismatch.reason, PathKey::format_path(&mismatch.path))
         };
         self.fail(certainty, wrong_type::in_expression(span, subject, &reason))
     }
@@ -325,15 +325,15 @@ impl<'a> Inference<'a> {
                     computed.as_str().unwrap_or_default()
                 }
             };
-            fields.push(Field::new(name, self.infer_expression(value.expr())));
+            fields.push(ObjectField::new(name, self.infer_expression(value.expr())));
         }
 
         if are_keys_known {
             return Type::object(fields).marked(marks);
         }
 
-        let element_type = common(fields.iter().map(|field| &field.of));
-        Type::collection(Collection::Mapping, element_type).marked(marks & Marks::LATE)
+        let element_type = common(fields.iter().map(|field| &field.value));
+        Type::collection(CollectionKind::Mapping, element_type).marked(marks & Marks::LATE)
     }
 
     /// Infers a key that is an expression. Reports `{ var.name = 1 }`, which HCL rejects as ambiguous.

@@ -6,7 +6,7 @@ use super::infer::{Inference, Reachability};
 use super::marks::Marks;
 use super::scope::Certainty;
 use super::unify::is_same;
-use super::value::{Collection, Type};
+use super::value::{CollectionKind, Type};
 use crate::messages::wrong_type;
 use hcl_edit::expr::Expression;
 use hcl_edit::{Decorated, Ident};
@@ -72,7 +72,7 @@ impl<'a> Inference<'a> {
         for (index, item) in collection.parts().enumerate() {
             let key = match collection.fields() {
                 Some(fields) => Type::string(fields[index].name.clone()),
-                None if collection.kind() == Some(Collection::Set) => item.clone(),
+                None if collection.kind() == Some(CollectionKind::Set) => item.clone(),
                 None => Type::count(index),
             };
             results.push(self.run_iteration(variables, collection, key, item.clone(), &mut body));

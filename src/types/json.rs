@@ -1,9 +1,9 @@
 //! Inference of values in the JSON syntax of HCL, and of the argument of `jsondecode`.
 
 use super::convert::convert;
-use super::scope::{Problem, Scope};
-use super::source::{Inferred, infer_tree};
-use super::value::{Collection, Field, Type};
+use super::scope::{InferenceScope, TypeProblem};
+use super::source::{InferredValue, infer_tree};
+use super::value::{CollectionKind, ObjectField, Type};
 use crate::eval::Number;
 use crate::syntax::document::ValueTree;
 use crate::syntax::json::{self, JsonString, Kind};
@@ -14,21 +14,21 @@ const MAX_JSON_DEPTH: usize = 64;
 
 /// Infers the type of a value in the JSON file `text`. With a scope, strings are templates.
 pub(super) fn infer_json(
-    scope: Option<&mut dyn Scope>,
+    scope: Option<&mut dyn InferenceScope>,
     text: &str,
     json: &json::Value,
-) -> Inferred {
+) -> InferredValue {
     let mut inference = JsonInference { scope, text, problems: Vec::new() };
     let value = inference.infer_value(json, 0);
-    Inferred { of: value, problems: inference.problems }
+    InferredValue { value, problems: inference.problems }
 }
 
 /// State of the inference of a JSON value.
 struct JsonInference<'s, 't> {
     /// The scope of the templates in strings, or `None` if strings are literal.
-    scope: Option<&'s mut dyn Scope>,
+    scope: Option<&'s mut dyn InferenceScope>,
     text: &'t str,
-    problems: Vec<Problem>,
+    problems: Vec<TypeProblem>,
 }
 
 impl JsonInference<'_, '_> {
@@ -62,14 +62,14 @@ impl JsonInference<'_, '_> {
             if let Ok(name) = name
                 && let Some(name) = name.as_str()
             {
-                fields.push(Field::new(name, value));
+                fields.push(ObjectField::new(name, value));
             }
         }
 
         if fields.len() == properties.len() {
             Type::object(fields)
         } else {
-            Type::collection(Collection::Mapping, Type::UNKNOWN)
+            Type::collection(CollectionKind::Mapping, Type::UNKNOWN)
         }
     }
 
@@ -81,7 +81,7 @@ impl JsonInference<'_, '_> {
         };
 
         let Some(tree) = ValueTree::of_template(self.text, &string) else { return Type::UNKNOWN };
-        let Inferred { of: value, problems } = infer_tree(scope, &tree);
+        let InferredValue { value, problems } = infer_tree(scope, &tree);
         self.problems.extend(problems);
 
         // A template that is parsed as a heredoc ends with a line break that the string lacks.

@@ -6,7 +6,7 @@ use super::marks::Marks;
 use super::partial::UNKNOWN_TEXT;
 use super::scope::Certainty;
 use super::unify::common;
-use super::value::{Collection, Field, Type};
+use super::value::{CollectionKind, ObjectField, Type};
 use crate::messages::invalid_index;
 use hcl_edit::expr::{Expression, ForExpr};
 use std::collections::BTreeMap;
@@ -43,7 +43,8 @@ impl<'a> Inference<'a> {
             && let [entry] = &entries[..]
             && self.is_only_entry_of_witness(expr, entry)
         {
-            return Type::object([Field::new(UNKNOWN_TEXT, entry.value.clone())]).marked(marks);
+            return Type::object([ObjectField::new(UNKNOWN_TEXT, entry.value.clone())])
+                .marked(marks);
         }
 
         let is_known = |entry: &LoopEntry| entry.filter.is_constant() && entry.key.is_constant();
@@ -114,7 +115,7 @@ impl<'a> Inference<'a> {
 
         let fields = groups.into_iter().map(|(name, mut group)| {
             let value = if expr.grouping { Type::tuple(group) } else { group.swap_remove(0) };
-            Field::new(name, value)
+            ObjectField::new(name, value)
         });
         Type::object(fields).marked(marks)
     }
@@ -128,11 +129,11 @@ fn collection_of_entries(expr: &ForExpr, entries: &[LoopEntry]) -> Type {
     }
 
     if expr.key_expr.is_none() {
-        return Type::collection(Collection::Sequence, element);
+        return Type::collection(CollectionKind::Sequence, element);
     }
     // `{ for x in xs : x.key => x... }` has a sequence for each key.
     if expr.grouping {
-        element = Type::collection(Collection::Sequence, element);
+        element = Type::collection(CollectionKind::Sequence, element);
     }
-    Type::collection(Collection::Mapping, element)
+    Type::collection(CollectionKind::Mapping, element)
 }

@@ -1,8 +1,8 @@
 //! Misspelled names of optional attributes. HCL drops an attribute that the type does not declare, so
 //! `{ prot = 80 }` converts to `object({ port = optional(number) })` without an error.
 
-use super::convert::Key;
-use super::value::{Field, Shape, Type};
+use super::convert::PathKey;
+use super::value::{ObjectField, Type, TypeShape};
 use crate::suggest::similar_name;
 
 /// Number of misspellings in one value after which the search stops.
@@ -10,7 +10,7 @@ const MAX_MISSPELLINGS: usize = 20;
 
 /// Finds attributes that a conversion of `value` to `target` drops, and whose name is similar to the name of an
 /// optional attribute that is not set. Returns the path of each attribute, and the suggested name.
-pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key>, String)> {
+pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<PathKey>, String)> {
     let mut misspellings = Vec::new();
     if target.is_primitive() || target.is_unknown() {
         return misspellings;
@@ -19,12 +19,12 @@ pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key
     for (index, part) in value.parts().enumerate() {
         let name = value.fields().map(|fields| &fields[index].name);
         let key = || match name {
-            Some(name) => Key::Name(name.clone()),
-            None => Key::Index(index),
+            Some(name) => PathKey::Name(name.clone()),
+            None => PathKey::Index(index),
         };
         let declared_type = match target.shape() {
-            Shape::Collection(_, elements) => Some(&elements.of),
-            Shape::Tuple(item_types) => item_types.get(index),
+            TypeShape::Collection(_, elements) => Some(&elements.element_type),
+            TypeShape::Tuple(item_types) => item_types.get(index),
             _ => name.and_then(|name| target.field(name)),
         };
 
@@ -53,12 +53,13 @@ pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key
 }
 
 /// Returns the names of the optional `fields` that `value` does not have.
-fn unset_optional_names<'f>(value: &Type, fields: &'f [Field]) -> Vec<&'f str> {
-    let is_unset = |field: &&Field| field.default.is_some() && value.field(&field.name).is_none();
+fn unset_optional_names<'f>(value: &Type, fields: &'f [ObjectField]) -> Vec<&'f str> {
+    let is_unset =
+        |field: &&ObjectField| field.default.is_some() && value.field(&field.name).is_none();
     fields.iter().filter(is_unset).map(|field| &*field.name).collect()
 }
 
 /// Checks whether `name` is already suggested for an attribute of the object itself, and not of a nested object.
-fn is_suggested(name: &str, misspellings: &[(Vec<Key>, String)]) -> bool {
+fn is_suggested(name: &str, misspellings: &[(Vec<PathKey>, String)]) -> bool {
     misspellings.iter().any(|(path, suggestion)| path.len() == 1 && suggestion == name)
 }

@@ -4,7 +4,7 @@
 //! type, or parts of the value itself. An unknown type is accepted everywhere, and an expression
 //! with a mistake is unknown, so that the mistake is reported once.
 //!
-//! This module knows no language. Names, functions and files come from a [`Scope`]. "The tool" is
+//! This module knows no language. Names, functions and files come from a [`InferenceScope`]. "The tool" is
 //! the program that evaluates the configuration, such as Terraform.
 
 mod alternatives;
@@ -40,25 +40,26 @@ mod value;
 
 pub(crate) use assertion::is_assertion;
 pub(crate) use budget::StepBudget;
-pub(crate) use causes::{Answering, Cause, Causes};
-pub(crate) use constraint::{Constructor, declared_type};
-pub(crate) use convert::{Key, Mismatch, convert, is_known_to_fit};
+pub(crate) use causes::{AnswerSettings, CauseTable, UnknownCause};
+pub(crate) use constraint::{TypeConstructor, declared_type};
+pub(crate) use convert::{PathKey, TypeMismatch, convert, is_known_to_fit};
 pub(crate) use functions::{
-    Functions, Network, Property, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans,
-    check_template_file, decode_yaml, encode_json,
+    FunctionProperty, FunctionSignature, FunctionTable, IpNetwork, STANDARD_FUNCTIONS,
+    STANDARD_TABLE, TemplateSpans, check_template_file, decode_yaml, encode_json,
 };
 pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use partial::{UNKNOWN_GAP, is_gap, known_parts, may_equal};
-pub(crate) use passed::{Passed, passed_references};
+pub(crate) use passed::{PassedReference, passed_references};
 pub(crate) use scope::{
-    Access, Certainty, File, FileRequest, NoScope, Problem, Reference, Scope, Step,
+    Certainty, FileLookup, FileRequest, InferenceScope, NoScope, StepAccess, TraversalStep,
+    TypeProblem, ValueReference,
 };
 pub(crate) use source::{
-    Inferred, constant_bool, infer, infer_attribute, infer_constant, infer_tree, infer_value,
+    InferredValue, constant_bool, infer, infer_attribute, infer_constant, infer_tree, infer_value,
 };
 pub(crate) use table::TypeTable;
 pub(crate) use template_file::TemplateFile;
 pub(crate) use unify::common as common_type;
 pub(crate) use validation::ValidationScope;
-pub(crate) use value::{Collection, Field, Shape, Type};
+pub(crate) use value::{CollectionKind, ObjectField, Type, TypeShape};

@@ -4,12 +4,12 @@
 //! password = var.override != null ? var.override : try(var.db.password, "") # passes on both variables
 //! ```
 
-use super::functions::{Property, STANDARD_FUNCTIONS};
+use super::functions::{FunctionProperty, STANDARD_FUNCTIONS};
 use crate::syntax::parse::{step_name, unwrapped};
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal};
 
 /// The names in a reference. For `var.db.users[0].key`, its fields are `var`, `db`, `users` and `key`.
-pub(crate) struct Passed<'e> {
+pub(crate) struct PassedReference<'e> {
     pub(crate) root: &'e str,
     pub(crate) name: Option<&'e str>,
     pub(crate) attribute: Option<&'e str>,
@@ -25,12 +25,12 @@ const ALL_KEYS: KeyFilter<'static> = &|_| true;
 pub(crate) fn passed_references<'e>(
     expr: &'e Expression,
     is_wanted: KeyFilter<'_>,
-) -> Vec<Passed<'e>> {
+) -> Vec<PassedReference<'e>> {
     let passed_by = |part| passed_references(part, is_wanted);
 
     match unwrapped(expr) {
         Expression::Variable(root) => {
-            vec![Passed { root: root.as_str(), name: None, attribute: None, last: None }]
+            vec![PassedReference { root: root.as_str(), name: None, attribute: None, last: None }]
         }
         Expression::Traversal(traversal) => passed_by_traversal(traversal),
         Expression::Conditional(conditional) => [&conditional.true_expr, &conditional.false_expr]
@@ -53,7 +53,7 @@ pub(crate) fn passed_references<'e>(
     }
 }
 
-fn passed_by_traversal(traversal: &Traversal) -> Vec<Passed<'_>> {
+fn passed_by_traversal(traversal: &Traversal) -> Vec<PassedReference<'_>> {
     // `merge(var.a, var.b).password` passes on a part of whatever the call passes on.
     let Some(root) = unwrapped(&traversal.expr).as_variable() else {
         return passed_references(&traversal.expr, ALL_KEYS);
@@ -61,12 +61,12 @@ fn passed_by_traversal(traversal: &Traversal) -> Vec<Passed<'_>> {
 
     let name_at = |index: usize| step_name(traversal.operators.get(index)?);
     let last = traversal.operators.iter().rev().find_map(|step| step_name(step));
-    vec![Passed { root: root.as_str(), name: name_at(0), attribute: name_at(1), last }]
+    vec![PassedReference { root: root.as_str(), name: name_at(0), attribute: name_at(1), last }]
 }
 
 /// Returns the references that the body of a loop passes on. The collection takes the place of the loop variable,
 /// so `[for user in var.users : user.key]` passes on `var.users`.
-fn passed_by_loop<'e>(for_expr: &'e ForExpr, is_wanted: KeyFilter<'_>) -> Vec<Passed<'e>> {
+fn passed_by_loop<'e>(for_expr: &'e ForExpr, is_wanted: KeyFilter<'_>) -> Vec<PassedReference<'e>> {
     let variable = for_expr.intro.value_var.as_str();
     let mut references = passed_references(&for_expr.value_expr, is_wanted);
 
@@ -77,10 +77,10 @@ fn passed_by_loop<'e>(for_expr: &'e ForExpr, is_wanted: KeyFilter<'_>) -> Vec<Pa
     references
 }
 
-fn passed_by_call<'e>(call: &'e FuncCall, is_wanted: KeyFilter<'_>) -> Vec<Passed<'e>> {
+fn passed_by_call<'e>(call: &'e FuncCall, is_wanted: KeyFilter<'_>) -> Vec<PassedReference<'e>> {
     let Some(function) = STANDARD_FUNCTIONS.get(&call.name.name) else { return Vec::new() };
 
-    if function.is(Property::Passing) || function.is(Property::Collecting) {
+    if function.is(FunctionProperty::Passing) || function.is(FunctionProperty::Collecting) {
         return call
             .args
             .iter()
@@ -89,7 +89,7 @@ fn passed_by_call<'e>(call: &'e FuncCall, is_wanted: KeyFilter<'_>) -> Vec<Passe
     }
 
     // `lookup(map, key, default)` does not pass on its key.
-    if function.is(Property::Selecting) {
+    if function.is(FunctionProperty::Selecting) {
         let sources = [call.args.get(0), call.args.get(2)].into_iter().flatten();
         return sources.flat_map(|source| passed_references(source, ALL_KEYS)).collect();
     }

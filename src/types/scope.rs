@@ -1,9 +1,9 @@
-//! The interface between inference and a language: the [`Scope`] that resolves names, functions and
-//! files, and the [`Problem`]s that inference reports.
+//! The interface between inference and a language: the [`InferenceScope`] that resolves names, functions and
+//! files, and the [`TypeProblem`]s that inference reports.
 
-use super::Answering;
+use super::AnswerSettings;
 use super::StepBudget;
-use super::functions::Functions;
+use super::functions::FunctionTable;
 use super::marks::Marks;
 use super::template_file::TemplateFile;
 use super::value::Type;
@@ -19,13 +19,17 @@ use std::sync::Arc;
 ///
 /// Each call goes to [`Self::intercept_call`] first. Then a function that is not in the table goes to
 /// [`Self::check_unknown_call`], and any other to [`Self::evaluate_call`] before its built-in rule runs.
-pub(crate) trait Scope {
+pub(crate) trait InferenceScope {
     /// Returns the type of the symbol that a reference starts with, and the number of steps that belong to
     /// the name of that symbol: 1 for `var.zones[0]`.
     ///
     /// This is called for every reference, also in code that is never evaluated, and possibly more than once.
     /// The scope reports invalid names itself, and adds failures that `try` can catch to `problems`.
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize);
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> (Type, usize);
 
     /// Returns the budget that limits the work for all values of the unit together. Without a budget, each value is
     /// only limited on its own.
@@ -34,7 +38,7 @@ pub(crate) trait Scope {
     }
 
     /// Returns the functions, or `None` if calls are not checked.
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         None
     }
 
@@ -45,7 +49,7 @@ pub(crate) trait Scope {
         _call: &FuncCall,
         _name_span: Span,
         _arguments: &[(Type, Span)],
-        _problems: &mut Vec<Problem>,
+        _problems: &mut Vec<TypeProblem>,
     ) -> Option<Type> {
         None
     }
@@ -56,7 +60,7 @@ pub(crate) trait Scope {
         &mut self,
         _call: &FuncCall,
         _span: Span,
-        _problems: &mut Vec<Problem>,
+        _problems: &mut Vec<TypeProblem>,
     ) -> bool {
         false
     }
@@ -79,7 +83,7 @@ pub(crate) trait Scope {
     }
 
     /// Checks whether the value of a whole reference is certainly a string that is not empty.
-    fn is_never_empty(&self, _root: &str, _steps: &[Step<'_>]) -> bool {
+    fn is_never_empty(&self, _root: &str, _steps: &[TraversalStep<'_>]) -> bool {
         false
     }
 
@@ -93,8 +97,8 @@ pub(crate) trait Scope {
     fn record_omission(&mut self, _reason: UncheckedValues) {}
 
     /// Looks for the file that `path` [names](Type::as_path).
-    fn file(&mut self, _path: &Type, _request: FileRequest) -> File {
-        File::Unknown
+    fn file(&mut self, _path: &Type, _request: FileRequest) -> FileLookup {
+        FileLookup::Unknown
     }
 
     /// Checks whether values are inferred as in a plan, which has all inputs. Known values are
@@ -116,7 +120,7 @@ pub(crate) trait Scope {
     }
 
     /// Returns the settings for a user who asks for the value. Lints neither need causes, nor the content of all files.
-    fn answering(&self) -> Option<Answering> {
+    fn answering(&self) -> Option<AnswerSettings> {
         None
     }
 
@@ -128,8 +132,8 @@ pub(crate) trait Scope {
 /// Scope in which all names and functions are unknown.
 pub(crate) struct NoScope;
 
-impl Scope for NoScope {
-    fn resolve(&mut self, _: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for NoScope {
+    fn resolve(&mut self, _: &ValueReference<'_>, _: &mut Vec<TypeProblem>) -> (Type, usize) {
         (Type::UNKNOWN, 0)
     }
 }
@@ -145,8 +149,8 @@ pub(crate) enum FileRequest {
     Template,
 }
 
-/// Result of [`Scope::file`].
-pub(crate) enum File {
+/// Result of [`InferenceScope::file`].
+pub(crate) enum FileLookup {
     /// The file was not read, or cannot be located.
     Unknown,
     Missing,
@@ -156,25 +160,29 @@ pub(crate) enum File {
     Template(Arc<TemplateFile>, Marks),
 }
 
-impl File {
+impl FileLookup {
     /// Maximum size in bytes of a data file whose text is read.
     pub(crate) const MAX_TEXT_SIZE: usize = 2 << 20;
 }
 
 /// A reference such as `var.zones[0]`: a root name that no `for` defines, and the steps after it.
-pub(crate) struct Reference<'a> {
+pub(crate) struct ValueReference<'a> {
     pub(crate) root: &'a str,
     /// Span of the root.
     pub(crate) span: Span,
-    pub(crate) steps: &'a [Step<'a>],
+    pub(crate) steps: &'a [TraversalStep<'a>],
     /// Variables of the `for` expressions around it.
-    pub(crate) bound: &'a [(&'a str, Type)],
+    pub(crate) loop_variables: &'a [(&'a str, Type)],
 }
 
-impl<'a> Reference<'a> {
+impl<'a> ValueReference<'a> {
     /// Returns the name in a step, if the step is an attribute.
     pub(crate) fn name(&self, step: usize) -> Option<&'a str> {
-        if let Access::Attribute(name) = self.steps.get(step)?.access { Some(name) } else { None }
+        if let StepAccess::Attribute(name) = self.steps.get(step)?.access {
+            Some(name)
+        } else {
+            None
+        }
     }
 
     /// Returns the span of the root and at most `steps` steps.
@@ -185,15 +193,15 @@ impl<'a> Reference<'a> {
 
 /// Step of a traversal.
 #[derive(Clone, Copy)]
-pub(crate) struct Step<'a> {
-    pub(crate) access: Access<'a>,
+pub(crate) struct TraversalStep<'a> {
+    pub(crate) access: StepAccess<'a>,
     /// Span of the step. For an attribute, it does not include the dot.
     pub(crate) span: Span,
 }
 
-/// Kind of a [`Step`].
+/// Kind of a [`TraversalStep`].
 #[derive(Clone, Copy)]
-pub(crate) enum Access<'a> {
+pub(crate) enum StepAccess<'a> {
     /// `.name`
     Attribute(&'a str),
     /// `[key]`
@@ -231,14 +239,14 @@ impl Certainty {
 
 /// Mistake in an expression.
 #[derive(Clone, Debug)]
-pub(crate) struct Problem {
+pub(crate) struct TypeProblem {
     pub(crate) diagnostic: FullDiagnostic,
     pub(crate) certainty: Certainty,
     /// Whether it is reported even where failures are intended, as an unknown function is in `try`.
     pub(crate) is_reported_in_try: bool,
 }
 
-impl Problem {
+impl TypeProblem {
     /// Returns the failure of an evaluation, which `try` catches.
     #[cold]
     pub(crate) fn failure(certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) -> Self {

@@ -5,7 +5,7 @@
 
 use super::constant::compare;
 use super::convert::convert;
-use super::value::{Collection, Shape, Type};
+use super::value::{CollectionKind, Type, TypeShape};
 use crate::sort;
 
 /// Maximum number of digits of a number whose text for the hash is its usual decimal form.
@@ -42,20 +42,22 @@ fn write_for_hash(value: &Type, text: &mut String) -> Result<(), UnknownSpelling
     }
 
     match value.shape() {
-        Shape::Bool(Some(value)) => {
+        TypeShape::Bool(Some(value)) => {
             text.push(if *value { 'T' } else { 'F' });
             Ok(())
         }
-        Shape::Number(_) => write_number(value, text),
-        Shape::String(_) => write_quoted(value.as_str().ok_or(UnknownSpelling)?, text),
-        Shape::Tuple(_) | Shape::Object(_) => write_parts(value, ['<', '>'], text),
-        Shape::Collection(Collection::List | Collection::Set, _) => {
+        TypeShape::Number(_) => write_number(value, text),
+        TypeShape::String(_) => write_quoted(value.as_str().ok_or(UnknownSpelling)?, text),
+        TypeShape::Tuple(_) | TypeShape::Object(_) => write_parts(value, ['<', '>'], text),
+        TypeShape::Collection(CollectionKind::List | CollectionKind::Set, _) => {
             write_parts(value, ['[', ']'], text)
         }
-        Shape::Collection(Collection::Map, _) => write_parts(value, ['{', '}'], text),
-        Shape::Unknown
-        | Shape::Bool(None)
-        | Shape::Collection(Collection::Sequence | Collection::Mapping, _) => Err(UnknownSpelling),
+        TypeShape::Collection(CollectionKind::Map, _) => write_parts(value, ['{', '}'], text),
+        TypeShape::Unknown
+        | TypeShape::Bool(None)
+        | TypeShape::Collection(CollectionKind::Sequence | CollectionKind::Mapping, _) => {
+            Err(UnknownSpelling)
+        }
     }
 }
 
@@ -67,7 +69,7 @@ fn write_parts(
 ) -> Result<(), UnknownSpelling> {
     text.push(open);
     for (index, part) in value.parts().enumerate() {
-        if value.kind() == Some(Collection::Map)
+        if value.kind() == Some(CollectionKind::Map)
             && let Some(fields) = value.fields()
         {
             write_quoted(&fields[index].name, text)?;

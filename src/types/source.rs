@@ -4,7 +4,7 @@ use super::causes::TraceStart;
 use super::convert::convert;
 use super::infer::{Inference, SpanMapper, ValueCost};
 use super::json::infer_json;
-use super::scope::{Access, NoScope, Problem, Scope, Step};
+use super::scope::{InferenceScope, NoScope, StepAccess, TraversalStep, TypeProblem};
 use super::value::Type;
 use crate::eval::Number;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
@@ -14,30 +14,33 @@ use hcl_edit::expr::Expression;
 use smallvec::SmallVec;
 
 /// Type of an expression, and the mistakes in it.
-pub(crate) struct Inferred {
-    pub(crate) of: Type,
-    pub(crate) problems: Vec<Problem>,
+pub(crate) struct InferredValue {
+    pub(crate) value: Type,
+    pub(crate) problems: Vec<TypeProblem>,
 }
 
-impl From<Type> for Inferred {
+impl From<Type> for InferredValue {
     fn from(value: Type) -> Self {
-        Self { of: value, problems: Vec::new() }
+        Self { value, problems: Vec::new() }
     }
 }
 
 /// Infers the type of the value of an attribute. Returns `None` if the parser rejects it.
-pub(crate) fn infer_attribute(scope: &mut dyn Scope, attribute: Node<'_>) -> Option<Inferred> {
+pub(crate) fn infer_attribute(
+    scope: &mut dyn InferenceScope,
+    attribute: Node<'_>,
+) -> Option<InferredValue> {
     infer_value(scope, attribute.document().text(), attribute.value()?, || attribute.tree())
 }
 
 /// Infers the type of a value in the file `text`. `tree` parses the value, and is only called if the value is
 /// more than a literal or a name with attributes.
 pub(crate) fn infer_value<'t>(
-    scope: &mut dyn Scope,
+    scope: &mut dyn InferenceScope,
     text: &str,
     value: ValueRef<'_>,
     tree: impl FnOnce() -> Option<ValueTree<'t>>,
-) -> Option<Inferred> {
+) -> Option<InferredValue> {
     match value {
         ValueRef::Json(value) => Some(infer_json(Some(scope), text, value)),
         ValueRef::Native(tokens) => {
@@ -51,7 +54,7 @@ pub(crate) fn infer_value<'t>(
 
 /// Infers the type of an attribute that cannot refer to any names. In JSON, its strings are not
 /// templates.
-pub(crate) fn infer_constant(attribute: Node<'_>) -> Inferred {
+pub(crate) fn infer_constant(attribute: Node<'_>) -> InferredValue {
     match attribute.value() {
         Some(ValueRef::Json(value)) => infer_json(None, attribute.document().text(), value),
         _ => infer_attribute(&mut NoScope, attribute).unwrap_or_else(|| Type::UNKNOWN.into()),
@@ -60,30 +63,34 @@ pub(crate) fn infer_constant(attribute: Node<'_>) -> Inferred {
 
 /// Returns the value of an attribute that is a constant `bool`, in any spelling: `true`, `("true")`, `!false`.
 pub(crate) fn constant_bool(attribute: Node<'_>) -> Option<bool> {
-    convert(&infer_constant(attribute).of, &Type::BOOL).ok()?.as_bool()
+    convert(&infer_constant(attribute).value, &Type::BOOL).ok()?.as_bool()
 }
 
 /// Infers the type of a parsed value.
-pub(crate) fn infer_tree(scope: &mut dyn Scope, tree: &ValueTree<'_>) -> Inferred {
-    infer(scope, tree.expression(), tree.source(), &|span| tree.place(span))
+pub(crate) fn infer_tree(scope: &mut dyn InferenceScope, tree: &ValueTree<'_>) -> InferredValue {
+    infer(scope, tree.expression(), tree.source(), &|span| tree.span_in_file(span))
 }
 
 /// Infers the type of `expr`, which was parsed from `text`. `span_in_file` converts a span in `text` to
 /// a span in the file.
 pub(crate) fn infer(
-    scope: &mut dyn Scope,
+    scope: &mut dyn InferenceScope,
     expr: &Expression,
     text: &str,
     span_in_file: SpanMapper<'_>,
-) -> Inferred {
+) -> InferredValue {
     let mut inference = Inference::new(scope, text, span_in_file);
     let value = inference.infer_expression(expr);
-    Inferred { of: value, problems: inference.problems }
+    InferredValue { value, problems: inference.problems }
 }
 
 /// Infers the type of a value in the file `text` if it is a literal or a name with attributes.
 /// Most values are, and building a tree for them takes much longer.
-fn infer_tokens(scope: &mut dyn Scope, text: &str, tokens: &[Token]) -> Option<Inferred> {
+fn infer_tokens(
+    scope: &mut dyn InferenceScope,
+    text: &str,
+    tokens: &[Token],
+) -> Option<InferredValue> {
     use TokenKind::{CloseBrace, CloseBracket, Dot, Identifier, OpenBrace, OpenBracket};
 
     let tokens = trimmed(tokens);
@@ -110,13 +117,22 @@ fn infer_tokens(scope: &mut dyn Scope, text: &str, tokens: &[Token]) -> Option<I
 }
 
 /// Infers a reference such as `var.name`. `rest` has a dot and an identifier for each step.
-fn infer_dotted_name(scope: &mut dyn Scope, text: &str, root: &Token, rest: &[Token]) -> Inferred {
-    let step = |name: &Token| Step { access: Access::Attribute(name.text(text)), span: name.span };
-    let steps: SmallVec<[Step<'_>; 4]> = rest.iter().skip(1).step_by(2).map(step).collect();
+fn infer_dotted_name(
+    scope: &mut dyn InferenceScope,
+    text: &str,
+    root: &Token,
+    rest: &[Token],
+) -> InferredValue {
+    let step = |name: &Token| TraversalStep {
+        access: StepAccess::Attribute(name.text(text)),
+        span: name.span,
+    };
+    let steps: SmallVec<[TraversalStep<'_>; 4]> =
+        rest.iter().skip(1).step_by(2).map(step).collect();
 
     let mut inference = Inference::new(scope, text, &|span| span);
     let value = inference.infer_reference(root.text(text), root.span, &steps);
     let value = inference.charge(inference.drop_outdated_marks(value), ValueCost::Shared);
     let value = inference.trace(value, TraceStart::default(), None);
-    Inferred { of: value, problems: inference.problems }
+    InferredValue { value, problems: inference.problems }
 }

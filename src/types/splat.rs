@@ -2,19 +2,21 @@
 
 use super::infer::Inference;
 use super::marks::Marks;
-use super::scope::{Access, Step};
+use super::scope::{StepAccess, TraversalStep};
 use super::traversal::StepChain;
-use super::value::{Collection, Type};
+use super::value::{CollectionKind, Type};
 use crate::span::Span;
 
 /// Returns how many of the `next` steps a splat applies to each element: all for `[*]`, and only
 /// attributes and legacy indexes for `.*`.
-pub(super) fn steps_inside_splat(splat: Access<'_>, next: &[Step<'_>]) -> usize {
-    if matches!(splat, Access::Splat) {
+pub(super) fn steps_inside_splat(splat: StepAccess<'_>, next: &[TraversalStep<'_>]) -> usize {
+    if matches!(splat, StepAccess::Splat) {
         return next.len();
     }
     next.iter()
-        .take_while(|step| matches!(step.access, Access::Attribute(_) | Access::LegacyIndex(_)))
+        .take_while(|step| {
+            matches!(step.access, StepAccess::Attribute(_) | StepAccess::LegacyIndex(_))
+        })
         .count()
 }
 
@@ -63,8 +65,8 @@ impl<'a> Inference<'a> {
         }
 
         match value.kind() {
-            Some(Collection::List | Collection::Set) => {
-                Type::filled(Collection::List, parts[0].erased(), Type::tuple(parts))
+            Some(CollectionKind::List | CollectionKind::Set) => {
+                Type::filled(CollectionKind::List, parts[0].erased(), Type::tuple(parts))
             }
             _ if value.is_present() => Type::tuple(parts),
             _ => Type::tuple(parts).erased(),
@@ -94,12 +96,14 @@ impl<'a> Inference<'a> {
 
         // If the value is known, it is empty or `null`, since `splat_known_items` handles all others.
         match value.kind() {
-            Some(Collection::List | Collection::Set) if value.is_present() => {
-                Type::filled(Collection::List, part, Type::tuple([]))
+            Some(CollectionKind::List | CollectionKind::Set) if value.is_present() => {
+                Type::filled(CollectionKind::List, part, Type::tuple([]))
             }
-            Some(Collection::List | Collection::Set) => Type::collection(Collection::List, part),
+            Some(CollectionKind::List | CollectionKind::Set) => {
+                Type::collection(CollectionKind::List, part)
+            }
             _ if value.is_constant() => Type::tuple([]),
-            _ => Type::collection(Collection::Sequence, part),
+            _ => Type::collection(CollectionKind::Sequence, part),
         }
     }
 }

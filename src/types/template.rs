@@ -11,7 +11,7 @@ use super::operators::derived;
 use super::partial::Concatenation;
 use super::scope::Certainty;
 use super::value::Type;
-use crate::syntax::template_parts::{Part, heredoc_parts, quoted_parts};
+use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use hcl_edit::expr::Expression;
 use hcl_edit::template::{Element, ForDirective, HeredocTemplate, IfDirective, Strip, Template};
 
@@ -60,17 +60,17 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers the text of a template from its literals, interpolations and directives.
-    pub(super) fn render(&mut self, parts: &[Part<'a>]) -> Type {
+    pub(super) fn render(&mut self, parts: &[TemplatePart<'a>]) -> Type {
         let mut rendered = RenderedText::default();
         for part in parts {
             match part {
-                Part::Literal(literal) => rendered.text.push_str(literal),
-                Part::Interpolation(expr) => rendered.push(&self.infer_interpolation(expr)),
-                Part::If { directive, yes, no } => {
+                TemplatePart::Literal(literal) => rendered.text.push_str(literal),
+                TemplatePart::Interpolation(expr) => rendered.push(&self.infer_interpolation(expr)),
+                TemplatePart::If { directive, yes, no } => {
                     let no = no.as_deref().unwrap_or_default();
                     rendered.push(&self.infer_if_directive(directive, yes, no));
                 }
-                Part::For { directive, body } => {
+                TemplatePart::For { directive, body } => {
                     rendered.push(&self.infer_for_directive(directive, body));
                 }
             }
@@ -94,8 +94,8 @@ impl<'a> Inference<'a> {
     fn infer_if_directive(
         &mut self,
         directive: &'a IfDirective,
-        true_parts: &[Part<'a>],
-        false_parts: &[Part<'a>],
+        true_parts: &[TemplatePart<'a>],
+        false_parts: &[TemplatePart<'a>],
     ) -> Type {
         let condition = self.infer_or_choose_condition(&directive.if_expr.cond_expr);
         let if_true =
@@ -116,7 +116,11 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers `%{ for x in xs }…%{ endfor }`.
-    fn infer_for_directive(&mut self, directive: &'a ForDirective, body: &[Part<'a>]) -> Type {
+    fn infer_for_directive(
+        &mut self,
+        directive: &'a ForDirective,
+        body: &[TemplatePart<'a>],
+    ) -> Type {
         let intro = &directive.for_expr;
         let variables = IterationVariables::new(intro.key_var.as_ref(), &intro.value_var);
         let iterations = self.iterate(variables, &intro.collection_expr, |this| this.render(body));

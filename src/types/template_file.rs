@@ -5,8 +5,8 @@
 //! excerpt of that heredoc without the literal text. Only the excerpt gets a tree.
 
 use super::infer::Inference;
-use super::scope::Scope;
-use super::source::Inferred;
+use super::scope::InferenceScope;
+use super::source::InferredValue;
 use crate::span::Span;
 use crate::syntax::duplicates::ObjectKeys;
 use crate::syntax::literal::span_of;
@@ -70,14 +70,18 @@ impl TemplateFile {
     }
 
     /// Infers its expressions, for a scope that observes them.
-    pub(crate) fn visit(&self, scope: &mut dyn Scope) {
+    pub(crate) fn visit(&self, scope: &mut dyn InferenceScope) {
         if let Ok(Some(tree)) = &self.tree {
             super::infer(scope, tree, self.source(), &|span| span);
         }
     }
 
     /// Infers the result of the template from its `tree`. The spans of the problems are in the heredoc.
-    pub(super) fn render(&self, tree: &Expression, scope: &mut dyn Scope) -> Inferred {
+    pub(super) fn render(
+        &self,
+        tree: &Expression,
+        scope: &mut dyn InferenceScope,
+    ) -> InferredValue {
         let span_in_heredoc = |span| self.span_in_heredoc(span);
         let mut inference = Inference::new(scope, self.source(), &span_in_heredoc);
 
@@ -87,7 +91,7 @@ impl TemplateFile {
             }
             _ => inference.infer_expression(tree),
         };
-        Inferred { of: value, problems: inference.problems }
+        InferredValue { value, problems: inference.problems }
     }
 
     /// Returns the text in the file that a literal in the excerpt stands for.
@@ -206,7 +210,7 @@ mod tests {
         ] {
             let template = TemplateFile::new(Some(text.into()));
             let tree = template.tree.clone().unwrap().unwrap();
-            assert_eq!(template.render(&tree, &mut NoScope).of.text(), Some(expected), "{text}");
+            assert_eq!(template.render(&tree, &mut NoScope).value.text(), Some(expected), "{text}");
         }
     }
 

@@ -3,9 +3,9 @@
 use super::infer::{Inference, Reachability};
 use super::marks::Marks;
 use super::partial::may_equal;
-use super::scope::{Access, Certainty, Reference, Step};
+use super::scope::{Certainty, StepAccess, TraversalStep, ValueReference};
 use super::splat::steps_inside_splat;
-use super::value::{Collection, Field, Type};
+use super::value::{CollectionKind, ObjectField, Type};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::span::Span;
@@ -20,7 +20,7 @@ const MAX_SPLAT_DEPTH: u8 = 8;
 /// Steps that are applied to a value one after the other, such as `.zones[0]`.
 #[derive(Clone, Copy)]
 pub(super) struct StepChain<'s, 'a> {
-    pub(super) steps: &'s [Step<'a>],
+    pub(super) steps: &'s [TraversalStep<'a>],
     /// Number of splats around the steps.
     splat_depth: u8,
     /// Whether the scope knows that the last step results in a string that is not empty.
@@ -28,14 +28,14 @@ pub(super) struct StepChain<'s, 'a> {
 }
 
 impl<'s, 'a> StepChain<'s, 'a> {
-    const fn new(steps: &'s [Step<'a>]) -> Self {
+    const fn new(steps: &'s [TraversalStep<'a>]) -> Self {
         Self { steps, splat_depth: 0, is_never_empty: false }
     }
 }
 
 impl<'a> Inference<'a> {
     pub(super) fn infer_traversal(&mut self, traversal: &'a Traversal) -> Type {
-        let steps: SmallVec<[Step<'a>; 4]> =
+        let steps: SmallVec<[TraversalStep<'a>; 4]> =
             traversal.operators.iter().map(|operator| self.read_step(operator)).collect();
         let span = self.span(&traversal.expr);
         if let Expression::Variable(root) = &traversal.expr {
@@ -47,22 +47,30 @@ impl<'a> Inference<'a> {
     }
 
     /// Converts an operator of the tree to a step with a span in the file.
-    fn read_step(&self, operator: &'a Decorated<TraversalOperator>) -> Step<'a> {
+    fn read_step(&self, operator: &'a Decorated<TraversalOperator>) -> TraversalStep<'a> {
         let access = match operator.value() {
             TraversalOperator::GetAttr(name) => {
-                return Step { access: Access::Attribute(name.as_str()), span: self.span(name) };
+                return TraversalStep {
+                    access: StepAccess::Attribute(name.as_str()),
+                    span: self.span(name),
+                };
             }
-            TraversalOperator::Index(key) => Access::Index(unwrapped(key)),
-            TraversalOperator::LegacyIndex(index) => Access::LegacyIndex(*index.value()),
-            TraversalOperator::FullSplat(_) => Access::Splat,
-            TraversalOperator::AttrSplat(_) => Access::LegacySplat,
+            TraversalOperator::Index(key) => StepAccess::Index(unwrapped(key)),
+            TraversalOperator::LegacyIndex(index) => StepAccess::LegacyIndex(*index.value()),
+            TraversalOperator::FullSplat(_) => StepAccess::Splat,
+            TraversalOperator::AttrSplat(_) => StepAccess::LegacySplat,
         };
-        Step { access, span: self.span(operator) }
+        TraversalStep { access, span: self.span(operator) }
     }
 
     /// Infers a name with the steps after it. The variables of loops shadow the names of the scope.
-    pub(super) fn infer_reference(&mut self, root: &str, span: Span, steps: &[Step<'a>]) -> Type {
-        let reference = Reference { root, span, steps, bound: &self.loop_variables };
+    pub(super) fn infer_reference(
+        &mut self,
+        root: &str,
+        span: Span,
+        steps: &[TraversalStep<'a>],
+    ) -> Type {
+        let reference = ValueReference { root, span, steps, loop_variables: &self.loop_variables };
         let (value, name_steps) = match self.loop_variables.iter().rfind(|(name, _)| *name == root)
         {
             Some((_, value)) => (value.clone(), 0),
@@ -100,19 +108,19 @@ impl<'a> Inference<'a> {
             let value_span = if splat_depth == 0 { Some(span) } else { None };
 
             let part = match step.access {
-                Access::Attribute(name) => self.infer_attribute(&value, name, step.span),
-                Access::Index(key) => {
+                StepAccess::Attribute(name) => self.infer_attribute(&value, name, step.span),
+                StepAccess::Index(key) => {
                     let key = self.infer_expression(key);
                     value = keep_selected_attribute(value, &key, rest);
                     self.infer_index(&value, value_span, &key, step.span)
                 }
-                Access::LegacyIndex(index) => {
+                StepAccess::LegacyIndex(index) => {
                     self.infer_index(&value, value_span, &Type::number(index.into()), step.span)
                 }
-                Access::Splat | Access::LegacySplat if splat_depth >= MAX_SPLAT_DEPTH => {
+                StepAccess::Splat | StepAccess::LegacySplat if splat_depth >= MAX_SPLAT_DEPTH => {
                     Type::UNKNOWN
                 }
-                Access::Splat | Access::LegacySplat => {
+                StepAccess::Splat | StepAccess::LegacySplat => {
                     let (inside, outside) = rest.split_at(steps_inside_splat(step.access, rest));
                     rest = outside;
                     let inside =
@@ -176,7 +184,7 @@ impl<'a> Inference<'a> {
             let noun = if value.is_null() { "`null`" } else { value.noun() };
             return self.fail(certainty, invalid_index::not_indexable(span, noun));
         }
-        if value.kind() == Some(Collection::Set) {
+        if value.kind() == Some(CollectionKind::Set) {
             return self.fail(certainty, invalid_index::of_set(span, value_span));
         }
         if value.is_unknown() && !key.is_null() {
@@ -250,8 +258,10 @@ impl<'a> Inference<'a> {
 
 /// Reduces the elements of a data file to the attribute that the `next` steps select, if `key` is
 /// unknown. For `local.data[var.key].port`, only the ports then have to be combined.
-fn keep_selected_attribute(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
-    let Some(Access::Attribute(name)) = next.first().map(|step| step.access) else { return value };
+fn keep_selected_attribute(value: Type, key: &Type, next: &[TraversalStep<'_>]) -> Type {
+    let Some(StepAccess::Attribute(name)) = next.first().map(|step| step.access) else {
+        return value;
+    };
     if key.is_present() || !value.marks().has(Marks::FROM_FILE) {
         return value;
     }
@@ -260,9 +270,10 @@ fn keep_selected_attribute(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
         return value;
     }
 
-    let keep_attribute = |field: &Field| {
-        let attribute = field.of.field(name).map(|selected| Field::new(name, selected.clone()));
-        field.with(Type::object(attribute))
+    let keep_attribute = |field: &ObjectField| {
+        let attribute =
+            field.value.field(name).map(|selected| ObjectField::new(name, selected.clone()));
+        field.with_value(Type::object(attribute))
     };
     Type::object(fields.iter().map(keep_attribute)).marked(value.marks())
 }

@@ -3,7 +3,7 @@
 
 use super::convert::convert;
 use super::marks::Marks;
-use super::value::{Collection, Field, Shape, Type};
+use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::sort;
 use std::mem::discriminant;
 use std::sync::Arc;
@@ -14,11 +14,11 @@ const MAX_CANDIDATES: usize = 8;
 /// Checks whether two types have the same outermost level: kind, length and attribute names.
 pub(super) fn is_alike(a: &Type, b: &Type) -> bool {
     match (a.shape(), b.shape()) {
-        (Shape::Tuple(a), Shape::Tuple(b)) => a.len() == b.len(),
-        (Shape::Object(a), Shape::Object(b)) => {
+        (TypeShape::Tuple(a), TypeShape::Tuple(b)) => a.len() == b.len(),
+        (TypeShape::Object(a), TypeShape::Object(b)) => {
             a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| a.name == b.name)
         }
-        (Shape::Collection(a, _), Shape::Collection(b, _)) => a == b,
+        (TypeShape::Collection(a, _), TypeShape::Collection(b, _)) => a == b,
         (a, b) => discriminant(a) == discriminant(b),
     }
 }
@@ -26,9 +26,9 @@ pub(super) fn is_alike(a: &Type, b: &Type) -> bool {
 /// Checks whether two types are the same, whatever their values are.
 pub(super) fn is_same(a: &Type, b: &Type) -> bool {
     match (a.shape(), b.shape()) {
-        (Shape::Object(a), Shape::Object(b)) if Arc::ptr_eq(a, b) => true,
-        (Shape::Collection(a_kind, a), Shape::Collection(b_kind, b)) => {
-            a_kind == b_kind && is_same(&a.of, &b.of)
+        (TypeShape::Object(a), TypeShape::Object(b)) if Arc::ptr_eq(a, b) => true,
+        (TypeShape::Collection(a_kind, a), TypeShape::Collection(b_kind, b)) => {
+            a_kind == b_kind && is_same(&a.element_type, &b.element_type)
         }
         _ if a.is_primitive() => is_alike(a, b),
         _ => is_alike(a, b) && a.parts().zip(b.parts()).all(|(a, b)| is_same(a, b)),
@@ -49,17 +49,17 @@ fn either(a: &Type, b: &Type) -> Type {
     if is_same(a, b) {
         return a.erased();
     }
-    if let Shape::Object(fields) = a.shape()
+    if let TypeShape::Object(fields) = a.shape()
         && is_alike(a, b)
     {
         let pairs = fields.iter().zip(b.parts());
-        return Type::object(pairs.map(|(a, b)| a.with(either(&a.of, b)))).or_null();
+        return Type::object(pairs.map(|(a, b)| a.with_value(either(&a.value, b)))).or_null();
     }
 
     let kind = if a.is_list_or_tuple() && b.is_list_or_tuple() {
-        Collection::Sequence
+        CollectionKind::Sequence
     } else if a.is_keyed() && b.is_keyed() {
-        Collection::Mapping
+        CollectionKind::Mapping
     } else {
         return Type::UNKNOWN;
     };
@@ -129,8 +129,8 @@ fn unify_parts(first: &Type, types: &[&Type]) -> Option<Type> {
     };
 
     let whole = if let Some(fields) = first.fields() {
-        let fields: Option<Vec<Field>> =
-            fields.iter().map(|field| Some(field.with(unify_next()?))).collect();
+        let fields: Option<Vec<ObjectField>> =
+            fields.iter().map(|field| Some(field.with_value(unify_next()?))).collect();
         Type::object(fields?)
     } else {
         let items: Option<Vec<Type>> = first.parts().map(|_| unify_next()).collect();
@@ -142,24 +142,25 @@ fn unify_parts(first: &Type, types: &[&Type]) -> Option<Type> {
 /// Unifies types that are all sequences or all keyed, like `first`, by the types of their elements.
 fn unify_collections(first: &Type, types: &[&Type]) -> Option<Type> {
     let has_kind = |kind| types.iter().any(|value| value.kind() == Some(kind));
-    let has_set = has_kind(Collection::Set);
+    let has_set = has_kind(CollectionKind::Set);
 
     let elements = element_types(types);
     let are_elements_same = elements.windows(2).all(|pair| is_same(pair[0], pair[1]));
 
     // A sequence or a mapping can be a tuple or an object, so a mismatch is never certain.
-    if has_kind(Collection::Sequence) || has_kind(Collection::Mapping) {
+    if has_kind(CollectionKind::Sequence) || has_kind(CollectionKind::Mapping) {
         if has_set {
             return Some(Type::UNKNOWN);
         }
-        let kind = if first.is_keyed() { Collection::Mapping } else { Collection::Sequence };
+        let kind =
+            if first.is_keyed() { CollectionKind::Mapping } else { CollectionKind::Sequence };
         let element = if are_elements_same { elements[0].erased() } else { Type::UNKNOWN };
         return Some(Type::collection(kind, element));
     }
 
     // If sets are mixed with other sequences, the result depends on which conversions succeed. That cannot
     // be decided while parts of the types are unknown.
-    let are_all_sets = types.iter().all(|value| value.kind() == Some(Collection::Set));
+    let are_all_sets = types.iter().all(|value| value.kind() == Some(CollectionKind::Set));
     if has_set && !are_all_sets {
         if !are_elements_same && types.iter().any(|value| value.is_open()) {
             return Some(Type::UNKNOWN);
@@ -169,14 +170,14 @@ fn unify_collections(first: &Type, types: &[&Type]) -> Option<Type> {
 
     let Some(element) = unify(&elements) else { return unify_by_conversion(types) };
     let kind = if are_all_sets {
-        Collection::Set
+        CollectionKind::Set
     } else if !first.is_keyed() {
-        Collection::List
-    } else if element.is_open() && !are_elements_same && has_kind(Collection::Map) {
+        CollectionKind::List
+    } else if element.is_open() && !are_elements_same && has_kind(CollectionKind::Map) {
         // Depending on the unknown types, the result can also be an object, so its kind stays open.
-        Collection::Mapping
+        CollectionKind::Mapping
     } else {
-        Collection::Map
+        CollectionKind::Map
     };
     Some(Type::collection(kind, element))
 }
@@ -186,7 +187,7 @@ fn element_types<'t>(types: &[&'t Type]) -> Vec<&'t Type> {
     let mut element_types = Vec::new();
     for value in types {
         match value.shape() {
-            Shape::Collection(_, elements) => element_types.push(&elements.of),
+            TypeShape::Collection(_, elements) => element_types.push(&elements.element_type),
             _ => element_types.extend(value.parts()),
         }
     }
@@ -205,7 +206,7 @@ fn unify_by_conversion(types: &[&Type]) -> Option<Type> {
     // Lists and maps are tried first.
     let mut candidates: Vec<Type> = types.iter().map(|value| value.erased()).collect();
     sort::by_key(&mut candidates, |value| {
-        !matches!(value.kind(), Some(Collection::List | Collection::Map))
+        !matches!(value.kind(), Some(CollectionKind::List | CollectionKind::Map))
     });
 
     let accepts_all =

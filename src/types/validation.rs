@@ -1,6 +1,6 @@
 //! The scope for evaluating the `validation` of a variable with a given value.
 
-use super::{Functions, Problem, Reference, Scope, StepBudget, Type};
+use super::{FunctionTable, InferenceScope, StepBudget, Type, TypeProblem, ValueReference};
 use std::rc::Rc;
 
 /// A scope in which only one variable is known.
@@ -9,12 +9,16 @@ pub(crate) struct ValidationScope<'a> {
     pub(crate) root: Option<&'a str>,
     pub(crate) name: &'a str,
     pub(crate) value: &'a Type,
-    pub(crate) functions: &'static Functions,
+    pub(crate) functions: &'static FunctionTable,
     pub(crate) budget: &'a Rc<StepBudget>,
 }
 
-impl Scope for ValidationScope<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for ValidationScope<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         match self.root {
             Some(root) if reference.root == root && reference.name(0) == Some(self.name) => {
                 (self.value.clone(), 1)
@@ -28,7 +32,7 @@ impl Scope for ValidationScope<'_> {
         Some(Rc::clone(self.budget))
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(self.functions)
     }
 }

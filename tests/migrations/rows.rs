@@ -6,11 +6,14 @@
 use super::{Overrides, Project};
 use crate::db::ParsedFile;
 use crate::languages::FileType;
-use crate::lint_files::custom::Header;
-use crate::lint_files::migrations::{Change, FILES, Migration, of_member};
-use crate::providers::{Catalog, Kind, Leaf, Member, Options, Provider, Upgrade, flag};
+use crate::lint_files::custom::BlockHeader;
+use crate::lint_files::migrations::{FILES, ItemChange, Migration, member_migrations};
+use crate::providers::{
+    CatalogOptions, DefinitionKind, MemberLeaf, ProviderCatalog, ProviderSchema, ProviderUpgrade,
+    SchemaMember, flag,
+};
 use crate::syntax::document::Node;
-use crate::types::{Collection, Type, infer_constant};
+use crate::types::{CollectionKind, Type, infer_constant};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -46,11 +49,11 @@ struct Row {
 /// A body in the schema of one release that a migration is for.
 #[derive(Clone)]
 struct Place {
-    release: Upgrade,
-    schema: Arc<Provider>,
+    release: ProviderUpgrade,
+    schema: Arc<ProviderSchema>,
     block_type: &'static str,
     /// The definition, followed by the nested blocks.
-    members: Vec<Arc<Member>>,
+    members: Vec<Arc<SchemaMember>>,
 }
 
 fn rows() -> Vec<Row> {
@@ -102,8 +105,8 @@ fn places(migration: &Migration, provider: &str, major: u64) -> Vec<Place> {
 
     let mut found = Vec::new();
     for block_type in ["resource", "data", "provider"] {
-        let kind = Kind::of_block(block_type).unwrap();
-        if !leads_through(migration, &[Header::new(block_type, &[])]) {
+        let kind = DefinitionKind::of_block(block_type).unwrap();
+        if !leads_through(migration, &[BlockHeader::new(block_type, &[])]) {
             continue;
         }
         for name in schema.names(kind) {
@@ -122,7 +125,7 @@ fn places(migration: &Migration, provider: &str, major: u64) -> Vec<Place> {
     found
 }
 
-fn newest_release(provider: &str, major: u64) -> Option<(Upgrade, Arc<Provider>)> {
+fn newest_release(provider: &str, major: u64) -> Option<(ProviderUpgrade, Arc<ProviderSchema>)> {
     let path = std::path::absolute("/memory/main.tf").unwrap();
     let mut project = Project::in_memory(
         [(path.clone(), String::new())],
@@ -140,23 +143,24 @@ fn newest_release(provider: &str, major: u64) -> Option<(Upgrade, Arc<Provider>)
             all.split(' ').rfind(|version| version.starts_with(&format!("{major}.")))
         })
         .map_or_else(|| major.to_string(), str::to_owned);
-    let upgrades = vec![Upgrade::parse(&format!("{provider}={version}")).unwrap()];
-    project.load_providers(Options { upgrades, ..Options::default() }).ok()?;
+    let upgrades = vec![ProviderUpgrade::parse(&format!("{provider}={version}")).unwrap()];
+    project.load_providers(CatalogOptions { upgrades, ..CatalogOptions::default() }).ok()?;
 
     let files = project.workspace().files();
-    let schema =
-        Catalog::of(&path, files).choose(provider, path.parent()?, files, Vec::new).ok()?;
+    let schema = ProviderCatalog::for_file(&path, files)
+        .choose(provider, path.parent()?, files, Vec::new)
+        .ok()?;
     Some((project.upgrades()[0].clone(), schema))
 }
 
-fn leads_through(migration: &Migration, headers: &[Header<'_>]) -> bool {
+fn leads_through(migration: &Migration, headers: &[BlockHeader<'_>]) -> bool {
     migration.blocks.iter().any(|pattern| pattern.leads_through(headers))
 }
 
-fn header<'a>(block_type: &'a str, name: &'a str, provider: &'a str) -> Header<'a> {
+fn header<'a>(block_type: &'a str, name: &'a str, provider: &'a str) -> BlockHeader<'a> {
     match block_type {
-        "provider" => Header::new(block_type, &[short_name(provider)]),
-        _ => Header::new(block_type, &[name, "a"]),
+        "provider" => BlockHeader::new(block_type, &[short_name(provider)]),
+        _ => BlockHeader::new(block_type, &[name, "a"]),
     }
 }
 
@@ -164,7 +168,7 @@ impl Place {
     fn search(self, migration: &Migration, found: &mut Vec<Self>) {
         let mut headers =
             vec![header(self.block_type, &self.members[0].name, &self.release.address)];
-        headers.extend(self.members[1..].iter().map(|member| Header::new(&member.name, &[])));
+        headers.extend(self.members[1..].iter().map(|member| BlockHeader::new(&member.name, &[])));
 
         if migration.is_for(&headers) {
             found.push(self.clone());
@@ -178,7 +182,7 @@ impl Place {
         }
     }
 
-    fn body(&self) -> &Member {
+    fn body(&self) -> &SchemaMember {
         self.members.last().unwrap()
     }
 
@@ -216,7 +220,7 @@ impl Place {
 }
 
 /// Returns the source of an old item that a change covers.
-fn old_item(member: &Member, change: &Change) -> String {
+fn old_item(member: &SchemaMember, change: &ItemChange) -> String {
     if !member.is(flag::BLOCK) {
         return format!("{} = {}", member.name, old_value(member, change, None));
     }
@@ -242,16 +246,16 @@ fn old_item(member: &Member, change: &Change) -> String {
             {
                 lines.push(old_item(part, &item.change));
             }
-            None if is_required => lines.push(old_item(part, &Change::default())),
+            None if is_required => lines.push(old_item(part, &ItemChange::default())),
             _ => {}
         }
     }
     format!("{} {{\n{}\n}}", member.name, lines.join("\n"))
 }
 
-fn old_value(member: &Member, change: &Change, rejected: Option<&String>) -> String {
+fn old_value(member: &SchemaMember, change: &ItemChange, rejected: Option<&String>) -> String {
     let rules = member.rules();
-    let is_string = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
+    let is_string = matches!(&member.leaf, MemberLeaf::Value(of) if *of == Type::STRING);
     let leaf = match (
         change.only.first().or(rejected),
         &change.reference,
@@ -269,13 +273,18 @@ fn old_value(member: &Member, change: &Change, rejected: Option<&String>) -> Str
     };
 
     member.layers.iter().rfold(leaf, |inner, layer| match layer {
-        Collection::Map => format!("{{ key = {inner} }}"),
+        CollectionKind::Map => format!("{{ key = {inner} }}"),
         _ => format!("[{inner}]"),
     })
 }
 
 /// Returns the text after an upgrade from the release `old`, if that changes it.
-fn upgraded(code: &str, old: &Upgrade, new: &Upgrade, migration: &Migration) -> Option<String> {
+fn upgraded(
+    code: &str,
+    old: &ProviderUpgrade,
+    new: &ProviderUpgrade,
+    migration: &Migration,
+) -> Option<String> {
     let (name, source, version) = (short_name(&old.address), &old.address, &old.version);
     let requirement = format!("{name} = {{ source = {source:?}, version = \"{version}\" }}");
     let other = migration
@@ -292,9 +301,11 @@ fn upgraded(code: &str, old: &Upgrade, new: &Upgrade, migration: &Migration) -> 
     let texts = [(directory.join("main.tf"), code.to_owned()), (directory.join("rest.tf"), rest)];
     let mut project =
         Project::in_memory(texts, Overrides { threads: 1, ..Overrides::default() }).unwrap();
-    project.load_providers(Options { upgrades: vec![new.clone()], ..Options::default() }).unwrap();
     project
-        .upgrade(crate::project::upgrade::Constraints::Keep)
+        .load_providers(CatalogOptions { upgrades: vec![new.clone()], ..CatalogOptions::default() })
+        .unwrap();
+    project
+        .upgrade(crate::project::upgrade::ConstraintPolicy::Keep)
         .fixes
         .changes
         .pop()
@@ -315,7 +326,7 @@ fn body_as_json(block: Node<'_>) -> Value {
         body[&*item.name()] = match known {
             _ if item.is_block() => json!([body_as_json(item)]),
             Some((_, value)) => json!(value),
-            None => value_as_json(&infer_constant(item).of),
+            None => value_as_json(&infer_constant(item).value),
         };
     }
     body
@@ -325,7 +336,7 @@ fn value_as_json(value: &Type) -> Value {
     match (value.items(), value.fields()) {
         (Some(items), _) => items.iter().map(value_as_json).collect(),
         (_, Some(fields)) => {
-            fields.iter().map(|field| (&*field.name, value_as_json(&field.of))).collect()
+            fields.iter().map(|field| (&*field.name, value_as_json(&field.value))).collect()
         }
         _ if value.is_constant() => serde_json::from_str(&value.written()).unwrap(),
         _ => json!("example"),
@@ -376,7 +387,9 @@ impl Row {
         places.iter().any(|place| {
             let Some(new) = self.migration.replacement(&place.members[0].name) else { return true };
             let schema = &place.schema;
-            [Kind::Resource, Kind::Data].iter().any(|kind| schema.get(*kind, &new).is_some())
+            [DefinitionKind::Resource, DefinitionKind::Data]
+                .iter()
+                .any(|kind| schema.get(*kind, &new).is_some())
                 || new
                     .split('.')
                     .try_fold(place.body(), |member, name| member.get(name).map(Arc::as_ref))
@@ -496,22 +509,22 @@ impl Row {
     }
 }
 
-fn has_other_form(old: &Member, new: &Member) -> bool {
+fn has_other_form(old: &SchemaMember, new: &SchemaMember) -> bool {
     let flags = [flag::ATTRIBUTE, flag::BLOCK, flag::READ_ONLY];
     old.layers != new.layers || flags.iter().any(|flag| old.is(*flag) != new.is(*flag))
 }
 
 /// Adds the paths of the members of `old` that `new` lacks, and that no migration has advice for.
 fn add_without_row(
-    provider: &Provider,
-    kind: Kind,
+    provider: &ProviderSchema,
+    kind: DefinitionKind,
     path: &[&str],
-    (old, new): (&Member, Option<&Member>),
+    (old, new): (&SchemaMember, Option<&SchemaMember>),
     found: &mut Vec<String>,
 ) {
     let Some(new) = new else {
         return found.extend(
-            of_member(provider.address(), kind, path)
+            member_migrations(provider.address(), kind, path)
                 .is_empty()
                 .then(|| format!("{kind:?} {}", path.join("."))),
         );
@@ -526,7 +539,7 @@ fn add_without_row(
 fn all_names_that_azurerm_5_removes_have_rows() {
     let [old, new] = [4, 5].map(|major| newest_release("hashicorp/azurerm", major).unwrap().1);
     let mut found = Vec::new();
-    for kind in [Kind::Configuration, Kind::Resource, Kind::Data] {
+    for kind in [DefinitionKind::Configuration, DefinitionKind::Resource, DefinitionKind::Data] {
         for name in old.names(kind) {
             add_without_row(
                 &new,

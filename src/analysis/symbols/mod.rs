@@ -5,7 +5,7 @@
 
 mod rename;
 
-pub(crate) use rename::Rename;
+pub(crate) use rename::SymbolRename;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::sort;
@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The symbols of a language.
-pub(crate) trait Symbols {
+pub(crate) trait SymbolResolver {
     /// Returns all names that define or refer to a symbol in `file`, which is at `path`.
     fn occurrences(&self, path: &Path, file: &Arc<ParsedFile>, files: Files<'_>)
     -> Vec<Occurrence>;
@@ -43,7 +43,11 @@ pub(crate) trait Symbols {
 
     /// Adds the edits that a rename needs besides the new name at each occurrence. Returns an error
     /// to refuse the rename.
-    fn complete_rename(&self, _rename: &mut Rename<'_>, _files: Files<'_>) -> Result<(), String> {
+    fn complete_rename(
+        &self,
+        _rename: &mut SymbolRename<'_>,
+        _files: Files<'_>,
+    ) -> Result<(), String> {
         Ok(())
     }
 }
@@ -59,11 +63,11 @@ pub(crate) fn check_identifier(name: &str) -> Result<(), String> {
 }
 
 /// All occurrences of a symbol.
-pub(crate) struct Uses {
+pub(crate) struct SymbolUses {
     /// The units that define it. There are several if they share a file in which it occurs.
     pub(crate) homes: BTreeSet<PathBuf>,
     /// The occurrences by file. A file with symlinks is listed once for each of its paths.
-    pub(crate) found: BTreeMap<PathBuf, Vec<Occurrence>>,
+    pub(crate) occurrences_by_path: BTreeMap<PathBuf, Vec<Occurrence>>,
 }
 
 /// Returns all names that define or refer to a symbol in the file at `path`.
@@ -143,7 +147,7 @@ fn occurrences_by_place<'p>(
     places.into_values().collect()
 }
 
-impl Uses {
+impl SymbolUses {
     /// Finds a `symbol` of the file at `path`. Returns `None` if its unit is not known.
     pub(crate) fn find(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Self> {
         let home = home(path, symbol, files)?;
@@ -179,7 +183,7 @@ impl Uses {
             let reached: Vec<_> =
                 places.extract_if(.., |place| place.iter().any(is_in_home)).collect();
             if reached.is_empty() {
-                return Self { homes, found: by_path };
+                return Self { homes, occurrences_by_path: by_path };
             }
 
             for ResolvedOccurrence { path, occurrence, home } in reached.into_iter().flatten() {
@@ -191,7 +195,7 @@ impl Uses {
 
     /// Returns each occurrence with the path of its file.
     pub(crate) fn all(&self) -> impl Iterator<Item = (&Path, &Occurrence)> {
-        self.found.iter().flat_map(|(path, occurrences)| {
+        self.occurrences_by_path.iter().flat_map(|(path, occurrences)| {
             occurrences.iter().map(move |occurrence| (path.as_path(), occurrence))
         })
     }
@@ -204,9 +208,9 @@ impl Uses {
     }
 
     /// Returns the occurrences by the paths without symlinks, in the order of the text.
-    pub(crate) fn by_file(self, files: Files<'_>) -> BTreeMap<PathBuf, Vec<Occurrence>> {
+    pub(crate) fn into_real_files(self, files: Files<'_>) -> BTreeMap<PathBuf, Vec<Occurrence>> {
         let mut by_file: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
-        for (path, occurrences) in self.found {
+        for (path, occurrences) in self.occurrences_by_path {
             let in_file = by_file.entry(files.real_path(&path)).or_default();
             in_file.extend(occurrences);
             sort::by_key(in_file, |occurrence| occurrence.name);

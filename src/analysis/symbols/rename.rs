@@ -1,6 +1,6 @@
 //! Renaming a symbol at all of its occurrences, or refusing to if that would not be safe.
 
-use super::{Uses, files_to_search, home, unit_members};
+use super::{SymbolUses, files_to_search, home, unit_members};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::edit::Edit;
 use crate::sort;
@@ -11,20 +11,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 /// A rename that is being prepared.
-pub(crate) struct Rename<'a> {
+pub(crate) struct SymbolRename<'a> {
     /// The symbol with its old name.
     pub(crate) symbol: &'a Symbol,
     /// The new name.
     pub(crate) name: &'a str,
     /// The occurrences that are replaced.
-    pub(crate) uses: Uses,
+    pub(crate) uses: SymbolUses,
     /// The files that were searched.
     pub(crate) searched: Vec<PathBuf>,
     /// The edits that are needed in addition to replacing the occurrences.
     pub(crate) edits: Vec<(PathBuf, Edit)>,
 }
 
-impl<'a> Rename<'a> {
+impl<'a> SymbolRename<'a> {
     /// Prepares to rename a `symbol` of the file at `path`. Returns an error if the name is invalid
     /// or taken.
     pub(crate) fn new(
@@ -38,7 +38,7 @@ impl<'a> Rename<'a> {
             Some(home) => files_to_search(path, home, files),
             None => Vec::new(),
         };
-        let uses = Uses::search(symbol, &searched, homes, files);
+        let uses = SymbolUses::search(symbol, &searched, homes, files);
 
         // The language of the definition decides which names are valid.
         let defining_file = uses.defining_file().unwrap_or(path);
@@ -55,9 +55,9 @@ impl<'a> Rename<'a> {
     }
 
     /// Returns the occurrences that the new name has before the rename.
-    pub(crate) fn uses_of_new_name(&self, files: Files<'_>) -> Uses {
+    pub(crate) fn uses_of_new_name(&self, files: Files<'_>) -> SymbolUses {
         let new = Symbol { name: self.name.to_owned(), ..self.symbol.clone() };
-        Uses::search(&new, &self.searched, self.uses.homes.clone(), files)
+        SymbolUses::search(&new, &self.searched, self.uses.homes.clone(), files)
     }
 
     /// Returns the message that refuses the rename because of a place in a file.
@@ -109,7 +109,7 @@ impl<'a> Rename<'a> {
     /// further occurrences.
     fn check_syntax_of_units(&self, files: Files<'_>) -> Result<(), String> {
         let mut members = BTreeSet::new();
-        for path in self.uses.found.keys() {
+        for path in self.uses.occurrences_by_path.keys() {
             if !members.contains(path) {
                 members.extend(unit_members(path, files));
             }
@@ -121,7 +121,7 @@ impl<'a> Rename<'a> {
     /// Returns the sorted edits of each file that changes, by its path without symlinks.
     fn into_edits(self, files: Files<'_>) -> BTreeMap<PathBuf, Vec<Edit>> {
         let mut by_file: BTreeMap<PathBuf, Vec<Edit>> = BTreeMap::new();
-        for (path, occurrences) in self.uses.by_file(files) {
+        for (path, occurrences) in self.uses.into_real_files(files) {
             let edits =
                 occurrences.iter().map(|occurrence| Edit::replace(occurrence.name, self.name));
             by_file.insert(path, edits.collect());

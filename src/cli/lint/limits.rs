@@ -4,8 +4,8 @@ use super::causes::FailureCauses;
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
 use crate::lint::Level;
-use crate::report::omissions::{Notice, description};
-use crate::report::{Counts, NotChecked};
+use crate::report::omissions::{OmissionNotice, describe_omission};
+use crate::report::{Counts, UncheckedParts};
 use crate::text::{counted, grouped};
 
 /// Maximum number of results in a SARIF report that GitHub keeps. It drops the others.
@@ -39,13 +39,13 @@ pub(super) fn check_max_warnings(
 
 /// Reports each omission that `--deny-unchecked` applies to.
 pub(super) fn report_denied_omissions(
-    not_checked: NotChecked<'_>,
+    not_checked: UncheckedParts<'_>,
     output: &mut CommandOutput,
 ) -> Status {
     let mut status = Status::Success;
-    for Notice { path, omission, level } in not_checked.notices() {
+    for OmissionNotice { path, omission, level } in not_checked.notices() {
         if level == Level::Deny {
-            output.error(&format!("not checked in `{path}`: {}", description(omission)));
+            output.error(&format!("not checked in `{path}`: {}", describe_omission(omission)));
             status = Status::Diagnostics;
         }
     }

@@ -12,8 +12,8 @@ use crate::cli::summary::{RunSummary, SummaryStyle};
 use crate::project::{FullDiagnostics, Project, SkippedFile};
 use crate::report::abridge::abridge;
 use crate::report::order::by_importance;
-use crate::report::unchecked::Unchecked;
-use crate::report::{Counts, FileReport, NotChecked, OutputFormat, Reporter, unformatted};
+use crate::report::unchecked::UncheckedFile;
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, unformatted};
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::path::PathBuf;
@@ -62,7 +62,7 @@ impl<'args> LintReport<'args> {
         let report = Self {
             args,
             mode,
-            reporter: Reporter::of(args.format, style).rooted(root),
+            reporter: Reporter::with_output_format(args.format, style).rooted(root),
             statistics: args.statistics.then(Statistics::default),
             report_files,
             counts_in_report_files: Counts::default(),
@@ -79,7 +79,7 @@ impl<'args> LintReport<'args> {
     }
 
     /// Adds a file that was not checked to all reports.
-    pub(super) fn add_unchecked(&mut self, file: &Unchecked, output: &mut CommandOutput) {
+    pub(super) fn add_unchecked(&mut self, file: &UncheckedFile, output: &mut CommandOutput) {
         let report = file.report();
         self.summary.unchecked += report.counts();
         self.report_files.write(slice::from_ref(&report), output);
@@ -97,7 +97,7 @@ impl<'args> LintReport<'args> {
     /// Adds a file that is not HCL 2 to all reports.
     pub(super) fn add_skipped(&mut self, file: &SkippedFile, output: &mut CommandOutput) {
         self.skipped_files.push(file.path.clone());
-        let entry = Unchecked::skipped(&file.path, file.skip.level, &file.skip.cause);
+        let entry = UncheckedFile::skipped(&file.path, file.skip.level, &file.skip.cause);
         self.add_unchecked(&entry, output);
     }
 
@@ -210,8 +210,8 @@ impl<'args> LintReport<'args> {
         total_in_report_files += self.summary.unchecked;
 
         self.skipped_files.sort();
-        let not_checked = NotChecked {
-            all: &self.summary.omissions,
+        let not_checked = UncheckedParts {
+            omissions: &self.summary.omissions,
             denied: self.args.denied_omissions(),
             reported_files: &self.skipped_files,
         };
@@ -275,7 +275,8 @@ fn file_reports<'a>(
         .into_iter()
         .zip(paths)
         .map(|(file, path)| {
-            FileReport::of(path, file.text, file.diagnostics).hiding(file.sensitive)
+            FileReport::from_full_diagnostics(path, file.text, file.diagnostics)
+                .hiding(file.sensitive)
         })
         .collect()
 }

@@ -9,8 +9,8 @@ use super::problems::{report_leftovers, report_problems};
 use super::progress::with_progress;
 use super::status::Status;
 use crate::config::Globs;
-use crate::project::providers::{ProviderOptions, Upgrade};
-use crate::project::upgrade::{Constraints, LINTS};
+use crate::project::providers::{ProviderOptions, ProviderUpgrade};
+use crate::project::upgrade::{ConstraintPolicy, UPGRADE_LINTS};
 use crate::project::{LintOverrides, Project};
 use clap::Args;
 use report::UpgradeReport;
@@ -100,9 +100,9 @@ pub(super) fn run(args: &UpgradeArgs) -> Status {
 
 /// An upgrade as `rf upgrade` or `rf migrate --provider-version` asks for it.
 pub(super) struct UpgradeRequest<'a> {
-    pub(super) upgrades: Vec<Upgrade>,
+    pub(super) upgrades: Vec<ProviderUpgrade>,
     pub(super) paths: Vec<PathBuf>,
-    pub(super) constraints: Constraints,
+    pub(super) constraints: ConstraintPolicy,
     pub(super) format: TextOrJson,
     pub(super) flags: &'a MigrationFlags,
 }
@@ -118,7 +118,7 @@ impl<'a> UpgradeRequest<'a> {
                 continue;
             };
             for text in list.split(',') {
-                let upgrade = Upgrade::parse(text)
+                let upgrade = ProviderUpgrade::parse(text)
                     .map_err(|reason| format!("invalid argument `{text}`: {reason}"))?;
                 upgrades.push(upgrade);
             }
@@ -128,7 +128,7 @@ impl<'a> UpgradeRequest<'a> {
         }
 
         let constraints =
-            if args.keep_constraints { Constraints::Keep } else { Constraints::Raise };
+            if args.keep_constraints { ConstraintPolicy::Keep } else { ConstraintPolicy::Raise };
         Ok(Self { upgrades, paths, constraints, format: args.format, flags: &args.flags })
     }
 
@@ -142,7 +142,7 @@ impl<'a> UpgradeRequest<'a> {
     /// Opens the paths, with the lints of an upgrade and the schemas of the new versions.
     fn open(&self, output: &mut CommandOutput) -> Result<Box<Project>, Status> {
         let file_args = self.flags.to_file_args(&self.paths);
-        let selected_lints = LINTS.map(str::to_owned).into();
+        let selected_lints = UPGRADE_LINTS.map(str::to_owned).into();
         let mut options = files::options(&file_args);
         options.overrides.lints =
             LintOverrides::with_custom(Vec::new(), selected_lints, Vec::new())
@@ -158,7 +158,7 @@ impl<'a> UpgradeRequest<'a> {
             .load_providers(ProviderOptions { upgrades, ..ProviderOptions::default() })
             .map_err(|error| output.usage_error(&error))?;
 
-        if self.constraints == Constraints::Raise
+        if self.constraints == ConstraintPolicy::Raise
             && let Some(upgrade) = project.repeated_upgrade()
         {
             return Err(output.usage_error(&format!("`{}` is named twice", upgrade.address)));

@@ -7,7 +7,7 @@ use crate::cli::output::CommandOutput;
 use crate::cli::problems::report_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::project::Project;
-use crate::project::upgrade::{Constraints, Upgraded};
+use crate::project::upgrade::{ConstraintPolicy, UpgradeOutcome};
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, omissions};
 use crate::sort;
 use crate::text::{counted, quoted};
@@ -20,7 +20,7 @@ const MAX_NAMED: usize = 10;
 /// A finished upgrade, whose project has been checked again.
 pub(super) struct UpgradeReport<'a> {
     pub(super) request: &'a UpgradeRequest<'a>,
-    pub(super) upgraded: &'a Upgraded,
+    pub(super) upgraded: &'a UpgradeOutcome,
     pub(super) project: &'a Project,
 }
 
@@ -28,15 +28,18 @@ impl UpgradeReport<'_> {
     /// Prints the changes and the remaining diagnostics. Returns the numbers of the diagnostics.
     pub(super) fn print_changes_and_diagnostics(&self, output: &mut CommandOutput) -> Counts {
         let mut reporter = match self.request.format {
-            TextOrJson::Text => Reporter::of(OutputFormat::Text, output.error_style()),
-            TextOrJson::Json => Reporter::of(OutputFormat::Json, output.style),
+            TextOrJson::Text => {
+                Reporter::with_output_format(OutputFormat::Text, output.error_style())
+            }
+            TextOrJson::Json => Reporter::with_output_format(OutputFormat::Json, output.style),
         };
 
         let mut diagnostics = reporter.begin().into_owned();
         let mut counts = Counts::default();
         for file in self.upgraded.remaining(self.project) {
             let path = file.path.display().to_string();
-            let report = FileReport::of(&path, file.text, file.diagnostics).hiding(file.sensitive);
+            let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
+                .hiding(file.sensitive);
             counts += report.counts();
             diagnostics += &reporter.file(&report);
         }
@@ -131,8 +134,8 @@ impl UpgradeReport<'_> {
         }
 
         match self.request.constraints {
-            Constraints::Keep => self.advise_to_raise_constraints(output),
-            Constraints::Raise => self.advise_to_initialize(remaining, output),
+            ConstraintPolicy::Keep => self.advise_to_raise_constraints(output),
+            ConstraintPolicy::Raise => self.advise_to_initialize(remaining, output),
         }
     }
 

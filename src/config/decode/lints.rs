@@ -3,7 +3,7 @@
 use super::values::{entries_in_order, located};
 use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlValue};
 use crate::config::lints::{LintOption, LintSetting, LintTable, OptionValue};
-use crate::config::{Located, MoreSettings};
+use crate::config::{InternalSettings, Located};
 use crate::diagnostic::Level;
 use toml::de::{DeTable, DeValue};
 
@@ -17,7 +17,7 @@ impl ConfigDecoder<'_> {
     pub(super) fn lints(
         &mut self,
         value: &TomlValue<'_>,
-        more: &mut MoreSettings,
+        more: &mut InternalSettings,
     ) -> Vec<LintSetting> {
         let mut lints = Vec::new();
         for (key, value) in self.table("lints", value) {

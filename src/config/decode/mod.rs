@@ -13,7 +13,7 @@ pub(crate) use secrets::variable_values;
 use super::required_version;
 use super::style::FmtOverride;
 use super::{
-    Config, ConfigError, Globs, Located, MoreSettings, Override, SchemaMapping, SchemaRule,
+    Config, ConfigError, Globs, InternalSettings, Located, Override, SchemaMapping, SchemaRule,
     Settings,
 };
 use crate::languages;
@@ -56,7 +56,7 @@ type TomlValue<'t> = Spanned<DeValue<'t>>;
 #[derive(Default)]
 pub(super) struct DecodedConfig {
     pub(super) settings: Settings,
-    pub(super) more: MoreSettings,
+    pub(super) more: InternalSettings,
     /// The absolute path of the configuration that it extends.
     pub(super) extend: Option<Located<PathBuf>>,
     /// The absolute paths of its own files with custom lints.
@@ -274,7 +274,7 @@ impl ConfigDecoder<'_> {
         &mut self,
         table: &TomlValue<'_>,
         settings: &mut Settings,
-        more: &mut MoreSettings,
+        more: &mut InternalSettings,
     ) {
         let mut files = None;
         let mut lints = None;

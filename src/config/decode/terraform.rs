@@ -4,9 +4,9 @@ use super::secrets::environment_variable_values;
 use super::{ConfigDecoder, TomlValue};
 use crate::config::globs::DirectoryGlobs;
 use crate::config::terraform::{
-    EnvironmentTable, GeneratedFile, InlineVariable, PLACEHOLDERS, Pin, Tool,
+    EnvironmentTable, GeneratedFileGlob, InlineVariable, PLACEHOLDERS, TerraformTool, ToolPin,
 };
-use crate::config::{Globs, Located, MoreSettings};
+use crate::config::{Globs, InternalSettings, Located};
 use crate::diagnostic::{Location, RelatedFile};
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;
@@ -21,7 +21,7 @@ const ENVIRONMENT_KEYS: [&str; 5] = ["modules", "names", "var-files", "workspace
 
 impl ConfigDecoder<'_> {
     /// Decodes `[terraform]`.
-    pub(super) fn terraform(&mut self, table: &TomlValue<'_>, more: &mut MoreSettings) {
+    pub(super) fn terraform(&mut self, table: &TomlValue<'_>, more: &mut InternalSettings) {
         let source = Arc::new(RelatedFile::new(self.path, &**self.text));
         source.hide(environment_variable_values(table));
 
@@ -59,9 +59,9 @@ impl ConfigDecoder<'_> {
     fn tool_pin(
         &mut self,
         table: &TomlValue<'_>,
-        inherited: Option<Pin>,
+        inherited: Option<ToolPin>,
         source: &Arc<RelatedFile>,
-    ) -> Option<Pin> {
+    ) -> Option<ToolPin> {
         let location = |span| Location { file: Some(Arc::clone(source)), span };
 
         let mut pin = inherited;
@@ -70,7 +70,8 @@ impl ConfigDecoder<'_> {
 
             // An inherited version does not apply to the other tool.
             if pin.as_ref().is_none_or(|inherited| inherited.tool != tool) {
-                pin = Some(Pin { tool, version: None, location: location(value.span().into()) });
+                pin =
+                    Some(ToolPin { tool, version: None, location: location(value.span().into()) });
             }
         }
 
@@ -78,7 +79,7 @@ impl ConfigDecoder<'_> {
         let text = self.string("version", value)?;
         let version = self.tool_version(&text);
 
-        let Some(Pin { tool, .. }) = pin else {
+        let Some(ToolPin { tool, .. }) = pin else {
             // The extended configuration may still set `tool`.
             if version.is_some() && !self.awaits_extended {
                 let help = r#"add `tool = "terraform"` or `tool = "opentofu"`"#;
@@ -86,14 +87,14 @@ impl ConfigDecoder<'_> {
             }
             return None;
         };
-        Some(Pin { tool, version, location: location(text.span) })
+        Some(ToolPin { tool, version, location: location(text.span) })
     }
 
-    fn tool(&mut self, value: &TomlValue<'_>) -> Option<Tool> {
+    fn tool(&mut self, value: &TomlValue<'_>) -> Option<TerraformTool> {
         let name = self.string("tool", value)?;
         match name.value.as_str() {
-            "terraform" => Some(Tool::Terraform),
-            "opentofu" => Some(Tool::OpenTofu),
+            "terraform" => Some(TerraformTool::Terraform),
+            "opentofu" => Some(TerraformTool::OpenTofu),
             unknown => {
                 self.report_unknown_word("tool", unknown, name.span, &["terraform", "opentofu"]);
                 None
@@ -114,13 +115,13 @@ impl ConfigDecoder<'_> {
         None
     }
 
-    fn generated_files(&mut self, value: &TomlValue<'_>) -> Vec<GeneratedFile> {
+    fn generated_files(&mut self, value: &TomlValue<'_>) -> Vec<GeneratedFileGlob> {
         let globs = self.globs("generated-files", value, Globs::new);
         globs.patterns().map(|pattern| self.generated_file(&pattern.value, pattern.span)).collect()
     }
 
     /// Splits a valid glob such as `stacks/*/shared.tf` into its directories and its file name.
-    fn generated_file(&mut self, pattern: &str, span: Span) -> GeneratedFile {
+    fn generated_file(&mut self, pattern: &str, span: Span) -> GeneratedFileGlob {
         let (directories, name) = pattern.rsplit_once('/').unwrap_or((".", pattern));
 
         // With `{a,b}.tf`, one file would hide that the other is missing.
@@ -131,7 +132,7 @@ impl ConfigDecoder<'_> {
         }
 
         let as_patterns = |part: &str| vec![Located { value: part.to_owned(), span }];
-        GeneratedFile {
+        GeneratedFileGlob {
             directories: DirectoryGlobs::new(self.directory, as_patterns(directories)),
             name: name.to_owned(),
             name_glob: Globs::new(as_patterns(name)).unwrap_or_default(),

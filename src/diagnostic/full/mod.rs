@@ -3,8 +3,8 @@
 mod precedence;
 mod remedy;
 
-pub(crate) use precedence::Precedence;
-pub(crate) use remedy::{FileEdits, FormatPreview, ProviderRelease};
+pub(crate) use precedence::DiagnosticPrecedence;
+pub(crate) use remedy::{FormatPreview, OtherFileEdits, ProviderRelease};
 
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
@@ -24,7 +24,7 @@ use std::sync::Arc;
 pub(crate) struct FullDiagnostic {
     /// What users see. Its `fix` only has the edits in the file of the diagnostic.
     text: Diagnostic,
-    subject: Option<Arc<Subject>>,
+    subject: Option<Arc<DiagnosticSubject>>,
     /// The environments whose inputs cause it, such as `prod` or `env/prod.tfvars`.
     environments: Vec<String>,
     /// The files with the inputs of the scenarios in which it shows.
@@ -33,7 +33,7 @@ pub(crate) struct FullDiagnostic {
     failing_runs: Vec<RunNames>,
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
-    precedence: Precedence,
+    precedence: DiagnosticPrecedence,
     remedy: Remedy,
     /// The first release of a provider that accepts the result of its fix.
     fix_needs: Option<Arc<ProviderRelease>>,
@@ -43,7 +43,7 @@ pub(crate) struct FullDiagnostic {
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
 /// `aws_s3_bucket.logs.acl` have the `acl` of that bucket as their subject.
 #[derive(PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Subject {
+pub(crate) struct DiagnosticSubject {
     pub(crate) file: FileId,
     /// The span of the type and the labels of the block.
     pub(crate) header: Span,
@@ -145,16 +145,16 @@ impl FullDiagnostic {
         self.map(|text| text.at_most(severity))
     }
 
-    pub(crate) const fn subject(&self) -> Option<&Arc<Subject>> {
+    pub(crate) const fn subject(&self) -> Option<&Arc<DiagnosticSubject>> {
         self.subject.as_ref()
     }
 
-    /// Removes the [`Subject`], so that no migration applies.
+    /// Removes the [`DiagnosticSubject`], so that no migration applies.
     pub(crate) fn remove_subject(&mut self) {
         self.subject = None;
     }
 
-    /// Sets the [`Subject`], for the block with a `header` in a file.
+    /// Sets the [`DiagnosticSubject`], for the block with a `header` in a file.
     #[must_use]
     pub(crate) fn with_subject(
         self,
@@ -162,7 +162,7 @@ impl FullDiagnostic {
         path: &[impl AsRef<str>],
     ) -> Self {
         let path = path.iter().map(|name| name.as_ref().to_owned()).collect();
-        Self { subject: Some(Arc::new(Subject { file, header, path })), ..self }
+        Self { subject: Some(Arc::new(DiagnosticSubject { file, header, path })), ..self }
     }
 }
 
@@ -181,7 +181,7 @@ impl From<Diagnostic> for FullDiagnostic {
             input_files: BTreeSet::new(),
             failing_runs: Vec::new(),
             provider: None,
-            precedence: Precedence::Only,
+            precedence: DiagnosticPrecedence::Only,
             remedy: Remedy::InText,
             fix_needs: None,
             format_preview: None,

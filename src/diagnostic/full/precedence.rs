@@ -15,7 +15,7 @@ use std::path::PathBuf;
 
 /// The role of a diagnostic if its mistake has several places, such as a wrong value and its variable.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) enum Precedence {
+pub(crate) enum DiagnosticPrecedence {
     /// There is no other diagnostic about the mistake.
     #[default]
     Only,
@@ -31,35 +31,35 @@ pub(crate) enum Precedence {
 }
 
 impl FullDiagnostic {
-    pub(crate) const fn precedence(&self) -> &Precedence {
+    pub(crate) const fn precedence(&self) -> &DiagnosticPrecedence {
         &self.precedence
     }
 
-    pub(crate) fn set_precedence(&mut self, precedence: Precedence) {
+    pub(crate) fn set_precedence(&mut self, precedence: DiagnosticPrecedence) {
         self.precedence = precedence;
     }
 
     pub(crate) const fn is_superseded(&self) -> bool {
-        matches!(self.precedence, Precedence::Superseded { .. })
+        matches!(self.precedence, DiagnosticPrecedence::Superseded { .. })
     }
 
-    /// Marks it as [superseded](Precedence::Superseded).
+    /// Marks it as [superseded](DiagnosticPrecedence::Superseded).
     #[must_use]
     pub(crate) fn superseded(self) -> Self {
-        Self { precedence: Precedence::Superseded { by: Vec::new() }, ..self }
+        Self { precedence: DiagnosticPrecedence::Superseded { by: Vec::new() }, ..self }
     }
 
     /// Makes it supersede the diagnostic at `place`, and adds that place as a related place.
     #[must_use]
     pub(crate) fn superseding(mut self, place: Location, label: &str) -> Self {
-        self.precedence = Precedence::Supersedes(place.clone());
+        self.precedence = DiagnosticPrecedence::Supersedes(place.clone());
         self.map(|text| text.related_at(place, label))
     }
 
     /// Adds the diagnostics that supersede `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_superseders(&mut self, repeat: &Self) {
-        if let Precedence::Superseded { by } = &mut self.precedence
-            && let Precedence::Superseded { by: superseders } = &repeat.precedence
+        if let DiagnosticPrecedence::Superseded { by } = &mut self.precedence
+            && let DiagnosticPrecedence::Superseded { by: superseders } = &repeat.precedence
         {
             by.extend_from_slice(superseders);
         }

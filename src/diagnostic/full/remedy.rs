@@ -15,9 +15,9 @@ pub(super) enum Remedy {
     /// The fix, if there is any, only has edits in the file of the diagnostic.
     InText,
     /// The fix comes from a migration, and has these further edits in other files.
-    Migration(Vec<Arc<FileEdits>>),
+    Migration(Vec<Arc<OtherFileEdits>>),
     /// All edits of the fix are in another file.
-    Elsewhere(Arc<FileEdits>),
+    Elsewhere(Arc<OtherFileEdits>),
     /// The formatter resolves the diagnostic.
     Formatting,
     /// There is no fix, and the help says why.
@@ -28,7 +28,7 @@ pub(super) enum Remedy {
 
 /// The part of a fix that is in one file.
 #[derive(PartialEq, Eq, Debug)]
-pub(crate) struct FileEdits {
+pub(crate) struct OtherFileEdits {
     pub(crate) file: Arc<RelatedFile>,
     pub(crate) edits: Vec<Edit>,
 }
@@ -51,7 +51,7 @@ pub(crate) struct FormatPreview {
 
 impl FullDiagnostic {
     /// Sets the fix of a migration. `fix` has the edits in the file of the diagnostic.
-    pub(crate) fn set_migration(&mut self, fix: Fix, other_files: Vec<Arc<FileEdits>>) {
+    pub(crate) fn set_migration(&mut self, fix: Fix, other_files: Vec<Arc<OtherFileEdits>>) {
         for other in &other_files {
             let place = Location { file: Some(Arc::clone(&other.file)), span: other.edits[0].span };
             self.text.add_related(place, "this has to change with it");
@@ -71,13 +71,13 @@ impl FullDiagnostic {
     pub(crate) fn set_fix_in(&mut self, other_file: Option<Arc<RelatedFile>>, mut fix: Fix) {
         if let Some(file) = other_file {
             let edits = mem::take(&mut fix.edits);
-            self.remedy = Remedy::Elsewhere(Arc::new(FileEdits { file, edits }));
+            self.remedy = Remedy::Elsewhere(Arc::new(OtherFileEdits { file, edits }));
         }
         self.text.set_fix(fix);
     }
 
     /// Returns the parts of its fix in other files. They must be applied in all files, or in none.
-    pub(crate) fn other_edits(&self) -> &[Arc<FileEdits>] {
+    pub(crate) fn other_edits(&self) -> &[Arc<OtherFileEdits>] {
         if self.fix.is_none() {
             return &[];
         }

@@ -1,6 +1,6 @@
 //! The reasons why the lints for unused code, types and versions have no fix.
 
-use crate::version::Release;
+use crate::version::MinorRelease;
 use thiserror::Error;
 
 /// The reason why an unused definition is not removed.
@@ -75,7 +75,7 @@ pub(crate) enum VersionRefusal {
     #[error("the module may also be run with another tool or an older release")]
     OtherToolOrRelease,
     #[error("`{script}` names the older release {release}")]
-    OlderReleaseInScript { script: String, release: Release },
+    OlderReleaseInScript { script: String, release: MinorRelease },
     #[error("Terraform only has sources since 0.13")]
     TooOldForSources,
     #[error("only entries of `required_providers` are rewritten, and not in override files")]

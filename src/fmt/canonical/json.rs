@@ -4,7 +4,7 @@
 use super::order::RankAssigner;
 use super::value::span_if_any;
 use super::{Rejection, verify};
-use crate::config::Style;
+use crate::config::FmtStyle;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::layout::Scratch;
 use crate::fmt::{MAX_ROUNDS, apply_if_any};
@@ -19,7 +19,7 @@ use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind};
 
 /// Formats a valid `text` that has the layout of JSON, which no edit changes. Returns `None` if it is canonical.
-pub(in crate::fmt) fn format(text: &str, style: Style) -> Result<Option<String>, Rejection> {
+pub(in crate::fmt) fn format(text: &str, style: FmtStyle) -> Result<Option<String>, Rejection> {
     let parse = |text: &str| json::parse(text).map_err(|_| Rejection::Syntax);
 
     let mut current = text.to_owned();
@@ -40,7 +40,7 @@ pub(in crate::fmt) fn format(text: &str, style: Style) -> Result<Option<String>,
 }
 
 /// Returns the text after the first step that changes it.
-fn next_step(document: Document<'_>, style: Style) -> Result<Option<String>, Rejection> {
+fn next_step(document: Document<'_>, style: FmtStyle) -> Result<Option<String>, Rejection> {
     let text = document.text();
     let bodies = bodies(document, &[]);
 
@@ -160,7 +160,7 @@ fn format_value(
     text: &str,
     value: &json::Value,
     kind: &Value,
-    style: Style,
+    style: FmtStyle,
 ) -> Result<Option<Edit>, Rejection> {
     let Some(source) = expression_in(text, value, kind) else { return Ok(None) };
     let Some(expression) = format_expression(&source, kind, style)? else { return Ok(None) };
@@ -183,7 +183,7 @@ fn format_value(
 fn format_expression(
     source: &str,
     kind: &Value,
-    style: Style,
+    style: FmtStyle,
 ) -> Result<Option<String>, Rejection> {
     let prefix =
         if is_condition(kind) { "policy \"p\" {\n  assert = " } else { "rule \"r\" {\n  as = " };

@@ -32,7 +32,7 @@ pub use crate::config::FmtSettings as Options;
 
 use super::document::TokenDocument;
 use super::{MAX_ROUNDS, layout, read_result, skip};
-use crate::config::{BlankLines, Style};
+use crate::config::{BlankLines, FmtStyle};
 use crate::diagnostic::edit::{Edit, apply};
 use crate::syntax::native::Reader;
 use order::RootformOrder;
@@ -106,7 +106,7 @@ pub fn format(
 pub(super) fn format_in_style(
     text: &str,
     reader: &mut Reader,
-    style: Style,
+    style: FmtStyle,
     scratch: &mut layout::Scratch,
 ) -> Result<Option<String>, Rejection> {
     let steps = RootformSteps { style, scratch, sorted_blocks: Vec::new() };
@@ -128,7 +128,7 @@ pub(super) fn format_in_style(
 
 /// The steps that format one Rootform source.
 struct RootformSteps<'a> {
-    style: Style,
+    style: FmtStyle,
     scratch: &'a mut layout::Scratch,
     /// The top-level blocks in which an item has moved, by their indexes in the outline. No step changes these indexes.
     sorted_blocks: Vec<usize>,

@@ -6,7 +6,7 @@ use super::meaning::ParsedValue;
 use super::passes::{as_integer, remove_wrapper, write_as_literal, write_integers};
 use super::suppressed::SuppressedValues;
 use super::value::{AttributeValue, LineJoining};
-use crate::config::Style;
+use crate::config::FmtStyle;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::skip::is_skipped;
@@ -17,7 +17,7 @@ use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 
 /// Adds the edits for all values that the schema knows.
-pub(super) fn edit_values(doc: &TokenDocument, style: Style, edits: &mut Vec<Edit>) {
+pub(super) fn edit_values(doc: &TokenDocument, style: FmtStyle, edits: &mut Vec<Edit>) {
     let suppressed = SuppressedValues::find(doc);
     let passes = ValuePasses { doc, writes_literals: style.literals, suppressed };
     passes.edit_body(None, STRUCTURE.file, edits);

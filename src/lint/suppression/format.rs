@@ -2,7 +2,7 @@
 
 use super::parse::{ToSpan, skip_blanks, word_after};
 use crate::diagnostic::Diagnostic;
-use crate::fmt::skip::{MARK, Skip, directive};
+use crate::fmt::skip::{MARK, SkipScope, parse_skip};
 use crate::messages::unknown_directive;
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -23,7 +23,7 @@ pub(super) enum SkipPlacement {
 pub(super) fn check(
     text: &str,
     to_span: ToSpan<'_>,
-    placement: impl FnOnce(Skip) -> SkipPlacement,
+    placement: impl FnOnce(SkipScope) -> SkipPlacement,
 ) -> Option<Diagnostic> {
     let start = skip_blanks(text, 0);
     if !text[start..].starts_with(MARK) {
@@ -33,7 +33,7 @@ pub(super) fn check(
     let mark = start..start + MARK.len();
     let word = word_after(text, mark.end);
 
-    if let Some(skip) = directive(text) {
+    if let Some(skip) = parse_skip(text) {
         return check_placement(skip, placement(skip), to_span(start..word.end));
     }
     if word.is_empty() {
@@ -46,10 +46,10 @@ pub(super) fn check(
 }
 
 /// Returns a diagnostic if the valid directive at `span` has no effect.
-fn check_placement(skip: Skip, placement: SkipPlacement, span: Span) -> Option<Diagnostic> {
+fn check_placement(skip: SkipScope, placement: SkipPlacement, span: Span) -> Option<Diagnostic> {
     match placement {
         SkipPlacement::Valid => None,
-        SkipPlacement::Misplaced if skip == Skip::File => {
+        SkipPlacement::Misplaced if skip == SkipScope::File => {
             Some(unknown_directive::too_late(span, "skip-file"))
         }
         // This is only a warning, because a fix may have removed the item below the comment.

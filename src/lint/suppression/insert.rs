@@ -4,7 +4,7 @@ use super::parse::{AllowScope, skip_blanks};
 use super::tflint;
 use crate::diagnostic::edit::Edit;
 use crate::languages::FileType;
-use crate::lint::Declaration;
+use crate::lint::LintDeclaration;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::comments;
@@ -17,7 +17,7 @@ use crate::syntax::token::Token;
 /// Returns the edit that suppresses `lint` for the item that contains `span`, or for the whole file
 /// if there is none. Returns `None` if the lint cannot be suppressed.
 pub fn suppress(text: &str, file_type: FileType, lint: &str, span: Span) -> Option<Edit> {
-    if Declaration::named(lint)?.fixed_level {
+    if LintDeclaration::named(lint)?.fixed_level {
         return None;
     }
     suppress_any(text, file_type, lint, span)

@@ -4,17 +4,17 @@ use super::format::{self, SkipPlacement};
 use super::parse::{AllowScope, parse_comment};
 use super::{Cover, Directives};
 use crate::diagnostic::edit::Edit;
-use crate::fmt::skip::Skip;
+use crate::fmt::skip::SkipScope;
 use crate::span::Span;
 use crate::syntax::directives::CommentPosition;
-use crate::syntax::markdown::{Comment, Markdown};
+use crate::syntax::markdown::{HtmlComment, MarkdownFile};
 use std::ops::Range;
 
 impl Directives {
     /// Collects the suppressions in the HTML comments of a Markdown `text`. `custom_names` are the names of
     /// the custom lints.
     pub(crate) fn markdown(text: &str, custom_names: &[&'static str]) -> Self {
-        let markdown = Markdown::parse(text);
+        let markdown = MarkdownFile::parse(text);
         let mut directives = Self::default();
 
         for comment in &markdown.comments {
@@ -26,8 +26,8 @@ impl Directives {
                 .is_none_or(|first| first.start > comment.content.start as usize);
 
             let placement = |skip| match skip {
-                Skip::File if !is_before_all_blocks => SkipPlacement::Misplaced,
-                Skip::File | Skip::Item => SkipPlacement::Valid,
+                SkipScope::File if !is_before_all_blocks => SkipPlacement::Misplaced,
+                SkipScope::File | SkipScope::Item => SkipPlacement::Valid,
             };
             directives.errors.extend(format::check(content, &to_span, placement));
 
@@ -48,7 +48,7 @@ impl Directives {
 }
 
 /// Returns the edit that deletes a comment with its delimiters.
-fn remove_comment(comment: &Comment) -> Edit {
+fn remove_comment(comment: &HtmlComment) -> Edit {
     let content = comment.content.range();
     Edit::delete(Span::new(content.start - "<!--".len(), content.end + "-->".len()))
 }

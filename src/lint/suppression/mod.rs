@@ -153,7 +153,7 @@ impl Directives {
     }
 
     /// Moves the suppressions into an `Arc`. Most files have none, and share one allocation.
-    pub(crate) fn shared(self) -> Arc<Self> {
+    pub(crate) fn into_shared(self) -> Arc<Self> {
         static NONE: LazyLock<Arc<Directives>> = LazyLock::new(Arc::default);
 
         if self.is_empty() && self.tflint_covers.is_empty() {

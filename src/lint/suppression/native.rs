@@ -23,7 +23,7 @@ use super::format::{self, SkipPlacement};
 use super::parse::AllowScope;
 use super::removal::remove_comment;
 use super::{Cover, Directives, parse, tflint};
-use crate::fmt::skip::{Skip, applies_to_item};
+use crate::fmt::skip::{SkipScope, applies_to_item};
 use crate::span::Span;
 use crate::syntax::directives::CommentPosition;
 use crate::syntax::outline::{Item, Outline};
@@ -210,8 +210,8 @@ impl<'a> CoverLocator<'a> {
     }
 
     /// Returns whether a comment for the formatter has an effect.
-    fn skip_placement(&mut self, skip: Skip, comment: usize) -> SkipPlacement {
-        if skip == Skip::File {
+    fn skip_placement(&mut self, skip: SkipScope, comment: usize) -> SkipPlacement {
+        if skip == SkipScope::File {
             let is_late = matches!(self.file_cover(comment), Cover::TooLate);
             return if is_late { SkipPlacement::Misplaced } else { SkipPlacement::Valid };
         }

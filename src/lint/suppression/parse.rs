@@ -5,12 +5,12 @@
 
 use super::target::AllowTarget;
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Declaration, Group};
+use crate::lint::{Group, LintDeclaration};
 use crate::lints;
 use crate::messages::unknown_directive;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::directives::{self, CommentPosition, Directive, MARK};
+use crate::syntax::directives::{self, CommentDirective, CommentPosition, MARK};
 use std::ops::Range;
 
 /// Converts a range in the text of a comment to a span in the file.
@@ -77,7 +77,7 @@ pub(super) struct ParsedAllow {
 #[derive(Debug)]
 pub(super) struct ParsedDirective {
     /// Where the directive is in its comment.
-    pub(super) occurrence: Directive,
+    pub(super) occurrence: CommentDirective,
     /// The `allow`, if there is one.
     pub(super) allow: Option<ParsedAllow>,
     /// The range of `schema(…)`, which is only valid before all items.
@@ -228,7 +228,7 @@ impl DirectiveParser<'_> {
             return Some(AllowTarget::TflintRule(rule));
         }
 
-        let Some(lint) = Declaration::named(name) else {
+        let Some(lint) = LintDeclaration::named(name) else {
             let suggestion = similar_name(name, &allowable_names(self.custom_names));
             self.report(unknown_directive::unknown_lint(span, name, suggestion));
             return None;

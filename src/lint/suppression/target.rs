@@ -1,6 +1,6 @@
 //! The lints that the names in an `allow` comment refer to.
 
-use crate::lint::{Declaration, Group};
+use crate::lint::{Group, LintDeclaration};
 use crate::lint_files::custom::CustomLint;
 use crate::lints;
 
@@ -8,7 +8,7 @@ use crate::lints;
 #[derive(Clone, Copy, Debug)]
 pub(super) enum AllowTarget {
     /// One lint.
-    Lint(&'static Declaration),
+    Lint(&'static LintDeclaration),
     /// The lints of a group.
     Group(Group),
     /// The lints of a rule of `tflint`.
@@ -38,13 +38,13 @@ impl AllowTarget {
     pub(super) fn includes(self, name: &str) -> bool {
         match self {
             // Every lint that is not built in is a custom lint.
-            Self::Custom(CustomLint::GROUP) => Declaration::named(name).is_none(),
+            Self::Custom(CustomLint::GROUP) => LintDeclaration::named(name).is_none(),
             Self::Custom(custom_name) => custom_name == name,
-            _ => Declaration::named(name).is_some_and(|lint| self.includes_built_in(lint)),
+            _ => LintDeclaration::named(name).is_some_and(|lint| self.includes_built_in(lint)),
         }
     }
 
-    fn includes_built_in(self, lint: &Declaration) -> bool {
+    fn includes_built_in(self, lint: &LintDeclaration) -> bool {
         if lint.fixed_level {
             return false;
         }

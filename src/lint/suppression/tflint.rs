@@ -129,7 +129,7 @@ impl<'a> TflintComments<'a> {
     }
 
     /// Checks whether a diagnostic of `lint` at this place would be suppressed.
-    pub(crate) fn suppress(&mut self, lint: &str, file: FileId, span: Span) -> bool {
+    pub(crate) fn would_suppress(&mut self, lint: &str, file: FileId, span: Span) -> bool {
         let covers = self
             .files
             .entry(file)

@@ -4,7 +4,7 @@ use super::target::AllowTarget;
 use super::{AllowedName, Suppression};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::messages::unused_allow::{self, Reason};
+use crate::messages::unused_allow::{self, UnusedAllowReason};
 use crate::span::Span;
 use std::borrow::Borrow;
 
@@ -55,17 +55,17 @@ impl Borrow<Diagnostic> for UnusedSuppression {
     }
 }
 
-fn why_unused(allow: &Suppression, unused: &[&AllowedName]) -> Reason {
+fn why_unused(allow: &Suppression, unused: &[&AllowedName]) -> UnusedAllowReason {
     // This is `Some` only if all unused names are duplicates.
     let originals: Option<Vec<Span>> = unused.iter().map(|name| name.duplicate_of).collect();
 
     match originals {
         Some(mut originals) => {
             originals.dedup();
-            Reason::Allowed(originals)
+            UnusedAllowReason::Allowed(originals)
         }
-        None if allow.cover.is_some() => Reason::NoDiagnostic,
-        None => Reason::NoItem,
+        None if allow.cover.is_some() => UnusedAllowReason::NoDiagnostic,
+        None => UnusedAllowReason::NoItem,
     }
 }
 

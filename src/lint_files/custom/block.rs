@@ -7,11 +7,11 @@
 //! }
 //! ```
 
-use super::Values;
-use crate::providers::{Member, flag};
+use super::AttributeValues;
+use crate::providers::{SchemaMember, flag};
 use crate::schema::{BodyId, Labels, Schema};
 use crate::syntax::document::Node;
-use crate::types::{Collection, Field, Type, convert};
+use crate::types::{CollectionKind, ObjectField, Type, convert};
 use std::borrow::Cow;
 
 /// Maximum depth of nested blocks whose values are known.
@@ -26,7 +26,7 @@ pub(crate) struct BlockSchema<'a> {
     /// Its body in the grammar of its language.
     pub(crate) grammar: Option<(&'a Schema, BodyId)>,
     /// Its definition by a provider.
-    pub(crate) member: Option<&'a Member>,
+    pub(crate) member: Option<&'a SchemaMember>,
 }
 
 /// A type of nested blocks.
@@ -73,7 +73,7 @@ impl<'a> BlockSchema<'a> {
 }
 
 /// A block with its items and its schemas.
-pub(crate) struct KnownBlock<'a> {
+pub(crate) struct BlockWithSchema<'a> {
     pub(crate) node: Node<'a>,
     /// Its arguments and nested blocks, which can be in several files.
     pub(crate) items: Vec<Node<'a>>,
@@ -82,7 +82,7 @@ pub(crate) struct KnownBlock<'a> {
     pub(crate) default_tags: Option<Type>,
 }
 
-impl<'a> KnownBlock<'a> {
+impl<'a> BlockWithSchema<'a> {
     pub(crate) fn new(node: Node<'a>, schema: BlockSchema<'a>) -> Self {
         Self { node, items: node.items().iter().collect(), schema, default_tags: None }
     }
@@ -95,18 +95,18 @@ impl<'a> KnownBlock<'a> {
 
 /// Returns the blocks among the items of a body that have a wanted type. The `content` of a
 /// `dynamic` block counts as a block of the generated type.
-pub(crate) fn nested<'a>(
+pub(crate) fn blocks_of_types<'a>(
     items: impl Iterator<Item = Node<'a>>,
     schema: BlockSchema<'a>,
     is_wanted: &dyn Fn(&str) -> bool,
-) -> Vec<KnownBlock<'a>> {
+) -> Vec<BlockWithSchema<'a>> {
     let mut blocks = Vec::new();
     let mut add_if_wanted = |item: Node<'a>| {
         let name = item.name();
         if item.is_block() && is_wanted(&name) {
             let block_type = schema.block_type(&name).unwrap_or_default();
             for block in item.blocks(block_type.label_count) {
-                blocks.push(KnownBlock::new(block, block_type.schema));
+                blocks.push(BlockWithSchema::new(block, block_type.schema));
             }
         }
     };
@@ -125,7 +125,7 @@ pub(crate) fn nested<'a>(
 
 /// The conversion of blocks to objects.
 pub(super) struct BlockConverter<'o, 'a> {
-    pub(super) values: &'o mut dyn Values<'a>,
+    pub(super) values: &'o mut dyn AttributeValues<'a>,
     /// The names that the condition selects. Every object gets a field for each of them, so that an argument
     /// that is not set is `null` and not an error.
     pub(super) selected_names: &'o [String],
@@ -133,7 +133,7 @@ pub(super) struct BlockConverter<'o, 'a> {
 
 impl<'a> BlockConverter<'_, 'a> {
     /// Returns a block as an object, with a field for each argument and each type of nested blocks.
-    pub(super) fn convert_block(&mut self, block: &KnownBlock<'a>, depth: usize) -> Type {
+    pub(super) fn convert_block(&mut self, block: &BlockWithSchema<'a>, depth: usize) -> Type {
         let mut names: Vec<Cow<'_, str>> =
             block.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name()).collect();
         names.extend(block.generated_types());
@@ -141,15 +141,16 @@ impl<'a> BlockConverter<'_, 'a> {
         names.sort_unstable();
         names.dedup();
 
-        let fields =
-            names.iter().map(|name| Field::new(&**name, self.convert_item(block, name, depth)));
+        let fields = names
+            .iter()
+            .map(|name| ObjectField::new(&**name, self.convert_item(block, name, depth)));
         Type::object(fields)
     }
 
     /// Returns the value of an argument, or the list of the nested blocks of a type.
     pub(super) fn convert_item(
         &mut self,
-        block: &KnownBlock<'a>,
+        block: &BlockWithSchema<'a>,
         name: &str,
         depth: usize,
     ) -> Type {
@@ -162,7 +163,7 @@ impl<'a> BlockConverter<'_, 'a> {
 
         // A `dynamic` block can generate any number of blocks.
         if block.generated_types().any(|block_type| block_type == name) {
-            return Type::collection(Collection::Sequence, Type::UNKNOWN);
+            return Type::collection(CollectionKind::Sequence, Type::UNKNOWN);
         }
 
         let is_block_type = block.schema.block_type(name).is_some();
@@ -180,14 +181,15 @@ impl<'a> BlockConverter<'_, 'a> {
         if depth == MAX_DEPTH {
             return Type::UNKNOWN;
         }
-        let blocks =
-            nested(block.items.iter().copied(), block.schema, &|block_type| block_type == name);
+        let blocks = blocks_of_types(block.items.iter().copied(), block.schema, &|block_type| {
+            block_type == name
+        });
         Type::tuple(blocks.iter().map(|inner| self.convert_block(inner, depth + 1)))
     }
 
     /// Returns the tags of a resource together with the `default_tags` of its provider. Returns `None` if its
     /// type has no tags, or if a key is not known.
-    fn all_tags(&mut self, block: &KnownBlock<'a>, default_tags: &Type) -> Option<Type> {
+    fn all_tags(&mut self, block: &BlockWithSchema<'a>, default_tags: &Type) -> Option<Type> {
         block.schema.member?.get(ALL_TAGS)?;
         let resource_tags = self.convert_item(block, "tags", 0);
 
@@ -201,9 +203,9 @@ impl<'a> BlockConverter<'_, 'a> {
             }
 
             for tag in tags.fields()? {
-                if !tag.of.is_null() {
-                    let value = convert(&tag.of, &Type::STRING).ok()?;
-                    fields.push(tag.with(value));
+                if !tag.value.is_null() {
+                    let value = convert(&tag.value, &Type::STRING).ok()?;
+                    fields.push(tag.with_value(value));
                 }
             }
         }

@@ -1,15 +1,15 @@
 //! The condition of a custom lint, and its evaluation for a block.
 
-use super::Values;
-use super::block::{ALL_TAGS, BlockConverter, KnownBlock};
+use super::AttributeValues;
+use super::block::{ALL_TAGS, BlockConverter, BlockWithSchema};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::reach::visit_parts;
 use crate::types::{
-    Access, Certainty, Collection, Functions, Inferred, Problem, Reference, Scope, StepBudget,
-    Type, convert, infer, infer_tree,
+    Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, StepAccess,
+    StepBudget, Type, TypeProblem, ValueReference, convert, infer, infer_tree,
 };
 use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
 use std::rc::Rc;
@@ -18,11 +18,11 @@ const SELF: &str = "self";
 const LABELS: &str = "labels";
 
 /// The `condition` of a custom lint: an expression with `self` and `labels` that a block has to satisfy.
-pub(crate) struct Condition {
+pub(crate) struct BlockCondition {
     expression: Expression,
     /// The text that the spans in the expression refer to.
     source: String,
-    functions: &'static Functions,
+    functions: &'static FunctionTable,
     /// The names of all attributes that it selects, such as `a` and `b` for `self.a[0].b`.
     selected_names: Vec<String>,
     read_items: ReadItems,
@@ -36,15 +36,15 @@ enum ReadItems {
     All,
 }
 
-impl Condition {
+impl BlockCondition {
     /// Reads a condition, and reports its mistakes that do not depend on the block.
     pub(crate) fn new(
         tree: &ValueTree<'_>,
-        functions: &'static Functions,
+        functions: &'static FunctionTable,
         errors: &mut Vec<Diagnostic>,
     ) -> Self {
         let mut scope = AnyBlockScope { functions, read_items: ReadItems::Named(Vec::new()) };
-        let Inferred { of: result, problems } = infer_tree(&mut scope, tree);
+        let InferredValue { value: result, problems } = infer_tree(&mut scope, tree);
         errors.extend(problems.into_iter().map(|problem| problem.diagnostic.into_public()));
 
         if let Err(mismatches) = convert(&result, &Type::BOOL) {
@@ -78,12 +78,13 @@ impl Condition {
     /// Evaluates the condition for a block. Returns `None` if it holds, or if that depends on unknown values.
     pub(super) fn violation<'a>(
         &self,
-        block: &KnownBlock<'a>,
+        block: &BlockWithSchema<'a>,
         labels: &[Name<'_>],
-        values: &mut dyn Values<'a>,
+        values: &mut dyn AttributeValues<'a>,
         budget: &Rc<StepBudget>,
     ) -> Option<Violation> {
-        let Inferred { of: result, problems } = self.evaluate(block, labels, values, budget);
+        let InferredValue { value: result, problems } =
+            self.evaluate(block, labels, values, budget);
 
         // A problem that only some inputs would cause is not a violation.
         let failure = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
@@ -102,19 +103,23 @@ impl Condition {
     }
 
     /// Checks whether the condition is known to be true for a block.
-    pub(crate) fn is_true<'a>(&self, block: &KnownBlock<'a>, values: &mut dyn Values<'a>) -> bool {
+    pub(crate) fn is_true<'a>(
+        &self,
+        block: &BlockWithSchema<'a>,
+        values: &mut dyn AttributeValues<'a>,
+    ) -> bool {
         let budget = StepBudget::for_size(block.node.extent().len()).into();
-        let result = self.evaluate(block, &block.node.labels(), values, &budget).of;
+        let result = self.evaluate(block, &block.node.labels(), values, &budget).value;
         result.as_bool() == Some(true)
     }
 
     fn evaluate<'a>(
         &self,
-        block: &KnownBlock<'a>,
+        block: &BlockWithSchema<'a>,
         labels: &[Name<'_>],
-        values: &mut dyn Values<'a>,
+        values: &mut dyn AttributeValues<'a>,
         budget: &Rc<StepBudget>,
-    ) -> Inferred {
+    ) -> InferredValue {
         let converter = BlockConverter { values, selected_names: &self.selected_names };
         let mut scope = BlockScope { functions: self.functions, block, labels, converter, budget };
         infer(&mut scope, &self.expression, &self.source, &|span| span)
@@ -143,25 +148,29 @@ fn selected_names(expression: &Expression) -> Vec<String> {
 }
 
 /// Returns the name in `self.NAME` or `self["NAME"]`.
-fn item_name<'a>(reference: &Reference<'a>) -> Option<&'a str> {
+fn item_name<'a>(reference: &ValueReference<'a>) -> Option<&'a str> {
     match reference.steps.first()?.access {
-        Access::Attribute(name) => Some(name),
-        Access::Index(key) => key.as_str(),
+        StepAccess::Attribute(name) => Some(name),
+        StepAccess::Index(key) => key.as_str(),
         _ => None,
     }
 }
 
 /// The scope of a condition for one block.
 struct BlockScope<'s, 'a> {
-    functions: &'static Functions,
-    block: &'s KnownBlock<'a>,
+    functions: &'static FunctionTable,
+    block: &'s BlockWithSchema<'a>,
     labels: &'s [Name<'s>],
     converter: BlockConverter<'s, 'a>,
     budget: &'s Rc<StepBudget>,
 }
 
-impl Scope for BlockScope<'_, '_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for BlockScope<'_, '_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         match (reference.root, item_name(reference)) {
             // Only this item is converted, so the first step counts as a part of the name.
             (SELF, Some(name)) => (self.converter.convert_item(self.block, name, 0), 1),
@@ -171,7 +180,7 @@ impl Scope for BlockScope<'_, '_> {
         }
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(self.functions)
     }
 
@@ -191,13 +200,13 @@ impl Scope for BlockScope<'_, '_> {
 
 /// The scope in which a condition is checked before there is a block. It records the items that are read.
 struct AnyBlockScope {
-    functions: &'static Functions,
+    functions: &'static FunctionTable,
     read_items: ReadItems,
 }
 
 impl AnyBlockScope {
     /// Records a reference that starts with `self`.
-    fn record_read(&mut self, reference: &Reference<'_>) {
+    fn record_read(&mut self, reference: &ValueReference<'_>) {
         let Some(name) = item_name(reference) else {
             self.read_items = ReadItems::All;
             return;
@@ -208,34 +217,43 @@ impl AnyBlockScope {
     }
 }
 
-impl Scope for AnyBlockScope {
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for AnyBlockScope {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         let value = match reference.root {
             SELF => {
                 self.record_read(reference);
                 Type::UNKNOWN
             }
-            LABELS => Type::collection(Collection::List, Type::STRING),
+            LABELS => Type::collection(CollectionKind::List, Type::STRING),
             name => {
                 let help = "a condition can only use `self` and `labels`";
                 let diagnostic = unknown_symbol::unavailable(reference.span, name, help);
-                problems.push(Problem::mistake(diagnostic));
+                problems.push(TypeProblem::mistake(diagnostic));
                 Type::UNKNOWN
             }
         };
         (value, 0)
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(self.functions)
     }
 
-    fn intercept_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
+    fn intercept_call(
+        &mut self,
+        call: &FuncCall,
+        span: Span,
+        problems: &mut Vec<TypeProblem>,
+    ) -> bool {
         let name = call.name.name.as_str();
         let is_never_known = !call.name.namespace.is_empty()
             || self.functions.get(name).is_some_and(|function| !function.is_evaluated());
         if is_never_known {
-            problems.push(Problem::mistake(unknown_function::not_evaluated(span, name)));
+            problems.push(TypeProblem::mistake(unknown_function::not_evaluated(span, name)));
         }
         is_never_known
     }

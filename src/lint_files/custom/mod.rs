@@ -8,22 +8,22 @@
 //! }
 //! ```
 //!
-//! A language hands each block to a [`CustomCheck`], with what it knows about the [`Values`] in it.
+//! A language hands each block to a [`CustomCheck`], with what it knows about the [`AttributeValues`] in it.
 
 mod block;
 mod condition;
 mod pattern;
 mod reader;
 
-pub(crate) use block::{BlockSchema, KnownBlock, nested};
-pub(crate) use condition::Condition;
-pub(crate) use pattern::{BlockPattern, Header};
+pub(crate) use block::{BlockSchema, BlockWithSchema, blocks_of_types};
+pub(crate) use condition::BlockCondition;
+pub(crate) use pattern::{BlockHeader, BlockPattern};
 pub(crate) use reader::{LintFileReader, normalize_text};
 
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::diagnostic::{Diagnostic, Level};
-use crate::syntax::document::{Items, Node};
+use crate::syntax::document::{BodyItems, Node};
 use crate::types::{NoScope, StepBudget, Type, infer_attribute};
 use condition::Violation;
 use pattern::part_matches;
@@ -39,7 +39,7 @@ pub(crate) struct CustomLint {
     pub(crate) blocks: Vec<BlockPattern>,
     /// The names of the languages whose files it checks; `None` for all.
     pub(crate) languages: Option<Vec<String>>,
-    pub(crate) condition: Condition,
+    pub(crate) condition: BlockCondition,
     pub(crate) message: String,
     pub(crate) help: Option<String>,
     /// The text of its `lint` block; `None` if the file is outside of the repository.
@@ -69,7 +69,7 @@ impl CustomLint {
 }
 
 /// The source of the values of attributes, which each language provides.
-pub(crate) trait Values<'a> {
+pub(crate) trait AttributeValues<'a> {
     fn value_of(&mut self, attribute: Node<'a>) -> Type;
 
     /// Checks whether the items that a condition reads can have values that have not been checked yet. This
@@ -79,18 +79,18 @@ pub(crate) trait Values<'a> {
     }
 }
 
-/// The [`Values`] that inference has recorded, which the function `F` looks up. An attribute without a
+/// The [`AttributeValues`] that inference has recorded, which the function `F` looks up. An attribute without a
 /// recorded value is inferred without a scope, so that its references are unknown.
-pub(crate) struct Recorded<F>(pub(crate) F);
+pub(crate) struct RecordedValues<F>(pub(crate) F);
 
-impl<'a, F: Fn(Node<'a>) -> Option<Type>> Values<'a> for Recorded<F> {
+impl<'a, F: Fn(Node<'a>) -> Option<Type>> AttributeValues<'a> for RecordedValues<F> {
     fn value_of(&mut self, attribute: Node<'a>) -> Type {
         if let Some(recorded) = self.0(attribute) {
             return recorded;
         }
 
         match infer_attribute(&mut NoScope, attribute) {
-            Some(inferred) => inferred.of,
+            Some(inferred) => inferred.value,
             None => Type::UNKNOWN,
         }
     }
@@ -112,7 +112,7 @@ impl PartialMatch<'_> {
 
     /// Matches the type and the labels of a block, and returns the match without these parts. If no part
     /// is left, the lint applies to that block.
-    fn enter(self, header: &Header<'_>) -> Option<Self> {
+    fn enter(self, header: &BlockHeader<'_>) -> Option<Self> {
         Some(Self { parts: header.strip_from(self.parts)?, ..self })
     }
 }
@@ -160,19 +160,19 @@ impl<'l> CustomCheck<'l> {
     /// Returns the blocks at the top level of a file at which a pattern can start.
     pub(crate) fn blocks<'a>(
         &self,
-        top_level: Items<'a>,
+        top_level: BodyItems<'a>,
         schema: BlockSchema<'a>,
-    ) -> Vec<KnownBlock<'a>> {
+    ) -> Vec<BlockWithSchema<'a>> {
         let is_wanted =
             |name: &str| self.candidates.iter().any(|candidate| candidate.matches_type(name));
-        nested(top_level.iter(), schema, &is_wanted)
+        blocks_of_types(top_level.iter(), schema, &is_wanted)
     }
 
     /// Checks a block at the top level, and the blocks inside of it.
     pub(crate) fn check<'a>(
         &self,
-        block: &KnownBlock<'a>,
-        values: &mut dyn Values<'a>,
+        block: &BlockWithSchema<'a>,
+        values: &mut dyn AttributeValues<'a>,
         report: &mut dyn FnMut(UnitDiagnostic),
     ) {
         check_block(block, &self.candidates, values, &self.budget, report);
@@ -181,9 +181,9 @@ impl<'l> CustomCheck<'l> {
     /// Checks all blocks of a file.
     pub(crate) fn check_file<'a>(
         &self,
-        top_level: Items<'a>,
+        top_level: BodyItems<'a>,
         schema: BlockSchema<'a>,
-        values: &mut dyn Values<'a>,
+        values: &mut dyn AttributeValues<'a>,
     ) -> Vec<UnitDiagnostic> {
         let mut diagnostics = Vec::new();
         for block in self.blocks(top_level, schema) {
@@ -195,9 +195,9 @@ impl<'l> CustomCheck<'l> {
 
 /// Runs the lints whose patterns end at a block, and searches its nested blocks for the other `candidates`.
 fn check_block<'a>(
-    block: &KnownBlock<'a>,
+    block: &BlockWithSchema<'a>,
     candidates: &[PartialMatch<'_>],
-    values: &mut dyn Values<'a>,
+    values: &mut dyn AttributeValues<'a>,
     budget: &Rc<StepBudget>,
     report: &mut dyn FnMut(UnitDiagnostic),
 ) {
@@ -205,7 +205,7 @@ fn check_block<'a>(
         return;
     }
 
-    let header = Header::of(block.node);
+    let header = BlockHeader::of(block.node);
     let (mut complete, incomplete): (Vec<_>, Vec<_>) = candidates
         .iter()
         .filter_map(|candidate| candidate.enter(&header))
@@ -226,7 +226,7 @@ fn check_block<'a>(
     if !incomplete.is_empty() {
         let is_wanted =
             |name: &str| incomplete.iter().any(|candidate| candidate.matches_type(name));
-        for inner in nested(block.items.iter().copied(), block.schema, &is_wanted) {
+        for inner in blocks_of_types(block.items.iter().copied(), block.schema, &is_wanted) {
             check_block(&inner, &incomplete, values, budget, report);
         }
     }

@@ -6,7 +6,7 @@
 //! }
 //! ```
 
-use crate::providers::{Kind, corrected_name};
+use crate::providers::{DefinitionKind, corrected_name};
 use crate::schema::{BodyId, Item, Labels, Schema};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
@@ -76,21 +76,21 @@ impl BlockPattern {
             .take_while(|part| !part.contains(WILDCARD))
             .collect();
 
-        corrected_name(Kind::of_block(block_type)?, &path)
+        corrected_name(DefinitionKind::of_block(block_type)?, &path)
     }
 
     /// Checks whether it selects a block. `headers` lead from the top level to that block.
-    pub(crate) fn matches(&self, headers: &[Header<'_>]) -> bool {
+    pub(crate) fn matches(&self, headers: &[BlockHeader<'_>]) -> bool {
         self.parts_after(headers).is_some_and(<[String]>::is_empty)
     }
 
     /// Like [`Self::matches`], but it may also select blocks inside of that block.
-    pub(crate) fn leads_through(&self, headers: &[Header<'_>]) -> bool {
+    pub(crate) fn leads_through(&self, headers: &[BlockHeader<'_>]) -> bool {
         self.parts_after(headers).is_some()
     }
 
     /// Returns the parts that are left for nested blocks, if all `headers` match.
-    fn parts_after(&self, headers: &[Header<'_>]) -> Option<&[String]> {
+    fn parts_after(&self, headers: &[BlockHeader<'_>]) -> Option<&[String]> {
         headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts))
     }
 }
@@ -102,12 +102,12 @@ impl fmt::Display for BlockPattern {
 }
 
 /// The type and the labels of a block.
-pub(crate) struct Header<'a> {
+pub(crate) struct BlockHeader<'a> {
     block_type: Cow<'a, str>,
     pub(super) labels: Vec<Name<'a>>,
 }
 
-impl<'a> Header<'a> {
+impl<'a> BlockHeader<'a> {
     pub(crate) fn of(block: Node<'a>) -> Self {
         Self { block_type: block.name(), labels: block.labels() }
     }

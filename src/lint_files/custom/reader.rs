@@ -1,6 +1,6 @@
 //! Reads the arguments that `lint` and `migration` blocks have in common.
 
-use super::{BlockPattern, Condition};
+use super::{BlockCondition, BlockPattern};
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, Value, evaluate};
 use crate::languages;
@@ -31,12 +31,12 @@ impl LintFileReader {
     }
 
     /// Reads an attribute whose value is a condition on a block.
-    pub(crate) fn read_condition(&mut self, attribute: Node<'_>) -> Option<Condition> {
+    pub(crate) fn read_condition(&mut self, attribute: Node<'_>) -> Option<BlockCondition> {
         let Some(tree) = attribute.tree() else {
             self.reject(attribute, "a simpler expression");
             return None;
         };
-        Some(Condition::new(&tree, &STANDARD_FUNCTIONS, &mut self.errors))
+        Some(BlockCondition::new(&tree, &STANDARD_FUNCTIONS, &mut self.errors))
     }
 
     /// Returns the value of the attribute `name`, if it is set to a constant string.
@@ -59,7 +59,7 @@ impl LintFileReader {
         parse: impl Fn(&str) -> Option<T>,
     ) -> Option<Vec<T>> {
         let attribute = block.attribute(name)?;
-        let value = infer_constant(attribute).of;
+        let value = infer_constant(attribute).value;
 
         let parsed: Option<Vec<T>> = match value.items() {
             Some(elements) => elements.iter().map(|element| parse(element.as_str()?)).collect(),

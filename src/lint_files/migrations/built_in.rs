@@ -4,8 +4,8 @@ use super::Migration;
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
-use crate::lint_files::custom::{Header, LintFileReader};
-use crate::providers::{Kind, original};
+use crate::lint_files::custom::{BlockHeader, LintFileReader};
+use crate::providers::{DefinitionKind, schema_address};
 use crate::version::Version;
 use std::sync::OnceLock;
 
@@ -71,8 +71,8 @@ impl MigrationFile {
 }
 
 /// Returns all migrations of the provider with an address.
-pub(crate) fn of_provider(address: &str) -> &'static [Migration] {
-    match FILES.iter().find(|file| file.address == original(address)) {
+pub(crate) fn provider_migrations(address: &str) -> &'static [Migration] {
+    match FILES.iter().find(|file| file.address == schema_address(address)) {
         Some(file) => file.migrations(),
         None => &[],
     }
@@ -80,34 +80,42 @@ pub(crate) fn of_provider(address: &str) -> &'static [Migration] {
 
 /// Returns the migrations that replace a definition of a provider or a part of it. `path` is the name of the
 /// definition, followed by the names of members, as in `["aws_s3_bucket", "versioning", "enabled"]`.
-pub(crate) fn of_member(address: &str, kind: Kind, path: &[&str]) -> Vec<&'static Migration> {
+pub(crate) fn member_migrations(
+    address: &str,
+    kind: DefinitionKind,
+    path: &[&str],
+) -> Vec<&'static Migration> {
     let (blocks, member) = match path {
         [blocks @ .., member] if !blocks.is_empty() => (blocks, Some(*member)),
         _ => (path, None),
     };
     let Some(headers) = block_headers(address, kind, blocks) else { return Vec::new() };
 
-    of_provider(address)
+    provider_migrations(address)
         .iter()
         .filter(|migration| replaces(migration, member) && migration.is_for(&headers))
         .collect()
 }
 
 /// Returns the headers with which a definition and its nested `blocks` are written, from the top level inwards.
-fn block_headers<'a>(address: &'a str, kind: Kind, blocks: &[&'a str]) -> Option<Vec<Header<'a>>> {
+fn block_headers<'a>(
+    address: &'a str,
+    kind: DefinitionKind,
+    blocks: &[&'a str],
+) -> Option<Vec<BlockHeader<'a>>> {
     // The name of a resource is not known, so its label is empty.
     let top_level = match kind {
-        Kind::Resource => Header::new("resource", &[blocks[0], ""]),
-        Kind::Data => Header::new("data", &[blocks[0], ""]),
-        Kind::Configuration => {
-            let provider = original(address).rsplit('/').next().unwrap_or_default();
-            Header::new("provider", &[provider])
+        DefinitionKind::Resource => BlockHeader::new("resource", &[blocks[0], ""]),
+        DefinitionKind::Data => BlockHeader::new("data", &[blocks[0], ""]),
+        DefinitionKind::Configuration => {
+            let provider = schema_address(address).rsplit('/').next().unwrap_or_default();
+            BlockHeader::new("provider", &[provider])
         }
         _ => return None,
     };
 
     let mut headers = vec![top_level];
-    headers.extend(blocks[1..].iter().map(|block_type| Header::new(block_type, &[])));
+    headers.extend(blocks[1..].iter().map(|block_type| BlockHeader::new(block_type, &[])));
     Some(headers)
 }
 

@@ -18,11 +18,11 @@ mod value;
 
 #[cfg(test)]
 pub(crate) use built_in::FILES;
-pub(crate) use built_in::{of_member, of_provider};
+pub(crate) use built_in::{member_migrations, provider_migrations};
 pub(crate) use reader::EarlierMigrations;
-pub(crate) use value::NewValue;
+pub(crate) use value::MigrationValue;
 
-use crate::lint_files::custom::{BlockPattern, Condition, Header};
+use crate::lint_files::custom::{BlockCondition, BlockHeader, BlockPattern};
 use crate::version::Version;
 
 /// A `migration` block.
@@ -33,15 +33,15 @@ pub(crate) struct Migration {
     /// The names of the languages that it applies to; `None` for all.
     pub(crate) languages: Option<Vec<String>>,
     /// The `where`, which must be known to be true for a block.
-    pub(crate) condition: Option<Condition>,
+    pub(crate) condition: Option<BlockCondition>,
     /// The old attributes or types of nested blocks. It is empty if the type of the block itself is old.
     pub(crate) from: Vec<String>,
-    pub(crate) change: Change,
+    pub(crate) change: ItemChange,
 
     /// The first release of the provider in which the result is safe.
     pub(crate) since: Version,
     /// The `resource_where`, which must be known to be true for the top-level block around a nested block.
-    pub(crate) resource_condition: Option<Condition>,
+    pub(crate) resource_condition: Option<BlockCondition>,
     /// Whether there is never a fix.
     pub(crate) is_by_hand: bool,
     /// The advice for a person, if there is no fix.
@@ -59,33 +59,33 @@ pub(crate) struct Migration {
     /// The argument that must differ between old blocks, since their order starts to matter.
     pub(crate) unique: Option<String>,
     /// The `resource` block, if the setting moves to a new resource.
-    pub(crate) companion: Option<Companion>,
+    pub(crate) companion: Option<CompanionResource>,
 }
 
 /// What becomes of an attribute, or of the blocks of one type.
 #[derive(Default)]
-pub(crate) struct Change {
-    pub(crate) to: Destination,
+pub(crate) struct ItemChange {
+    pub(crate) to: ItemDestination,
     /// The expression that converts the old value; `None` if the value stays.
-    pub(crate) value: Option<NewValue>,
+    pub(crate) value: Option<MigrationValue>,
     /// The only old values that have a fix, as strings. If it is empty, there is no such limit.
     pub(crate) only: Vec<String>,
-    pub(crate) needs: Option<Need>,
+    pub(crate) needs: Option<ValueRequirement>,
     /// The text that the old string must start with, and that the new string lacks.
     pub(crate) strip_prefix: Option<String>,
     /// The `reference` block, if the value has to refer to a different attribute of its resource.
-    pub(crate) reference: Option<OtherAttribute>,
+    pub(crate) reference: Option<ReferenceChange>,
     /// The source texts of further new items.
     pub(crate) adds: Vec<String>,
     /// The source texts of the items in the blocks that an attribute becomes.
     pub(crate) content: Vec<String>,
     /// What becomes of the items of an old block; `None` if they stay as they are.
-    pub(crate) body: Option<Body>,
+    pub(crate) body: Option<BodyChange>,
 }
 
 /// The `to` of a change: where the old item goes.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) enum Destination {
+pub(crate) enum ItemDestination {
     /// There is no `to`.
     #[default]
     SameName,
@@ -99,7 +99,7 @@ pub(crate) enum Destination {
 
 /// A property that all possible values of an old attribute must have.
 #[derive(Clone, Copy)]
-pub(crate) enum Need {
+pub(crate) enum ValueRequirement {
     /// Anything but `null`.
     NotNull,
     /// None of `null`, `""` and 0, which many old attributes treat as not set.
@@ -109,7 +109,7 @@ pub(crate) enum Need {
 }
 
 /// The change from one attribute of a resource to another, as from `a.b.name` to `a.b.id`.
-pub(crate) struct OtherAttribute {
+pub(crate) struct ReferenceChange {
     /// Types as they start an address: `azuread_group` or `data.azuread_group`.
     pub(crate) types: Vec<String>,
     pub(crate) from: String,
@@ -117,10 +117,10 @@ pub(crate) struct OtherAttribute {
 }
 
 /// The items of an old block. A block with any other item has no fix.
-pub(crate) struct Body {
-    pub(crate) items: Vec<Item>,
+pub(crate) struct BodyChange {
+    pub(crate) items: Vec<BodyItem>,
     /// The alternatives for further items. The first variant that fits applies.
-    pub(crate) variants: Vec<Variant>,
+    pub(crate) variants: Vec<BodyVariant>,
     /// Names of which at least one must be written, unless this is empty.
     pub(crate) needs_any: Vec<String>,
     /// The source texts of items that are added unless the result has an item with their name.
@@ -128,23 +128,23 @@ pub(crate) struct Body {
 }
 
 /// One alternative for further items of an old block.
-pub(crate) struct Variant {
+pub(crate) struct BodyVariant {
     /// The `where`, which must be known to be true for the old block.
-    pub(crate) condition: Option<Condition>,
-    pub(crate) items: Vec<Item>,
+    pub(crate) condition: Option<BlockCondition>,
+    pub(crate) items: Vec<BodyItem>,
 }
 
 /// An attribute or a type of nested blocks in an old block: an `item` block, or a name in `keep`.
-pub(crate) struct Item {
+pub(crate) struct BodyItem {
     pub(crate) name: String,
     /// Whether there is no fix if the item is missing.
     pub(crate) is_required: bool,
-    pub(crate) change: Change,
+    pub(crate) change: ItemChange,
 }
 
 /// The new resource to which a setting of an old resource moves, such as `aws_s3_bucket_acl` for the `acl` of
 /// a bucket.
-pub(crate) struct Companion {
+pub(crate) struct CompanionResource {
     pub(crate) resource_type: String,
     /// Its argument that names the old resource.
     pub(crate) link: String,
@@ -161,7 +161,7 @@ pub(crate) struct Companion {
 
 impl Migration {
     /// Checks whether it applies to a block. `headers` lead from the top level to that block.
-    pub(crate) fn is_for(&self, headers: &[Header<'_>]) -> bool {
+    pub(crate) fn is_for(&self, headers: &[BlockHeader<'_>]) -> bool {
         self.blocks.iter().any(|pattern| pattern.matches(headers))
     }
 
@@ -171,8 +171,8 @@ impl Migration {
     }
 
     /// Returns the attribute that an argument needs in place of another, if the name of the argument stays.
-    pub(crate) fn identifier(&self) -> Option<&OtherAttribute> {
-        if self.change.to != Destination::SameName {
+    pub(crate) fn identifier(&self) -> Option<&ReferenceChange> {
+        if self.change.to != ItemDestination::SameName {
             return None;
         }
         self.change.reference.as_ref()
@@ -184,18 +184,18 @@ impl Migration {
             return Some(companion.resource_type.clone());
         }
 
-        let Destination::Paths(paths) = &self.change.to else { return None };
+        let ItemDestination::Paths(paths) = &self.change.to else { return None };
         Some(paths.first()?.replace('*', old))
     }
 }
 
-impl Change {
+impl ItemChange {
     /// Returns the paths of the items that replace the item with the name `old`.
     pub(crate) fn paths<'a>(&'a self, old: &'a str) -> Vec<&'a str> {
         match &self.to {
-            Destination::SameName => vec![old],
-            Destination::Paths(paths) => paths.iter().map(String::as_str).collect(),
-            Destination::Parent | Destination::Nowhere => Vec::new(),
+            ItemDestination::SameName => vec![old],
+            ItemDestination::Paths(paths) => paths.iter().map(String::as_str).collect(),
+            ItemDestination::Parent | ItemDestination::Nowhere => Vec::new(),
         }
     }
 

@@ -2,9 +2,10 @@
 //! migrations have.
 
 use super::{
-    Body, Change, Companion, Destination, Item, Migration, Need, NewValue, OtherAttribute, Variant,
+    BodyChange, BodyItem, BodyVariant, CompanionResource, ItemChange, ItemDestination, Migration,
+    MigrationValue, ReferenceChange, ValueRequirement,
 };
-use crate::lint_files::custom::{Condition, LintFileReader};
+use crate::lint_files::custom::{BlockCondition, LintFileReader};
 use crate::messages::invalid_label;
 use crate::syntax::document::Node;
 use crate::types::{Type, constant_bool, convert, infer_constant};
@@ -37,7 +38,7 @@ impl LintFileReader {
         let migration = self.read_migration(block, Version::default())?;
         let from = block.attribute("from")?;
         let to = block.attribute("to")?;
-        if !infer_constant(from).of.as_str().is_some_and(is_name) {
+        if !infer_constant(from).value.as_str().is_some_and(is_name) {
             self.reject(from, "the name of an attribute or a block");
             return None;
         }
@@ -56,7 +57,7 @@ impl LintFileReader {
         migration: &Migration,
         earlier: &EarlierMigrations,
     ) {
-        let destination = infer_constant(to).of;
+        let destination = infer_constant(to).value;
 
         if destination.is_null() {
             if migration.change.value.is_some() {
@@ -96,13 +97,13 @@ impl LintFileReader {
         })
     }
 
-    fn read_optional_condition(&mut self, block: Node<'_>, name: &str) -> Option<Condition> {
+    fn read_optional_condition(&mut self, block: Node<'_>, name: &str) -> Option<BlockCondition> {
         self.read_condition(block.attribute(name)?)
     }
 
     /// Reads the arguments that a `migration` and an `item` block have in common.
-    fn read_change(&mut self, block: Node<'_>) -> Change {
-        Change {
+    fn read_change(&mut self, block: Node<'_>) -> ItemChange {
+        ItemChange {
             to: read_destination(block),
             value: block.attribute("value").and_then(|value| self.read_value(value)),
             only: strings(block, "only"),
@@ -115,22 +116,22 @@ impl LintFileReader {
         }
     }
 
-    fn read_value(&mut self, attribute: Node<'_>) -> Option<NewValue> {
+    fn read_value(&mut self, attribute: Node<'_>) -> Option<MigrationValue> {
         if let Some(tree) = attribute.tree()
             && !tree.expression().is_heredoc_template()
         {
-            return NewValue::new(attribute, &tree, &mut self.errors);
+            return MigrationValue::new(attribute, &tree, &mut self.errors);
         }
 
         self.reject(attribute, "a simpler expression");
         None
     }
 
-    fn read_need(&mut self, attribute: Node<'_>) -> Option<Need> {
+    fn read_need(&mut self, attribute: Node<'_>) -> Option<ValueRequirement> {
         match attribute.word() {
-            "not-null" => Some(Need::NotNull),
-            "not-empty" => Some(Need::NotEmpty),
-            "document" => Some(Need::Document),
+            "not-null" => Some(ValueRequirement::NotNull),
+            "not-empty" => Some(ValueRequirement::NotEmpty),
+            "document" => Some(ValueRequirement::Document),
             _ => {
                 self.reject(attribute, "`not-null`, `not-empty` or `document`");
                 None
@@ -139,11 +140,11 @@ impl LintFileReader {
     }
 
     /// Reads what becomes of the items of an old block. Returns `None` if nothing is said about them.
-    fn read_body(&mut self, block: Node<'_>) -> Option<Body> {
+    fn read_body(&mut self, block: Node<'_>) -> Option<BodyChange> {
         let items = self.read_items(block);
         let mut variants = Vec::new();
         for variant in block.items().blocks("variant", 0) {
-            variants.push(Variant {
+            variants.push(BodyVariant {
                 condition: self.read_optional_condition(variant, "where"),
                 items: self.read_items(variant),
             });
@@ -152,7 +153,7 @@ impl LintFileReader {
         if items.is_empty() && variants.is_empty() {
             return None;
         }
-        Some(Body {
+        Some(BodyChange {
             items,
             variants,
             needs_any: strings(block, "needs_any"),
@@ -161,14 +162,14 @@ impl LintFileReader {
     }
 
     /// Reads the names in `keep`, and the `item` blocks.
-    fn read_items(&mut self, block: Node<'_>) -> Vec<Item> {
+    fn read_items(&mut self, block: Node<'_>) -> Vec<BodyItem> {
         let mut items = Vec::new();
         for name in strings(block, "keep") {
-            items.push(Item { name, is_required: false, change: Change::default() });
+            items.push(BodyItem { name, is_required: false, change: ItemChange::default() });
         }
 
         for item in block.items().blocks("item", 1) {
-            items.push(Item {
+            items.push(BodyItem {
                 name: item.label().map(|label| label.text.into_owned()).unwrap_or_default(),
                 is_required: is_required(item),
                 change: self.read_change(item),
@@ -178,18 +179,18 @@ impl LintFileReader {
     }
 }
 
-fn read_destination(block: Node<'_>) -> Destination {
+fn read_destination(block: Node<'_>) -> ItemDestination {
     if block.attribute("to").is_none() {
-        return Destination::SameName;
+        return ItemDestination::SameName;
     }
 
     let paths = strings(block, "to");
     match &paths[..] {
         // to = null
-        [] => Destination::Nowhere,
+        [] => ItemDestination::Nowhere,
         // to = ""
-        [path] if path.is_empty() => Destination::Parent,
-        _ => Destination::Paths(paths),
+        [path] if path.is_empty() => ItemDestination::Parent,
+        _ => ItemDestination::Paths(paths),
     }
 }
 
@@ -197,16 +198,16 @@ fn is_required(block: Node<'_>) -> bool {
     block.attribute("required").and_then(constant_bool) == Some(true)
 }
 
-fn read_other_attribute(block: Node<'_>) -> Option<OtherAttribute> {
-    Some(OtherAttribute {
+fn read_other_attribute(block: Node<'_>) -> Option<ReferenceChange> {
+    Some(ReferenceChange {
         types: strings(block, "types"),
         from: string(block, "from")?,
         to: string(block, "to")?,
     })
 }
 
-fn read_companion(block: Node<'_>) -> Option<Companion> {
-    Some(Companion {
+fn read_companion(block: Node<'_>) -> Option<CompanionResource> {
+    Some(CompanionResource {
         resource_type: string(block, "type")?,
         link: string(block, "link")?,
         link_to: string(block, "link_to").unwrap_or_else(|| "id".to_owned()),
@@ -219,7 +220,7 @@ fn read_companion(block: Node<'_>) -> Option<Companion> {
 /// Returns the constant in the attribute `name`, or the constants in its list, as strings.
 fn strings(block: Node<'_>, name: &str) -> Vec<String> {
     let Some(attribute) = block.attribute(name) else { return Vec::new() };
-    let value = infer_constant(attribute).of;
+    let value = infer_constant(attribute).value;
 
     let constants = value.items().unwrap_or(std::slice::from_ref(&value));
     constants

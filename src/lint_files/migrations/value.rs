@@ -8,7 +8,8 @@ use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
 use crate::types::{
-    Certainty, Functions, Problem, Reference, STANDARD_FUNCTIONS, Scope, Type, infer, infer_tree,
+    Certainty, FunctionTable, InferenceScope, STANDARD_FUNCTIONS, Type, TypeProblem,
+    ValueReference, infer, infer_tree,
 };
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Conditional, Expression, UnaryOperator};
@@ -16,7 +17,7 @@ use hcl_edit::expr::{Conditional, Expression, UnaryOperator};
 const OLD: &str = "old";
 
 /// An expression that converts an old value, such as `!old` or `old * 1024`.
-pub(crate) struct NewValue {
+pub(crate) struct MigrationValue {
     expression: Expression,
     /// The text of the expression, with LF as its line break.
     source: String,
@@ -25,7 +26,7 @@ pub(crate) struct NewValue {
     operands: OperandSpans,
 }
 
-impl NewValue {
+impl MigrationValue {
     /// Reads the value of an attribute, and reports its mistakes that do not depend on `old`.
     pub(super) fn new(
         attribute: Node<'_>,
@@ -53,7 +54,7 @@ impl NewValue {
     pub(crate) fn evaluate(&self, old: &Type) -> Option<Type> {
         let inferred = infer(&mut OldValueScope(old), &self.expression, &self.source, &|span| span);
         let fails = inferred.problems.iter().any(|problem| problem.certainty > Certainty::Possible);
-        if fails { None } else { Some(inferred.of) }
+        if fails { None } else { Some(inferred.value) }
     }
 
     /// Checks whether it is `!old`.
@@ -151,17 +152,21 @@ impl OperandSpans {
 /// The scope in which `old` has a value.
 struct OldValueScope<'a>(&'a Type);
 
-impl Scope for OldValueScope<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for OldValueScope<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         if reference.root != OLD {
             let help = "the value of a migration can only use `old`";
             let diagnostic = unknown_symbol::unavailable(reference.span, reference.root, help);
-            problems.push(Problem::mistake(diagnostic));
+            problems.push(TypeProblem::mistake(diagnostic));
         }
         (self.0.clone(), 0)
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(&STANDARD_FUNCTIONS)
     }
 

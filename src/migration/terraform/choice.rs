@@ -3,14 +3,14 @@
 use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
-use crate::lint_files::migrations::{Change, Migration};
+use crate::lint_files::migrations::{ItemChange, Migration};
 use crate::messages::{invalid_value, wrong_type};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::matching::condition_holds;
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
 use crate::migration::to_attribute::takes_objects;
-use crate::providers::{Member, flag};
+use crate::providers::{SchemaMember, flag};
 use crate::syntax::document::Node;
 use crate::terraform::providers::SchemaFit;
 use crate::terraform::typing::broken_rules;
@@ -143,7 +143,7 @@ impl<'a> MigrationFixer<'a> {
             }
         }
 
-        let old_member = schema.schema_fit.former(&target.schema_path());
+        let old_member = schema.schema_fit.former_member(&target.schema_path());
         let is_required = old_member.is_some_and(|member| member.is(flag::REQUIRED));
 
         let mut edits = rewriter.rewrite_in_place(setting, ItemRule { change, is_required })?;
@@ -156,7 +156,7 @@ impl<'a> MigrationFixer<'a> {
         &self,
         target: &FixTarget<'a>,
         setting: &BlockSetting<'a>,
-        change: &Change,
+        change: &ItemChange,
     ) -> MigrationResult<Vec<Edit>> {
         // A path such as `cpu.count` leads into a block, which a module call cannot have.
         let needs_block = change.paths(&setting.name).iter().any(|path| path.contains('.'));
@@ -206,7 +206,7 @@ fn is_for_lint(migration: &Migration, name: &str, lint: &str) -> bool {
 }
 
 /// Returns the member at a path such as `cpu_options.core_count`.
-fn member_at<'m>(parent: &'m Member, path: &str) -> Option<&'m Member> {
+fn member_at<'m>(parent: &'m SchemaMember, path: &str) -> Option<&'m SchemaMember> {
     let mut member = parent;
     for name in path.split('.') {
         member = member.get(name)?;
@@ -216,9 +216,9 @@ fn member_at<'m>(parent: &'m Member, path: &str) -> Option<&'m Member> {
 
 /// Checks whether the new `member` takes all values that an old item can have after a change.
 fn accepts_item(
-    member: &Member,
+    member: &SchemaMember,
     item: Node<'_>,
-    change: &Change,
+    change: &ItemChange,
     schema_fit: &SchemaFit,
     rewriter: &ItemRewriter<'_>,
 ) -> bool {

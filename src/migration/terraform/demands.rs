@@ -1,7 +1,7 @@
 //! Finds the code for which a new version of a provider demands more than its schema shows.
 
-use crate::lint_files::migrations::{Migration, of_provider};
-use crate::migration::matching::{Match, matches_in};
+use crate::lint_files::migrations::{Migration, provider_migrations};
+use crate::migration::matching::{MigrationMatch, migration_matches};
 use crate::sort;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
@@ -13,7 +13,7 @@ use crate::terraform::providers::SchemaFit;
 pub(crate) fn new_demands<'a>(
     context: &ModuleContext<'a>,
     is_wanted: fn(&Migration) -> bool,
-) -> Vec<(Match<'a>, &'a SchemaFit)> {
+) -> Vec<(MigrationMatch<'a>, &'a SchemaFit)> {
     let mut demands = Vec::new();
     for schema_fit in schemas_of_new_versions(context) {
         let provider = &schema_fit.provider;
@@ -24,11 +24,11 @@ pub(crate) fn new_demands<'a>(
             continue;
         }
 
-        let migrations: Vec<_> = of_provider(provider.address())
+        let migrations: Vec<_> = provider_migrations(provider.address())
             .iter()
             .filter(|migration| is_wanted(migration) && migration.since <= *oldest_release)
             .collect();
-        for matched in matches_in(context, &migrations) {
+        for matched in migration_matches(context, &migrations) {
             demands.push((matched, schema_fit));
         }
     }

@@ -8,7 +8,7 @@
 use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
-use crate::lint_files::migrations::{Change, Destination};
+use crate::lint_files::migrations::{ItemChange, ItemDestination};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
@@ -16,7 +16,7 @@ use crate::sort;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::model::Declaration;
-use crate::terraform::origins::Origin;
+use crate::terraform::origins::ValueOrigin;
 
 impl<'a> MigrationFixer<'a> {
     /// Returns the edits that remove the arguments with these `names` from the block of a setting.
@@ -49,7 +49,7 @@ impl<'a> MigrationFixer<'a> {
         }
         sort::by_key(&mut dropped, |argument| argument.extent());
 
-        let removal = Change { to: Destination::Nowhere, ..Change::default() };
+        let removal = ItemChange { to: ItemDestination::Nowhere, ..ItemChange::default() };
         let rewriter = ItemRewriter::new(setting.parent, Some(self.context));
         rewriter.rewrite_in_place(&setting.with_items(dropped), ItemRule::optional(&removal))
     }
@@ -61,7 +61,7 @@ impl<'a> MigrationFixer<'a> {
 
         let mut resources = Vec::new();
         for origin in self.context.origins(argument) {
-            if let Origin::Attribute(attribute) = origin
+            if let ValueOrigin::Attribute(attribute) = origin
                 && attribute.directory == module.directory
                 && let Some(resource) = module.symbol(&attribute.address)
             {

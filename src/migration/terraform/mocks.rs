@@ -17,9 +17,9 @@ use crate::migration::error::MigrationResult;
 use crate::migration::item::start_of_indent;
 use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
-use crate::syntax::document::{Document, Items, Node, ValueTree};
+use crate::syntax::document::{BodyItems, Document, Node, ValueTree};
 use crate::syntax::parse::{key_name, unwrapped};
-use crate::syntax::selections::{Selection, Selections};
+use crate::syntax::selections::{SelectionChain, Selections};
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, SymbolKind, module_directory};
 use crate::terraform::pass::is_written_by_hand;
@@ -80,7 +80,7 @@ impl MigrationFixer<'_> {
         name: &str,
     ) -> MigrationResult<()> {
         let module = self.context.module;
-        let reads_attribute = |selection: &Selection| {
+        let reads_attribute = |selection: &SelectionChain| {
             selected_resource(selection, module).is_some_and(|selected| selected.id == resource.id)
                 && attribute_names(selection, resource)
                     .first()
@@ -166,7 +166,7 @@ fn document_mentioning<'f>(
 }
 
 /// Returns the mocks and the overrides for resources of a kind, at any depth.
-fn mock_blocks(items: Items<'_>, kind: SymbolKind) -> Vec<Node<'_>> {
+fn mock_blocks(items: BodyItems<'_>, kind: SymbolKind) -> Vec<Node<'_>> {
     let block_types = if kind == SymbolKind::Data {
         ["mock_data", "override_data"]
     } else {

@@ -29,9 +29,9 @@ use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::FileId;
 use crate::lint_files::migrations::Migration;
 use crate::messages::deprecated_attribute;
-use crate::providers::Use;
+use crate::providers::UsedProvider;
 use crate::span::Span;
-use crate::terraform::model::{Absence, Declaration};
+use crate::terraform::model::{Declaration, NameAbsence};
 use crate::terraform::pass::ModuleContext;
 use crate::version::Version;
 use foldhash::HashMap;
@@ -93,7 +93,7 @@ struct MigrationFixer<'a> {
     dependents: OnceCell<DependentsGraph<'a>>,
     links: LinksByType,
     mock_files: OnceCell<Vec<MockFile>>,
-    used_providers: OnceCell<Vec<Use>>,
+    used_providers: OnceCell<Vec<UsedProvider>>,
 }
 
 impl<'a> MigrationFixer<'a> {
@@ -218,7 +218,7 @@ fn check_only_definition(
         let refusal = MigrationRefusal::SeveralDefinitions { address: address.to_string() };
         return Err(MigrationError::new(refusal));
     }
-    if context.module.absence(declaration.symbol.name()) == Absence::Unlikely {
+    if context.module.absence(declaration.symbol.name()) == NameAbsence::Unlikely {
         let refusal = MigrationRefusal::MentionedInBrokenFile { address: address.to_string() };
         return Err(MigrationError::new(refusal));
     }

@@ -4,7 +4,7 @@ use super::choice::SettingRewrite;
 use super::use_index::check_module_readable;
 use super::{FixTarget, MigrationFixer, check_only_definition};
 use crate::diagnostic::edit::{Edit, are_disjoint};
-use crate::diagnostic::full::FileEdits;
+use crate::diagnostic::full::OtherFileEdits;
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::id::FileId;
 use crate::lint_files::migrations::Migration;
@@ -26,7 +26,7 @@ pub(super) enum MigrationPatch {
     /// The target is only read, so each reference can get the new name by itself.
     EachReference { new_name: String },
     /// The edits in all files have to be applied together.
-    Together { title: String, files: Vec<Arc<FileEdits>> },
+    Together { title: String, files: Vec<Arc<OtherFileEdits>> },
 }
 
 pub(super) type EditsByFile = BTreeMap<PathBuf, Vec<Edit>>;
@@ -269,7 +269,7 @@ impl<'a> MigrationFixer<'a> {
             if !are_disjoint(&edits) {
                 return Err(MigrationError::overlapping_edits());
             }
-            files.push(Arc::new(FileEdits { file: self.context.files().get(&path), edits }));
+            files.push(Arc::new(OtherFileEdits { file: self.context.files().get(&path), edits }));
         }
         Ok(MigrationPatch::Together { title, files })
     }

@@ -7,15 +7,15 @@ use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::FileId;
-use crate::lint_files::migrations::Body;
+use crate::lint_files::migrations::BodyChange;
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
-use crate::providers::Kind;
+use crate::providers::DefinitionKind;
 use crate::span::Span;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::types::Collection;
+use crate::types::CollectionKind;
 use std::sync::Arc;
 
 impl<'a> MigrationFixer<'a> {
@@ -53,8 +53,9 @@ impl<'a> MigrationFixer<'a> {
         }
 
         let schema_fit = self.context.typing().schema_fit(declaration);
-        let is_in_provider = schema_fit
-            .is_some_and(|schema_fit| schema_fit.provider.get(Kind::Data, new_type).is_some());
+        let is_in_provider = schema_fit.is_some_and(|schema_fit| {
+            schema_fit.provider.get(DefinitionKind::Data, new_type).is_some()
+        });
         if !is_in_provider {
             let refusal = MigrationRefusal::MissingInProvider { name: new_type.to_owned() };
             return Err(MigrationError::new(refusal));
@@ -73,7 +74,7 @@ impl<'a> MigrationFixer<'a> {
     fn rewrite_arguments(
         &self,
         target: &FixTarget<'a>,
-        body: &Body,
+        body: &BodyChange,
         edits: &mut EditsByFile,
     ) -> MigrationResult<()> {
         let rewriter = ItemRewriter::new(target.block, Some(self.context));
@@ -105,14 +106,18 @@ impl<'a> MigrationFixer<'a> {
             self.context.typing().schema_fit(data_source).ok_or(MigrationError::NoMigration)?;
         let old_definition = match target.schema {
             Some(schema) => Arc::clone(schema.member),
-            None => schema_fit.former(&target.schema_path()).or_unusual_form(target.block)?,
+            None => {
+                schema_fit.former_member(&target.schema_path()).or_unusual_form(target.block)?
+            }
         };
-        let new_definition =
-            schema_fit.provider.get(Kind::Data, new_type).or_unusual_form(target.block)?;
+        let new_definition = schema_fit
+            .provider
+            .get(DefinitionKind::Data, new_type)
+            .or_unusual_form(target.block)?;
 
         for old in old_definition.members() {
             let Some(new) = new_definition.get(&old.name) else { continue };
-            if *old.layers != [Collection::Set] || *new.layers != [Collection::List] {
+            if *old.layers != [CollectionKind::Set] || *new.layers != [CollectionKind::List] {
                 continue;
             }
 

@@ -12,11 +12,13 @@ use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
 use crate::id::Id;
-use crate::lint_files::migrations::{Companion, Destination, Migration, of_provider};
+use crate::lint_files::migrations::{
+    CompanionResource, ItemDestination, Migration, provider_migrations,
+};
 use crate::migration::body_edits::remove_items;
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::fragment::{BodyFragment, format_and_indent};
-use crate::migration::item::{extent_with_comments, name_of, span_after_name};
+use crate::migration::item::{extent_with_comments, setting_name, span_after_name};
 use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::{BlockSetting, check_not_set};
 use crate::syntax::document::Node;
@@ -31,7 +33,7 @@ const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
 pub(super) struct ResourceSplit<'a> {
     pub(super) resource: &'a Declaration,
     pub(super) block: Node<'a>,
-    pub(super) companion: &'a Companion,
+    pub(super) companion: &'a CompanionResource,
 }
 
 /// The items that leave the old resource, and their code in the companion.
@@ -58,7 +60,7 @@ impl<'a> MigrationFixer<'a> {
         let rewriter = ItemRewriter::new(block, Some(self.context));
 
         // All settings of one companion move together, since the companion would reset the settings that it lacks.
-        let related_migrations: Vec<_> = of_provider(schema.schema_fit.provider.address())
+        let related_migrations: Vec<_> = provider_migrations(schema.schema_fit.provider.address())
             .iter()
             .filter(|other| split.has_companion_of(other) && other.blocks == migration.blocks)
             .collect();
@@ -70,7 +72,7 @@ impl<'a> MigrationFixer<'a> {
         let mut edits = EditsByFile::new();
 
         // Only other values than the default would need the companion.
-        if migration.change.to == Destination::Nowhere {
+        if migration.change.to == ItemDestination::Nowhere {
             let setting = BlockSetting::new(block, target.name());
             let removal =
                 rewriter.rewrite_in_place(&setting, ItemRule::optional(&migration.change))?;
@@ -99,7 +101,7 @@ impl<'a> MigrationFixer<'a> {
     ) -> MigrationResult<MovedItems<'a>> {
         let mut moved = MovedItems::default();
         for item in split.block.items().iter() {
-            let name = name_of(item).into_owned();
+            let name = setting_name(item).into_owned();
             let Some(migration) =
                 migrations.iter().find(|migration| migration.from.contains(&name))
             else {
@@ -141,7 +143,8 @@ impl<'a> MigrationFixer<'a> {
 
     /// Refuses if the companion could conflict with other code.
     fn check_no_conflicts(&self, split: ResourceSplit<'a>) -> MigrationResult<()> {
-        let Companion { resource_type, not_beside, not_with, needed_by, .. } = split.companion;
+        let CompanionResource { resource_type, not_beside, not_with, needed_by, .. } =
+            split.companion;
         for name in not_beside {
             check_not_set(split.block, name)?;
         }
@@ -202,7 +205,7 @@ impl ResourceSplit<'_> {
     /// Returns the unformatted text of the companion that contains `fragments`. It has one instance for each
     /// instance of the old resource.
     fn companion_code(self, fragments: Vec<BodyFragment>, line_break: &str) -> String {
-        let Companion { resource_type, link, link_to, .. } = self.companion;
+        let CompanionResource { resource_type, link, link_to, .. } = self.companion;
         let symbol = &self.resource.symbol;
 
         // bucket = aws_s3_bucket.logs[each.key].id

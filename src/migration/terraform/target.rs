@@ -1,14 +1,14 @@
 //! The code and the schema that the subject of a diagnostic stands for.
 
-use crate::diagnostic::full::Subject;
+use crate::diagnostic::full::DiagnosticSubject;
 use crate::lint_files::migrations::Migration;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::migration::setting::BlockSetting;
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::Bound;
+use crate::terraform::providers::BoundMember;
 
 /// What a fix migrates: a setting at any depth of a top-level block, or the type of that block.
 pub(super) struct FixTarget<'a> {
@@ -16,7 +16,7 @@ pub(super) struct FixTarget<'a> {
     pub(super) block: Node<'a>,
     pub(super) declaration: Option<&'a Declaration>,
     /// The definition of the block by its provider.
-    pub(super) schema: Option<Bound<'a>>,
+    pub(super) schema: Option<BoundMember<'a>>,
     /// The types of nested blocks, and then the name of the setting. The path is empty for the type of the block.
     pub(super) path: Vec<String>,
     pub(super) built_in_migrations: Vec<&'static Migration>,
@@ -27,7 +27,7 @@ pub(super) struct FixTarget<'a> {
 impl<'a> FixTarget<'a> {
     /// Looks up a subject that `lint` has reported.
     pub(super) fn find(
-        subject: &Subject,
+        subject: &DiagnosticSubject,
         lint: &'static str,
         context: &'a ModuleContext<'a>,
     ) -> Option<Self> {
@@ -80,7 +80,7 @@ impl<'a> FixTarget<'a> {
     }
 
     /// Returns the definition of the blocks that contain the setting.
-    pub(super) fn parent_member(&self) -> Option<&'a Member> {
+    pub(super) fn parent_member(&self) -> Option<&'a SchemaMember> {
         let mut member = self.schema?.member;
         for block_type in self.parent_types() {
             member = member.get(block_type)?;
@@ -122,7 +122,7 @@ impl<'a> FixTarget<'a> {
 
 /// Returns the top-level block that contains a subject.
 fn top_level_block<'a>(
-    subject: &Subject,
+    subject: &DiagnosticSubject,
     declaration: Option<&'a Declaration>,
     context: &'a ModuleContext<'a>,
 ) -> Option<Node<'a>> {

@@ -4,8 +4,8 @@ use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::{DeclarationId, FileId};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::span::{Name, Span};
-use crate::syntax::selections::{Selection, Selections};
-use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
+use crate::syntax::selections::{SelectionChain, Selections};
+use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,7 +21,7 @@ impl UseIndex {
     pub(super) fn search(
         &self,
         name: &str,
-        sources: &Sources<'_>,
+        sources: &ModuleSources<'_>,
     ) -> MigrationResult<Rc<NameUses>> {
         let mut by_name = self.by_name.borrow_mut();
         let search = || NameUses::search(name, sources).map(Rc::new);
@@ -33,14 +33,14 @@ impl UseIndex {
 #[derive(Default)]
 pub(super) struct NameUses {
     /// The selections that start with a resource.
-    by_resource: HashMap<DeclarationId, Vec<(FileId, Selection)>>,
+    by_resource: HashMap<DeclarationId, Vec<(FileId, SelectionChain)>>,
     /// The places at which any other selection selects the name. Variables are left out, since they cannot hold a
     /// resource of their own module.
     pub(super) in_other_values: Vec<(FileId, Span)>,
 }
 
 impl NameUses {
-    fn search(name: &str, sources: &Sources<'_>) -> MigrationResult<Self> {
+    fn search(name: &str, sources: &ModuleSources<'_>) -> MigrationResult<Self> {
         let module = sources.module;
         check_module_readable(module)?;
 
@@ -62,7 +62,7 @@ impl NameUses {
         Ok(uses)
     }
 
-    fn add(&mut self, selection: Selection, name: &str, file: FileId, module: &Module) {
+    fn add(&mut self, selection: SelectionChain, name: &str, file: FileId, module: &Module) {
         if selection.root_named("var").is_some() {
             return;
         }
@@ -76,15 +76,19 @@ impl NameUses {
     }
 
     /// Returns the selections that start with a resource.
-    pub(super) fn starting_with(&self, resource: &Declaration) -> &[(FileId, Selection)] {
+    pub(super) fn starting_with(&self, resource: &Declaration) -> &[(FileId, SelectionChain)] {
         self.by_resource.get(&resource.id).map_or(&[], Vec::as_slice)
     }
 }
 
 /// Returns the selections in a file that may contain a name, unless some of them cannot be read.
-fn selections_with_name(name: &str, file: FileId, sources: &Sources<'_>) -> Option<Vec<Selection>> {
+fn selections_with_name(
+    name: &str,
+    file: FileId,
+    sources: &ModuleSources<'_>,
+) -> Option<Vec<SelectionChain>> {
     let selections = Selections::with_name(sources.valid_document(file)?, name);
-    selections.is_complete.then_some(selections.found)
+    selections.is_complete.then_some(selections.chains)
 }
 
 /// Refuses if a file of a module cannot be read, so that the uses in that file are not known.
@@ -97,7 +101,7 @@ pub(super) fn check_module_readable(module: &Module) -> MigrationResult<()> {
 
 /// Returns the resource or the data source that a selection starts with.
 pub(super) fn selected_resource<'m>(
-    selection: &Selection,
+    selection: &SelectionChain,
     module: &'m Module,
 ) -> Option<&'m Declaration> {
     let first_step = &selection.step(0)?.text;
@@ -111,7 +115,7 @@ pub(super) fn selected_resource<'m>(
 /// Returns the names after the address and the instance key of a resource: `tags` and `Name` in
 /// `aws_vpc.main[0].tags.Name`.
 pub(super) fn attribute_names<'s>(
-    selection: &'s Selection,
+    selection: &'s SelectionChain,
     resource: &Declaration,
 ) -> Vec<&'s Name<'static>> {
     let address_steps = if resource.symbol.kind == SymbolKind::Data { 2 } else { 1 };
@@ -120,7 +124,9 @@ pub(super) fn attribute_names<'s>(
 }
 
 /// Returns the steps of a selection, without the name of a variable or a local value: `id` in `local.vpc.id`.
-pub(super) fn steps_after_symbol(selection: &Selection) -> impl Iterator<Item = &Name<'static>> {
+pub(super) fn steps_after_symbol(
+    selection: &SelectionChain,
+) -> impl Iterator<Item = &Name<'static>> {
     let has_symbol_name = ["var", "local"].iter().any(|root| selection.root_named(root).is_some());
     selection.steps.iter().skip(usize::from(has_symbol_name)).flatten()
 }

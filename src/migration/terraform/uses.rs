@@ -11,7 +11,7 @@ use crate::migration::item::selections_in;
 use crate::span::{Name, Span};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
-use crate::syntax::selections::{Selection, Selections, selections};
+use crate::syntax::selections::{SelectionChain, Selections, selections};
 use crate::terraform::model::{Declaration, Module, SymbolKind, callers, local_calls, reachable};
 use crate::text::find_word;
 use hcl_edit::expr::TraversalOperator;
@@ -148,7 +148,7 @@ impl MigrationFixer<'_> {
             // An entry can be quoted: `ignore_changes = ["tags"]`.
             let Some(tree) = list.document().unquoted_tree(entry) else { continue };
 
-            for Selection { root, steps } in selections(&tree) {
+            for SelectionChain { root, steps } in selections(&tree) {
                 let names: Vec<_> = root.iter().chain(steps.iter().flatten()).collect();
                 if let Some(span) = end_of_path(&names, path) {
                     places.push((list.file, span));
@@ -253,7 +253,7 @@ fn may_select(module: &Module, name: &str, relation: ModuleRelation, files: File
         return true;
     }
 
-    let selects_name = |selection: &Selection| {
+    let selects_name = |selection: &SelectionChain| {
         // A caller gets the resource from an output, and not from its own variables.
         let is_input_of_caller =
             relation == ModuleRelation::Caller && selection.root_named("var").is_some();

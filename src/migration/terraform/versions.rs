@@ -6,9 +6,9 @@ use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint_files::migrations::Migration;
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::terraform::model::{Module, callers, reachable};
-use crate::terraform::providers::{Locks, usage};
+use crate::terraform::providers::{LockedProviders, provider_usage};
 use crate::terraform::purpose::may_rely_on_lock_file;
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 
 impl MigrationFixer<'_> {
     /// Returns the first of the built-in `migrations` that is [available](Self::check_available) for a target.
@@ -65,9 +65,9 @@ impl MigrationFixer<'_> {
         let oldest = if target.is_deprecated() || is_only_locked_library(module, files) {
             oldest_allowed(module, &address, files)
         } else {
-            let providers = self.used_providers.get_or_init(|| usage(module, files));
+            let providers = self.used_providers.get_or_init(|| provider_usage(module, files));
             let provider = providers.iter().find(|provider| provider.address == address)?;
-            provider.versions.iter().filter_map(Constraint::oldest).min().cloned()
+            provider.versions.iter().filter_map(VersionConstraint::lower_bound).min().cloned()
         };
         oldest.or_else(|| schema_fit.provider.oldest_release().cloned())
     }
@@ -87,7 +87,7 @@ fn oldest_allowed(module: &Module, address: &str, files: Files<'_>) -> Option<Ve
 
 /// Returns the oldest version of a provider that the lock file or the constraints of a module allow.
 fn oldest_in_module(module: &Module, address: &str, files: Files<'_>) -> Option<Version> {
-    let locks = files.get::<Locks>(&module.directory);
+    let locks = files.get::<LockedProviders>(&module.directory);
     match locks.providers.iter().find(|lock| lock.address == address) {
         Some(lock) if may_rely_on_lock_file(module, files) => Some(lock.version.clone()),
         _ => module.requirements.oldest(address),
@@ -96,7 +96,7 @@ fn oldest_in_module(module: &Module, address: &str, files: Files<'_>) -> Option<
 
 /// Checks whether only its own lock file says which versions run a module, although its callers ignore that file.
 fn is_only_locked_library(module: &Module, files: Files<'_>) -> bool {
-    !files.get::<Locks>(&module.directory).providers.is_empty()
+    !files.get::<LockedProviders>(&module.directory).providers.is_empty()
         && !may_rely_on_lock_file(module, files)
         && !module.is_deployed
         && callers(&module.directory, files).is_empty()

@@ -9,10 +9,10 @@ mod single_file;
 
 use super::discovery::discover::{LeavesOut, discover};
 use super::discovery::walk::without_leading_dot;
-use super::file::{Effect, Purpose, State};
+use super::file::{ChangeEffect, CheckState, FilePurpose};
 use super::{Problem, Project};
 use crate::analysis::UnitReport;
-use crate::db::{Storage, Text};
+use crate::db::{FileText, Storage};
 use crate::rootform::root::Root;
 use results::CheckedFile;
 use schedule::{FileOutcome, Scheduler};
@@ -119,9 +119,9 @@ impl Project {
     pub(crate) fn mark_outdated_files(&mut self) {
         for key in self.workspace.apply_changes::<CheckedFile>() {
             if let Some(index) = self.files.position(&key)
-                && !matches!(self.files[index].state, State::Unchecked)
+                && !matches!(self.files[index].state, CheckState::Unchecked)
             {
-                self.files[index].state = State::Unchecked;
+                self.files[index].state = CheckState::Unchecked;
                 self.files.unchecked.push(index);
             }
         }
@@ -136,10 +136,11 @@ impl Project {
             }
 
             if let Some(as_given) = self.path_in_searched_directory(path) {
-                self.discovery().add_found(as_given, Purpose::Requested);
+                self.discovery().add_found(as_given, FilePurpose::Requested);
             } else if self.scope.changed.is_some() {
                 let shown_path = self.workspace.files().shown(path).to_owned();
-                self.discovery().add_found(shown_path, Purpose::Affected(Effect::Dependent));
+                self.discovery()
+                    .add_found(shown_path, FilePurpose::Affected(ChangeEffect::Dependent));
             }
         }
     }
@@ -176,7 +177,7 @@ impl Project {
     /// with git-crypt is not a problem.
     fn find_read_problem(&self, path: &Path, unit: &Path) -> Option<Problem> {
         let files = self.workspace.files();
-        if path.is_file() && files.get::<Text>(path).is_git_crypt {
+        if path.is_file() && files.get::<FileText>(path).is_git_crypt {
             return None;
         }
 
@@ -192,7 +193,7 @@ impl Project {
         if !path.is_file() {
             return None;
         }
-        files.get::<Text>(path).take_error().map(Problem::from)
+        files.get::<FileText>(path).take_error().map(Problem::from)
     }
 
     /// Checks whether `problem` is about the absolute `path`.

@@ -2,25 +2,25 @@
 //!
 //! A unit is a set of files that are checked together, such as a Terraform module.
 
-use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
-use crate::db::{Derived, Files, Text};
+use crate::analysis::{Analyzer, FileReport, UnitFileSummary, UnitReport};
+use crate::db::{Derived, FileText, Files};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{Omissions, SkipCause};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::Semantics;
-use crate::lint::settings::Settings;
+use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, is_error};
 use crate::messages::syntax_error;
-use crate::project::not_hcl::{Candidate, may_be_for_0_11};
+use crate::project::not_hcl::{SkipCandidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
-use crate::project::secrets::Secrets;
-use crate::terraform::purpose::Template;
+use crate::project::secrets::FileSecrets;
+use crate::terraform::purpose::VariableFileTemplate;
 use crate::terraform::upgrade::UpgradeRun;
 use std::path::Path;
 use std::sync::Arc;
 
 /// A file with the diagnostics that it has on its own.
-pub(crate) struct Linted {
+pub(crate) struct FileCheck {
     pub(crate) report: Arc<FileReport>,
     /// The diagnostic for a file that is not formatted, if the run checks that.
     pub(crate) unformatted: Option<Box<FullDiagnostic>>,
@@ -28,33 +28,33 @@ pub(crate) struct Linted {
     pub(crate) omissions: Omissions,
     /// Its suppression comments.
     pub(crate) directives: Arc<Directives>,
-    pub(crate) settings: Arc<Settings>,
+    pub(crate) settings: Arc<FileLintSettings>,
     /// Whether its syntax errors are merge conflicts.
     pub(super) has_conflict: bool,
     /// Whether its first comments say that a program writes it.
     pub(crate) is_generated: bool,
     /// Set if it seems to have placeholders that a program replaces.
-    pub(crate) template: Option<Template>,
+    pub(crate) template: Option<VariableFileTemplate>,
     pub(crate) analyzer: Option<&'static dyn Analyzer>,
 }
 
-impl Linted {
+impl FileCheck {
     /// Checks whether the syntax of the file is kept after its own check.
     pub(crate) fn needs_syntax(&self) -> bool {
         self.report.file_type.semantics() != Semantics::Rootform
     }
 }
 
-/// A [`Linted`] file, with the summary that its analyzer needs for the check of its unit.
+/// A [`FileCheck`] file, with the summary that its analyzer needs for the check of its unit.
 pub(crate) struct SingleCheck {
-    pub(crate) linted: Arc<Linted>,
-    pub(crate) summary: Option<Summary>,
+    pub(crate) linted: Arc<FileCheck>,
+    pub(crate) summary: Option<UnitFileSummary>,
 }
 
 /// A file with all of its diagnostics.
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct CheckedFile {
-    pub(crate) linted: Arc<Linted>,
+    pub(crate) linted: Arc<FileCheck>,
     /// The report of the unit that it was checked with.
     pub(crate) unit: Option<Arc<UnitReport>>,
     /// The diagnostics of the check of its unit.
@@ -67,7 +67,7 @@ pub(crate) struct CheckedFile {
     /// Whether it has diagnostics, or suppressions that may be reported.
     pub(crate) may_be_reported: bool,
     /// Its secrets, if it may be reported.
-    pub(crate) secrets: Secrets,
+    pub(crate) secrets: FileSecrets,
     /// The reason to skip it and drop its diagnostics, if it is not HCL 2.
     pub(crate) skip_cause: Option<SkipCause>,
     /// Whether it has fixes and may be written for Terraform 0.11, which would reject the fixed code.
@@ -110,8 +110,11 @@ impl Derived for CheckedFile {
             || linted.unformatted.is_some()
             || !from_unit.is_empty()
             || files.option::<UpgradeRun>().is_some();
-        let secrets =
-            if may_be_reported { Secrets::clone(&files.get(path)) } else { Secrets::default() };
+        let secrets = if may_be_reported {
+            FileSecrets::clone(&files.get(path))
+        } else {
+            FileSecrets::default()
+        };
 
         let is_shared = unit.is_some() && has_suppressions && files.aliases(path).len() > 1;
         let skip_cause = find_skip_cause(path, &linted, &from_unit, files);
@@ -144,7 +147,7 @@ impl Derived for CheckedFile {
 }
 
 /// Returns the report of the unit that the file at `path` belongs to, if it has one.
-fn check_unit(path: &Path, linted: &Linted, files: Files<'_>) -> Option<Arc<UnitReport>> {
+fn check_unit(path: &Path, linted: &FileCheck, files: Files<'_>) -> Option<Arc<UnitReport>> {
     let analyzer = linted.analyzer?;
     let unit = analyzer.unit_of(path, files)?;
     Some(analyzer.report(&unit, files))
@@ -152,7 +155,7 @@ fn check_unit(path: &Path, linted: &Linted, files: Files<'_>) -> Option<Arc<Unit
 
 /// Returns the diagnostics that a file has on its own, followed by the diagnostics from its unit.
 fn all_diagnostics<'a>(
-    linted: &'a Linted,
+    linted: &'a FileCheck,
     from_unit: &'a [FullDiagnostic],
 ) -> impl Iterator<Item = &'a Diagnostic> {
     linted.report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text))
@@ -161,12 +164,12 @@ fn all_diagnostics<'a>(
 /// Returns why a file should be skipped, given all of its diagnostics.
 fn find_skip_cause(
     path: &Path,
-    linted: &Linted,
+    linted: &FileCheck,
     from_unit: &[FullDiagnostic],
     files: Files<'_>,
 ) -> Option<SkipCause> {
     let FileReport { file_type, text, .. } = &*linted.report;
-    if text.is_empty() && files.get::<Text>(path).is_git_crypt {
+    if text.is_empty() && files.get::<FileText>(path).is_git_crypt {
         return Some(SkipCause::GIT_CRYPT);
     }
 
@@ -186,7 +189,7 @@ fn find_skip_cause(
         _ => false,
     };
 
-    let candidate = Candidate {
+    let candidate = SkipCandidate {
         path,
         file_type: *file_type,
         text,
@@ -197,7 +200,7 @@ fn find_skip_cause(
         return Some(cause);
     }
 
-    if linted.template == Some(Template::Certain) {
+    if linted.template == Some(VariableFileTemplate::Certain) {
         return Some(SkipCause::Placeholders);
     }
     None

@@ -4,10 +4,10 @@
 
 use super::results::{CheckedFile, SingleCheck};
 use crate::analysis::Analyzer;
-use crate::db::{Text, Workspace};
-use crate::project::discovery::Scope;
-use crate::project::file::{File, State};
-use crate::project::skipped::Skip;
+use crate::db::{FileText, Workspace};
+use crate::project::discovery::RunScope;
+use crate::project::file::{CheckState, ProjectFile};
+use crate::project::skipped::FileSkip;
 use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 use crate::project::{Problem, Project, analyzers};
 use crate::sort;
@@ -26,7 +26,7 @@ const LARGE_UNIT: usize = 256;
 pub(super) struct FileOutcome {
     /// The index of the file.
     pub(super) file: usize,
-    pub(super) state: State,
+    pub(super) state: CheckState,
     /// Why the file could not be read or checked.
     pub(super) problem: Option<Box<Problem>>,
 }
@@ -73,8 +73,8 @@ enum UnitLookup {
 
 /// Runs the checks of the files of a project.
 pub(super) struct Scheduler<'p> {
-    files: &'p [File],
-    scope: &'p Scope,
+    files: &'p [ProjectFile],
+    scope: &'p RunScope,
     workspace: &'p Workspace,
     threads: &'p Threads,
 }
@@ -129,7 +129,7 @@ impl<'p> Scheduler<'p> {
         let files = self.workspace.files();
         let path = &self.files[file].key;
         let find_unit = || {
-            let analyzer = analyzers::of(path, files)?;
+            let analyzer = analyzers::analyzer_for(path, files)?;
             Some(UnitToCheck { analyzer, path: analyzer.unit_of(path, files)? })
         };
         if let Some(unit) = ignoring_panic(find_unit).flatten() {
@@ -172,7 +172,7 @@ impl<'p> Scheduler<'p> {
                 let path = &self.files[*file].key;
                 ignoring_panic(|| {
                     files.get::<SingleCheck>(path);
-                    terraform::analyzer::index(path, files);
+                    terraform::analyzer::index_terraform_file(path, files);
                 })
             });
         }
@@ -210,31 +210,36 @@ impl<'p> Scheduler<'p> {
     fn check_file(&self, index: usize) -> FileOutcome {
         let file = &self.files[index];
         let (state, problem) = Problem::catch(&file.entry.path, || self.compute_state(file))
-            .unwrap_or_else(|problem| (State::Failed, Some(problem)));
+            .unwrap_or_else(|problem| (CheckState::Failed, Some(problem)));
 
         self.threads.progress.fetch_add(1, Ordering::Relaxed);
         FileOutcome { file: index, state, problem: problem.map(Box::new) }
     }
 
     /// Returns the new state of a file, and the reason if it could not be read.
-    fn compute_state(&self, file: &File) -> (State, Option<Problem>) {
+    fn compute_state(&self, file: &ProjectFile) -> (CheckState, Option<Problem>) {
         let files = self.workspace.files();
         let checked = files.get::<CheckedFile>(&file.key);
 
         if let Some(cause) = checked.skip_cause
-            && let Some(skip) =
-                Skip::of(file, cause, &checked.linted.directives, self.scope, self.workspace)
+            && let Some(skip) = FileSkip::for_cause(
+                file,
+                cause,
+                &checked.linted.directives,
+                self.scope,
+                self.workspace,
+            )
         {
-            return (State::Skipped(skip), None);
+            return (CheckState::Skipped(skip), None);
         }
 
         // A file that cannot be read is checked as an empty text.
         let problem = if checked.linted.report.text.is_empty() && file.is_requested() {
-            files.get::<Text>(&file.key).take_error().map(Problem::from)
+            files.get::<FileText>(&file.key).take_error().map(Problem::from)
         } else {
             None
         };
-        (State::Checked(AssertUnwindSafe(checked)), problem)
+        (CheckState::Checked(AssertUnwindSafe(checked)), problem)
     }
 }
 

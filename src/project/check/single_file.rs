@@ -1,15 +1,15 @@
 //! The checks that need no other file: built-in lints, custom lints, migrations and the formatter.
 
-use super::results::{Linted, SingleCheck};
+use super::results::{FileCheck, SingleCheck};
 use crate::analysis::{Analyzer, FileReport};
 use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::languages::{FileType, Semantics};
-use crate::lint::settings::Settings;
+use crate::lint::settings::FileLintSettings;
 use crate::lint::{Directives, check_file};
-use crate::lint_files::custom::{BlockSchema, CustomCheck, Recorded};
+use crate::lint_files::custom::{BlockSchema, CustomCheck, RecordedValues};
 use crate::messages::interpolation_only;
 use crate::migration;
 use crate::project::format::check_formatting;
@@ -19,7 +19,7 @@ use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::syntax::document::Document;
 use crate::syntax::generated::is_markdown_marked_as_generated;
-use crate::terraform::purpose::Template;
+use crate::terraform::purpose::VariableFileTemplate;
 use crate::types::StepBudget;
 use std::path::Path;
 use std::sync::Arc;
@@ -32,8 +32,8 @@ impl Derived for SingleCheck {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let file_type = files.file_type(path);
         let config = &files.config(path);
-        let analyzer = analyzers::of_type(path, file_type, files);
-        let settings = Settings::of(path, config, files);
+        let analyzer = analyzers::analyzer_for_type(path, file_type, files);
+        let settings = FileLintSettings::of(path, config, files);
         let check = |parsed: &ParsedFile| {
             SingleFileChecker { path, parsed, analyzer, config, settings, files }.run()
         };
@@ -54,7 +54,7 @@ struct SingleFileChecker<'a> {
     parsed: &'a ParsedFile,
     analyzer: Option<&'static dyn Analyzer>,
     config: &'a LoadedConfig,
-    settings: Arc<Settings>,
+    settings: Arc<FileLintSettings>,
     files: Files<'a>,
 }
 
@@ -78,7 +78,7 @@ impl SingleFileChecker<'_> {
         report.diagnostics.extend(check_file_name(path, parsed, files));
 
         // The quotes around a placeholder belong to the value that replaces it.
-        let template = Template::of(path, parsed, files);
+        let template = VariableFileTemplate::of(path, parsed, files);
         if template.is_some() {
             report.diagnostics.retain(|diagnostic| diagnostic.lint != interpolation_only::NAME);
         }
@@ -92,11 +92,11 @@ impl SingleFileChecker<'_> {
         }
 
         let summary = report.summary.take();
-        let linted = Linted {
+        let linted = FileCheck {
             report: Arc::new(report),
             unformatted,
             omissions,
-            directives: directives.shared(),
+            directives: directives.into_shared(),
             settings: self.settings,
             has_conflict: parsed.has_conflict(),
             is_generated: is_marked_as_generated(parsed),
@@ -125,7 +125,7 @@ impl SingleFileChecker<'_> {
         let Some(document) = self.parsed.valid_document() else { return };
 
         let check_with = |grammar: Option<(&Schema, BodyId)>| {
-            let mut no_values = Recorded(|_| None);
+            let mut no_values = RecordedValues(|_| None);
             custom.check_file(document.top_level(), BlockSchema::of(grammar), &mut no_values)
         };
 

@@ -4,11 +4,11 @@
 use crate::db::ParsedFile;
 use crate::diagnostic::omission::OmissionKind;
 use crate::languages::{Family, Semantics};
-use crate::lint::{Declaration, Group, ReportedFor};
+use crate::lint::{Group, LintDeclaration, ReportedFor};
 use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::span::{Span, overlapping};
 use crate::terraform::analyzer::{
     may_concern_other_units, may_lack_values, spans_depending_on_inputs,
@@ -17,15 +17,15 @@ use std::cell::OnceCell;
 use std::path::Path;
 
 /// How much of a file the last check has covered.
-pub(crate) struct Coverage<'p> {
-    file: &'p File,
+pub(crate) struct LintCoverage<'p> {
+    file: &'p ProjectFile,
     project: &'p Project,
     /// See [`spans_depending_on_inputs`].
     input_spans: OnceCell<Vec<Span>>,
 }
 
-impl<'p> Coverage<'p> {
-    pub(crate) const fn of(file: &'p File, project: &'p Project) -> Self {
+impl<'p> LintCoverage<'p> {
+    pub(crate) const fn of(file: &'p ProjectFile, project: &'p Project) -> Self {
         Self { file, project, input_spans: OnceCell::new() }
     }
 
@@ -45,7 +45,7 @@ impl<'p> Coverage<'p> {
         });
 
         // A custom lint has no declaration, and can read anything.
-        let Some(lint) = Declaration::named(name) else {
+        let Some(lint) = LintDeclaration::named(name) else {
             return !lacks_schema && self.omission_kinds(checked).is_empty();
         };
         if lacks_schema && is_about_structure(lint) {
@@ -71,12 +71,12 @@ impl<'p> Coverage<'p> {
 
     /// Checks whether a run with other flags may report the lint `name` in `span`, although this run does not.
     pub(crate) fn depends_on_inputs(&self, name: &str, span: Span) -> bool {
-        let lint = Declaration::named(name);
+        let lint = LintDeclaration::named(name);
 
         match self.file.entry.file_type.semantics() {
             // `--var`, `--var-file` and `--workspace`. A custom lint can read any value.
             Semantics::Terraform => {
-                lint.is_none_or(Declaration::may_read_values)
+                lint.is_none_or(LintDeclaration::may_read_values)
                     && !overlapping(self.input_spans(), span).is_empty()
             }
             // `--schema`
@@ -164,17 +164,17 @@ impl<'p> Coverage<'p> {
 }
 
 /// Checks whether the schema of a plain HCL file can lead to the diagnostics of a lint.
-fn is_about_schema(lint: &Declaration) -> bool {
+fn is_about_schema(lint: &LintDeclaration) -> bool {
     is_about_structure(lint) && lint.languages.contains(&Family::WithSchema)
 }
 
 /// Checks whether a schema or a grammar can lead to the diagnostics of a lint.
-const fn is_about_structure(lint: &Declaration) -> bool {
+const fn is_about_structure(lint: &LintDeclaration) -> bool {
     matches!(lint.group, Group::Correctness | Group::Schema | Group::Deprecated)
 }
 
 /// Checks whether a lint that looks at whole units may miss something because of an omission.
-fn can_hide_mistakes(omission: OmissionKind, lint: &Declaration) -> bool {
+fn can_hide_mistakes(omission: OmissionKind, lint: &LintDeclaration) -> bool {
     match omission {
         OmissionKind::File | OmissionKind::Names => true,
         OmissionKind::Format => false,

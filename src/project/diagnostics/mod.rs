@@ -11,9 +11,9 @@ mod unused_settings;
 use super::Project;
 use super::discovery::affected;
 use super::discovery::discover::by_path;
-use super::file::{File, FileDiagnostics, FullDiagnostics, State, into_public};
+use super::file::{CheckState, FileDiagnostics, FullDiagnostics, ProjectFile, into_public};
 use super::format_preview;
-use super::secrets::{CarriedSecrets, Redactor, Secrets, spans_to_hide};
+use super::secrets::{CarriedSecrets, FileSecrets, Redactor, spans_to_hide};
 use super::skipped::SkippedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omission;
@@ -50,7 +50,7 @@ impl Project {
 
     /// Like [`Self::diagnostics`], with all that the engine knows about them.
     pub(crate) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostics<'_>> {
-        let files: Vec<&File> =
+        let files: Vec<&ProjectFile> =
             self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
         let results_by_file =
             self.map(&files, |file| self.reported_diagnostics(file, FixTexts::WithoutSecrets));
@@ -78,7 +78,7 @@ impl Project {
     /// diagnostic, unless it is an error from the unit that this path belongs to.
     fn remove_repetitions(
         &self,
-        file: &File,
+        file: &ProjectFile,
         results: &mut FullDiagnostics<'_>,
         seen: &mut HashSet<DiagnosticIdentity>,
     ) {
@@ -98,7 +98,7 @@ impl Project {
     /// Returns the files that the last check has skipped.
     pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
         self.files.iter().filter(|file| file.is_checked_as_a_whole()).filter_map(|file| {
-            let State::Skipped(mut skip) = file.state else { return None };
+            let CheckState::Skipped(mut skip) = file.state else { return None };
 
             // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
             let results = self.reported_diagnostics(file, FixTexts::WithoutSecrets);
@@ -145,7 +145,7 @@ impl Project {
     /// Returns the diagnostics of a file that are not in a baseline.
     pub(super) fn reported_diagnostics<'f>(
         &self,
-        file: &'f File,
+        file: &'f ProjectFile,
         fixes: FixTexts,
     ) -> Option<FullDiagnostics<'f>> {
         let mut results = self.redacted_diagnostics(file, fixes)?;
@@ -153,7 +153,7 @@ impl Project {
 
         // An entry for the other place of a mistake hides it too.
         results.diagnostics.retain(|(_, diagnostic)| {
-            let other_place = superseded::by(diagnostic, file, self);
+            let other_place = superseded::superseded_place(diagnostic, file, self);
             !other_place.is_some_and(|place| self.baselines.has_entry_for(place))
         });
 
@@ -171,7 +171,7 @@ impl Project {
     /// Returns all diagnostics of a file, without its secrets.
     pub(super) fn redacted_diagnostics<'f>(
         &self,
-        file: &'f File,
+        file: &'f ProjectFile,
         fixes: FixTexts,
     ) -> Option<FullDiagnostics<'f>> {
         let mut results = file.diagnostics(self)?;
@@ -191,19 +191,24 @@ impl Project {
     }
 
     /// Checks whether a diagnostic in an affected file is reported.
-    fn concerns_change(&self, level: Level, diagnostic: &FullDiagnostic, file: &File) -> bool {
+    fn concerns_change(
+        &self,
+        level: Level,
+        diagnostic: &FullDiagnostic,
+        file: &ProjectFile,
+    ) -> bool {
         level == Level::Deny || affected::is_due_to_change(diagnostic, file, self)
     }
 
     /// Counts the affected files with warnings that are not reported, since the change does not seem to cause them.
     pub(crate) fn files_with_unrelated_warnings(&self) -> usize {
-        let affected: Vec<&File> =
+        let affected: Vec<&ProjectFile> =
             self.files.iter().filter(|file| file.hides_unrelated_warnings()).collect();
         let answers = self.map(&affected, |file| self.has_unrelated_warnings(file));
         answers.into_iter().filter(|has_unrelated| *has_unrelated).count()
     }
 
-    fn has_unrelated_warnings(&self, file: &File) -> bool {
+    fn has_unrelated_warnings(&self, file: &ProjectFile) -> bool {
         let Some(mut results) = file.diagnostics(self) else { return false };
         self.baselines.hide(file, &mut results);
 
@@ -214,8 +219,8 @@ impl Project {
     }
 
     /// Returns the spans of the secrets in the current text of a file, in order.
-    pub(super) fn secrets(&self, file: &File) -> Vec<Span> {
-        self.workspace.files().get::<Secrets>(&file.key).hidden.clone()
+    pub(super) fn secrets(&self, file: &ProjectFile) -> Vec<Span> {
+        self.workspace.files().get::<FileSecrets>(&file.key).hidden.clone()
     }
 
     /// Records the secrets that a change has carried into a `text`. Call it before the text is set.

@@ -5,7 +5,7 @@ use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, Unchec
 use crate::languages::{FileType, Semantics};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
-use crate::project::file::{File, State};
+use crate::project::file::{CheckState, ProjectFile};
 use crate::project::graph::{modules_behind, modules_with_values_in};
 use crate::project::{Project, analyzers};
 use crate::sort;
@@ -48,14 +48,14 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
 }
 
 /// Returns the omissions that are about a file, and not about its unit.
-fn file_omissions(file: &File, project: &Project) -> Vec<Omission> {
+fn file_omissions(file: &ProjectFile, project: &Project) -> Vec<Omission> {
     let checked = match &file.state {
-        State::Checked(checked) => checked,
-        State::Skipped(skip) => {
+        CheckState::Checked(checked) => checked,
+        CheckState::Skipped(skip) => {
             let reason = OmissionReason::SkippedFile { cause: skip.cause };
             return vec![Omission::new(OmissionKind::File, reason)];
         }
-        State::Unchecked | State::Failed => return Vec::new(),
+        CheckState::Unchecked | CheckState::Failed => return Vec::new(),
     };
 
     let mut omissions: Vec<Omission> = checked.linted.omissions.iter().cloned().collect();
@@ -91,7 +91,7 @@ fn removed_units(project: &Project) -> Vec<(PathBuf, Omission)> {
 
 /// Returns an omission if the unit of a file passes values to modules outside of the run. A mistake that such a
 /// value causes is only reported in these modules.
-fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
+fn unchecked_recipients(file: &ProjectFile, project: &Project) -> Option<Omission> {
     // The run has all that a list of changed files can break.
     if project.scope.changed.is_some() {
         return None;
@@ -132,9 +132,9 @@ fn is_unchecked_recipient(directory: &Path, project: &Project) -> bool {
 }
 
 /// Returns an omission for a variable file with an unusual name, if the run has none of the modules that load it.
-fn unchecked_inputs(file: &File, project: &Project) -> Option<Omission> {
+fn unchecked_inputs(file: &ProjectFile, project: &Project) -> Option<Omission> {
     let files = project.workspace.files();
-    if !file.entry.named || analyzers::of(&file.key, files).is_some() {
+    if !file.entry.named || analyzers::analyzer_for(&file.key, files).is_some() {
         return None;
     }
 
@@ -145,7 +145,7 @@ fn unchecked_inputs(file: &File, project: &Project) -> Option<Omission> {
     }
 
     let modules = modules_with_values_in(&file.key, files);
-    let mut checked_units = project.files.iter().filter_map(File::unit);
+    let mut checked_units = project.files.iter().filter_map(ProjectFile::unit);
     if checked_units.any(|unit| modules.iter().any(|module| module == unit)) {
         return None;
     }

@@ -9,10 +9,10 @@
 //! variable "port" { type = number } # superseded
 //! ```
 
-use crate::diagnostic::full::{FullDiagnostic, Precedence};
+use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -45,12 +45,12 @@ impl OtherPlace {
 }
 
 /// Returns the diagnostics that a `diagnostic` of `file` supersedes.
-pub(crate) fn by(
+pub(crate) fn superseded_place(
     diagnostic: &FullDiagnostic,
-    file: &File,
+    file: &ProjectFile,
     project: &Project,
 ) -> Option<OtherPlace> {
-    let Precedence::Supersedes(location) = diagnostic.precedence() else { return None };
+    let DiagnosticPrecedence::Supersedes(location) = diagnostic.precedence() else { return None };
 
     let path = match &location.file {
         Some(other_file) => project.workspace.key(&other_file.path),
@@ -65,10 +65,10 @@ pub(crate) fn by(
 /// be silent about these mistakes otherwise.
 pub(crate) fn restore_outside_of_run(diagnostics: &mut [FullDiagnostic], project: &Project) {
     for diagnostic in diagnostics {
-        if let Precedence::Superseded { by: better_places } = diagnostic.precedence()
+        if let DiagnosticPrecedence::Superseded { by: better_places } = diagnostic.precedence()
             && better_places.iter().any(|(path, span)| is_missed_by_run(path, *span, project))
         {
-            diagnostic.set_precedence(Precedence::Only);
+            diagnostic.set_precedence(DiagnosticPrecedence::Only);
         }
     }
 }

@@ -4,9 +4,9 @@
 use crate::config::LoadedConfig;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{OmissionReason, PatternOwner, UnusedSetting};
-use crate::lint::custom::{CustomLints, grammar_of};
+use crate::lint::custom::{CustomLints, lint_file_grammar};
 use crate::lint_files::custom::{BlockPattern, CustomLint};
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::project::{Project, analyzers};
 use crate::schema::{BodyId, Schema};
 use std::cell::OnceCell;
@@ -30,7 +30,7 @@ impl UnmatchedPatterns {
         let mut unmatched = Self::default();
         for config in configs {
             let custom = CustomLints::of(config, project.workspace.files());
-            for lint in &custom.all {
+            for lint in &custom.lints {
                 unmatched.check_lint(lint, &blocks);
             }
 
@@ -117,11 +117,11 @@ struct FileGrammar<'p> {
 
 impl<'p> FileGrammar<'p> {
     /// Returns `None` for a file that custom lints do not check.
-    fn of(file: &'p File, files: Files<'_>) -> Option<Self> {
+    fn of(file: &'p ProjectFile, files: Files<'_>) -> Option<Self> {
         let path = &*file.key;
-        let analyzer = analyzers::of(path, files);
+        let analyzer = analyzers::analyzer_for(path, files);
 
-        let defines_custom_lints = grammar_of(path).is_some();
+        let defines_custom_lints = lint_file_grammar(path).is_some();
         if defines_custom_lints {
             return None;
         }

@@ -7,7 +7,7 @@ use crate::db::EntryKind;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UnusedSetting};
 use crate::lint::{CancelledEntry, cancelled_entries};
 use crate::project::Project;
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::sort;
 use crate::terraform::environments::declared::unused_names;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
@@ -15,8 +15,8 @@ use std::sync::Arc;
 
 /// Returns an omission for each unused setting, with the path of its configuration, or `.` if that is not known.
 pub(super) fn find_unused_settings(project: &Project) -> Vec<(PathBuf, Omission)> {
-    let configs = project.workspace.finder.all();
-    let mut units: Vec<&Path> = project.files.iter().filter_map(File::unit).collect();
+    let configs = project.workspace.finder.loaded_configs();
+    let mut units: Vec<&Path> = project.files.iter().filter_map(ProjectFile::unit).collect();
     units.dedup();
 
     let mut reasons = unused_names(&configs, &units, project.workspace.files());

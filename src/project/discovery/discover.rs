@@ -91,7 +91,7 @@ pub struct Discovered {
 /// Symlinks are followed, and cycles are ignored. A file that is found by several paths is listed
 /// once, with a path without symlinks if possible, then the shortest, then the first.
 pub fn discover(paths: &[PathBuf], options: &Options<'_>) -> Discovered {
-    let (discovered, _) = discover_with(paths, options, Bounds::WITHIN_ROOTS);
+    let (discovered, _) = discover_with(paths, options, SearchBounds::WITHIN_ROOTS);
     discovered
 }
 
@@ -99,7 +99,7 @@ pub fn discover(paths: &[PathBuf], options: &Options<'_>) -> Discovered {
 pub(crate) fn discover_with(
     paths: &[PathBuf],
     options: &Options<'_>,
-    bounds: Bounds<'_>,
+    bounds: SearchBounds<'_>,
 ) -> (Discovered, Vec<FileEntry>) {
     let mut search = FileSearch::new(options);
     if paths.is_empty() {
@@ -113,14 +113,14 @@ pub(crate) fn discover_with(
 
 /// The decisions on where a search goes.
 #[derive(Clone, Copy)]
-pub(crate) struct Bounds<'a> {
+pub(crate) struct SearchBounds<'a> {
     /// Checks whether a file may be read through a symlink that leaves the searched directory.
     pub(crate) may_leave: &'a (dyn Fn(&Path, FileType) -> bool + Sync),
     /// Checks whether a subdirectory of a given directory is searched.
     pub(crate) is_entered: &'a (dyn Fn(&Path) -> bool + Sync),
 }
 
-impl Bounds<'_> {
+impl SearchBounds<'_> {
     /// Enters all subdirectories, and reads no file outside of the given directories.
     const WITHIN_ROOTS: Self = Self { may_leave: &|_, _| false, is_entered: &|_| true };
 }

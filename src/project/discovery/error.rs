@@ -1,7 +1,7 @@
 //! Errors about files and directories that could not be read, with Rootform's codes.
 
 use crate::languages::has_hcl_name;
-use crate::source::{ReadError, sentence};
+use crate::source::{ReadError, describe_io_error};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::{fmt, io};
@@ -152,7 +152,7 @@ impl fmt::Display for Problem {
                 file.display(),
             ),
             ProblemKind::Unreadable(error) | ProblemKind::RootUnreadable(error) => {
-                write!(f, "cannot read `{path}`: {}", sentence(error))
+                write!(f, "cannot read `{path}`: {}", describe_io_error(error))
             }
         }
     }

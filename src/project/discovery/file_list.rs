@@ -2,10 +2,10 @@
 
 use super::discover::FileEntry;
 use super::error::Problem;
-use crate::config::Style;
-use crate::db::{Request, Workspace};
+use crate::config::FmtStyle;
+use crate::db::{RequestedFile, Workspace};
 use crate::path::SharedPath;
-use crate::project::file::{File, Purpose, State};
+use crate::project::file::{CheckState, FilePurpose, ProjectFile};
 use foldhash::HashMap;
 use std::collections::hash_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 /// added later.
 #[derive(Default)]
 pub(crate) struct FileList {
-    files: Vec<File>,
+    files: Vec<ProjectFile>,
     /// The indexes of the files by their [keys](Workspace::key).
     positions: HashMap<SharedPath, usize>,
     /// The indexes of the files that have to be checked.
@@ -36,15 +36,15 @@ pub(crate) struct FileList {
 }
 
 impl Deref for FileList {
-    type Target = [File];
+    type Target = [ProjectFile];
 
-    fn deref(&self) -> &[File] {
+    fn deref(&self) -> &[ProjectFile] {
         &self.files
     }
 }
 
 impl DerefMut for FileList {
-    fn deref_mut(&mut self) -> &mut [File] {
+    fn deref_mut(&mut self) -> &mut [ProjectFile] {
         &mut self.files
     }
 }
@@ -55,7 +55,7 @@ impl FileList {
         self.positions.get(key.as_os_str()).copied()
     }
 
-    pub(crate) fn requested(&self) -> impl Iterator<Item = &File> {
+    pub(crate) fn requested(&self) -> impl Iterator<Item = &ProjectFile> {
         self.files.iter().filter(|file| file.is_requested())
     }
 
@@ -69,7 +69,7 @@ impl FileList {
         &mut self,
         key: &Path,
         entry: FileEntry,
-        purpose: Purpose,
+        purpose: FilePurpose,
         workspace: &mut Workspace,
     ) {
         let key = SharedPath::from(key);
@@ -82,21 +82,21 @@ impl FileList {
         if entry.named {
             workspace.add_file(&key);
         }
-        let request = Request { shown: entry.path.clone(), is_named: entry.named };
+        let request = RequestedFile { shown: entry.path.clone(), is_named: entry.named };
         workspace.set_request(&key, Some(request));
 
         let style = match entry.config.path {
             Some(_) => workspace.finder.loaded_for_file(&entry.path).style_for(&key),
-            None => Style::default(),
+            None => FmtStyle::default(),
         };
 
         self.unchecked.push(index);
-        self.files.push(File {
+        self.files.push(ProjectFile {
             entry,
             key,
             purpose,
             style,
-            state: State::Unchecked,
+            state: CheckState::Unchecked,
             rejected_fixes: BTreeMap::new(),
             obstacles: Vec::new(),
         });
@@ -110,7 +110,7 @@ impl FileList {
     }
 
     /// Removes all files, and returns them.
-    pub(crate) fn take(&mut self, workspace: &mut Workspace) -> Vec<File> {
+    pub(crate) fn take(&mut self, workspace: &mut Workspace) -> Vec<ProjectFile> {
         self.positions.clear();
         self.unchecked.clear();
         self.rechecked.clear();
@@ -121,7 +121,7 @@ impl FileList {
     }
 
     /// Stores the result of checking the file with this `index`.
-    pub(crate) fn set_state(&mut self, index: usize, state: State) {
+    pub(crate) fn set_state(&mut self, index: usize, state: CheckState) {
         let file = &mut self.files[index];
         if state.is_broken() {
             self.broken.insert(file.key.to_path_buf());

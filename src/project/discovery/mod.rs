@@ -1,6 +1,6 @@
 //! Decides which files are part of a project.
 //!
-//! The [`Scope`] is what a run was asked to cover. [`discover`] searches it, and a [`Discovery`] puts the results into
+//! The [`RunScope`] is what a run was asked to cover. [`discover`] searches it, and a [`FileDiscovery`] puts the results into
 //! the [`FileList`].
 
 pub(super) mod affected;
@@ -15,12 +15,12 @@ mod unrelated;
 pub(super) mod walk;
 
 pub(super) use file_list::FileList;
-pub(super) use scope::Scope;
+pub(super) use scope::RunScope;
 pub(super) use unrelated::is_unrelated;
 
-use super::file::{Purpose, State};
+use super::file::{CheckState, FilePurpose};
 use super::open::config_errors;
-use super::skipped::Skip;
+use super::skipped::FileSkip;
 use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
 use crate::languages::FileType;
@@ -29,13 +29,13 @@ use discover::{Discovered, FileEntry};
 use std::path::PathBuf;
 
 /// Changes the list of the files of a project.
-pub(super) struct Discovery<'p> {
-    pub(super) scope: &'p mut Scope,
+pub(super) struct FileDiscovery<'p> {
+    pub(super) scope: &'p mut RunScope,
     pub(super) workspace: &'p mut Workspace,
     pub(super) files: &'p mut FileList,
 }
 
-impl Discovery<'_> {
+impl FileDiscovery<'_> {
     /// Replaces the files of the project with those that its paths refer to.
     pub(super) fn search_paths(&mut self) {
         self.scope.prepare(self.workspace);
@@ -50,7 +50,7 @@ impl Discovery<'_> {
         self.add_discovered(files);
         for entry in links {
             if !entry.has_invalid_config(self.workspace) {
-                self.add(entry, Purpose::Link);
+                self.add(entry, FilePurpose::Link);
             }
         }
 
@@ -59,17 +59,17 @@ impl Discovery<'_> {
     }
 
     /// Adds a file, unless it is already part of the project.
-    pub(super) fn add(&mut self, entry: FileEntry, purpose: Purpose) {
+    pub(super) fn add(&mut self, entry: FileEntry, purpose: FilePurpose) {
         self.files.add(&self.workspace.key(&entry.path), entry, purpose, self.workspace);
     }
 
     /// Adds a file as if it was given by name.
     pub(super) fn add_named(&mut self, path: PathBuf) {
-        self.add(FileEntry::by_name(path, self.workspace), Purpose::Requested);
+        self.add(FileEntry::by_name(path, self.workspace), FilePurpose::Requested);
     }
 
     /// Adds a file as if a search had found it.
-    pub(super) fn add_found(&mut self, path: PathBuf, purpose: Purpose) {
+    pub(super) fn add_found(&mut self, path: PathBuf, purpose: FilePurpose) {
         self.add(FileEntry { named: false, ..FileEntry::by_name(path, self.workspace) }, purpose);
     }
 
@@ -98,13 +98,16 @@ impl Discovery<'_> {
             } else if let Some(target) = &entry.target {
                 // A symlink that leads out of all searched directories is checked, but not written.
                 let is_writable = writable_roots.iter().any(|root| target.starts_with(root));
-                self.add(entry, if is_writable { Purpose::Requested } else { Purpose::ReadOnly });
+                self.add(
+                    entry,
+                    if is_writable { FilePurpose::Requested } else { FilePurpose::ReadOnly },
+                );
             } else if roots_have_no_symlinks {
                 // There is no symlink to resolve, so the absolute path is the key.
                 let key = self.workspace.finder.absolute(&entry.path);
-                self.files.add(&key, entry, Purpose::Requested, self.workspace);
+                self.files.add(&key, entry, FilePurpose::Requested, self.workspace);
             } else {
-                self.add(entry, Purpose::Requested);
+                self.add(entry, FilePurpose::Requested);
             }
         }
     }
@@ -112,13 +115,13 @@ impl Discovery<'_> {
     /// Adds a file that is itself one of the given paths. It is skipped if it has nothing to do with HCL.
     fn add_argument(&mut self, entry: FileEntry) {
         if !is_unrelated(&entry, self.scope, self.workspace) {
-            self.add(entry, Purpose::Requested);
+            self.add(entry, FilePurpose::Requested);
             return;
         }
 
         // In a list of changes, unrelated files are expected, so they are left out silently.
         if !self.scope.is_list_of_changes() {
-            self.add(entry, Purpose::Requested);
+            self.add(entry, FilePurpose::Requested);
             self.skip_last_as_unrelated();
         }
     }
@@ -129,9 +132,15 @@ impl Discovery<'_> {
         let file = &mut self.files[index];
 
         let directives = Directives::default();
-        let skip = Skip::of(file, SkipCause::Unrelated, &directives, self.scope, self.workspace);
+        let skip = FileSkip::for_cause(
+            file,
+            SkipCause::Unrelated,
+            &directives,
+            self.scope,
+            self.workspace,
+        );
         if let Some(skip) = skip {
-            file.state = State::Skipped(skip);
+            file.state = CheckState::Skipped(skip);
         }
     }
 }

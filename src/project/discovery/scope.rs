@@ -1,6 +1,6 @@
 //! What a run was asked to cover: its paths, and the options for searching them.
 
-use super::discover::{self, Bounds, Discovered, FileEntry, LeavesOut, discover_with};
+use super::discover::{self, Discovered, FileEntry, LeavesOut, SearchBounds, discover_with};
 use super::error::{Problem, ProblemKind};
 use crate::db::{EntryKind, Workspace, parent};
 use crate::languages::FileType;
@@ -11,7 +11,7 @@ use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 /// The paths and the options of a run.
-pub(crate) struct Scope {
+pub(crate) struct RunScope {
     /// The paths that the project was opened with.
     pub(crate) paths: Vec<PathBuf>,
     pub(crate) options: RunOptions,
@@ -47,7 +47,7 @@ impl Subdirectories<'_> {
     }
 }
 
-impl Scope {
+impl RunScope {
     pub(crate) fn new(paths: &[PathBuf], options: RunOptions) -> Self {
         Self {
             paths: paths.to_vec(),
@@ -148,7 +148,7 @@ impl Scope {
             LeavesOut::IgnoredAndExcluded
         };
 
-        let bounds = Bounds {
+        let bounds = SearchBounds {
             may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
             is_entered: &|directory| subdirectories.contains(directory),
         };

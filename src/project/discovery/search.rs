@@ -2,7 +2,7 @@
 //! directories are walked, and the results are merged.
 
 use super::discover::{
-    Bounds, Discovered, FileEntry, Options, belongs_to_tool, by_path, is_skipped,
+    Discovered, FileEntry, Options, SearchBounds, belongs_to_tool, by_path, is_skipped,
 };
 use super::duplicates::{ResolvedFile, deduplicate};
 use super::error::{Problem, ProblemKind};
@@ -58,7 +58,7 @@ impl<'a> FileSearch<'a> {
     }
 
     /// Walks the roots. Returns the results, and the paths that were left out because they lead to the same file.
-    pub(super) fn finish(self, bounds: Bounds<'_>) -> (Discovered, Vec<FileEntry>) {
+    pub(super) fn finish(self, bounds: SearchBounds<'_>) -> (Discovered, Vec<FileEntry>) {
         let Self { options, roots, named_files, mut problems, excluded, .. } = self;
         let walked = walk(&roots, options, bounds);
 

@@ -1,6 +1,6 @@
 //! Files that are given by name and have nothing to do with HCL, as in the output of `git diff`.
 
-use super::Scope;
+use super::RunScope;
 use super::discover::FileEntry;
 use crate::db::{ParsedFile, Workspace};
 use crate::languages::{self, FileType, Semantics};
@@ -10,7 +10,7 @@ use crate::schema::find::Subject;
 use crate::syntax::token::TokenKind;
 
 /// Checks whether a file that was given by name is something other than HCL, such as a script.
-pub(crate) fn is_unrelated(entry: &FileEntry, scope: &Scope, workspace: &Workspace) -> bool {
+pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
     let FileEntry { path, config, .. } = entry;
 
     // A template only counts as unrelated if a program has listed it, and not if the user has named it.
@@ -38,7 +38,7 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &Scope, workspace: &Workspa
 }
 
 /// Checks for a `*.rf.json` file of another program, unless the user has named it.
-pub(super) fn is_foreign_json(entry: &FileEntry, scope: &Scope, workspace: &Workspace) -> bool {
+pub(super) fn is_foreign_json(entry: &FileEntry, scope: &RunScope, workspace: &Workspace) -> bool {
     entry.file_type.is_json
         && entry.file_type.semantics() == Semantics::Rootform
         && (!entry.named || scope.is_list_of_changes())
@@ -56,7 +56,7 @@ fn is_json_for_hcl(entry: &FileEntry, parsed: &ParsedFile, workspace: &Workspace
 
     subject.has_given_schema()
         || links_hcl_schema
-        || analyzers::of(&workspace.key(path), workspace.files()).is_some()
+        || analyzers::analyzer_for(&workspace.key(path), workspace.files()).is_some()
 }
 
 /// Checks whether a file is valid HCL, or starts like it and is not in the style of nginx.

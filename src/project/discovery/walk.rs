@@ -1,7 +1,7 @@
 //! Parallel search of directories for sources, with excluded files and symlinks. Named files,
 //! duplicates and sorting are handled by [`super::search`].
 
-use super::discover::{Bounds, LeavesOut, Options, selected_type};
+use super::discover::{LeavesOut, Options, SearchBounds, selected_type};
 use super::error::{Problem, ProblemKind};
 use super::ignore_files::IgnoreFiles;
 use crate::config::{Config, ConfigFinder};
@@ -72,7 +72,11 @@ struct SymlinkedFile {
 }
 
 /// Searches all `roots`.
-pub(super) fn walk(roots: &[SearchRoot], options: &Options<'_>, bounds: Bounds<'_>) -> WalkResult {
+pub(super) fn walk(
+    roots: &[SearchRoot],
+    options: &Options<'_>,
+    bounds: SearchBounds<'_>,
+) -> WalkResult {
     let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
     let ignore_files = IgnoreFiles::default();
 
@@ -124,7 +128,7 @@ struct SharedWalkState<'a> {
     /// The indexes of the roots by their paths.
     root_indexes: HashMap<&'a Path, usize>,
     options: &'a Options<'a>,
-    bounds: Bounds<'a>,
+    bounds: SearchBounds<'a>,
     /// Whether `links` is not empty. Avoids locking it if there are no symlinks.
     has_links: AtomicBool,
     /// The symlinks to directories, with their targets. A symlink is added before any entry behind

@@ -4,18 +4,18 @@
 mod symbols;
 mod watch;
 
-pub(crate) use symbols::FileEdits;
 pub use symbols::FileOccurrences;
+pub(crate) use symbols::RenameEdits;
 
 use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
-use super::file::{File, FileDiagnostics, Purpose, into_public};
-use super::fix::fixer::Fixer;
+use super::file::{FileDiagnostics, FilePurpose, ProjectFile, into_public};
+use super::fix::fixer::ProjectFixer;
 use super::fix::{FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
 use crate::analysis::Analyzer;
-use crate::analysis::editor::{Basic, Cursor, Editor, Header};
-use crate::config::{FILE_NAME, FmtSettings, Style};
+use crate::analysis::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
+use crate::config::{FILE_NAME, FmtSettings, FmtStyle};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
@@ -40,7 +40,7 @@ impl Project {
         }
 
         if let Some(index) = self.position(&path) {
-            self.files[index].purpose = Purpose::Requested;
+            self.files[index].purpose = FilePurpose::Requested;
             return true;
         }
 
@@ -49,7 +49,7 @@ impl Project {
             return false;
         }
 
-        self.discovery().add(entry, Purpose::Requested);
+        self.discovery().add(entry, FilePurpose::Requested);
         self.mark_outdated_files();
         true
     }
@@ -62,12 +62,12 @@ impl Project {
         }
 
         let has_language = FileType::recognize(path).is_some()
-            || analyzers::of(&self.workspace.key(path), self.workspace.files()).is_some();
+            || analyzers::analyzer_for(&self.workspace.key(path), self.workspace.files()).is_some();
         !has_language && !config.takes(config.for_globs(path))
     }
 
     /// Returns the file at `path`, if it is a part of the project.
-    pub(super) fn file_at(&self, path: &Path) -> Option<&File> {
+    pub(super) fn file_at(&self, path: &Path) -> Option<&ProjectFile> {
         Some(&self.files[self.position(path)?])
     }
 
@@ -105,7 +105,7 @@ impl Project {
         settings: Option<FmtSettings>,
     ) -> Option<String> {
         let file = self.file_at(path)?;
-        let style = settings.map_or(file.style, Style::from);
+        let style = settings.map_or(file.style, FmtStyle::from);
 
         let result = Formatter::default().format_in_style(text, file.entry.file_type, style);
         if self.skip_cause(file, text, &result).is_some() {
@@ -150,7 +150,7 @@ impl Project {
         let rejected_fixes = self.files[index].rejected_fixes.clone();
 
         let source = lint.map_or(FixSource::All, FixSource::Lint);
-        let fixes = Fixer::run(self, FixSelection { allowed, file: Some(index), source });
+        let fixes = ProjectFixer::run(self, FixSelection { allowed, file: Some(index), source });
         let fixed_text = fixes.changes.into_iter().next().map(|change| change.after.text);
 
         // Fixing has changed the text and the rejected fixes of the file, so both are restored.
@@ -181,8 +181,9 @@ impl Project {
         }
 
         let files = self.workspace.files();
-        let language_grammar = || analyzers::of(&file.key, files)?.grammar(&file.key, files);
-        let (schema, body) = custom::grammar_of(&file.key).or_else(language_grammar)?;
+        let language_grammar =
+            || analyzers::analyzer_for(&file.key, files)?.grammar(&file.key, files);
+        let (schema, body) = custom::lint_file_grammar(&file.key).or_else(language_grammar)?;
         Some(read?(schema, body))
     }
 
@@ -191,12 +192,12 @@ impl Project {
         &self,
         path: &Path,
         offset: usize,
-        blocks: Vec<Header>,
-    ) -> (&'static dyn Editor, Cursor<'_>) {
+        blocks: Vec<CursorBlock>,
+    ) -> (&'static dyn LanguageEditor, EditorCursor<'_>) {
         let path = self.workspace.key(path);
         let files = self.workspace.files();
-        let editor = analyzers::of(&path, files).map(Analyzer::editor);
-        (editor.unwrap_or(&Basic), Cursor { path, offset, blocks, files })
+        let editor = analyzers::analyzer_for(&path, files).map(Analyzer::editor);
+        (editor.unwrap_or(&BasicEditor), EditorCursor { path, offset, blocks, files })
     }
 
     /// Returns the main file of the unit in `directory`, such as `main.tf`, for a link from the file at

@@ -1,6 +1,6 @@
 //! The requests of an editor about symbols: their definitions, their references, and renaming them.
 
-use crate::analysis::symbols::{Rename, Uses, home, occurrences};
+use crate::analysis::symbols::{SymbolRename, SymbolUses, home, occurrences};
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::Edit;
 use crate::project::{Project, analyzers};
@@ -20,7 +20,7 @@ pub struct FileOccurrences {
 }
 
 /// The edits of a rename in one file.
-pub(crate) struct FileEdits {
+pub(crate) struct RenameEdits {
     pub(crate) path: PathBuf,
     pub(crate) text: Arc<str>,
     pub(crate) edits: Vec<Edit>,
@@ -32,7 +32,7 @@ impl Project {
     pub fn symbols_in(&self, path: &Path, text: &str) -> Vec<Occurrence> {
         let path = &self.workspace.key(path);
         let files = self.workspace.files();
-        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+        let Some(analyzer) = analyzers::analyzer_for(path, files) else { return Vec::new() };
 
         let mut file = files.get::<ParsedFile>(path);
         if *file.text != *text {
@@ -68,7 +68,7 @@ impl Project {
     /// Checks whether a `symbol` of the file at `path` can be renamed to `name`. Returns the reason
     /// if not.
     pub fn check_new_name(&self, path: &Path, symbol: &Symbol, name: &str) -> Result<(), String> {
-        Rename::new(&self.workspace.key(path), symbol, name, self.workspace.files()).map(drop)
+        SymbolRename::new(&self.workspace.key(path), symbol, name, self.workspace.files()).map(drop)
     }
 
     /// Returns the edits that rename a `symbol` of the file at `path`, or the reason why that could
@@ -78,14 +78,14 @@ impl Project {
         path: &Path,
         symbol: &Symbol,
         name: &str,
-    ) -> Result<Vec<FileEdits>, String> {
+    ) -> Result<Vec<RenameEdits>, String> {
         let files = self.workspace.files();
-        let rename = Rename::new(&self.workspace.key(path), symbol, name, files)?;
+        let rename = SymbolRename::new(&self.workspace.key(path), symbol, name, files)?;
 
         let mut edited_files = Vec::new();
         for (path, edits) in rename.finish(files)? {
             let text = files.text(&path).unwrap_or_default();
-            edited_files.push(FileEdits { path: self.display_path(&path), text, edits });
+            edited_files.push(RenameEdits { path: self.display_path(&path), text, edits });
         }
         Ok(edited_files)
     }
@@ -94,7 +94,7 @@ impl Project {
     /// Returns `None` if it is not known which files define it, because it is built in or because
     /// several dialects have the same name.
     pub fn occurrences(&self, path: &Path, symbol: &Symbol) -> Option<Vec<FileOccurrences>> {
-        let uses = Uses::find(&self.workspace.key(path), symbol, self.workspace.files())?;
+        let uses = SymbolUses::find(&self.workspace.key(path), symbol, self.workspace.files())?;
         Some(self.group_by_file(uses))
     }
 
@@ -105,7 +105,7 @@ impl Project {
         symbol: &Symbol,
     ) -> Option<Vec<FileOccurrences>> {
         let key = self.workspace.key(path);
-        let uses = Uses::find_definitions(&key, symbol, self.workspace.files())?;
+        let uses = SymbolUses::find_definitions(&key, symbol, self.workspace.files())?;
         Some(self.group_by_file(uses))
     }
 
@@ -131,12 +131,12 @@ impl Project {
     pub fn references_for(&self, path: &Path, block_type: &str, attribute: &str) -> Vec<String> {
         let path = &self.workspace.key(path);
         let files = self.workspace.files();
-        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+        let Some(analyzer) = analyzers::analyzer_for(path, files) else { return Vec::new() };
         analyzer.references(path, block_type, attribute, files)
     }
 
-    fn group_by_file(&self, uses: Uses) -> Vec<FileOccurrences> {
-        uses.by_file(self.workspace.files())
+    fn group_by_file(&self, uses: SymbolUses) -> Vec<FileOccurrences> {
+        uses.into_real_files(self.workspace.files())
             .into_iter()
             .filter_map(|(path, occurrences)| self.file_occurrences(&path, occurrences))
             .collect()

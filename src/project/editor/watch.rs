@@ -1,7 +1,7 @@
 //! Opening the folder of an editor, and keeping it up to date with the files that its results depend on.
 
 use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME};
-use crate::db::{Stamps, Tree, parent};
+use crate::db::{FileStamps, RepositoryTree, parent};
 use crate::project::open::directory_of;
 use crate::project::{Overrides, Project};
 use std::mem;
@@ -13,7 +13,7 @@ impl Project {
     pub(crate) fn open_folder(path: &Path, overrides: Overrides) -> Self {
         let mut project = Self::empty(&[path.to_owned()], overrides.into());
         project.workspace.boundaries = vec![directory_of(path.to_owned())];
-        project.workspace.stamps = Some(Stamps::default());
+        project.workspace.stamps = Some(FileStamps::default());
         project.discovery().search_paths();
         project.watch_inputs();
         project.read_baselines();
@@ -32,7 +32,7 @@ impl Project {
 
         // Reading the tree of a directory is enough to have it watched.
         for directory in &self.scope.searched {
-            files.get::<Tree>(&directory.real);
+            files.get::<RepositoryTree>(&directory.real);
         }
 
         for directory in self.workspace.boundaries.iter().flat_map(|folder| folder.ancestors()) {
@@ -41,7 +41,7 @@ impl Project {
         if let ConfigChoice::File(path) = &self.scope.options.overrides.config {
             files.watch(path);
         }
-        for config in self.workspace.finder.all() {
+        for config in self.workspace.finder.loaded_configs() {
             for path in &config.inputs {
                 files.watch(path);
             }
@@ -50,7 +50,7 @@ impl Project {
 
     /// Checks whether a configuration extends the file at the absolute `path`, or takes lints from it.
     pub(crate) fn is_configured_by(&self, path: &Path) -> bool {
-        let configs = self.workspace.finder.all();
+        let configs = self.workspace.finder.loaded_configs();
         configs.iter().flat_map(|config| &config.inputs).any(|input| input == path)
     }
 

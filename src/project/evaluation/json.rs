@@ -1,7 +1,7 @@
 //! The output of `rf eval --format json`.
 
 use super::RunResult;
-use crate::types::{Field, Type};
+use crate::types::{ObjectField, Type};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
@@ -78,11 +78,11 @@ impl ValueEncoder {
         }
     }
 
-    fn encode_object(&mut self, fields: &[Field]) -> String {
+    fn encode_object(&mut self, fields: &[ObjectField]) -> String {
         let mut properties = Vec::new();
         for field in fields {
             let key = json!(field.name.as_str());
-            let value = self.encode_part(key.clone(), &field.of);
+            let value = self.encode_part(key.clone(), &field.value);
             properties.push(format!("{key}:{value}"));
         }
         format!("{{{}}}", properties.join(","))

@@ -10,10 +10,10 @@ pub(crate) use json::results_as_json;
 use super::Project;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::terraform::environments::declared::{Environment, Flags};
-use crate::terraform::evaluation::question::{Answer, Subject, ask};
-use crate::terraform::evaluation::request::Request;
-use crate::terraform::evaluation::runs::Run;
+use crate::terraform::environments::declared::{DeclaredEnvironment, FlagEnvironment};
+use crate::terraform::evaluation::question::{QuestionSubject, RunAnswer, ask};
+use crate::terraform::evaluation::request::EvalRequest;
+use crate::terraform::evaluation::runs::ModuleRun;
 use crate::text::quoted;
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
@@ -27,7 +27,7 @@ pub(crate) struct EvalOptions<'a> {
     /// The name of the only environment to evaluate, or the path of the only root module.
     pub(crate) environment: Option<&'a str>,
     /// Inputs that are added to the selected environment. If none is selected, they replace all environments.
-    pub(crate) inputs: Option<Environment>,
+    pub(crate) inputs: Option<DeclaredEnvironment>,
     /// Whether values may show the content of files.
     pub(crate) shows_files: bool,
 }
@@ -51,9 +51,10 @@ impl Project {
         self.set_eval_options(options);
 
         let files = self.workspace.files();
-        let mut module = Subject::at(&self.workspace.key(directory), files).map_err(|reason| {
-            EvalSetupError::UnusableModule { directory: directory.to_owned(), reason }
-        })?;
+        let mut module =
+            QuestionSubject::at(&self.workspace.key(directory), files).map_err(|reason| {
+                EvalSetupError::UnusableModule { directory: directory.to_owned(), reason }
+            })?;
         if let Some(name) = environment {
             select_runs(&mut module.runs, name)?;
         }
@@ -64,7 +65,7 @@ impl Project {
     }
 
     fn set_eval_options(&mut self, options: EvalOptions<'_>) {
-        let mut request = Request {
+        let mut request = EvalRequest {
             directory: self.workspace.key(options.directory),
             environment: options.environment.map(str::to_owned),
             added: None,
@@ -72,7 +73,7 @@ impl Project {
         };
 
         if let Some(inputs) = options.inputs {
-            let flags = Flags::new(inputs, |path| self.workspace.key(path));
+            let flags = FlagEnvironment::new(inputs, |path| self.workspace.key(path));
             request.added = Some(Arc::clone(&flags.0.present[0]));
             if options.environment.is_none() {
                 self.workspace.set_option(flags);
@@ -83,7 +84,7 @@ impl Project {
 }
 
 /// Keeps the runs in the environment or the root module with this `name`.
-fn select_runs(runs: &mut Vec<Run>, name: &str) -> Result<(), EvalSetupError> {
+fn select_runs(runs: &mut Vec<ModuleRun>, name: &str) -> Result<(), EvalSetupError> {
     if !runs.iter().any(|run| run.is_selected_by(name)) {
         let environments: IndexSet<_> = runs.iter().map(|run| &run.environment).collect();
         return Err(EvalSetupError::UnknownEnvironment {
@@ -98,7 +99,7 @@ fn select_runs(runs: &mut Vec<Run>, name: &str) -> Result<(), EvalSetupError> {
 
 /// A module with its selected runs.
 pub(crate) struct ModuleEvaluator<'p> {
-    module: Subject,
+    module: QuestionSubject,
     files: Files<'p>,
     /// Whether the module has more than [`MAX_RUNS`] runs, of which only the first are evaluated.
     pub(crate) omits_runs: bool,
@@ -120,8 +121,8 @@ impl ModuleEvaluator<'_> {
 
 /// The result of an expression in one run.
 pub(crate) struct RunResult<'a> {
-    run: &'a Run,
-    answer: Answer,
+    run: &'a ModuleRun,
+    answer: RunAnswer,
 }
 
 impl RunResult<'_> {

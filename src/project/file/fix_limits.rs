@@ -1,6 +1,6 @@
 //! Withholds the fixes that may do harm in a file, or that would change a file which the run must not write.
 
-use super::{File, Purpose};
+use super::{FilePurpose, ProjectFile};
 use crate::db::parent;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
@@ -15,7 +15,7 @@ use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
 use std::path::Path;
 
-impl File {
+impl ProjectFile {
     /// Makes the fix of a diagnostic unsafe, or withholds it, if it may do harm.
     pub(super) fn limit_fix(
         &self,
@@ -31,7 +31,7 @@ impl File {
         // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.
         if suggests_different_thing(diagnostic, &checked.linted.report.text) {
             diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
-        } else if matches!(self.purpose, Purpose::Link | Purpose::Affected(_)) {
+        } else if matches!(self.purpose, FilePurpose::Link | FilePurpose::Affected(_)) {
             diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
         } else if let Some(refusal) = self.why_not_fixed(diagnostic, checked, project) {
             diagnostic.withhold_fix(refusal);
@@ -67,9 +67,9 @@ impl File {
 
     /// Returns the reason why no fix may change this file, if there is one.
     fn why_not_writable(&self, checked: &CheckedFile, project: &Project) -> Option<Refusal> {
-        if self.purpose == Purpose::ReadOnly {
+        if self.purpose == FilePurpose::ReadOnly {
             Some(Refusal::SymlinkToOutside)
-        } else if self.purpose == Purpose::Dependency {
+        } else if self.purpose == FilePurpose::Dependency {
             Some(self.why_not_requested(project))
         } else if self.is_generated() {
             Some(Refusal::MarkedAsGenerated)
@@ -102,7 +102,7 @@ impl File {
 fn is_writable(path: &Path, project: &Project) -> bool {
     let Some(position) = project.position(path) else { return false };
     let file = &project.files[position];
-    file.purpose == Purpose::Requested && !file.is_generated()
+    file.purpose == FilePurpose::Requested && !file.is_generated()
 }
 
 /// Checks whether the fix for a supposed typo writes a name that probably means something else. That would turn a

@@ -3,18 +3,18 @@
 mod fix_limits;
 
 use super::Project;
-use super::check::results::{CheckedFile, Linted};
-use super::diagnostics::coverage::Coverage;
+use super::check::results::{CheckedFile, FileCheck};
+use super::diagnostics::coverage::LintCoverage;
 use super::diagnostics::superseded;
 use super::discovery::discover::FileEntry;
 use super::fix::bisection::FixId;
-use super::skipped::Skip;
-use crate::config::Style;
+use super::skipped::FileSkip;
+use crate::config::FmtStyle;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::lint::{Declaration, Filter, Level, add_from_unit, is_error, is_syntax_error};
+use crate::lint::{Level, LintDeclaration, ReportFilter, add_from_unit, is_error, is_syntax_error};
 use crate::messages::skipped_file;
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
@@ -25,13 +25,13 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// A file whose diagnostics are reported.
-pub(crate) struct File {
+pub(crate) struct ProjectFile {
     pub(super) entry: FileEntry,
     /// The absolute path that identifies it in the workspace.
     pub(super) key: SharedPath,
-    pub(super) purpose: Purpose,
-    pub(super) style: Style,
-    pub(super) state: State,
+    pub(super) purpose: FilePurpose,
+    pub(super) style: FmtStyle,
+    pub(super) state: CheckState,
     /// The fixes that are not applied again, each with an error that it has caused.
     pub(super) rejected_fixes: BTreeMap<FixId, String>,
     /// The diagnostics that an upgrade has for its installed modules and generated files.
@@ -40,7 +40,7 @@ pub(crate) struct File {
 
 /// The reason why a file is part of a project.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Purpose {
+pub(super) enum FilePurpose {
     /// The user has named it, or a directory that contains it.
     Requested,
     /// It was requested, but is a symlink that leaves the searched directories. It is not written.
@@ -49,14 +49,14 @@ pub(super) enum Purpose {
     /// because it can belong to a different unit there.
     Link,
     /// A changed file can break it. It is not written.
-    Affected(Effect),
+    Affected(ChangeEffect),
     /// A requested module or unit needs it for an upgrade. It is reported, but not written.
     Dependency,
 }
 
 /// The way in which a change affects another file. It decides which diagnostics of that file are reported.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Effect {
+pub(super) enum ChangeEffect {
     /// The file uses changed code, or gets inputs from it. Its errors are reported, and the warnings that the
     /// change may cause.
     Dependent,
@@ -67,17 +67,17 @@ pub(super) enum Effect {
 }
 
 /// The progress of the check of a file.
-pub(super) enum State {
+pub(super) enum CheckState {
     /// It was not checked yet, or the result is outdated.
     Unchecked,
     Checked(AssertUnwindSafe<Arc<CheckedFile>>),
     /// It is not HCL 2.
-    Skipped(Skip),
+    Skipped(FileSkip),
     /// The check has panicked.
     Failed,
 }
 
-impl State {
+impl CheckState {
     /// Checks whether the file has code that could not be read.
     pub(super) fn is_broken(&self) -> bool {
         match self {
@@ -115,20 +115,26 @@ pub(super) fn into_public(file: FullDiagnostics<'_>) -> FileDiagnostics<'_> {
     FileDiagnostics { path, text, diagnostics, sensitive }
 }
 
-impl File {
+impl ProjectFile {
     pub(super) fn is_requested(&self) -> bool {
-        matches!(self.purpose, Purpose::Requested | Purpose::ReadOnly)
+        matches!(self.purpose, FilePurpose::Requested | FilePurpose::ReadOnly)
     }
 
     /// Checks whether the file only reports the warnings that a change may cause.
     pub(super) const fn hides_unrelated_warnings(&self) -> bool {
-        matches!(self.purpose, Purpose::Affected(Effect::Dependent | Effect::Uncovered))
+        matches!(
+            self.purpose,
+            FilePurpose::Affected(ChangeEffect::Dependent | ChangeEffect::Uncovered)
+        )
     }
 
     /// Checks whether the file gets a diagnostic if it is skipped or not formatted.
     pub(super) fn is_checked_as_a_whole(&self) -> bool {
         self.is_requested()
-            || matches!(self.purpose, Purpose::Affected(Effect::Uncovered | Effect::Reconfigured))
+            || matches!(
+                self.purpose,
+                FilePurpose::Affected(ChangeEffect::Uncovered | ChangeEffect::Reconfigured)
+            )
     }
 
     /// Returns the file as the subject of a schema.
@@ -140,7 +146,7 @@ impl File {
     /// Returns the result of the last check, unless it is outdated, skipped or has failed.
     pub(super) fn checked(&self) -> Option<&CheckedFile> {
         match &self.state {
-            State::Checked(checked) => Some(checked),
+            CheckState::Checked(checked) => Some(checked),
             _ => None,
         }
     }
@@ -178,23 +184,23 @@ impl File {
 
     pub(super) fn may_have_diagnostics(&self) -> bool {
         match &self.state {
-            State::Checked(checked) => checked.may_be_reported,
-            State::Skipped(_) => true,
-            State::Unchecked | State::Failed => false,
+            CheckState::Checked(checked) => checked.may_be_reported,
+            CheckState::Skipped(_) => true,
+            CheckState::Unchecked | CheckState::Failed => false,
         }
     }
 
     /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
     /// be shown to the user.
     pub(super) fn diagnostics(&self, project: &Project) -> Option<FullDiagnostics<'_>> {
-        if let State::Skipped(skip) = self.state {
+        if let CheckState::Skipped(skip) = self.state {
             return self.skip_diagnostic(skip);
         }
         if !self.may_have_diagnostics() {
             return None;
         }
         let checked = self.checked()?;
-        let Linted { report, settings, .. } = &*checked.linted;
+        let FileCheck { report, settings, .. } = &*checked.linted;
 
         let candidates = self.collect_diagnostics(checked, project);
         let mut diagnostics: Vec<_> = self
@@ -237,9 +243,9 @@ impl File {
         checked: &CheckedFile,
         project: &Project,
     ) -> Vec<FullDiagnostic> {
-        let Linted { directives, settings, .. } = &*checked.linted;
-        let coverage = Coverage::of(self, project);
-        let filter = Filter {
+        let FileCheck { directives, settings, .. } = &*checked.linted;
+        let coverage = LintCoverage::of(self, project);
+        let filter = ReportFilter {
             directives,
             is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
             is_conclusive: &|name| coverage.is_conclusive(name),
@@ -247,7 +253,8 @@ impl File {
             refuted: checked.refuted,
         };
         let is_suppressed_elsewhere = |diagnostic: &FullDiagnostic| {
-            superseded::by(diagnostic, self, project).is_some_and(|other| other.is_suppressed())
+            superseded::superseded_place(diagnostic, self, project)
+                .is_some_and(|other| other.is_suppressed())
         };
 
         let mut diagnostics = filter.apply(diagnostics);
@@ -273,7 +280,7 @@ impl File {
             self.limit_fix(diagnostic, checked, project);
 
             if diagnostic.fix.is_none()
-                && let Some(lint) = Declaration::named(diagnostic.lint)
+                && let Some(lint) = LintDeclaration::named(diagnostic.lint)
             {
                 lint.explain_missing_fix(diagnostic, obstacle.clone());
             }
@@ -281,7 +288,7 @@ impl File {
     }
 
     /// Returns the `skipped-file` diagnostic, if it is reported.
-    fn skip_diagnostic(&self, Skip { cause, level }: Skip) -> Option<FullDiagnostics<'_>> {
+    fn skip_diagnostic(&self, FileSkip { cause, level }: FileSkip) -> Option<FullDiagnostics<'_>> {
         if !self.is_checked_as_a_whole() || level == Level::Allow {
             return None;
         }

@@ -7,7 +7,7 @@ use super::write::RoundPosition;
 use super::{FixSelection, FixSource};
 use crate::analysis::CountsErrors;
 use crate::diagnostic::redact::SecretSource;
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
 use crate::span::merged;
@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 const MAX_ROUNDS: usize = 100;
 
 /// The state of fixing a project.
-pub(crate) struct Fixer<'p> {
+pub(crate) struct ProjectFixer<'p> {
     pub(crate) project: &'p mut Project,
     selection: FixSelection<'p>,
     bisection: FixBisection,
@@ -54,7 +54,7 @@ impl FailedBatch {
 /// broken other units than their own.
 type FailedBatches = BTreeMap<PathBuf, FailedBatch>;
 
-impl<'p> Fixer<'p> {
+impl<'p> ProjectFixer<'p> {
     /// Applies the selected fixes, and returns the changes.
     pub(crate) fn run(project: &'p mut Project, selection: FixSelection<'p>) -> Fixes {
         let mut fixer = Self::new(project, selection);
@@ -217,7 +217,7 @@ impl<'p> Fixer<'p> {
 
 impl FixedFile {
     /// Returns the change from the original text to the current text of `file`, unless they are equal.
-    fn into_change(self, file: &File, project: &Project) -> Option<Change> {
+    fn into_change(self, file: &ProjectFile, project: &Project) -> Option<Change> {
         let Self { original: mut before, fix_count } = self;
 
         let text = project.text(&file.entry.path)?;

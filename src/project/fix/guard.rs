@@ -10,9 +10,9 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
 use crate::project::check::results::CheckedFile;
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::project::graph::UnitGraph;
-use crate::project::secrets::{Redactor, Secrets};
+use crate::project::secrets::{FileSecrets, Redactor};
 use crate::project::{Problem, Project, analyzers};
 use foldhash::HashSet;
 use std::collections::BTreeMap;
@@ -159,19 +159,19 @@ impl CountedError {
         };
 
         let text = files.text(&self.file).unwrap_or_default();
-        let secrets = files.get::<Secrets>(&self.file);
+        let secrets = files.get::<FileSecrets>(&self.file);
         Redactor::new(&self.file, &text, &secrets.hidden, files).redact(&mut diagnostic);
         format!("{} (in `{path}`)", diagnostic.message)
     }
 }
 
 /// Adds the unit of a fixed file to the watched `units`.
-fn watch_unit_of(file: &File, units: &mut WatchedUnits, files: Files<'_>) {
+fn watch_unit_of(file: &ProjectFile, units: &mut WatchedUnits, files: Files<'_>) {
     let watched = units.entry(file.unit_or_self().to_owned()).or_default();
 
     let is_new = watched.members.insert(file.key.to_path_buf());
     if is_new
-        && let Some(analyzer) = analyzers::of(&file.key, files)
+        && let Some(analyzer) = analyzers::analyzer_for(&file.key, files)
         && let Some(unit) = file.unit()
     {
         watched.members.extend(analyzer.members(unit, files));

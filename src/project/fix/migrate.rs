@@ -1,13 +1,13 @@
 //! Updating Rootform sources from before language 0.1.0: renames files and applies the fixes of
 //! `legacy-syntax`.
 
-use super::fixer::Fixer;
+use super::fixer::ProjectFixer;
 use super::{FixSelection, FixSource};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::languages::{FileType, Semantics};
 use crate::messages::legacy_syntax;
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::project::{Change, Fixes, Project, Text};
 use crate::rootform::value::is_plain_reference;
 use crate::source::Source;
@@ -93,7 +93,7 @@ pub(super) fn update_sources(project: &mut Project) -> Migration {
     }
 
     let selection = FixSelection::in_all_files(FixSource::LegacySyntax, Safety::Unsafe);
-    let Fixes { changes, .. } = Fixer::run(project, selection);
+    let Fixes { changes, .. } = ProjectFixer::run(project, selection);
     let mut changes: BTreeMap<PathBuf, Change> =
         changes.into_iter().map(|change| (change.path.clone(), change)).collect();
 
@@ -116,7 +116,7 @@ fn change_without_fixes(path: &Path, project: &Project) -> Change {
 }
 
 /// Gives files with the old extension `.rf` their new paths, in memory.
-fn rename_legacy_files(project: &mut Project, files: &mut [File]) -> LegacyRenames {
+fn rename_legacy_files(project: &mut Project, files: &mut [ProjectFile]) -> LegacyRenames {
     let mut renames = LegacyRenames::default();
     let taken: HashSet<PathBuf> = files.iter().map(|file| file.entry.path.clone()).collect();
 

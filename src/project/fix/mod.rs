@@ -8,8 +8,8 @@ mod round;
 pub(super) mod write;
 
 use super::Project;
-use super::file::File;
-use crate::config::{BlankLines, Style};
+use super::file::ProjectFile;
+use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
@@ -19,7 +19,7 @@ use crate::source::atomic_write::ReplaceError;
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::terraform::upgrade::is_about_upgrade;
-use fixer::Fixer;
+use fixer::ProjectFixer;
 use migrate::{Migrated, Migration};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -114,7 +114,7 @@ impl Project {
     /// After each round, the files are checked again. If a file, its unit or a unit that depends on it has more
     /// errors than before, the fixes that cause them are found and left out.
     pub fn fix(&mut self, allowed: Safety) -> Fixes {
-        Fixer::run(self, FixSelection::in_all_files(FixSource::All, allowed))
+        ProjectFixer::run(self, FixSelection::in_all_files(FixSource::All, allowed))
     }
 
     /// Returns the different errors that the reverted fixes of the file at `path` have caused.
@@ -151,7 +151,7 @@ impl Project {
 }
 
 /// Formats the `fixed` text of `file`, unless the `original` text is given and is not formatted.
-pub(super) fn format_fixed(file: &File, original: Option<&str>, fixed: String) -> String {
+pub(super) fn format_fixed(file: &ProjectFile, original: Option<&str>, fixed: String) -> String {
     let mut formatter = Formatter::default();
     let mut format =
         |text: &str, style| formatter.format_in_style(text, file.entry.file_type, style);
@@ -169,12 +169,12 @@ pub(super) fn format_fixed(file: &File, original: Option<&str>, fixed: String) -
 }
 
 /// Returns the styles that a file keeps through a fix if it had them before, starting with the strictest.
-fn styles_to_keep(file: &File) -> Vec<Style> {
+fn styles_to_keep(file: &ProjectFile) -> Vec<FmtStyle> {
     let is_rootform = file.entry.file_type.language.form == Form::Rootform;
     if !is_rootform || file.style.blank_lines != BlankLines::InSortedBlocks {
         return vec![file.style];
     }
 
     // Blank lines are the author's. If they are where the formatter would put them, they stay so after the fix.
-    vec![Style { blank_lines: BlankLines::Everywhere, ..file.style }, file.style]
+    vec![FmtStyle { blank_lines: BlankLines::Everywhere, ..file.style }, file.style]
 }

@@ -5,7 +5,7 @@ use super::{FixSelection, FixSource, format_fixed};
 use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::SecretSource;
-use crate::lint::fix::{Candidate, choose};
+use crate::lint::fix::{FixCandidate, choose_compatible};
 use crate::lint::is_of_error_lint;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
@@ -40,7 +40,7 @@ struct SelectedFix {
 }
 
 /// A selected fix with its edits in each file.
-type FixCandidate<'d> = Candidate<'d, &'d SelectedFix>;
+type RoundCandidate<'d> = FixCandidate<'d, &'d SelectedFix>;
 
 /// Returns the files in which fixes can be applied, with their new texts. With a `trial`, only its fixes are applied.
 pub(super) fn next_round(
@@ -108,9 +108,9 @@ impl RoundBuilder<'_> {
 
     /// Applies as many of the `selected` fixes as possible without a conflict.
     fn apply<'d>(&self, selected: impl Iterator<Item = &'d SelectedFix>) -> Vec<PendingFile> {
-        let chosen = choose(selected.filter_map(|fix| self.candidate(fix)).collect());
+        let chosen = choose_compatible(selected.filter_map(|fix| self.candidate(fix)).collect());
 
-        let mut by_file: BTreeMap<usize, Vec<&FixCandidate<'_>>> = BTreeMap::new();
+        let mut by_file: BTreeMap<usize, Vec<&RoundCandidate<'_>>> = BTreeMap::new();
         for fix in &chosen {
             for part in &fix.parts {
                 by_file.entry(part.file).or_default().push(fix);
@@ -124,12 +124,12 @@ impl RoundBuilder<'_> {
     }
 
     /// Collects the edits of a fix. Returns `None` if one of its files is not in the project.
-    fn candidate<'d>(&self, selected: &'d SelectedFix) -> Option<FixCandidate<'d>> {
+    fn candidate<'d>(&self, selected: &'d SelectedFix) -> Option<RoundCandidate<'d>> {
         let SelectedFix { file, diagnostic } = selected;
         let fix = diagnostic.fix.as_ref()?;
         let text = self.project.files[*file].text()?;
 
-        let mut candidate = Candidate::new(selected, diagnostic.lint, fix.safety);
+        let mut candidate = FixCandidate::new(selected, diagnostic.lint, fix.safety);
         candidate = candidate.with_part(*file, text, &fix.edits);
         for other in diagnostic.other_edits() {
             let other_file = self.project.position(&other.file.path)?;
@@ -139,7 +139,7 @@ impl RoundBuilder<'_> {
     }
 
     /// Like [`Self::fix_file`], but after a panic the file stays as it is and its diagnostics are reported.
-    fn try_fix_file(&self, index: usize, fixes: &[&FixCandidate<'_>]) -> Option<PendingFile> {
+    fn try_fix_file(&self, index: usize, fixes: &[&RoundCandidate<'_>]) -> Option<PendingFile> {
         // A part of a fix that changes several files cannot be left out.
         if fixes.iter().any(|fix| fix.parts.len() > 1) {
             return self.fix_file(index, fixes);
@@ -149,7 +149,7 @@ impl RoundBuilder<'_> {
     }
 
     /// Applies the parts that `fixes` have in the file with this `index`. Returns `None` if nothing changes.
-    fn fix_file(&self, index: usize, fixes: &[&FixCandidate<'_>]) -> Option<PendingFile> {
+    fn fix_file(&self, index: usize, fixes: &[&RoundCandidate<'_>]) -> Option<PendingFile> {
         let file = &self.project.files[index];
         let text = file.text()?;
         let parts: Vec<&[Edit]> = fixes

@@ -4,8 +4,8 @@ use crate::diagnostic::edit::Safety;
 use crate::diagnostic::redact::SecretSource;
 use crate::messages::unused_allow;
 use crate::project::discovery::discover::by_path;
-use crate::project::file::{File, Purpose};
-use crate::project::fix::fixer::Fixer;
+use crate::project::file::{FilePurpose, ProjectFile};
+use crate::project::fix::fixer::ProjectFixer;
 use crate::project::fix::{FixSelection, FixSource};
 use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
@@ -29,7 +29,7 @@ impl Project {
         // Formatting can remove what a comment has suppressed, such as mixed line endings.
         if !paths.is_empty() {
             let source = FixSource::Lint(unused_allow::NAME);
-            let cleanup = Fixer::run(self, FixSelection::in_all_files(source, Safety::Safe));
+            let cleanup = ProjectFixer::run(self, FixSelection::in_all_files(source, Safety::Safe));
             merge_changes(&mut fixes.changes, cleanup.changes);
         }
 
@@ -45,10 +45,10 @@ impl Project {
 
     /// Returns the changes that format the requested files which the last check has reported as unformatted.
     fn formatting_changes(&self) -> Vec<Change> {
-        let unformatted: Vec<&File> = self
+        let unformatted: Vec<&ProjectFile> = self
             .files
             .iter()
-            .filter(|file| file.purpose == Purpose::Requested && file.unformatted().is_some())
+            .filter(|file| file.purpose == FilePurpose::Requested && file.unformatted().is_some())
             .collect();
 
         let changes = self.map(&unformatted, |file| self.formatting_change(file));
@@ -56,7 +56,7 @@ impl Project {
     }
 
     /// Returns the change that formats a file. The spans of the secrets in its new text are still missing.
-    fn formatting_change(&self, file: &File) -> Option<Change> {
+    fn formatting_change(&self, file: &ProjectFile) -> Option<Change> {
         let text = file.text()?;
         let formatted = self.formatted_text(&file.entry.path, text, None)?;
 

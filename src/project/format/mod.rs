@@ -3,13 +3,13 @@
 mod after_fixes;
 
 use super::discovery::error::ProblemKind;
-use super::file::{File, Purpose, State};
-use super::not_hcl::{Candidate, closest_format};
+use super::file::{CheckState, FilePurpose, ProjectFile};
+use super::not_hcl::{SkipCandidate, closest_format};
 use super::pinned::is_pinned;
 use super::secrets::Redactor;
-use super::skipped::{Skip, SkippedFile};
+use super::skipped::{FileSkip, SkippedFile};
 use super::{Change, Problem, Project, Text};
-use crate::config::Style;
+use crate::config::FmtStyle;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
@@ -23,7 +23,7 @@ use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
-use crate::terraform::purpose::Template;
+use crate::terraform::purpose::VariableFileTemplate;
 use std::cell::RefCell;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -90,7 +90,7 @@ impl Project {
     /// Like [`Project::format`], with the causes of skipped files.
     pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<FormatResult> {
         let replacer = Replacer::default();
-        let files: Vec<&File> = self.files.requested().collect();
+        let files: Vec<&ProjectFile> = self.files.requested().collect();
 
         let results = self.threads.map_with(&files, |buffers, file| {
             self.threads.progress.fetch_add(1, Ordering::Relaxed);
@@ -107,13 +107,14 @@ impl Project {
     /// Formats a file. Returns `Ok(None)` if it is formatted already.
     fn format_file(
         &self,
-        file: &File,
+        file: &ProjectFile,
         buffers: &mut FormatBuffers,
         mode: FormatMode,
         replacer: &Replacer,
     ) -> Result<Option<FormatOutcome>, SkippedFile> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
-        if let State::Skipped(skip @ Skip { cause: SkipCause::Unrelated, .. }) = file.state {
+        if let CheckState::Skipped(skip @ FileSkip { cause: SkipCause::Unrelated, .. }) = file.state
+        {
             return Err(SkippedFile { path: file.entry.path.clone(), skip });
         }
 
@@ -149,8 +150,9 @@ impl Project {
     }
 
     /// Returns a file as skipped for `cause`, or `Ok` if the file has to be formatted anyway.
-    fn skip_if_allowed(&self, file: &File, cause: SkipCause) -> Result<(), SkippedFile> {
-        match Skip::of(file, cause, &Directives::default(), &self.scope, &self.workspace) {
+    fn skip_if_allowed(&self, file: &ProjectFile, cause: SkipCause) -> Result<(), SkippedFile> {
+        match FileSkip::for_cause(file, cause, &Directives::default(), &self.scope, &self.workspace)
+        {
             Some(skip) => Err(SkippedFile { path: file.entry.path.clone(), skip }),
             None => Ok(()),
         }
@@ -159,7 +161,7 @@ impl Project {
     /// Returns why `file` should be left alone, given the `result` of formatting its `text`.
     pub(super) fn skip_cause(
         &self,
-        file: &File,
+        file: &ProjectFile,
         text: &str,
         result: &Formatted,
     ) -> Option<SkipCause> {
@@ -169,7 +171,7 @@ impl Project {
     /// Writes the new `text` of a file, or only describes the change, depending on `mode`.
     fn apply_formatting(
         &self,
-        file: &File,
+        file: &ProjectFile,
         source: &Source,
         text: String,
         mode: FormatMode,
@@ -179,7 +181,7 @@ impl Project {
         match mode {
             FormatMode::Check => FormatOutcome::Changed(path),
             // The file is a symlink whose target is outside of the searched directories.
-            FormatMode::Write if file.purpose == Purpose::ReadOnly => {
+            FormatMode::Write if file.purpose == FilePurpose::ReadOnly => {
                 let root = self.scope.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
                 let target = file.entry.target.clone().unwrap_or_default();
                 let kind = ProblemKind::OutsideRoot { root, target, first: None, more: 0 };
@@ -202,7 +204,7 @@ impl Project {
     /// Returns the outcome for a file with syntax `errors`, from which its secrets are removed.
     fn invalid_outcome(
         &self,
-        file: &File,
+        file: &ProjectFile,
         source: &Source,
         errors: Vec<Diagnostic>,
     ) -> FormatOutcome {
@@ -220,7 +222,7 @@ impl Project {
 
     /// Returns the spans of the values in `text` that the schema of `file` marks as sensitive. A diff hides
     /// no other secrets, so that it can be applied as a patch, like the output of `terraform fmt -diff`.
-    fn find_schema_secrets(&self, file: &File, text: &str) -> Vec<Span> {
+    fn find_schema_secrets(&self, file: &ProjectFile, text: &str) -> Vec<Span> {
         let subject = file.subject(&self.workspace.schemas);
         let parsed = ParsedFile::new(text.into(), subject.file_type);
         let (report, _) =
@@ -238,7 +240,7 @@ fn find_skip_cause(
     files: Files<'_>,
 ) -> Option<SkipCause> {
     let mut candidate =
-        Candidate { path, file_type, text, errors: &[], has_suspect_interpolations: false };
+        SkipCandidate { path, file_type, text, errors: &[], has_suspect_interpolations: false };
 
     match result {
         Formatted::Changed(_) if is_pinned(path, text, files) => Some(SkipCause::Pinned),
@@ -251,7 +253,7 @@ fn find_skip_cause(
         }
         Formatted::Invalid(errors) => {
             let errors: Vec<&Diagnostic> = errors.iter().collect();
-            Candidate { errors: &errors, ..candidate }.cause(files)
+            SkipCandidate { errors: &errors, ..candidate }.cause(files)
         }
         Formatted::Unchanged | Formatted::Rejected(_) => candidate.cause(files),
     }
@@ -267,7 +269,7 @@ fn differs_beyond_layout(left: &str, right: &str) -> bool {
 pub(super) fn check_formatting(
     path: &Path,
     file: &ParsedFile,
-    style: Style,
+    style: FmtStyle,
     omissions: &mut Omissions,
     files: Files<'_>,
 ) -> Option<Box<FullDiagnostic>> {
@@ -279,7 +281,7 @@ pub(super) fn check_formatting(
     let text = &*file.text;
     let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
         Some(native) if file.diagnostics.is_empty() => {
-            formatter.format_read(text, native, file_type.language.form, style)
+            formatter.format_with_reader(text, native, file_type.language.form, style)
         }
         _ => formatter.format_in_style(text, file_type, style),
     });
@@ -294,7 +296,8 @@ pub(super) fn check_formatting(
     if file_type != FileType::MARKDOWN && file.document().is_none() {
         return None;
     }
-    let as_template = || Template::of(path, file, files).map(|_| SkipCause::Placeholders);
+    let as_template =
+        || VariableFileTemplate::of(path, file, files).map(|_| SkipCause::Placeholders);
     match find_skip_cause(path, file_type, text, &result, files).or_else(as_template) {
         None => Some(Box::new(diagnostic)),
         // The lints still check this file, so nothing else says that its format is not checked.

@@ -9,7 +9,7 @@ use super::roots::{ReachedRoots, RootIndex};
 use crate::db::{Files, parent};
 use crate::project::discover::belongs_to_tool;
 use crate::terraform::editor::nearest_module;
-use crate::terraform::environments::listing::{Cause, FileUse, Overview};
+use crate::terraform::environments::listing::{AffectingFile, EnvironmentOverview, FileUse};
 use crate::terraform::environments::overview::is_uncalled_library;
 use crate::terraform::model::{Module, Role, SymbolKind};
 use serde::Serialize;
@@ -19,10 +19,10 @@ use std::sync::Arc;
 
 /// The result of `rf environments --affected`.
 #[derive(Default, Serialize)]
-pub(crate) struct Affected {
+pub(crate) struct AffectedRoots {
     /// The affected roots with their environments.
     #[serde(flatten)]
-    pub(crate) overview: Overview,
+    pub(crate) overview: EnvironmentOverview,
     /// The directories that were probably roots, and have lost all their code.
     pub(crate) removed_roots: Vec<String>,
     /// The changed files that have no edge, and are in no module.
@@ -32,9 +32,13 @@ pub(crate) struct Affected {
     pub(crate) without_effect: Vec<String>,
 }
 
-impl Affected {
+impl AffectedRoots {
     /// Returns what the files at the absolute `paths` affect in a repository.
-    pub(crate) fn by(paths: BTreeSet<PathBuf>, repository: &Path, files: Files<'_>) -> Self {
+    pub(crate) fn for_changed_files(
+        paths: BTreeSet<PathBuf>,
+        repository: &Path,
+        files: Files<'_>,
+    ) -> Self {
         let changes = ChangedFiles::new(paths, repository, files);
         let entries: BTreeSet<String> = files
             .entries_below(repository)
@@ -45,7 +49,7 @@ impl Affected {
         let removed = find_removed_roots(&changes, &roots, files);
 
         let mut affected = Self::default();
-        let mut causes: BTreeMap<PathBuf, Vec<Cause>> = BTreeMap::new();
+        let mut causes: BTreeMap<PathBuf, Vec<AffectingFile>> = BTreeMap::new();
         for (position, change) in changes.files.iter().enumerate() {
             let mut search =
                 RootSearch { change, reached: roots.reaching(position), roots: &roots, files };
@@ -71,7 +75,7 @@ impl Affected {
             .filter(|path| Role::of_file(path) == Role::Values && is_in_affected_root(path))
             .collect();
 
-        affected.overview = Overview::of_roots(&causes, &variable_files, files);
+        affected.overview = EnvironmentOverview::of_roots(&causes, &variable_files, files);
         affected.removed_roots = removed.iter().map(|root| files.shown_name(root)).collect();
         affected
     }
@@ -183,7 +187,7 @@ impl<'r> RootSearch<'_, 'r> {
     /// Adds `roots` as guesses. A root that was found before keeps its cause.
     fn add(&mut self, roots: &[&'r Path]) {
         for root in roots {
-            self.reached.entry(root).or_insert_with(|| Cause {
+            self.reached.entry(root).or_insert_with(|| AffectingFile {
                 file: self.files.shown_name(&self.change.path),
                 reason: FileUse::MayUse,
                 is_certain: false,

@@ -1,6 +1,6 @@
 //! The files of a change, and the edges that lead to them.
 
-use crate::analysis::{Edge, Reason};
+use crate::analysis::{EdgeReason, UnitEdge};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::terraform::environments::value_files::is_loaded_automatically;
@@ -100,7 +100,7 @@ impl ChangedFiles {
     }
 
     /// Returns the positions of the files that an edge leads to.
-    pub(super) fn reached_by(&self, edge: &Edge) -> BTreeSet<usize> {
+    pub(super) fn reached_by(&self, edge: &UnitEdge) -> BTreeSet<usize> {
         let mut reached = BTreeSet::new();
 
         // A changed submodule or symlink can contain the target.
@@ -166,19 +166,21 @@ fn find_aliases(path: &Path, links: &[(PathBuf, PathBuf)]) -> Vec<PathBuf> {
 }
 
 /// Checks whether an edge leads to a path that starts like its target.
-fn leads_to(edge: &Edge, path: &Path) -> bool {
+fn leads_to(edge: &UnitEdge, path: &Path) -> bool {
     let is_in_directory = edge.fits(parent(path));
     let is_for_root = path.ends_with(LOCK_FILE) || is_loaded_automatically(path);
     let category = FileCategory::of(path);
 
     match edge.reason {
-        Reason::Runs if is_for_root => is_in_directory,
-        Reason::Runs | Reason::Calls => is_in_directory && Role::of_file(path).is_configuration(),
-        Reason::Searches => {
+        EdgeReason::Runs if is_for_root => is_in_directory,
+        EdgeReason::Runs | EdgeReason::Calls => {
+            is_in_directory && Role::of_file(path).is_configuration()
+        }
+        EdgeReason::Searches => {
             is_in_directory && matches!(category, FileCategory::Hcl | FileCategory::Data)
         }
         // The target can be a directory above the file.
-        reason if reason == Reason::Lists || category == FileCategory::Data => {
+        reason if reason == EdgeReason::Lists || category == FileCategory::Data => {
             path.ancestors().any(|ancestor| edge.fits(ancestor))
         }
         // A path such as `"../${var.name}"` is no sign that a plan reads a README, or the code of another root.

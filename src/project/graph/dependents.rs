@@ -1,7 +1,7 @@
 //! The graph backwards: the units whose checks a changed file can break.
 
 use super::{modules_behind, modules_with_values_in};
-use crate::analysis::{Analyzer, Edge, Reason};
+use crate::analysis::{Analyzer, EdgeReason, UnitEdge};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::languages::{FileType, Semantics};
@@ -19,7 +19,7 @@ use std::ptr;
 pub(crate) struct UnitNode {
     pub(crate) path: PathBuf,
     pub(crate) members: Vec<PathBuf>,
-    edges: Vec<Edge>,
+    edges: Vec<UnitEdge>,
 }
 
 impl UnitNode {
@@ -31,7 +31,7 @@ impl UnitNode {
 
     /// Checks whether it is a dialect whose rules are compared with the rules of the dialect at `path`.
     fn overlaps(&self, path: &Path) -> bool {
-        self.edges.iter().any(|edge| edge.reason == Reason::Overlaps && edge.to == path)
+        self.edges.iter().any(|edge| edge.reason == EdgeReason::Overlaps && edge.to == path)
     }
 }
 
@@ -99,7 +99,7 @@ impl UnitGraph {
             .iter()
             .flat_map(|path| self.users_of(path))
             .flat_map(|user| &user.edges)
-            .filter(|edge| edge.reason == Reason::Includes)
+            .filter(|edge| edge.reason == EdgeReason::Includes)
             .map(|edge| edge.to.clone())
             .collect();
         self.units_at(&included)
@@ -221,7 +221,7 @@ impl UnitGraph {
     /// in a directory above that file, or mentions the last component of a `changed` path, or if the unit is a
     /// dependency of such a unit.
     fn possible_readers(&self, file: &Path, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
-        if analyzers::of(file, files).is_none() {
+        if analyzers::analyzer_for(file, files).is_none() {
             return self.units.iter().collect();
         }
 
@@ -263,7 +263,7 @@ fn find_units(changed: &[&Path], files: Files<'_>) -> Vec<(&'static dyn Analyzer
     let mut seen = HashSet::default();
     let mut units = Vec::new();
     for path in listed.chain(changed.iter().copied()) {
-        let Some(analyzer) = analyzers::of(path, files) else { continue };
+        let Some(analyzer) = analyzers::analyzer_for(path, files) else { continue };
         let Some(unit) = analyzer.unit_of(path, files) else { continue };
         if seen.insert((Any::type_id(analyzer), unit.clone().into_os_string())) {
             units.push((analyzer, unit));
@@ -274,7 +274,7 @@ fn find_units(changed: &[&Path], files: Files<'_>) -> Vec<(&'static dyn Analyzer
 
 /// Returns the path of the unit that the file at `path` belongs to.
 fn unit_of(path: &Path, files: Files<'_>) -> Option<PathBuf> {
-    analyzers::of(path, files)?.unit_of(path, files)
+    analyzers::analyzer_for(path, files)?.unit_of(path, files)
 }
 
 /// Returns `path`, and the directories that were removed together with that file: they have changed too.

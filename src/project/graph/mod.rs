@@ -1,7 +1,7 @@
 //! The graph of what is deployed and what it reads. Its nodes are modules, Terragrunt units and stacks, dialects and
 //! files.
 //!
-//! Each language states the [`Edge`]s of a node when it is asked. `rf lint --affected` and the guard of fixes follow
+//! Each language states the [`UnitEdge`]s of a node when it is asked. `rf lint --affected` and the guard of fixes follow
 //! them [backwards](UnitGraph). `rf upgrade` follows them [forwards](modules_behind), and so does
 //! [`rf environments --affected`](affected_roots), which alone pays for the paths in all expressions.
 
@@ -14,21 +14,21 @@ mod roots;
 
 pub(super) use dependents::{UnitGraph, may_be_read_as_data, with_removed_directories};
 
-use crate::analysis::{Edge, Reason};
+use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::Files;
-use crate::terraform::edges::calls;
+use crate::terraform::edges::call_edges;
 use crate::terraform::environments::declared::all_users_of;
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 
 /// Returns the `edges` that pass inputs, followed by the calls in their modules at any depth.
-pub(super) fn modules_behind(edges: Vec<Edge>, files: Files<'_>) -> IndexSet<Edge> {
-    let mut reached: IndexSet<_> = edges.into_iter().filter(Edge::passes_inputs).collect();
+pub(super) fn modules_behind(edges: Vec<UnitEdge>, files: Files<'_>) -> IndexSet<UnitEdge> {
+    let mut reached: IndexSet<_> = edges.into_iter().filter(UnitEdge::passes_inputs).collect();
 
     // The set grows while it is searched.
     let mut next = 0;
-    while let Some(Edge { to: module, is_certain, .. }) = reached.get_index(next).cloned() {
-        for call in calls(&module, files) {
+    while let Some(UnitEdge { to: module, is_certain, .. }) = reached.get_index(next).cloned() {
+        for call in call_edges(&module, files) {
             reached.insert(if is_certain { call } else { call.possible() });
         }
         next += 1;
@@ -38,6 +38,6 @@ pub(super) fn modules_behind(edges: Vec<Edge>, files: Files<'_>) -> IndexSet<Edg
 
 /// Returns the modules that get inputs from the file at `path` in a declared environment.
 pub(super) fn modules_with_values_in(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let roots = Edge::all(Reason::Runs, all_users_of(path, files).iter());
+    let roots = UnitEdge::all(EdgeReason::Runs, all_users_of(path, files).iter());
     modules_behind(roots, files).into_iter().map(|edge| edge.to).collect()
 }

@@ -4,7 +4,7 @@
 
 use super::changed_file::FileCategory;
 use super::modules_behind;
-use crate::analysis::{Edge, PathCollector, Reason};
+use crate::analysis::{EdgeReason, PathCollector, UnitEdge};
 use crate::db::{Derived, Files, SMALL_FILE, parent};
 use crate::path::{absolute, is_within};
 use crate::terraform::edges::ModulePaths;
@@ -22,20 +22,23 @@ pub(super) fn edges_of_plan(
     root: &Path,
     entries: &BTreeSet<String>,
     files: Files<'_>,
-) -> Vec<Edge> {
-    let mut root_edges = terraform::edges::of_plan(root, files);
+) -> Vec<UnitEdge> {
+    let mut root_edges = terraform::edges::root_input_edges(root, files);
     root_edges.extend(terragrunt::edges::of_plan(root, files));
 
     let modules = modules_behind(root_edges.clone(), files);
-    let mut paths: IndexSet<Edge> =
+    let mut paths: IndexSet<UnitEdge> =
         root_edges.into_iter().filter(|edge| !edge.passes_inputs()).collect();
     for module in &modules {
         add_paths_of_module(module, root, &mut paths, files);
     }
 
     // Terragrunt runs a module in a copy that has the files of both directories.
-    let working_directories: BTreeSet<&Path> =
-        modules.iter().filter(|edge| edge.reason == Reason::Runs).map(|edge| &*edge.to).collect();
+    let working_directories: BTreeSet<&Path> = modules
+        .iter()
+        .filter(|edge| edge.reason == EdgeReason::Runs)
+        .map(|edge| &*edge.to)
+        .collect();
     let repository = files.repository(root);
 
     // A template or a data file can name further files.
@@ -53,13 +56,18 @@ pub(super) fn edges_of_plan(
 }
 
 /// Adds the paths in the code of a `module` that `root` runs or calls.
-fn add_paths_of_module(module: &Edge, root: &Path, paths: &mut IndexSet<Edge>, files: Files<'_>) {
+fn add_paths_of_module(
+    module: &UnitEdge,
+    root: &Path,
+    paths: &mut IndexSet<UnitEdge>,
+    files: Files<'_>,
+) {
     // A file at `path.module` can be a file that Terragrunt copies from the unit.
-    let may_have_copies = module.reason == Reason::Runs && module.to != root;
+    let may_have_copies = module.reason == EdgeReason::Runs && module.to != root;
 
     for edge in &files.get::<ModulePaths>(&module.to).0 {
         if may_have_copies && let Ok(relative) = edge.to.strip_prefix(&module.to) {
-            paths.insert(Edge { to: root.join(relative), ..*edge });
+            paths.insert(UnitEdge { to: root.join(relative), ..*edge });
         }
         paths.insert(edge.clone());
     }
@@ -67,10 +75,10 @@ fn add_paths_of_module(module: &Edge, root: &Path, paths: &mut IndexSet<Edge>, f
 
 /// Returns the absolute paths in the `repository` that `paths` can mean in one of the `working_directories`.
 fn resolve_paths(
-    paths: &IndexSet<Edge>,
+    paths: &IndexSet<UnitEdge>,
     working_directories: &BTreeSet<&Path>,
     repository: &Path,
-) -> IndexSet<Edge> {
+) -> IndexSet<UnitEdge> {
     let filled = with_filled_gaps(paths, repository);
 
     let mut edges = IndexSet::new();
@@ -87,7 +95,7 @@ fn resolve_paths(
 
 /// Returns the paths that result if other strings of the root fill a gap. A module that reads
 /// `"${path.module}/${var.name}"` may get `"../shared/a.json"` or `"NOTES.md"`, for which the gap alone does not stand.
-fn with_filled_gaps(paths: &IndexSet<Edge>, repository: &Path) -> Vec<Edge> {
+fn with_filled_gaps(paths: &IndexSet<UnitEdge>, repository: &Path) -> Vec<UnitEdge> {
     let fillers: Vec<_> = paths
         .iter()
         .filter(|edge| is_filler(edge, repository))
@@ -96,7 +104,7 @@ fn with_filled_gaps(paths: &IndexSet<Edge>, repository: &Path) -> Vec<Edge> {
 
     let mut filled = Vec::new();
     for edge in paths {
-        if edge.reason == Reason::Names && !is_within(&edge.to, repository) {
+        if edge.reason == EdgeReason::Names && !is_within(&edge.to, repository) {
             continue;
         }
 
@@ -109,7 +117,7 @@ fn with_filled_gaps(paths: &IndexSet<Edge>, repository: &Path) -> Vec<Edge> {
                 }
 
                 let target = [&path[..gap], filler, &path[gap + 1..]].concat();
-                filled.push(Edge::new(edge.reason, target).possible());
+                filled.push(UnitEdge::new(edge.reason, target).possible());
             }
         }
     }
@@ -117,8 +125,8 @@ fn with_filled_gaps(paths: &IndexSet<Edge>, repository: &Path) -> Vec<Edge> {
 }
 
 /// Checks whether an edge is a string that is worth putting into the gaps of other paths.
-fn is_filler(edge: &Edge, repository: &Path) -> bool {
-    if edge.reason != Reason::Names {
+fn is_filler(edge: &UnitEdge, repository: &Path) -> bool {
+    if edge.reason != EdgeReason::Names {
         return false;
     }
 
@@ -133,10 +141,10 @@ fn is_filler(edge: &Edge, repository: &Path) -> bool {
 }
 
 /// Returns an edge whose target starts in the directory `start`, unless it can be anywhere in the `repository`.
-fn anchored(edge: &Edge, start: &Path, repository: &Path) -> Edge {
+fn anchored(edge: &UnitEdge, start: &Path, repository: &Path) -> UnitEdge {
     let path = edge.to.to_string_lossy();
     if !path.starts_with(is_gap) {
-        return Edge { to: absolute(start, &edge.to), ..*edge };
+        return UnitEdge { to: absolute(start, &edge.to), ..*edge };
     }
 
     // In `"${var.base}/policies/a.json"`, the known names are enough to recognize the file anywhere.
@@ -145,13 +153,13 @@ fn anchored(edge: &Edge, start: &Path, repository: &Path) -> Edge {
     let start = if has_known_name { repository } else { start };
 
     let pattern = [UNKNOWN_TEXT, end.trim_start_matches('/')].concat();
-    Edge::new(Reason::Reads, absolute(start, pattern.as_ref()))
+    UnitEdge::new(EdgeReason::Reads, absolute(start, pattern.as_ref()))
 }
 
 /// Returns the templates and data files whose text a function may read through an edge.
-fn files_read_through<'e>(edge: &Edge, entries: &'e BTreeSet<String>) -> Vec<&'e Path> {
+fn files_read_through<'e>(edge: &UnitEdge, entries: &'e BTreeSet<String>) -> Vec<&'e Path> {
     let target = edge.to.to_string_lossy();
-    if !matches!(edge.reason, Reason::Reads | Reason::Lists) || target.ends_with(is_gap) {
+    if !matches!(edge.reason, EdgeReason::Reads | EdgeReason::Lists) || target.ends_with(is_gap) {
         return Vec::new();
     }
 
@@ -167,7 +175,7 @@ fn files_read_through<'e>(edge: &Edge, entries: &'e BTreeSet<String>) -> Vec<&'e
 /// The paths in a file that a function reads.
 #[derive(Default)]
 struct PathsInFile {
-    edges: Vec<Edge>,
+    edges: Vec<UnitEdge>,
 }
 
 impl Derived for PathsInFile {

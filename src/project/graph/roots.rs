@@ -2,11 +2,11 @@
 
 use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use super::plan_edges::edges_of_plan;
-use crate::analysis::{Edge, Reason};
+use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::{Files, parent};
 use crate::path::is_hidden;
 use crate::project::discover::belongs_to_tool;
-use crate::terraform::environments::listing::{Cause, FileUse};
+use crate::terraform::environments::listing::{AffectingFile, FileUse};
 use crate::terraform::environments::overview::{is_planned, missing_variables};
 use crate::terraform::model::Module;
 use foldhash::HashMap;
@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The roots that one file affects, each with the reason.
-pub(super) type ReachedRoots<'a> = BTreeMap<&'a Path, Cause>;
+pub(super) type ReachedRoots<'a> = BTreeMap<&'a Path, AffectingFile>;
 
 /// The directories of all root modules, Terragrunt units and stacks.
 #[derive(Default)]
@@ -120,7 +120,7 @@ struct RootSummary {
     /// The variables that one of its environments lacks.
     missing_variables: BTreeSet<String>,
     /// The positions of the changed files that it has an edge to, each with the description of that edge.
-    causes: Vec<(usize, Cause)>,
+    causes: Vec<(usize, AffectingFile)>,
 }
 
 impl RootSummary {
@@ -134,7 +134,7 @@ impl RootSummary {
         let missing_variables = missing_variables(directory, files);
         files.get::<Module>(directory).release(files);
 
-        let mut edges_by_change: BTreeMap<usize, Vec<&Edge>> = BTreeMap::new();
+        let mut edges_by_change: BTreeMap<usize, Vec<&UnitEdge>> = BTreeMap::new();
         for edge in &edges {
             for change in changes.reached_by(edge) {
                 edges_by_change.entry(change).or_default().push(edge);
@@ -155,21 +155,25 @@ impl RootSummary {
 }
 
 /// Describes the most certain of the `edges` from a root to a changed file.
-fn describe_cause(edges: &[&Edge], change: &ChangedFile, files: Files<'_>) -> Option<Cause> {
+fn describe_cause(
+    edges: &[&UnitEdge],
+    change: &ChangedFile,
+    files: Files<'_>,
+) -> Option<AffectingFile> {
     let best = edges.iter().min_by_key(|edge| !edge.is_certain)?;
     let reason = match best.reason {
-        Reason::Runs | Reason::Calls if best.is_certain => FileUse::Runs,
-        Reason::Runs | Reason::Calls => FileUse::MayRun,
+        EdgeReason::Runs | EdgeReason::Calls if best.is_certain => FileUse::Runs,
+        EdgeReason::Runs | EdgeReason::Calls => FileUse::MayRun,
         _ if best.is_certain => FileUse::Reads,
         _ => FileUse::MayRead,
     };
 
     let mut loaded_as = Vec::new();
-    if edges.iter().all(|edge| edge.reason == Reason::Loads) {
+    if edges.iter().all(|edge| edge.reason == EdgeReason::Loads) {
         loaded_as.extend(edges.iter().map(|edge| files.shown_name(&edge.to)));
     }
 
-    Some(Cause {
+    Some(AffectingFile {
         file: files.shown_name(&change.path),
         reason,
         is_certain: best.is_certain,

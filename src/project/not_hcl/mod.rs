@@ -19,9 +19,9 @@ use crate::schema::find::Subject;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::other_format::OtherFormat;
-use crate::syntax::tags::{self, Syntax};
+use crate::syntax::tags::{self, TagSyntax};
 use crate::syntax::{conflict, hcl1, json};
-use crate::terragrunt::Readers;
+use crate::terragrunt::ConfigReaders;
 use crate::text::file_contains;
 use old_terraform::IsForOldTerraform;
 use std::path::Path;
@@ -51,7 +51,7 @@ pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
 }
 
 /// A file that may have to be skipped.
-pub(crate) struct Candidate<'a> {
+pub(crate) struct SkipCandidate<'a> {
     /// The absolute path.
     pub(crate) path: &'a Path,
     pub(crate) file_type: FileType,
@@ -73,7 +73,7 @@ enum ErrorCause {
     Ambiguous,
 }
 
-impl Candidate<'_> {
+impl SkipCandidate<'_> {
     /// Returns why the file is skipped, if it is.
     pub(crate) fn cause(&self, files: Files<'_>) -> Option<SkipCause> {
         if is_template(self.path) {
@@ -199,10 +199,10 @@ impl Candidate<'_> {
 
         match tag.syntax {
             // `<%= name %>` and `<CLUSTER_NAME>` explain an error of any lint.
-            Syntax::Erb | Syntax::Token => ErrorCause::Tag,
+            TagSyntax::Erb | TagSyntax::Token => ErrorCause::Tag,
             // `"{{ key "a" }}"` is either a tag, or a string for consul-template or Helm whose inner quotes
             // are not escaped. It only counts as a tag in a file without a known language.
-            Syntax::Braces if tag.is_quoted && error.lint == syntax_error::NAME => {
+            TagSyntax::Braces if tag.is_quoted && error.lint == syntax_error::NAME => {
                 if self.file_type == FileType::HCL {
                     ErrorCause::Tag
                 } else {
@@ -226,7 +226,7 @@ impl Candidate<'_> {
         subject.has_given_schema()
             || parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
             || without_comments(self.text).lines().any(starts_locals)
-            || Readers::around(self.path, files).is_used(self.path)
+            || ConfigReaders::around(self.path, files).is_used(self.path)
     }
 }
 

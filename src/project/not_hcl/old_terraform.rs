@@ -6,7 +6,7 @@ use crate::db::{Derived, Files, parent};
 use crate::languages::Semantics;
 use crate::syntax::hcl1;
 use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned_version};
-use crate::version::Constraint;
+use crate::version::VersionConstraint;
 use std::path::Path;
 
 /// Checks whether a file may be written for Terraform 0.11: it is valid HCL 1, and its module has a type in
@@ -64,8 +64,8 @@ fn requires_old_version(path: &Path, files: Files<'_>) -> bool {
 }
 
 /// Checks whether `constraint` allows some version, but none from 0.12 on.
-fn only_allows_old_versions(constraint: &Constraint) -> bool {
+fn only_allows_old_versions(constraint: &VersionConstraint) -> bool {
     let mut newer = constraint.clone();
-    newer.clauses.extend(Constraint::parse(">= 0.12").unwrap_or_default().clauses);
+    newer.clauses.extend(VersionConstraint::parse(">= 0.12").unwrap_or_default().clauses);
     newer.is_contradictory() && !constraint.is_contradictory()
 }

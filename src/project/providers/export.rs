@@ -3,7 +3,7 @@
 use crate::project::Project;
 use crate::providers::InvalidExport;
 use crate::providers::saved::split_export;
-use crate::source::{Source, sentence};
+use crate::source::{Source, describe_io_error};
 use crate::terraform::providers::save::SchemaFile;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -20,7 +20,7 @@ impl Project {
         directory: &Path,
     ) -> Result<Vec<SchemaFile>, String> {
         let schemas = read_export(export)?;
-        SchemaFile::all(schemas, &self.workspace.key(directory), self.workspace.files())
+        SchemaFile::from_export(schemas, &self.workspace.key(directory), self.workspace.files())
     }
 }
 
@@ -54,7 +54,8 @@ fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
             "cannot read `{shown}`: it is not a regular file; use `--save -` to read standard input"
         ));
     }
-    std::fs::read(path).map_err(|error| format!("cannot read `{shown}`: {}", sentence(&error)))
+    std::fs::read(path)
+        .map_err(|error| format!("cannot read `{shown}`: {}", describe_io_error(&error)))
 }
 
 /// Checks whether `path` is a named pipe or a device that is not open yet.

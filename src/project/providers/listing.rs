@@ -2,8 +2,8 @@
 
 use crate::diagnostic::omission::SchemaLabel;
 use crate::project::Project;
-use crate::providers::{CORE, Fit, Provider, Use};
-use crate::version::{Clause, Constraint, Operator};
+use crate::providers::{CORE, ProviderSchema, UsedProvider, VersionFit};
+use crate::version::{VersionClause, VersionConstraint, VersionOperator};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -44,8 +44,8 @@ impl Project {
     }
 }
 
-impl From<Use> for ProviderSetup {
-    fn from(Use { address, versions, schema }: Use) -> Self {
+impl From<UsedProvider> for ProviderSetup {
+    fn from(UsedProvider { address, versions, schema }: UsedProvider) -> Self {
         let mut versions: Vec<String> = versions.iter().map(format_constraint).collect();
         versions.sort();
         versions.dedup();
@@ -60,8 +60,8 @@ impl From<Use> for ProviderSetup {
 }
 
 /// Says why a `schema` cannot find all mistakes in the uses of the provider with this `address`.
-fn describe_limits(schema: &Provider, address: &str) -> Option<&'static str> {
-    if schema.fit == Fit::Uncertain && address != CORE {
+fn describe_limits(schema: &ProviderSchema, address: &str) -> Option<&'static str> {
+    if schema.fit == VersionFit::Uncertain && address != CORE {
         Some("mostly warnings, since the version in use can differ")
     } else if schema.is_from_bindings() {
         Some("from bindings, which lack new deprecations and rules")
@@ -77,7 +77,7 @@ fn name_schema(label: &SchemaLabel, address: &str) -> String {
 }
 
 /// Formats a constraint without the lower bounds that its other clauses imply: `>= 4.0, ~> 5.1` becomes `~> 5.1`.
-fn format_constraint(constraint: &Constraint) -> String {
+fn format_constraint(constraint: &VersionConstraint) -> String {
     let clauses = &constraint.clauses;
     if clauses.is_empty() {
         return "any".to_owned();
@@ -85,8 +85,9 @@ fn format_constraint(constraint: &Constraint) -> String {
 
     let greatest_lower_bound =
         clauses.iter().filter(|clause| is_lower_bound(clause)).map(|clause| &clause.version).max();
-    let is_implied = |clause: &Clause| {
-        clause.operator == Operator::GreaterOrEqual && Some(&clause.version) != greatest_lower_bound
+    let is_implied = |clause: &VersionClause| {
+        clause.operator == VersionOperator::GreaterOrEqual
+            && Some(&clause.version) != greatest_lower_bound
     };
 
     let needed: Vec<_> =
@@ -94,21 +95,24 @@ fn format_constraint(constraint: &Constraint) -> String {
     needed.join(", ")
 }
 
-fn is_lower_bound(clause: &Clause) -> bool {
-    !matches!(clause.operator, Operator::NotEqual | Operator::Less | Operator::LessOrEqual)
+fn is_lower_bound(clause: &VersionClause) -> bool {
+    !matches!(
+        clause.operator,
+        VersionOperator::NotEqual | VersionOperator::Less | VersionOperator::LessOrEqual
+    )
 }
 
 /// Formats a clause with as many numbers as the user has written. An exact version has all three numbers.
-fn format_clause(Clause { operator, version, precision }: &Clause) -> String {
+fn format_clause(VersionClause { operator, version, precision }: &VersionClause) -> String {
     let version = version.to_string();
     let sign = match operator {
-        Operator::Equal => return version,
-        Operator::NotEqual => "!=",
-        Operator::Greater => ">",
-        Operator::GreaterOrEqual => ">=",
-        Operator::Less => "<",
-        Operator::LessOrEqual => "<=",
-        Operator::Pessimistic => "~>",
+        VersionOperator::Equal => return version,
+        VersionOperator::NotEqual => "!=",
+        VersionOperator::Greater => ">",
+        VersionOperator::GreaterOrEqual => ">=",
+        VersionOperator::Less => "<",
+        VersionOperator::LessOrEqual => "<=",
+        VersionOperator::Pessimistic => "~>",
     };
 
     let numbers: Vec<_> = version.splitn(3, '.').take(*precision).collect();

@@ -4,13 +4,13 @@ mod export;
 mod listing;
 mod upgrades;
 
-pub(crate) use crate::providers::{Options as ProviderOptions, Upgrade};
+pub(crate) use crate::providers::{CatalogOptions as ProviderOptions, ProviderUpgrade};
 pub(crate) use listing::{ProviderRow, ProviderSetup};
 
 use super::{Project, analyzers};
 use crate::config::FILE_NAME;
 use crate::db::parent;
-use crate::providers::{Catalog, Use};
+use crate::providers::{ProviderCatalog, UsedProvider};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -44,7 +44,7 @@ impl Project {
 
     /// Reads the exports that apply to the file at `path`.
     fn read_exports_for(&self, path: &Path) -> Result<(), String> {
-        match &Catalog::of(path, self.workspace.files()).error {
+        match &ProviderCatalog::for_file(path, self.workspace.files()).error {
             Some(error) => Err(error.clone()),
             None => Ok(()),
         }
@@ -59,13 +59,13 @@ impl Project {
     }
 
     /// Returns the providers that the units of the requested files use, each with the shown path of its unit.
-    fn provider_uses(&self) -> Vec<(PathBuf, Use)> {
+    fn provider_uses(&self) -> Vec<(PathBuf, UsedProvider)> {
         let files = self.workspace.files();
         let mut seen_units = HashSet::default();
         let mut uses = Vec::new();
 
         for file in self.files.requested() {
-            let Some(analyzer) = analyzers::of(&file.key, files) else { continue };
+            let Some(analyzer) = analyzers::analyzer_for(&file.key, files) else { continue };
             let Some(unit) = analyzer.unit_of(&file.key, files) else { continue };
 
             // One directory can be a unit of several languages.

@@ -2,8 +2,8 @@
 
 use crate::lints::changed_default;
 use crate::project::Project;
-use crate::project::upgrade::Upgraded;
-use crate::providers::{Upgrade, original};
+use crate::project::upgrade::UpgradeOutcome;
+use crate::providers::{ProviderUpgrade, schema_address};
 use std::collections::BTreeSet;
 
 /// The addresses of the providers for which an upgrade has probably not done what the user wanted.
@@ -16,25 +16,26 @@ pub(crate) struct MissedProviders {
 
 impl Project {
     /// Returns the upgrades that [`Self::load_providers`] has got, with their complete names and versions.
-    pub(crate) fn upgrades(&self) -> &[Upgrade] {
+    pub(crate) fn upgrades(&self) -> &[ProviderUpgrade] {
         crate::terraform::upgrade::upgrades(self.workspace.files())
     }
 
     /// Returns the first upgrade of a provider that an earlier upgrade names too.
-    pub(crate) fn repeated_upgrade(&self) -> Option<&Upgrade> {
+    pub(crate) fn repeated_upgrade(&self) -> Option<&ProviderUpgrade> {
         let mut addresses = BTreeSet::new();
         self.upgrades().iter().find(|upgrade| !addresses.insert(&upgrade.address))
     }
 
-    pub(crate) fn missed_providers(&self, upgraded: &Upgraded) -> MissedProviders {
+    pub(crate) fn missed_providers(&self, upgraded: &UpgradeOutcome) -> MissedProviders {
         let used: BTreeSet<String> =
             self.provider_uses().into_iter().map(|(_, provider)| provider.address).collect();
         let named: BTreeSet<String> =
             self.upgrades().iter().map(|upgrade| upgrade.address.clone()).collect();
 
         let is_unused = |address: &&String| !upgraded.reaches(address);
-        let is_variant =
-            |address: &&String| named.iter().any(|named| original(named) == original(address));
+        let is_variant = |address: &&String| {
+            named.iter().any(|named| schema_address(named) == schema_address(address))
+        };
         MissedProviders {
             unused: named.difference(&used).filter(is_unused).cloned().collect(),
             variants: used.difference(&named).filter(is_variant).cloned().collect(),
@@ -43,7 +44,7 @@ impl Project {
 
     /// Returns the arguments that a later upgrade needs to report the remaining changed defaults again. They name the
     /// old versions, which the raised constraints no longer show.
-    pub(crate) fn arguments_to_recheck_defaults(&self, upgraded: &Upgraded) -> Vec<String> {
+    pub(crate) fn arguments_to_recheck_defaults(&self, upgraded: &UpgradeOutcome) -> Vec<String> {
         let has_changed_default = upgraded
             .remaining(self)
             .iter()

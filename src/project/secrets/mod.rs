@@ -35,14 +35,14 @@ use std::sync::Arc;
 
 /// The secrets in a file that is checked. The spans are in order, and do not overlap.
 #[derive(Clone, Default)]
-pub(super) struct Secrets {
+pub(super) struct FileSecrets {
     /// The whole values. The keys of a baseline end where one of them starts.
     pub(super) values: Vec<Span>,
     /// The parts that output masks. The names and the syntax in a value are not among them.
     pub(super) hidden: Vec<Span>,
 }
 
-impl Derived for Secrets {
+impl Derived for FileSecrets {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let report = files.engine().file_report(path, files);
         let text = &report.text;
@@ -56,7 +56,7 @@ impl Derived for Secrets {
         // Some values are hidden as a whole. In code, only the revealing parts of a value are hidden.
         let mut whole = report.sensitive.clone();
         let mut in_code = Vec::new();
-        match analyzers::of(path, files) {
+        match analyzers::analyzer_for(path, files) {
             Some(analyzer) => {
                 in_code = analyzer.secrets(path, files);
                 in_code.extend(literal_arguments(text, "sensitive"));
@@ -91,7 +91,7 @@ pub(super) fn spans_to_hide(
     files: Files<'_>,
 ) -> Vec<Span> {
     if path == subject {
-        return files.get::<Secrets>(path).hidden.clone();
+        return files.get::<FileSecrets>(path).hidden.clone();
     }
     if is_outside(path, &files.repository(parent(subject))) {
         return whole_text_spans(text);
@@ -102,7 +102,7 @@ pub(super) fn spans_to_hide(
     if is_generated || files.is_confidential(path) {
         return merged(all_value_spans(path, text));
     }
-    files.get::<Secrets>(path).hidden.clone()
+    files.get::<FileSecrets>(path).hidden.clone()
 }
 
 /// Hides the files outside of the repository at `root` that a diagnostic refers to, for a command that

@@ -13,7 +13,7 @@
 
 use super::options::{ConvertedOption, lint_options};
 use super::settings::TflintSettings;
-use crate::lint::{Declaration, Group, Level};
+use crate::lint::{Group, Level, LintDeclaration};
 use crate::lints::tflint::rules;
 use crate::lints::{
     full_module_clone, legacy_provider_requirement, missing_required_version, unpinned_provider,
@@ -80,7 +80,7 @@ impl RulePreset {
     }
 
     /// Checks whether the preset has the rule for a lint.
-    fn includes(self, lint: &Declaration) -> bool {
+    fn includes(self, lint: &LintDeclaration) -> bool {
         match self {
             Self::All => lint.name != full_module_clone::NAME,
             Self::Recommended => lint.group != Group::Pedantic,

@@ -6,22 +6,24 @@ mod omissions;
 mod outcome;
 mod readiness;
 
-pub(crate) use outcome::Upgraded;
+pub(crate) use outcome::UpgradeOutcome;
 
-use super::file::Purpose;
-use super::fix::fixer::Fixer;
+use super::file::FilePurpose;
+use super::fix::fixer::ProjectFixer;
 use super::fix::write::UpgradedFile;
 use super::fix::{FixSelection, FixSource};
 use super::graph::modules_behind;
 use super::{Change, Fixes, Project};
-use crate::analysis::{Edge, Reason};
+use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::parent;
 use crate::diagnostic::edit::Safety;
-use crate::lint_files::migrations::of_provider;
+use crate::lint_files::migrations::provider_migrations;
 use crate::lints::changed_default;
-use crate::providers::{Options, Upgrade};
+use crate::providers::{CatalogOptions, ProviderUpgrade};
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::{Directories, Module, callers, local_calls, module_paths, reachable};
+use crate::terraform::model::{
+    Module, ModuleDirectories, callers, local_calls, module_paths, reachable,
+};
 use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::UpgradeRun;
 use foldhash::{HashMap, HashSet};
@@ -30,23 +32,23 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// The lints that can report something about a new version. They run whatever their levels are.
-pub(crate) const LINTS: [&str; 4] = ["correctness", "schema", "suspicious", "deprecated"];
+pub(crate) const UPGRADE_LINTS: [&str; 4] = ["correctness", "schema", "suspicious", "deprecated"];
 
 /// What an upgrade does with the version constraints that exclude a new version.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Constraints {
+pub(crate) enum ConstraintPolicy {
     Raise,
     Keep,
 }
 
 impl Project {
     /// Applies the migrations to the versions that [`Self::load_providers`] has got, in memory.
-    pub(crate) fn upgrade(&mut self, constraints: Constraints) -> Upgraded {
+    pub(crate) fn upgrade(&mut self, constraints: ConstraintPolicy) -> UpgradeOutcome {
         let upgrades = self.upgrades().to_vec();
         let directories = self.files.requested().map(|file| parent(&file.key).to_owned()).collect();
         let modules = self.add_dependencies(&directories);
 
-        let raises_constraints = constraints == Constraints::Raise;
+        let raises_constraints = constraints == ConstraintPolicy::Raise;
         let mut run = UpgradeRun { directories, raises_constraints, ..UpgradeRun::default() };
         self.record_old_versions(&modules, &upgrades, &mut run);
 
@@ -72,18 +74,18 @@ impl Project {
         }
 
         obstacles::add_obstacles(self, &run);
-        Upgraded { fixes, notes, upgrades, run, earlier_diagnostics }
+        UpgradeOutcome { fixes, notes, upgrades, run, earlier_diagnostics }
     }
 
     /// Applies the migrations of each step in turn, and adds the advice on the old defaults that they write to `notes`.
     fn apply_steps(
         &mut self,
-        steps: &[Vec<Upgrade>],
+        steps: &[Vec<ProviderUpgrade>],
         run: &mut UpgradeRun,
         notes: &mut BTreeSet<String>,
     ) -> Fixes {
         let selection = FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe);
-        let mut fixer = Fixer::new(self, selection);
+        let mut fixer = ProjectFixer::new(self, selection);
 
         for step in steps {
             // Once a fix is applied, the code no longer shows which release it needs.
@@ -102,7 +104,7 @@ impl Project {
     fn record_old_versions(
         &self,
         modules: &BTreeSet<PathBuf>,
-        upgrades: &[Upgrade],
+        upgrades: &[ProviderUpgrade],
         run: &mut UpgradeRun,
     ) {
         let files = self.workspace.files();
@@ -110,7 +112,7 @@ impl Project {
         for upgrade in upgrades {
             for directory in modules {
                 if uses_provider(&files.get(directory), &upgrade.address) {
-                    let roots = RootVersion::all(directory, &upgrade.address, files);
+                    let roots = RootVersion::in_all_roots(directory, &upgrade.address, files);
                     run.roots_before.insert((directory.clone(), upgrade.address.clone()), roots);
                 }
             }
@@ -136,7 +138,8 @@ impl Project {
             let deployment = orchestrator(files).deployment_in(directory, files);
             paths.extend(deployment.generated.iter().map(|generated| generated.origin.clone()));
 
-            let roots = Edge::all(Reason::Runs, deployment.modules.iter().chain([directory]));
+            let roots =
+                UnitEdge::all(EdgeReason::Runs, deployment.modules.iter().chain([directory]));
             for edge in modules_behind(roots, files) {
                 if edge.is_certain {
                     modules.extend(files.directory(directory, edge.to));
@@ -147,14 +150,17 @@ impl Project {
 
         let shown_paths: Vec<_> = paths.iter().map(|path| files.shown(path).to_owned()).collect();
         for path in shown_paths {
-            self.discovery().add_found(path, Purpose::Dependency);
+            self.discovery().add_found(path, FilePurpose::Dependency);
         }
         modules
     }
 
     /// Checks all files against the new versions in `upgrades`.
-    fn check_with(&mut self, upgrades: &[Upgrade], run: &UpgradeRun) {
-        self.workspace.set_option(Options { upgrades: upgrades.to_vec(), ..Options::default() });
+    fn check_with(&mut self, upgrades: &[ProviderUpgrade], run: &UpgradeRun) {
+        self.workspace.set_option(CatalogOptions {
+            upgrades: upgrades.to_vec(),
+            ..CatalogOptions::default()
+        });
         self.workspace.set_option(run.clone());
         self.workspace.outdate_all();
         self.check();
@@ -162,7 +168,7 @@ impl Project {
 
     /// Returns the versions to migrate to, in turn. The requested versions are the last step, and each major version
     /// on the way that has migrations is a step of its own.
-    fn steps(&self, upgrades: &[Upgrade], run: &UpgradeRun) -> Vec<Vec<Upgrade>> {
+    fn steps(&self, upgrades: &[ProviderUpgrade], run: &UpgradeRun) -> Vec<Vec<ProviderUpgrade>> {
         let mut steps = Vec::new();
 
         for upgrade in upgrades {
@@ -176,7 +182,7 @@ impl Project {
                 }
 
                 let mut step = upgrade.stopping_at(major);
-                let has_migrations = of_provider(&step.address)
+                let has_migrations = provider_migrations(&step.address)
                     .iter()
                     .any(|migration| migration.since.major == major);
                 if has_migrations
@@ -195,7 +201,7 @@ impl Project {
     /// that no constraint is raised on the disk without the code that it is for.
     fn group_by_calls(&self, changes: &[Change]) -> HashMap<PathBuf, UpgradedFile> {
         let files = self.workspace.files();
-        let callers_and_children = |module: &Path| -> Directories {
+        let callers_and_children = |module: &Path| -> ModuleDirectories {
             callers(module, files)
                 .iter()
                 .chain(local_calls(module, files).iter())

@@ -6,26 +6,26 @@
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionReason, SchemaLimit};
 use crate::lint::is_error;
-use crate::lint_files::migrations::of_provider;
+use crate::lint_files::migrations::provider_migrations;
 use crate::migration::release_needed_by;
 use crate::project::Project;
-use crate::providers::{Upgrade, original};
+use crate::providers::{ProviderUpgrade, schema_address};
 use crate::span::Span;
-use crate::terraform::model::{Directories, Module, Sources, callers, reachable};
-use crate::terraform::upgrade::{UpgradeRun, need_of};
+use crate::terraform::model::{Module, ModuleDirectories, ModuleSources, callers, reachable};
+use crate::terraform::upgrade::{UpgradeRun, release_needed_by_fix};
 use crate::version::Version;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// Records the needs of the fixes that the last check has offered.
-pub(super) fn record_fixes(upgrades: &[Upgrade], run: &mut UpgradeRun, project: &Project) {
+pub(super) fn record_fixes(upgrades: &[ProviderUpgrade], run: &mut UpgradeRun, project: &Project) {
     let files = project.workspace.files();
 
     for file in project.full_diagnostics() {
         let path = project.workspace.key(file.path);
         for (_, diagnostic) in &file.diagnostics {
             for upgrade in upgrades {
-                if let Some(version) = need_of(diagnostic, upgrade) {
+                if let Some(version) = release_needed_by_fix(diagnostic, upgrade) {
                     record_need(parent(&path), &upgrade.address, version, run, files);
                 }
             }
@@ -34,8 +34,12 @@ pub(super) fn record_fixes(upgrades: &[Upgrade], run: &mut UpgradeRun, project: 
 }
 
 /// Records the needs of the requested modules that already have results of migrations.
-pub(super) fn record_migrated_code(upgrade: &Upgrade, run: &mut UpgradeRun, files: Files<'_>) {
-    let migrations: Vec<_> = of_provider(&upgrade.address)
+pub(super) fn record_migrated_code(
+    upgrade: &ProviderUpgrade,
+    run: &mut UpgradeRun,
+    files: Files<'_>,
+) {
+    let migrations: Vec<_> = provider_migrations(&upgrade.address)
         .iter()
         .filter(|migration| !migration.is_by_hand && migration.default.is_none())
         .filter(|migration| migration.since <= *upgrade.version)
@@ -52,7 +56,7 @@ pub(super) fn record_migrated_code(upgrade: &Upgrade, run: &mut UpgradeRun, file
 
     for directory in directories {
         let module = files.get::<Module>(&directory);
-        if let Some(version) = release_needed_by(&Sources::new(&module, files), &migrations) {
+        if let Some(version) = release_needed_by(&ModuleSources::new(&module, files), &migrations) {
             record_need(&directory, &upgrade.address, &version, run, files);
         }
     }
@@ -61,7 +65,7 @@ pub(super) fn record_migrated_code(upgrade: &Upgrade, run: &mut UpgradeRun, file
 /// Records the needs of code that the last check has rejected with the old versions, and that the major version of
 /// one of the `steps` accepts. Such code can be the result of any migration, such as from blocks to a list.
 pub(super) fn record_newer_code(
-    steps: &[Vec<Upgrade>],
+    steps: &[Vec<ProviderUpgrade>],
     run: &mut UpgradeRun,
     project: &mut Project,
 ) {
@@ -76,8 +80,9 @@ pub(super) fn record_newer_code(
         let still_rejected = rejected_code(project);
 
         for code in rejected.difference(&still_rejected) {
-            let upgrade = step.iter().find(|upgrade| original(&upgrade.address) == code.provider);
-            if let Some(Upgrade { address, first, .. }) = upgrade {
+            let upgrade =
+                step.iter().find(|upgrade| schema_address(&upgrade.address) == code.provider);
+            if let Some(ProviderUpgrade { address, first, .. }) = upgrade {
                 let version = Version::start_of(first.major);
                 record_need(&code.module, address, &version, run, project.workspace.files());
             }
@@ -96,7 +101,7 @@ fn record_need(
 ) {
     // A module without a constraint relies on the constraints of its callers.
     let relied_on = |module: &Path| match files.get::<Module>(module).requirements.oldest(address) {
-        Some(_) => Directories::default(),
+        Some(_) => ModuleDirectories::default(),
         None => callers(module, files),
     };
 
@@ -136,7 +141,7 @@ fn rejected_code(project: &Project) -> HashSet<RejectedCode> {
             {
                 rejected.insert(RejectedCode {
                     module: parent(&path).to_owned(),
-                    provider: original(provider).to_owned(),
+                    provider: schema_address(provider).to_owned(),
                     place: RejectedPlace::Error { path: path.clone(), span: diagnostic.span },
                 });
             }

@@ -9,16 +9,17 @@ use crate::diagnostic::{Diagnostic, Location};
 use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
 use crate::project::Project;
-use crate::providers::Upgrade;
+use crate::providers::ProviderUpgrade;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::analyzer::Terraform;
-use crate::terraform::deployment::{Generated, orchestrator};
+use crate::terraform::deployment::{GeneratedSource, orchestrator};
 use crate::terraform::model::{
-    Declaration, Demand, Module, Role, Sources, SymbolKind, called_directories, reachable,
+    Declaration, Module, ModuleSources, Role, SymbolKind, VersionDemand, called_directories,
+    reachable,
 };
 use crate::terraform::upgrade::{
-    UpgradeRun, check_generated, excludes, is_about_upgrade, upgrades,
+    UpgradeRun, check_generated, excludes_new_version, is_about_upgrade, upgrades,
 };
 use crate::text::{counted, find_word};
 use foldhash::HashSet;
@@ -139,7 +140,7 @@ impl ObstacleSearch<'_> {
 
     /// Checks the `provider` blocks in the tests of a module, which lints do not compare with schemas.
     fn check_providers_of_tests(&mut self, module: &Module) {
-        let sources = Sources::new(module, self.files);
+        let sources = ModuleSources::new(module, self.files);
         let test_files = module.file_ids().filter(|file| module.files[*file].role == Role::Test);
 
         for block in test_files.flat_map(|file| sources.top_level(file)) {
@@ -153,7 +154,7 @@ impl ObstacleSearch<'_> {
     fn check_provider_of_test(&mut self, block: Node<'_>, module: &Module) {
         let path = &module.files[block.file].path;
         let extent = block.extent();
-        let copy = Generated {
+        let copy = GeneratedSource {
             origin: path.clone(),
             header: block.header(),
             name: "provider.tf".into(),
@@ -176,8 +177,8 @@ impl ObstacleSearch<'_> {
     ///   contents = "provider \"aws\" { … }"
     /// }
     /// ```
-    fn check_generated_file(&mut self, generated: &Generated, directory: &Path) {
-        let Generated { origin, header, name, .. } = generated;
+    fn check_generated_file(&mut self, generated: &GeneratedSource, directory: &Path) {
+        let GeneratedSource { origin, header, name, .. } = generated;
 
         for inner in self.diagnostics_in_generated(generated, directory) {
             let message = format!("in the generated `{}`: {}", name.display(), inner.message);
@@ -191,7 +192,11 @@ impl ObstacleSearch<'_> {
         }
     }
 
-    fn diagnostics_in_generated(&self, generated: &Generated, directory: &Path) -> Vec<Diagnostic> {
+    fn diagnostics_in_generated(
+        &self,
+        generated: &GeneratedSource,
+        directory: &Path,
+    ) -> Vec<Diagnostic> {
         let (module, diagnostics) = check_generated(generated, directory, self.files);
         let mut diagnostics: Vec<Diagnostic> =
             diagnostics.into_iter().map(FullDiagnostic::into_public).collect();
@@ -230,10 +235,14 @@ impl ObstacleSearch<'_> {
 fn excluding_constraints<'a>(
     module: &'a Module,
     files: Files<'a>,
-) -> impl Iterator<Item = (&'a Demand, &'a Upgrade)> {
+) -> impl Iterator<Item = (&'a VersionDemand, &'a ProviderUpgrade)> {
     module.requirements.demands.iter().filter_map(move |demand| {
         let upgrade = upgrades(files).iter().find(|upgrade| upgrade.address == demand.address)?;
-        if excludes(&demand.constraint, upgrade) { Some((demand, upgrade)) } else { None }
+        if excludes_new_version(&demand.constraint, upgrade) {
+            Some((demand, upgrade))
+        } else {
+            None
+        }
     })
 }
 

@@ -1,16 +1,16 @@
 //! What an upgrade could not check: the major versions without migrations, and the defaults of some roots.
 
-use super::Upgraded;
+use super::UpgradeOutcome;
 use crate::diagnostic::omission::{Omission, OmissionKind, UncheckedUpgradeStep};
-use crate::lint_files::migrations::of_provider;
+use crate::lint_files::migrations::provider_migrations;
 use crate::project::Project;
-use crate::providers::Upgrade;
+use crate::providers::ProviderUpgrade;
 use crate::sort;
 use crate::terraform::providers::RootVersion;
-use crate::terraform::upgrade::crosses;
+use crate::terraform::upgrade::crosses_major;
 use std::path::PathBuf;
 
-impl Upgraded {
+impl UpgradeOutcome {
     /// Returns the omissions of the run, followed by the omissions of the upgrade with the paths of their roots.
     pub(crate) fn omissions(&self, project: &Project) -> Vec<(PathBuf, Omission)> {
         let mut gaps = Vec::new();
@@ -39,10 +39,10 @@ impl Upgraded {
     fn gap_in_step(
         &self,
         major: u64,
-        upgrade: &Upgrade,
+        upgrade: &ProviderUpgrade,
         root: &RootVersion,
     ) -> Option<UncheckedUpgradeStep> {
-        let is_taken = crosses(root, major, upgrade, Some(&self.run));
+        let is_taken = crosses_major(root, major, upgrade, Some(&self.run));
         let may_be_needed = match upgrade.old_major {
             Some(old_major) => old_major < major,
             // A bot may have raised the constraint and the lock file.
@@ -54,7 +54,9 @@ impl Upgraded {
 
         let provider = upgrade.address.clone();
         let migrations = || {
-            of_provider(&upgrade.address).iter().filter(|migration| migration.since.major == major)
+            provider_migrations(&upgrade.address)
+                .iter()
+                .filter(|migration| migration.since.major == major)
         };
         if migrations().next().is_none() {
             return Some(UncheckedUpgradeStep::NoMigrations { provider, major });

@@ -6,18 +6,18 @@ use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::lint::{Level, is_error, is_of_error_lint};
 use crate::lints::{changed_default, invalid_value, wrong_identifier, wrong_type};
 use crate::project::{Fixes, FullDiagnostics, Project};
-use crate::providers::Upgrade;
+use crate::providers::ProviderUpgrade;
 use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// What an upgrade has changed in memory, and what it knew before.
-pub(crate) struct Upgraded {
+pub(crate) struct UpgradeOutcome {
     pub(crate) fixes: Fixes,
     /// The advice on the old defaults that were written.
     pub(crate) notes: BTreeSet<String>,
-    pub(super) upgrades: Vec<Upgrade>,
+    pub(super) upgrades: Vec<ProviderUpgrade>,
     pub(super) run: UpgradeRun,
     pub(super) earlier_diagnostics: EarlierDiagnostics,
 }
@@ -66,7 +66,7 @@ impl EarlierDiagnostics {
     }
 }
 
-impl Upgraded {
+impl UpgradeOutcome {
     /// Returns the diagnostics that a person has to look at. Those that can stop the plan are errors.
     pub(crate) fn remaining<'p>(&self, project: &'p Project) -> Vec<FullDiagnostics<'p>> {
         let mut files: Vec<_> = project.full_diagnostics().collect();
@@ -119,7 +119,7 @@ impl Upgraded {
     }
 
     /// Checks whether a requested root only allows later major versions than that of an upgrade.
-    pub(crate) fn is_beyond(&self, upgrade: &Upgrade) -> bool {
+    pub(crate) fn is_beyond(&self, upgrade: &ProviderUpgrade) -> bool {
         self.run.requested_roots(upgrade).any(|root| root.is_after(upgrade.first.major))
     }
 
@@ -146,7 +146,7 @@ impl Upgraded {
     }
 
     /// Returns the argument for an upgrade with the version that it started from, unless the user has named that.
-    fn with_old_version(&self, upgrade: &Upgrade) -> Option<String> {
+    fn with_old_version(&self, upgrade: &ProviderUpgrade) -> Option<String> {
         let roots = || self.run.requested_roots(upgrade);
         let has_raised_root = roots().any(|root| self.run.upgrades(root));
         if upgrade.old_major.is_some() || !has_raised_root {

@@ -7,9 +7,9 @@ use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::WaitReason;
 use crate::project::Project;
-use crate::project::file::{File, Purpose};
-use crate::providers::Upgrade;
-use crate::terraform::edges::calls;
+use crate::project::file::{FilePurpose, ProjectFile};
+use crate::providers::ProviderUpgrade;
+use crate::terraform::edges::call_edges;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
 use std::collections::BTreeSet;
@@ -33,7 +33,7 @@ pub(super) fn find_waiting_roots(
         let directory = parent(&file.key);
         let mut diagnostics = upgrade_diagnostics(file, project);
 
-        if file.purpose != Purpose::Dependency {
+        if file.purpose != FilePurpose::Dependency {
             to_migrate.extend(diagnostics.map(|diagnostic| (directory, diagnostic)));
         } else if diagnostics.next().is_some() {
             // The file has old code, but this run does not write it.
@@ -58,7 +58,10 @@ pub(super) fn find_waiting_roots(
 }
 
 /// Returns the diagnostics of a file that are about the new versions.
-fn upgrade_diagnostics(file: &File, project: &Project) -> impl Iterator<Item = FullDiagnostic> {
+fn upgrade_diagnostics(
+    file: &ProjectFile,
+    project: &Project,
+) -> impl Iterator<Item = FullDiagnostic> {
     let diagnostics = file.diagnostics(project).map(|results| results.diagnostics);
     diagnostics
         .unwrap_or_default()
@@ -78,7 +81,7 @@ fn is_held_back(diagnostic: &FullDiagnostic, directory: &Path, run: &UpgradeRun)
 
 /// Makes the requested roots wait that run the module in `directory`.
 fn wait_for(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project: &Project) {
-    for Upgrade { address, .. } in project.upgrades() {
+    for ProviderUpgrade { address, .. } in project.upgrades() {
         for root in roots_before(directory, address, project.workspace.files()) {
             if run.upgrades(&root) {
                 run.waiting.insert(root.directory, reason.clone());
@@ -99,7 +102,7 @@ fn unreadable_part(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
         return Some(WaitReason::Unreadable { path });
     }
 
-    if calls(directory, files).iter().any(|call| !call.is_certain) {
+    if call_edges(directory, files).iter().any(|call| !call.is_certain) {
         return Some(WaitReason::ComputedSource { module: files.shown_name(directory) });
     }
 

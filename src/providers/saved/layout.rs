@@ -13,7 +13,7 @@
 
 use crate::db::Files;
 use crate::providers::export::SchemaWriter;
-use crate::providers::{InvalidExport, Kind, address};
+use crate::providers::{DefinitionKind, InvalidExport, address};
 use crate::source::text::strip_bom;
 use foldhash::HashMap;
 use serde_json::{Value, json};
@@ -23,15 +23,15 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// The key of each kind of definitions.
-const SECTIONS: [(Kind, &str); 8] = [
-    (Kind::Configuration, "provider"),
-    (Kind::Resource, "resource_schemas"),
-    (Kind::Data, "data_source_schemas"),
-    (Kind::Ephemeral, "ephemeral_resource_schemas"),
-    (Kind::Function, "functions"),
-    (Kind::Action, "action_schemas"),
-    (Kind::List, "list_resource_schemas"),
-    (Kind::Identity, "resource_identity_schemas"),
+const SECTIONS: [(DefinitionKind, &str); 8] = [
+    (DefinitionKind::Configuration, "provider"),
+    (DefinitionKind::Resource, "resource_schemas"),
+    (DefinitionKind::Data, "data_source_schemas"),
+    (DefinitionKind::Ephemeral, "ephemeral_resource_schemas"),
+    (DefinitionKind::Function, "functions"),
+    (DefinitionKind::Action, "action_schemas"),
+    (DefinitionKind::List, "list_resource_schemas"),
+    (DefinitionKind::Identity, "resource_identity_schemas"),
 ];
 
 /// The keys of the texts that are left out.
@@ -81,7 +81,7 @@ fn file_text(source: &str, schemas: &Value) -> String {
             continue;
         }
 
-        if kind == Kind::Configuration {
+        if kind == DefinitionKind::Configuration {
             sections.push(format!("\"{key}\":{}", schemas[key]));
         } else {
             let lines: Vec<_> = definitions
@@ -98,7 +98,7 @@ fn file_text(source: &str, schemas: &Value) -> String {
 /// The text of a saved file, with the range of the line of each definition.
 pub(super) struct DefinitionIndex {
     text: Arc<str>,
-    lines: HashMap<Kind, HashMap<String, Range<usize>>>,
+    lines: HashMap<DefinitionKind, HashMap<String, Range<usize>>>,
 }
 
 impl DefinitionIndex {
@@ -153,20 +153,20 @@ impl DefinitionIndex {
         None
     }
 
-    pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
+    pub(super) fn names(&self, kind: DefinitionKind) -> impl Iterator<Item = &str> {
         self.lines.get(&kind).into_iter().flat_map(HashMap::keys).map(String::as_str)
     }
 
-    pub(super) fn contains(&self, kind: Kind, name: &str) -> bool {
+    pub(super) fn contains(&self, kind: DefinitionKind, name: &str) -> bool {
         self.lines.get(&kind).is_some_and(|names| names.contains_key(name))
     }
 
     /// Returns an export with only one definition.
-    pub(super) fn export_of(&self, kind: Kind, name: &str) -> Option<String> {
+    pub(super) fn export_of(&self, kind: DefinitionKind, name: &str) -> Option<String> {
         let range = self.lines.get(&kind)?.get(name)?;
         let line = &self.text[range.clone()];
 
-        let section = if kind == Kind::Configuration {
+        let section = if kind == DefinitionKind::Configuration {
             line.to_owned()
         } else {
             format!("\"{}\":{{{line}}}", key_of_section(kind)?)
@@ -175,10 +175,10 @@ impl DefinitionIndex {
     }
 }
 
-fn kind_of_section(key: &str) -> Option<Kind> {
+fn kind_of_section(key: &str) -> Option<DefinitionKind> {
     SECTIONS.into_iter().find(|(_, section_key)| *section_key == key).map(|(kind, _)| kind)
 }
 
-fn key_of_section(kind: Kind) -> Option<&'static str> {
+fn key_of_section(kind: DefinitionKind) -> Option<&'static str> {
     SECTIONS.into_iter().find(|(section_kind, _)| *section_kind == kind).map(|(_, key)| key)
 }

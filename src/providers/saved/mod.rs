@@ -7,10 +7,13 @@ pub(crate) use layout::split_export;
 use super::choice::{ReleaseCandidate, choose_built_in};
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::store::StoredRelease;
-use super::{Body, Fit, Kind, Leaf, Member, NoSchema, Provider, builtin, flag};
+use super::{
+    DefinitionKind, MemberBody, MemberLeaf, NoSchema, ProviderSchema, SchemaMember, VersionFit,
+    builtin, flag,
+};
 use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
 use crate::sort;
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use layout::DefinitionIndex;
 use std::path::{Path, PathBuf};
@@ -123,7 +126,8 @@ impl SavedFile {
     fn read(&self, files: Files<'_>) -> Option<SchemaRelease> {
         let saved = SavedDefinitions {
             index: DefinitionIndex::read(&self.path, &self.address, files)?,
-            built_in: choose_built_in(&self.address, Constraint::exactly(&self.version)).ok(),
+            built_in: choose_built_in(&self.address, VersionConstraint::exactly(&self.version))
+                .ok(),
             converted: Mutex::default(),
         };
         Some(SchemaRelease {
@@ -152,21 +156,21 @@ impl Derived for LoadedFile {
 pub(super) struct SavedDefinitions {
     index: DefinitionIndex,
     /// The schema that the version would have without the file, for its learned rules.
-    built_in: Option<Arc<Provider>>,
-    converted: Mutex<HashMap<(Kind, String), Arc<Member>>>,
+    built_in: Option<Arc<ProviderSchema>>,
+    converted: Mutex<HashMap<(DefinitionKind, String), Arc<SchemaMember>>>,
 }
 
 impl SavedDefinitions {
     /// Returns how well the learned rules describe its version.
-    pub(super) fn fit_of_rules(&self) -> Fit {
-        self.built_in.as_ref().map_or(Fit::Exact, |built_in| built_in.fit_of_rules())
+    pub(super) fn fit_of_rules(&self) -> VersionFit {
+        self.built_in.as_ref().map_or(VersionFit::Exact, |built_in| built_in.fit_of_rules())
     }
 
-    pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
+    pub(super) fn names(&self, kind: DefinitionKind) -> impl Iterator<Item = &str> {
         self.index.names(kind)
     }
 
-    pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    pub(super) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         if !self.index.contains(kind, name) {
             return None;
         }
@@ -174,12 +178,12 @@ impl SavedDefinitions {
         let mut converted = self.converted.lock().unwrap_or_else(PoisonError::into_inner);
         let definition = converted.entry((kind, name.to_owned())).or_insert_with(|| {
             // A damaged definition exists, but nothing is known about it.
-            self.convert(kind, name).unwrap_or_else(|| Arc::new(Member::unknown(name)))
+            self.convert(kind, name).unwrap_or_else(|| Arc::new(SchemaMember::unknown(name)))
         });
         Some(Arc::clone(definition))
     }
 
-    fn convert(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    fn convert(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         let releases = StoredRelease::from_export(&self.index.export_of(kind, name)?).ok()?;
         let definition = releases.first()?.get(kind, name)?;
 
@@ -189,7 +193,10 @@ impl SavedDefinitions {
 }
 
 /// Returns a member with the rules and the replacements that its `built_in` version has.
-fn with_learned_rules(member: &Arc<Member>, built_in: Option<&Arc<Member>>) -> Arc<Member> {
+fn with_learned_rules(
+    member: &Arc<SchemaMember>,
+    built_in: Option<&Arc<SchemaMember>>,
+) -> Arc<SchemaMember> {
     const RULE_FLAGS: u32 = flag::VALUE_RULES | flag::BODY_RULES;
     const ID_FLAGS: u32 = flag::READ_ONLY | flag::ADDED_BY_SDK;
 
@@ -202,7 +209,7 @@ fn with_learned_rules(member: &Arc<Member>, built_in: Option<&Arc<Member>>) -> A
     // An export calls each `id` optional, although providers reject it.
     let learned_flags = if &*member.name == "id" { ID_FLAGS } else { RULE_FLAGS };
 
-    let mut completed = Member::clone(member);
+    let mut completed = SchemaMember::clone(member);
     completed.flags |= built_in.flags & learned_flags;
     completed.rules.clone_from(&built_in.rules);
     if completed.replacement.is_none() {
@@ -215,7 +222,7 @@ fn with_learned_rules(member: &Arc<Member>, built_in: Option<&Arc<Member>>) -> A
             .iter()
             .map(|child| with_learned_rules(child, built_in.get(&child.name)))
             .collect();
-        completed.leaf = Leaf::Object(Arc::new(Body::new(members)));
+        completed.leaf = MemberLeaf::Object(Arc::new(MemberBody::new(members)));
     }
     Arc::new(completed)
 }

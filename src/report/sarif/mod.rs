@@ -9,7 +9,7 @@ pub(super) use results::render;
 
 use super::Root;
 use super::list::{DiagnosticList, to_json};
-use super::omissions::{self, Notice};
+use super::omissions::{self, OmissionNotice};
 use crate::lint::Level;
 use crate::lint_files::custom::CustomLint;
 use objects::{
@@ -37,7 +37,7 @@ pub(super) fn begin(custom: &[Arc<CustomLint>]) -> String {
 }
 
 /// Returns the end of the report, with a notification for each of the `notices`.
-pub(super) fn end(list: DiagnosticList, notices: &[Notice<'_>], root: &Root) -> String {
+pub(super) fn end(list: DiagnosticList, notices: &[OmissionNotice<'_>], root: &Root) -> String {
     let list_end = list.json_end();
     if notices.is_empty() {
         return format!("{list_end}}}]}}\n");
@@ -53,8 +53,8 @@ pub(super) fn end(list: DiagnosticList, notices: &[Notice<'_>], root: &Root) -> 
     format!("{list_end}, \"invocations\": [\n{}\n]}}]}}\n", to_json(&invocation))
 }
 
-fn notification(notice: &Notice<'_>, root: &Root) -> SarifNotification {
-    let Notice { path, omission, level } = notice;
+fn notification(notice: &OmissionNotice<'_>, root: &Root) -> SarifNotification {
+    let OmissionNotice { path, omission, level } = notice;
 
     // The root itself has an empty path.
     let mut artifact_location = artifact_location(root, path);
@@ -65,7 +65,10 @@ fn notification(notice: &Notice<'_>, root: &Root) -> SarifNotification {
 
     SarifNotification {
         level: level.word(),
-        message: SarifMessage::new(&format!("not checked: {}", omissions::description(omission))),
+        message: SarifMessage::new(&format!(
+            "not checked: {}",
+            omissions::describe_omission(omission)
+        )),
         locations: [SarifLocation { id: None, message: None, physical_location }],
         properties: NotificationProperties { kind: omission.kind.name() },
     }

@@ -3,7 +3,7 @@
 use super::objects::{
     MultiformatMessage, ReportingConfiguration, ReportingDescriptor, RuleProperties, SarifText,
 };
-use crate::lint::{Declaration, Level};
+use crate::lint::{Level, LintDeclaration};
 use crate::lint_files::custom::CustomLint;
 use crate::lints;
 use crate::report::list::to_json;
@@ -31,7 +31,7 @@ pub(super) fn serialize_all(custom: &[Arc<CustomLint>]) -> Vec<String> {
     rules
 }
 
-fn built_in_rule(lint: &Declaration) -> ReportingDescriptor<'static> {
+fn built_in_rule(lint: &LintDeclaration) -> ReportingDescriptor<'static> {
     let mut tags = vec![lint.group.name()];
     tags.extend(lint.codes.iter().copied());
 
@@ -64,7 +64,7 @@ fn plain_rule<'a>(
 
 /// Returns the first paragraph of the page of a lint, or its summary if that paragraph only
 /// introduces a list.
-fn full_description(lint: &Declaration) -> String {
+fn full_description(lint: &LintDeclaration) -> String {
     let lines: Vec<&str> = lint
         .page
         .lines()

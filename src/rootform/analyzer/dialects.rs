@@ -2,11 +2,11 @@
 
 use super::roots::{EnclosingRoot, RootManifest, file_index, is_rootform_path};
 use crate::config::FILE_NAME;
-use crate::db::{Derived, Files, Tree, parent};
+use crate::db::{Derived, Files, RepositoryTree, parent};
 use crate::providers::is_misspelled;
 use crate::rootform::root::{Root, RootKind};
 use crate::source::absolute;
-use crate::suggest::Budget;
+use crate::suggest::SuggestionBudget;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -168,7 +168,7 @@ impl DialectSet {
 
     /// Returns the names in this set that an unknown name among `names` can be a misspelling of.
     fn names_similar_to_unknown(&self, names: &BTreeSet<&str>) -> BTreeSet<&str> {
-        let mut budget = Budget::default();
+        let mut budget = SuggestionBudget::default();
         let mut similar_names = BTreeSet::new();
 
         for unknown_name in names.iter().filter(|name| !self.contains(name)) {
@@ -216,7 +216,7 @@ impl DialectSet {
         }
     }
 
-    fn insert_tree(&mut self, tree: &Tree, files: Files<'_>) {
+    fn insert_tree(&mut self, tree: &RepositoryTree, files: Files<'_>) {
         self.insert_roots_of(tree.files().map(|entry| &*entry.path), files);
     }
 }
@@ -231,7 +231,7 @@ impl Derived for DialectSet {
         let config = files.config(&directory.join(FILE_NAME));
         for configured in &config.settings.link.dialects {
             let path = absolute(directory, &configured.value);
-            let tree = files.get::<Tree>(&path);
+            let tree = files.get::<RepositoryTree>(&path);
             if tree.directories.is_empty() {
                 dialects.missing_directories.push(path);
             }

@@ -3,10 +3,10 @@
 
 use super::Rootform;
 use crate::analysis::Analyzer;
-use crate::analysis::editor::{Cursor, Editor};
+use crate::analysis::editor::{EditorCursor, LanguageEditor};
 use crate::analysis::symbols::occurrences;
 use crate::db::ParsedFile;
-use crate::providers::Kind;
+use crate::providers::DefinitionKind;
 use crate::rootform::builtins::OWNER;
 use crate::rootform::evidence::{DialectProviders, type_at, type_kind};
 use crate::rootform::typing::SymbolKind;
@@ -14,13 +14,13 @@ use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::syntax::document::{Block, BodyRef, Document, Item, Node};
 use crate::text::listed;
-use crate::types::{Field, Functions, Type, infer_constant};
+use crate::types::{FunctionTable, ObjectField, Type, infer_constant};
 use std::path::PathBuf;
 use std::sync::LazyLock;
 
 /// The functions of assertions.
-static FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
-    Functions::new(&["\
+static FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
+    FunctionTable::new(&["\
 exists(facts: any) -> bool
 length(facts: any) -> number
 contexts(context: any, [concept_or_rule]: any) -> any
@@ -28,13 +28,13 @@ relations(relation: any, [concept_or_rule]: any) -> any
 contributions(concept_or_rule: any) -> any"])
 });
 
-impl Editor for Rootform {
-    fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
+impl LanguageEditor for Rootform {
+    fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {
         if cursor.block_types() == ["policy"] { Some(&FUNCTIONS) } else { None }
     }
 
     /// Describes a built-in symbol, such as `rf.concept.subnet`.
-    fn hover(&self, cursor: &Cursor<'_>) -> Option<(String, Span)> {
+    fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
         let Occurrence { symbol, name: span, .. } = occurrences(&cursor.path, cursor.files)
             .into_iter()
             .find(|occurrence| occurrence.name.contains(cursor.offset))?;
@@ -62,7 +62,7 @@ impl Editor for Rootform {
     }
 
     /// Completes the `type` in the `match` block of a rule or a member.
-    fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
+    fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
         let is_in_match = matches!(cursor.block_types()[..], [.., "rule" | "member", "match"]);
         if attribute != "type" || !is_in_match {
             return None;
@@ -82,7 +82,7 @@ impl Editor for Rootform {
         Some(completions)
     }
 
-    fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+    fn type_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         let (root, path) = split_first_name(source);
         match root {
             "target" if path.is_empty() => target_type(cursor),
@@ -105,7 +105,7 @@ fn split_first_name(path: &str) -> (&str, &str) {
 
 /// Returns the type at a path in the resources that the rule at the cursor matches, or that one of its members
 /// matches.
-fn type_in_resource(cursor: &Cursor<'_>, member: Option<&str>, path: &str) -> Option<Type> {
+fn type_in_resource(cursor: &EditorCursor<'_>, member: Option<&str>, path: &str) -> Option<Type> {
     let providers = dialect_providers(cursor)?;
     let MatchTarget { kind, type_name } = match_target(cursor, member)?;
     let definition = providers.definitions(kind, &type_name?).pop()?;
@@ -113,16 +113,16 @@ fn type_in_resource(cursor: &Cursor<'_>, member: Option<&str>, path: &str) -> Op
 }
 
 /// Returns the type at a path in the configuration of the provider that has the matched type.
-fn type_in_provider(cursor: &Cursor<'_>, path: &str) -> Option<Type> {
+fn type_in_provider(cursor: &EditorCursor<'_>, path: &str) -> Option<Type> {
     let providers = dialect_providers(cursor)?;
     let MatchTarget { kind, type_name } = match_target(cursor, enclosing_member(cursor))?;
     let definition = providers.definitions(kind, &type_name?).pop()?;
-    let configuration = definition.provider.get(Kind::Configuration, "")?;
+    let configuration = definition.provider.get(DefinitionKind::Configuration, "")?;
     type_at(&configuration, path)
 }
 
 /// Returns an object with the identities of the rules that the emission at the cursor can refer to.
-fn target_type(cursor: &Cursor<'_>) -> Option<Type> {
+fn target_type(cursor: &EditorCursor<'_>) -> Option<Type> {
     let file = cursor.files.get::<ParsedFile>(&cursor.path);
     let rule = last_before_cursor(cursor, file.document()?.top_level().blocks("rule", 1))?;
     let emission = last_before_cursor(cursor, rule.items().iter())?;
@@ -140,11 +140,11 @@ fn identity_attributes(rule: Node<'_>) -> Vec<String> {
     else {
         return Vec::new();
     };
-    infer_constant(list).of.parts().filter_map(Type::as_str).map(str::to_owned).collect()
+    infer_constant(list).value.parts().filter_map(Type::as_str).map(str::to_owned).collect()
 }
 
 /// Returns an object with the members that are above the cursor.
-fn earlier_members_type(cursor: &Cursor<'_>) -> Option<Type> {
+fn earlier_members_type(cursor: &EditorCursor<'_>) -> Option<Type> {
     let file = cursor.files.get::<ParsedFile>(&cursor.path);
     let rule = last_before_cursor(cursor, file.document()?.top_level().blocks("rule", 1))?;
 
@@ -159,7 +159,7 @@ fn earlier_members_type(cursor: &Cursor<'_>) -> Option<Type> {
 }
 
 fn object_with_fields(names: Vec<String>) -> Type {
-    Type::object(names.into_iter().map(|name| Field::new(name, Type::UNKNOWN)))
+    Type::object(names.into_iter().map(|name| ObjectField::new(name, Type::UNKNOWN)))
 }
 
 fn label_of(block: Node<'_>) -> Option<String> {
@@ -168,14 +168,14 @@ fn label_of(block: Node<'_>) -> Option<String> {
 
 /// Returns the last of some blocks that starts before the cursor.
 fn last_before_cursor<'t>(
-    cursor: &Cursor<'_>,
+    cursor: &EditorCursor<'_>,
     blocks: impl Iterator<Item = Node<'t>>,
 ) -> Option<Node<'t>> {
     blocks.take_while(|block| block.header().start as usize <= cursor.offset).last()
 }
 
 /// Visits the rules of the dialect at the cursor that a reference names, or that have the concept that it names.
-fn visit_rules_for(cursor: &Cursor<'_>, reference: &str, mut visit: impl FnMut(Node<'_>)) {
+fn visit_rules_for(cursor: &EditorCursor<'_>, reference: &str, mut visit: impl FnMut(Node<'_>)) {
     let reference = without_dialect(reference);
     let rule_name = reference.strip_prefix("rule.");
 
@@ -204,33 +204,33 @@ fn without_dialect(reference: &str) -> &str {
 }
 
 /// Returns the files of the source root at the cursor, or else the file at the cursor.
-fn dialect_files(cursor: &Cursor<'_>) -> Vec<PathBuf> {
+fn dialect_files(cursor: &EditorCursor<'_>) -> Vec<PathBuf> {
     match Rootform.unit_of(&cursor.path, cursor.files) {
         Some(unit) => Rootform.members(&unit, cursor.files),
         None => vec![cursor.path.clone()],
     }
 }
 
-fn dialect_providers(cursor: &Cursor<'_>) -> Option<DialectProviders> {
+fn dialect_providers(cursor: &EditorCursor<'_>) -> Option<DialectProviders> {
     let unit = Rootform.unit_of(&cursor.path, cursor.files)?;
     Some(DialectProviders::new(Rootform.providers(&unit, cursor.files)))
 }
 
 /// Returns the name of the member in whose `match` block the cursor is.
-fn enclosing_member<'a>(cursor: &'a Cursor<'_>) -> Option<&'a str> {
+fn enclosing_member<'a>(cursor: &'a EditorCursor<'_>) -> Option<&'a str> {
     let [_rule, _composition, member, _match] = &cursor.blocks[..] else { return None };
     Some(member.labels.first()?)
 }
 
 /// The `kind` and the `type` in a `match` block.
 struct MatchTarget {
-    kind: Kind,
+    kind: DefinitionKind,
     /// `None` if the type is missing or is not a string yet.
     type_name: Option<String>,
 }
 
 /// Reads the `match` block of the rule at the cursor, or of one of its members.
-fn match_target(cursor: &Cursor<'_>, member: Option<&str>) -> Option<MatchTarget> {
+fn match_target(cursor: &EditorCursor<'_>, member: Option<&str>) -> Option<MatchTarget> {
     let file = cursor.files.get::<ParsedFile>(&cursor.path);
     let document = file.document()?;
 

@@ -14,12 +14,12 @@ mod unread_files;
 pub(crate) use json_files::may_be_source;
 pub(crate) use unread_files::check_file_name;
 
-use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, Edge, FileReport, Reason, SingleFile, UnitReport};
+use crate::analysis::editor::LanguageEditor;
+use crate::analysis::{Analyzer, EdgeReason, FileReport, SingleFile, UnitEdge, UnitReport};
 use crate::db::{Files, parent};
 use crate::languages::{FileType, Semantics};
 use crate::path::{file_name, is_hidden};
-use crate::providers::Use;
+use crate::providers::UsedProvider;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::passes::check_source;
 use crate::rootform::root::{Root, RootKind};
@@ -83,16 +83,18 @@ impl Analyzer for Rootform {
         file_name(path).is_some_and(|name| name == PRESENTATION)
     }
 
-    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         let source = files.get::<SourceRoot>(unit);
         let Some(path) = source.paths.first() else { return Vec::new() };
 
         match source.root.kind {
-            RootKind::Pack => Edge::all(
-                Reason::Uses,
+            RootKind::Pack => UnitEdge::all(
+                EdgeReason::Uses,
                 DialectSet::for_pack(path, &source.root, files).roots.keys(),
             ),
-            RootKind::Dialect => Edge::all(Reason::Overlaps, DialectSet::peers(unit, path, files)),
+            RootKind::Dialect => {
+                UnitEdge::all(EdgeReason::Overlaps, DialectSet::peers(unit, path, files))
+            }
         }
     }
 
@@ -100,13 +102,13 @@ impl Analyzer for Rootform {
         Some((&STRUCTURE.schema, STRUCTURE.file))
     }
 
-    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<UsedProvider> {
         let SourceRoot { root, paths, .. } = &*files.get(unit);
         let Some((manifest, _)) = root.manifest() else { return Vec::new() };
         root.bindings().iter().map(|binding| binding.resolve(&paths[manifest], files)).collect()
     }
 
-    fn editor(&self) -> &'static dyn Editor {
+    fn editor(&self) -> &'static dyn LanguageEditor {
         &Self
     }
 

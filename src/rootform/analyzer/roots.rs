@@ -1,6 +1,6 @@
 //! Source roots: a directory with a manifest, and the sources below it that are in no other root.
 
-use crate::db::{Derived, Entry, EntryKind, Files, Listing, parent};
+use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, parent};
 use crate::diagnostic::Location;
 use crate::languages::{FileType, Semantics};
 use crate::path::is_hidden;
@@ -101,8 +101,8 @@ impl SourceWalker<'_> {
         }
     }
 
-    fn visit_entry(&mut self, entry: &Entry) {
-        let Entry { path, kind, target, .. } = entry;
+    fn visit_entry(&mut self, entry: &ListingEntry) {
+        let ListingEntry { path, kind, target, .. } = entry;
 
         let Some(target) = target else {
             match kind {
@@ -202,7 +202,7 @@ fn has_legacy_extension(path: &Path) -> bool {
     path.as_os_str().as_encoded_bytes().ends_with(b".rf")
 }
 
-fn is_source(entry: &Entry) -> bool {
+fn is_source(entry: &ListingEntry) -> bool {
     // A hidden file is only in a listing if it was given by name. Rootform does not read it.
     entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform) && !is_hidden(&entry.path)
 }

@@ -4,7 +4,7 @@ use super::Rootform;
 use super::dialects::DialectSet;
 use super::roots::EnclosingRoot;
 use crate::analysis::Analyzer;
-use crate::analysis::symbols::{Symbols, occurrences};
+use crate::analysis::symbols::{SymbolResolver, occurrences};
 use crate::db::{Files, ParsedFile};
 use crate::rootform::model::decode;
 use crate::rootform::official_dialects::{OFFICIAL_DIALECTS, official_rules};
@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-impl Symbols for Rootform {
+impl SymbolResolver for Rootform {
     fn occurrences(&self, path: &Path, file: &Arc<ParsedFile>, _: Files<'_>) -> Vec<Occurrence> {
         let Some(document) = file.document() else { return Vec::new() };
         if self.is_attachment(path) {

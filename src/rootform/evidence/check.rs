@@ -10,7 +10,7 @@ use crate::diagnostic::{FileDiagnostic, RelatedFile, Texts};
 use crate::languages::FileType;
 use crate::rootform::root::Root;
 use crate::span::Span;
-use crate::suggest::Budget;
+use crate::suggest::SuggestionBudget;
 use crate::syntax::document::Document;
 use std::cell::OnceCell;
 use std::ops::Range;
@@ -24,7 +24,7 @@ pub(crate) fn check(
     out: &mut Vec<FileDiagnostic>,
     omissions: &mut Omissions,
 ) {
-    let mut budget = Budget::default();
+    let mut budget = SuggestionBudget::default();
 
     for (file, index) in root.files.iter().enumerate() {
         let context = EvidenceContext {
@@ -54,7 +54,7 @@ impl<'a> EvidenceContext<'a> {
     /// Returns the definitions of each matched type, and reports the types that have none.
     fn resolve_types(
         &self,
-        budget: &mut Budget,
+        budget: &mut SuggestionBudget,
         out: &mut Vec<FileDiagnostic>,
         omissions: &mut Omissions,
     ) -> Vec<Vec<TypeDefinition<'a>>> {

@@ -1,6 +1,6 @@
 //! Finds comparisons in `where` that are false for all values that the provider allows.
 
-use crate::providers::{Member, flag};
+use crate::providers::{SchemaMember, flag};
 use crate::rootform::expression::{Expr, Kind, Operator};
 use crate::span::Span;
 use crate::text::listed;
@@ -44,7 +44,7 @@ impl LiteralComparison {
     }
 
     /// Returns the rule of `member` because of which the comparison is never true.
-    pub(super) fn conflict_with(&self, member: &Member) -> Option<RuleConflict> {
+    pub(super) fn conflict_with(&self, member: &SchemaMember) -> Option<RuleConflict> {
         let rules = member.rules()?;
         let is_satisfied_by = |value: &str| match &self.satisfying {
             SatisfyingValues::Text(text) => {
@@ -63,7 +63,7 @@ impl LiteralComparison {
         }
 
         // The provider has a list of values.
-        let allowed_values = rules.allowed();
+        let allowed_values = rules.allowed_texts();
         if !allowed_values.is_empty() {
             if allowed_values.iter().any(|value| is_satisfied_by(value)) {
                 return None;

@@ -1,7 +1,7 @@
 //! The `kind` of a `match` block, and the edit that changes it.
 
 use crate::diagnostic::edit::Edit;
-use crate::providers::Kind;
+use crate::providers::DefinitionKind;
 use crate::schema::removal::removal;
 use crate::source::text::line_break;
 use crate::span::Span;
@@ -9,23 +9,27 @@ use crate::syntax::comments::with_comments;
 use crate::syntax::document::Document;
 
 /// Returns the types that the `kind` of a `match` block selects, unless that kind has no instances.
-pub(crate) fn type_kind(kind: Option<&str>) -> Option<Kind> {
+pub(crate) fn type_kind(kind: Option<&str>) -> Option<DefinitionKind> {
     match kind {
-        None | Some("resource") => Some(Kind::Resource),
-        Some("data") => Some(Kind::Data),
+        None | Some("resource") => Some(DefinitionKind::Resource),
+        Some("data") => Some(DefinitionKind::Data),
         Some(_) => None,
     }
 }
 
 /// Returns the edit that gives another `kind` to the `match` block whose type is at `type_span`.
 /// There is none for JSON and for a block in one line.
-pub(crate) fn with_kind(document: Document<'_>, type_span: Span, kind: Kind) -> Option<Edit> {
+pub(crate) fn with_kind(
+    document: Document<'_>,
+    type_span: Span,
+    kind: DefinitionKind,
+) -> Option<Edit> {
     let Document::Native { text, tokens, .. } = document else { return None };
     let (type_attribute, siblings) = document.top_level().attribute_around(type_span)?;
     let kind_attribute = siblings.attribute("kind");
 
     // `resource` is the default.
-    if kind == Kind::Resource {
+    if kind == DefinitionKind::Resource {
         return removal(document, kind_attribute?.extent());
     }
     if let Some(attribute) = kind_attribute {

@@ -27,7 +27,7 @@ pub(crate) use kind::{type_kind, with_kind};
 pub(crate) use providers::{DialectProviders, ProviderBinding};
 pub(crate) use steps::type_at;
 
-use crate::providers::Kind;
+use crate::providers::DefinitionKind;
 use crate::span::Span;
 use comparison::LiteralComparison;
 
@@ -61,7 +61,7 @@ struct StoredText {
 #[derive(Clone, Debug)]
 struct MatchedType {
     name: StoredText,
-    kind: Kind,
+    kind: DefinitionKind,
 }
 
 /// A path that a rule reads in the resources of a matched type.

@@ -8,7 +8,7 @@ use super::{PathRead, PathUsage};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::{unknown_path, wrong_path_type};
-use crate::providers::{Changeable, Fit, Kind, Member, Provider};
+use crate::providers::{ChangeableRule, DefinitionKind, ProviderSchema, SchemaMember, VersionFit};
 use crate::rootform::value::attribute_path_fault;
 use crate::suggest::similar_name;
 use std::mem::discriminant;
@@ -95,14 +95,14 @@ struct PathChecker<'a> {
     read: &'a PathRead,
     /// The steps of `read`.
     path: &'a str,
-    provider: &'a Provider,
+    provider: &'a ProviderSchema,
 }
 
 impl PathChecker<'_> {
-    fn check(&self, type_schema: &Member) -> Option<PathObjection> {
+    fn check(&self, type_schema: &SchemaMember) -> Option<PathObjection> {
         let configuration;
         let start = if matches!(self.read.usage, PathUsage::ProviderVia) {
-            configuration = self.provider.get(Kind::Configuration, "")?;
+            configuration = self.provider.get(DefinitionKind::Configuration, "")?;
             &configuration
         } else {
             type_schema
@@ -115,7 +115,7 @@ impl PathChecker<'_> {
     }
 
     /// Checks the value at the end of a path that exists in `start`.
-    fn check_value(&self, start: &Member, value: ValueAtPath<'_>) -> Option<PathObjection> {
+    fn check_value(&self, start: &SchemaMember, value: ValueAtPath<'_>) -> Option<PathObjection> {
         let Some(diagnostic) = check_usage(self.context, self.read, start, value) else {
             return self.check_literal(value);
         };
@@ -132,9 +132,9 @@ impl PathChecker<'_> {
         let conflict = comparison.conflict_with(value.member)?;
 
         let may_be_allowed_now = conflict.may_be_new_value
-            && self.provider.fit_of_rules() == Fit::Uncertain
+            && self.provider.fit_of_rules() == VersionFit::Uncertain
             && !self.provider.is_stable(
-                Changeable::Values,
+                ChangeableRule::Values,
                 self.kind(),
                 &self.schema_path(self.path),
             );
@@ -161,7 +161,7 @@ impl PathChecker<'_> {
 
         let diagnostic = if step.is_index && is_list_or_set {
             // `metadata[1]`, for a list with at most one element
-            unknown_path::beyond(span, parent, before.member.max?, name)
+            unknown_path::index_beyond_max(span, parent, before.member.max?, name)
         } else if step.is_index {
             // `id[0]`. At the end of a path to a map or an object, a name may be missing instead.
             let is_removable = range.end < self.path.len() || before.scalar_type().is_some();
@@ -228,14 +228,14 @@ impl PathChecker<'_> {
     /// provider is known to have removed it.
     fn may_be_newer_than_schema(&self, path: &str) -> bool {
         self.context.providers.is_uncertain(self.context.type_name(self.read))
-            && self.provider.removed(self.kind(), &self.schema_path(path)).is_none()
+            && self.provider.removed_member(self.kind(), &self.schema_path(path)).is_none()
     }
 
     fn is_outdated(&self) -> bool {
         self.context.providers.is_outdated(self.context.type_name(self.read))
     }
 
-    fn kind(&self) -> Kind {
+    fn kind(&self) -> DefinitionKind {
         self.context.evidence.matched_types[self.read.matched_type].kind
     }
 

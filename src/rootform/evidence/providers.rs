@@ -3,13 +3,16 @@
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::SchemaLimit;
 use crate::eval::Value;
-use crate::providers::{Catalog, Fit, Kind, Member, NoSchema, Provider, Use, address, stand_in};
+use crate::providers::{
+    DefinitionKind, NoSchema, ProviderCatalog, ProviderSchema, SchemaMember, UsedProvider,
+    VersionFit, address, fallback_constraint,
+};
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::value::{constraint_fault, provider_fault};
 use crate::schema::evaluate::value_of;
 use crate::schema::{BodyId, match_body};
 use crate::syntax::document::{Block, Document, Item};
-use crate::version::Constraint;
+use crate::version::VersionConstraint;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -23,7 +26,7 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct ProviderBinding {
     pub(crate) address: String,
-    versions: Constraint,
+    versions: VersionConstraint,
 }
 
 impl ProviderBinding {
@@ -60,25 +63,29 @@ impl ProviderBinding {
             return None;
         }
 
-        let versions = Constraint::parse(&constraint).ok()?;
+        let versions = VersionConstraint::parse(&constraint).ok()?;
         Some(Self { address: address(source), versions })
     }
 
     /// Returns the provider with its schema, for the manifest at `path`.
-    pub(crate) fn resolve(&self, path: &Path, files: Files<'_>) -> Use {
-        let catalog = Catalog::of(path, files);
+    pub(crate) fn resolve(&self, path: &Path, files: Files<'_>) -> UsedProvider {
+        let catalog = ProviderCatalog::for_file(path, files);
         let choose =
             |versions| catalog.choose(&self.address, parent(path), files, || vec![versions]);
 
         // For a major version that is newer than all schemas, the newest built-in schema is used.
         let mut schema = choose(self.versions.clone());
         if schema.is_err()
-            && let Some(newest) = stand_in(&self.address, &self.versions)
+            && let Some(newest) = fallback_constraint(&self.address, &self.versions)
         {
             schema = choose(newest);
         }
 
-        Use { address: self.address.clone(), versions: vec![self.versions.clone()], schema }
+        UsedProvider {
+            address: self.address.clone(),
+            versions: vec![self.versions.clone()],
+            schema,
+        }
     }
 
     /// Checks whether a type has the prefix of this provider.
@@ -90,7 +97,7 @@ impl ProviderBinding {
 /// The providers of a dialect.
 #[derive(Default)]
 pub(crate) struct DialectProviders {
-    pub(crate) with_schema: Vec<Arc<Provider>>,
+    pub(crate) with_schema: Vec<Arc<ProviderSchema>>,
     without_schema: Vec<ProviderWithoutSchema>,
     /// The addresses of the providers whose schema describes an older major version.
     outdated: Vec<String>,
@@ -103,17 +110,18 @@ struct ProviderWithoutSchema {
 
 /// A resource type or a data source, as one provider defines it.
 pub(crate) struct TypeDefinition<'p> {
-    pub(crate) provider: &'p Provider,
-    pub(crate) schema: Arc<Member>,
+    pub(crate) provider: &'p ProviderSchema,
+    pub(crate) schema: Arc<SchemaMember>,
 }
 
 impl DialectProviders {
-    pub(crate) fn new(uses: Vec<Use>) -> Self {
+    pub(crate) fn new(uses: Vec<UsedProvider>) -> Self {
         let mut providers = Self::default();
-        for Use { address, versions, schema } in uses {
+        for UsedProvider { address, versions, schema } in uses {
             match schema {
                 Ok(provider) => {
-                    if provider.fit == Fit::Uncertain && requires_newer_major(&versions, &provider)
+                    if provider.fit == VersionFit::Uncertain
+                        && requires_newer_major(&versions, &provider)
                     {
                         providers.outdated.push(provider.address().to_owned());
                     }
@@ -128,7 +136,11 @@ impl DialectProviders {
     }
 
     /// Returns the definitions of a type in all providers that have it.
-    pub(crate) fn definitions(&self, kind: Kind, type_name: &str) -> Vec<TypeDefinition<'_>> {
+    pub(crate) fn definitions(
+        &self,
+        kind: DefinitionKind,
+        type_name: &str,
+    ) -> Vec<TypeDefinition<'_>> {
         self.with_schema
             .iter()
             .filter_map(|provider| {
@@ -152,7 +164,7 @@ impl DialectProviders {
     pub(super) fn is_uncertain(&self, type_name: &str) -> bool {
         self.may_lack_schema_for(type_name)
             || self.with_schema.iter().any(|provider| {
-                provider.fit == Fit::Uncertain && owns(provider.address(), type_name)
+                provider.fit == VersionFit::Uncertain && owns(provider.address(), type_name)
             })
     }
 
@@ -184,11 +196,11 @@ impl DialectProviders {
 }
 
 /// Checks whether one of the `constraints` only allows later major versions than the schema describes.
-fn requires_newer_major(constraints: &[Constraint], provider: &Provider) -> bool {
+fn requires_newer_major(constraints: &[VersionConstraint], provider: &ProviderSchema) -> bool {
     let schema_major = provider.oldest_release().map(|release| release.major);
     constraints
         .iter()
-        .any(|constraint| constraint.oldest().map(|oldest| oldest.major) > schema_major)
+        .any(|constraint| constraint.lower_bound().map(|oldest| oldest.major) > schema_major)
 }
 
 /// Checks whether a type has the prefix of the provider at `address`: `google-beta` owns `google_*`.

@@ -1,13 +1,13 @@
 //! Follows the steps of a path through the schema of a type.
 
 use super::ScalarType;
-use crate::providers::{Leaf, Member, flag, is_misspelled};
-use crate::types::{Collection, Field, Shape, Type};
+use crate::providers::{MemberLeaf, SchemaMember, flag, is_misspelled};
+use crate::types::{CollectionKind, ObjectField, Type, TypeShape};
 use std::ops::Range;
 
 /// Returns the value at a path such as `a[0].b`. A dynamic value accepts any further steps.
 pub(super) fn follow<'m>(
-    start: &'m Member,
+    start: &'m SchemaMember,
     path: &str,
 ) -> Result<ValueAtPath<'m>, InvalidStep<'m>> {
     let mut value = ValueAtPath { member: start, layers: &[], is_sensitive: false };
@@ -36,23 +36,23 @@ pub(super) fn follow<'m>(
 }
 
 /// Returns the type of the object at a path. The path can be empty.
-pub(crate) fn type_at(start: &Member, path: &str) -> Option<Type> {
+pub(crate) fn type_at(start: &SchemaMember, path: &str) -> Option<Type> {
     let value = follow(start, path).ok()?;
     if !value.layers.is_empty() {
         return None;
     }
 
     let members = &value.member.body()?.members;
-    Some(Type::object(members.iter().map(|member| Field::new(&*member.name, member.value()))))
+    Some(Type::object(members.iter().map(|member| ObjectField::new(&*member.name, member.value()))))
 }
 
 /// The value at a path.
 #[derive(Clone, Copy)]
 pub(super) struct ValueAtPath<'m> {
     /// The last attribute or block on the path.
-    pub(super) member: &'m Member,
+    pub(super) member: &'m SchemaMember,
     /// The collections of `member` that the path has not entered.
-    layers: &'m [Collection],
+    layers: &'m [CollectionKind],
     /// Whether any member on the path is sensitive.
     pub(super) is_sensitive: bool,
 }
@@ -95,7 +95,7 @@ impl<'m> ValueAtPath<'m> {
         };
 
         let collections = self.layers.iter().map(|layer| match layer {
-            Collection::Set => "set",
+            CollectionKind::Set => "set",
             _ if layer.is_keyed() => "map",
             _ => "list",
         });
@@ -128,11 +128,11 @@ impl<'m> ValueAtPath<'m> {
 
     /// Returns the type inside all collections, unless it is an object or dynamic.
     fn innermost_scalar_type(self) -> Option<ScalarType> {
-        let Leaf::Value(value_type) = &self.member.leaf else { return None };
+        let MemberLeaf::Value(value_type) = &self.member.leaf else { return None };
         match value_type.shape() {
-            Shape::String(_) => Some(ScalarType::String),
-            Shape::Number(_) => Some(ScalarType::Number),
-            Shape::Bool(_) => Some(ScalarType::Bool),
+            TypeShape::String(_) => Some(ScalarType::String),
+            TypeShape::Number(_) => Some(ScalarType::Number),
+            TypeShape::Bool(_) => Some(ScalarType::Bool),
             _ => None,
         }
     }

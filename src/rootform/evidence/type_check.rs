@@ -6,14 +6,14 @@ use super::kind::with_kind;
 use super::providers::DialectProviders;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_match_type, unknown_path};
-use crate::providers::Kind;
-use crate::suggest::{Budget, similar_name};
+use crate::providers::DefinitionKind;
+use crate::suggest::{SuggestionBudget, similar_name};
 
 /// Returns the diagnostic for a type without a definition, unless the type may exist all the same.
 pub(super) fn check_unknown_type(
     context: &EvidenceContext<'_>,
     matched_type: &MatchedType,
-    budget: &mut Budget,
+    budget: &mut SuggestionBudget,
 ) -> Option<Diagnostic> {
     let providers = context.providers;
     let MatchedType { name: stored_name, kind } = *matched_type;
@@ -37,10 +37,11 @@ pub(super) fn check_unknown_type(
     }
 
     // type = "aws_caller_identity", without kind = "data"
-    let other_kind = if kind == Kind::Data { Kind::Resource } else { Kind::Data };
+    let other_kind =
+        if kind == DefinitionKind::Data { DefinitionKind::Resource } else { DefinitionKind::Data };
     if !providers.definitions(other_kind, name).is_empty() {
         // New versions often add a data source for a resource type, but rarely the reverse.
-        let is_data_source = other_kind == Kind::Data;
+        let is_data_source = other_kind == DefinitionKind::Data;
         let is_mistake = is_certain || (is_data_source && !is_outdated);
         if !is_mistake {
             return None;
@@ -64,8 +65,8 @@ pub(super) fn check_unknown_type(
 }
 
 /// Checks whether a provider had the type in its previous major version.
-fn is_removed(providers: &DialectProviders, kind: Kind, name: &str) -> bool {
-    providers.with_schema.iter().any(|provider| provider.removed(kind, &[name]).is_some())
+fn is_removed(providers: &DialectProviders, kind: DefinitionKind, name: &str) -> bool {
+    providers.with_schema.iter().any(|provider| provider.removed_member(kind, &[name]).is_some())
 }
 
 fn schema_labels(providers: &DialectProviders) -> Vec<String> {
@@ -80,12 +81,12 @@ fn schema_labels(providers: &DialectProviders) -> Vec<String> {
 /// Returns the types that `name` can be a misspelling of, as long as the budget allows a search.
 fn similar_types<'p>(
     providers: &'p DialectProviders,
-    kind: Kind,
+    kind: DefinitionKind,
     name: &str,
-    budget: &mut Budget,
+    budget: &mut SuggestionBudget,
 ) -> Vec<&'p str> {
     if !budget.spend() {
         return Vec::new();
     }
-    providers.with_schema.iter().flat_map(|provider| provider.similar(kind, name)).collect()
+    providers.with_schema.iter().flat_map(|provider| provider.similar_names(kind, name)).collect()
 }

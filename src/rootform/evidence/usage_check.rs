@@ -6,7 +6,7 @@ use super::{PathRead, PathUsage, ScalarType};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::{sensitive_path, wrong_path_type};
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::literal::number_as_text;
 
@@ -14,7 +14,7 @@ use crate::syntax::literal::number_as_text;
 pub(super) fn check_usage(
     context: &EvidenceContext<'_>,
     read: &PathRead,
-    start: &Member,
+    start: &SchemaMember,
     value: ValueAtPath<'_>,
 ) -> Option<Diagnostic> {
     let path = context.evidence.text(read.path);

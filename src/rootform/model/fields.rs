@@ -4,7 +4,7 @@ use super::decoder::{CheckedBody, FileDecoder, LintCode};
 use super::{Field, Predicate, Reference, Traversal};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::messages::invalid_value::{self, Accepted};
+use crate::messages::invalid_value::{self, AcceptedWords};
 use crate::rootform::builtins;
 use crate::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::rootform::typing::{
@@ -241,14 +241,14 @@ fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagn
     let is_quoted = string.written == Written::Quoted;
 
     let accepted = if is_quoted && let Some(similar) = similar_name(&string.value, keywords) {
-        Accepted::Similar(similar, string.inner())
+        AcceptedWords::Similar(similar, string.inner())
     } else if is_quoted && string.value.starts_with("${") {
-        Accepted::NotInterpolated
+        AcceptedWords::NotInterpolated
     } else if attribute == "kind" {
         // The other kinds of `match` blocks are valid, but never match.
-        Accepted::Words(&builtins::REACHABLE_KINDS)
+        AcceptedWords::Words(&builtins::REACHABLE_KINDS)
     } else {
-        Accepted::Words(keywords)
+        AcceptedWords::Words(keywords)
     };
     invalid_value::unknown_word(string.span, attribute, &string.value, accepted)
 }

@@ -2,7 +2,7 @@
 
 use super::decoder::{CheckedBody, FileDecoder};
 use super::{Field, Manifest};
-use crate::messages::limit_exceeded::{self, Limit};
+use crate::messages::limit_exceeded::{self, RootformLimit};
 use crate::messages::{invalid_provider, invalid_value, legacy_syntax, reserved_owner};
 use crate::rootform::builtins;
 use crate::rootform::typing::Static;
@@ -131,7 +131,7 @@ impl<'t> FileDecoder<'_, 't> {
         let version = &field.value;
         let length = version.value.len();
         if length > MAX_STRING {
-            let limit = Limit { what: "`version`", unit: "bytes", max: MAX_STRING };
+            let limit = RootformLimit { subject: "`version`", unit: "bytes", max: MAX_STRING };
             self.push(limit_exceeded::exceeded(
                 version.span,
                 &limit,

@@ -15,7 +15,7 @@ use super::bodies::has_foreign_block;
 use super::decoder::{CheckedBody, FileDecoder};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::messages::invalid_composition::{self, Order};
+use crate::messages::invalid_composition::{self, OrderCorrection};
 use crate::span::{Name, Span};
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::Document;
@@ -47,11 +47,11 @@ impl<'t> FileDecoder<'_, 't> {
                 self.push(invalid_composition::own_member(dependency));
             } else if declared_at > position {
                 let correction = match &*valid_order {
-                    None => Order::Cycle,
-                    Some(_) if is_fix_offered => Order::Sortable,
-                    Some(order) => {
-                        self.reorder(members, order).map_or(Order::Sortable, Order::Sorted)
-                    }
+                    None => OrderCorrection::Cycle,
+                    Some(_) if is_fix_offered => OrderCorrection::Sortable,
+                    Some(order) => self
+                        .reorder(members, order)
+                        .map_or(OrderCorrection::Sortable, OrderCorrection::Sorted),
                 };
                 is_fix_offered = true;
 

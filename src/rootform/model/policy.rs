@@ -18,7 +18,7 @@ use super::legacy::Conversion;
 use super::{Field, Policy, Reference, Target};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::messages::limit_exceeded::{self, Limit};
+use crate::messages::limit_exceeded::{self, RootformLimit};
 use crate::messages::{invalid_policy, invalid_value};
 use crate::rootform::builtins;
 use crate::rootform::expression::ParsedExpr;
@@ -186,7 +186,11 @@ impl<'t> FileDecoder<'_, 't> {
             return;
         }
 
-        let limit = Limit { what: &format!("`{}`", list.name.text), unit: "items", max: MAX_ITEMS };
+        let limit = RootformLimit {
+            subject: &format!("`{}`", list.name.text),
+            unit: "items",
+            max: MAX_ITEMS,
+        };
         let span = list.value.span();
         self.push(limit_exceeded::exceeded(span, &limit, Some(count), invalid_policy::CODE));
     }

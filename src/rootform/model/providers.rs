@@ -15,7 +15,7 @@ use crate::rootform::typing::{Static, Written};
 use crate::rootform::value::{constraint_fault, provider_fault, version_fault};
 use crate::span::{Name, Span};
 use crate::syntax::document::Block;
-use crate::version::{Clause, Constraint, Operator};
+use crate::version::{VersionClause, VersionConstraint, VersionOperator};
 use std::collections::HashMap;
 
 impl<'t> FileDecoder<'_, 't> {
@@ -74,7 +74,7 @@ fn check_constraint(constraint: &Static<'_>) -> Option<Diagnostic> {
     }
 
     let text = constraint.value.trim();
-    if Constraint::parse(text).is_ok_and(|parsed| parsed.is_contradictory()) {
+    if VersionConstraint::parse(text).is_ok_and(|parsed| parsed.is_contradictory()) {
         return Some(invalid_provider::contradictory(constraint.span, text));
     }
     None
@@ -103,13 +103,13 @@ fn invalid_constraint(constraint: &Static<'_>, reason: String) -> Diagnostic {
 /// Translates a constraint of Terraform to Rootform, where each version has three numbers.
 fn translate_constraint(text: &str) -> Option<String> {
     let mut clauses = Vec::new();
-    for clause in Constraint::parse(text).ok()?.clauses {
+    for clause in VersionConstraint::parse(text).ok()?.clauses {
         // `~> 6.0.0` would exclude 6.1, which `~> 6.0` allows.
-        if clause.operator == Operator::Pessimistic && clause.precision < 3 {
+        if clause.operator == VersionOperator::Pessimistic && clause.precision < 3 {
             let next_major = clause.version.major.checked_add(1)?;
             clauses.push(format!(">= {}, < {next_major}.0.0", clause.version));
         } else {
-            clauses.push(Clause { precision: 3, ..clause }.to_string());
+            clauses.push(VersionClause { precision: 3, ..clause }.to_string());
         }
     }
 

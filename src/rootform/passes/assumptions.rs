@@ -1,7 +1,7 @@
 //! Assumptions of diagnostics in a Rootform source about its source root, mainly that the block
 //! around them is allowed there.
 
-use crate::analysis::Passes;
+use crate::analysis::EnabledPasses;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::rootform::model::File;
 use crate::span::{Areas, Span};
@@ -12,7 +12,7 @@ use std::collections::HashMap;
 pub(super) fn remove_in_refused_blocks(
     refused: &[Span],
     start: usize,
-    passes: &Passes,
+    passes: &EnabledPasses,
     diagnostics: &mut Vec<Diagnostic>,
 ) {
     if refused.is_empty() {
@@ -32,7 +32,7 @@ pub(super) fn remove_in_refused_blocks(
 pub(super) fn apply_assumptions(
     file: &File,
     start: usize,
-    passes: &Passes,
+    passes: &EnabledPasses,
     diagnostics: &mut Vec<Diagnostic>,
 ) {
     if diagnostics.len() == start {

@@ -15,7 +15,7 @@ use super::evidence::ProviderBinding;
 use super::model::{File, decode_with_keywords};
 use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
-use crate::analysis::{FileReport, Options, Pass, Passes, SingleFile};
+use crate::analysis::{EnabledPasses, FileReport, Options, Pass, SingleFile};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
 use crate::languages::FileType;
 use crate::syntax::document::Document;
@@ -155,7 +155,7 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
 pub(crate) fn check_root(
     root: &Root,
     context: &RootContext<'_>,
-    passes: &Passes,
+    passes: &EnabledPasses,
 ) -> Vec<FileDiagnostic> {
     let mut out = root.check(false, context.texts);
     for (_, RootPass(check)) in passes.of_type() {
@@ -165,7 +165,11 @@ pub(crate) fn check_root(
 }
 
 /// Runs the passes for the presentation of a dialect, whose text is `text`.
-pub(crate) fn check_presentation(text: &str, root: &Root, passes: &Passes) -> Vec<Diagnostic> {
+pub(crate) fn check_presentation(
+    text: &str,
+    root: &Root,
+    passes: &EnabledPasses,
+) -> Vec<Diagnostic> {
     let mut out = Vec::new();
     for (_, PresentationPass(check)) in passes.of_type() {
         check(&Presentation { text, root, options: &passes.options }, &mut out);

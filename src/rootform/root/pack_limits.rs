@@ -2,7 +2,7 @@
 
 use super::{Root, RootChecker};
 use crate::messages::invalid_policy;
-use crate::messages::limit_exceeded::{self, Limit};
+use crate::messages::limit_exceeded::{self, RootformLimit};
 use std::collections::BTreeSet;
 
 /// Total size that has a limit.
@@ -47,7 +47,8 @@ impl RootChecker<'_> {
 
         for total in self.root.totals() {
             if total.count > total.limit {
-                let limit = Limit { what: "a policy pack", unit: total.what, max: total.limit };
+                let limit =
+                    RootformLimit { subject: "a policy pack", unit: total.what, max: total.limit };
                 let diagnostic = limit_exceeded::exceeded(
                     header,
                     &limit,

@@ -3,7 +3,7 @@
 use super::{Key, Root, RootChecker};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::messages::unknown_symbol::Unknown;
+use crate::messages::unknown_symbol::UndefinedSymbol;
 use crate::messages::{invalid_reference, legacy_syntax};
 use crate::rootform::builtins;
 use crate::rootform::typing::SymbolKind;
@@ -116,7 +116,7 @@ impl RootChecker<'_> {
             return None;
         }
 
-        let unknown = Unknown {
+        let unknown = UndefinedSymbol {
             span: key.span,
             kind: key.kind.word(),
             name: &key.name.as_name(),

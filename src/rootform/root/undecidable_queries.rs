@@ -8,7 +8,7 @@
 use super::policy_index::PolicyIndex;
 use super::{Key, Link, Linked, Root, RuleIndex};
 use crate::diagnostic::Diagnostic;
-use crate::messages::undecidable_query::{self, Remedy};
+use crate::messages::undecidable_query::{self, QueryRemedy};
 use crate::rootform::builtins;
 use crate::rootform::model::EmissionKind;
 use crate::rootform::typing::SymbolKind;
@@ -149,11 +149,11 @@ impl Linked<'_> {
             .count();
         let corrected_query = LinkQuery { to: Some(destination), ..query };
         let remedy = if queries_for_link > 1 {
-            Remedy::Merge
+            QueryRemedy::Merge
         } else if self.undecided_rules(policy, owners, corrected_query).is_empty() {
-            Remedy::Replace
+            QueryRemedy::Replace
         } else {
-            Remedy::Omit
+            QueryRemedy::Omit
         };
 
         let rule_without_link =

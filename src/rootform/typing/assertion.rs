@@ -63,7 +63,7 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
     let expr = parsed.expr.unwrapped();
     let mut checker = AssertionChecker { report, queries: Vec::new(), is_in_comparison: false };
     if checker.infer(expr) == Some(AssertionType::Number) {
-        checker.report.push(invalid_policy::number(expr.span, "assert"));
+        checker.report.push(invalid_policy::non_boolean_operand(expr.span, "assert"));
     }
 
     let queries = checker.queries;
@@ -100,7 +100,7 @@ impl<'t> AssertionChecker<'_, '_, 't> {
                 None
             }
             Kind::String(text) => {
-                self.report.push(invalid_policy::string(expr.span, text));
+                self.report.push(invalid_policy::string_operand(expr.span, text));
                 None
             }
             Kind::Traversal(traversal) => {
@@ -128,8 +128,8 @@ impl<'t> AssertionChecker<'_, '_, 't> {
         }
 
         self.report.push(match actual {
-            AssertionType::Number => invalid_policy::number(operand.span, operator),
-            AssertionType::Boolean => invalid_policy::boolean(operand.span, operator),
+            AssertionType::Number => invalid_policy::non_boolean_operand(operand.span, operator),
+            AssertionType::Boolean => invalid_policy::non_numeric_operand(operand.span, operator),
         });
         None
     }

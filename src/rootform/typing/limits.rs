@@ -3,7 +3,7 @@
 use super::Report;
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference;
-use crate::messages::limit_exceeded::{self, Limit, Measure, exceeded};
+use crate::messages::limit_exceeded::{self, ExpressionMeasure, RootformLimit, exceeded};
 use crate::rootform::expression::{Form, Kind, Name, ParsedExpr, Size, size};
 use crate::rootform::regroup::regrouping;
 use crate::rootform::value::MAX_NAME;
@@ -22,10 +22,10 @@ pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> O
     let expr = parsed.expr.unwrapped();
     let size = size(expr);
     let (measure, max, actual) = match expr.kind {
-        Kind::Rejected(Form::TooLong) => (Measure::Bytes, MAX_BYTES, Some(parsed.bytes)),
-        Kind::Rejected(Form::TooDeep) => (Measure::Depth, MAX_DEPTH, None),
-        _ if size.nodes > MAX_NODES => (Measure::Nodes, MAX_NODES, Some(size.nodes)),
-        _ if size.depth > MAX_DEPTH => (Measure::Depth, MAX_DEPTH, Some(size.depth)),
+        Kind::Rejected(Form::TooLong) => (ExpressionMeasure::Bytes, MAX_BYTES, Some(parsed.bytes)),
+        Kind::Rejected(Form::TooDeep) => (ExpressionMeasure::Depth, MAX_DEPTH, None),
+        _ if size.nodes > MAX_NODES => (ExpressionMeasure::Nodes, MAX_NODES, Some(size.nodes)),
+        _ if size.depth > MAX_DEPTH => (ExpressionMeasure::Depth, MAX_DEPTH, Some(size.depth)),
         _ => return Some(size),
     };
 
@@ -33,7 +33,7 @@ pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> O
 
     // Parentheses can make a long chain of conditions flat enough, but not a reference.
     let is_condition = code != invalid_reference::CODE;
-    if is_condition && measure == Measure::Depth && actual.is_some() {
+    if is_condition && measure == ExpressionMeasure::Depth && actual.is_some() {
         let fix = regrouping(report.text, parsed, |depth| depth <= MAX_DEPTH);
         diagnostic = diagnostic.fix_if_any(fix);
     }
@@ -49,6 +49,6 @@ pub(super) fn check_name_length(name: &Name) -> Option<Diagnostic> {
         return None;
     }
 
-    let limit = Limit { what: "a name", unit: "bytes", max: MAX_NAME };
+    let limit = RootformLimit { subject: "a name", unit: "bytes", max: MAX_NAME };
     Some(exceeded(name.span, &limit, Some(length), invalid_reference::CODE))
 }

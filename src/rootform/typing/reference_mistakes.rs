@@ -4,7 +4,7 @@ use super::limits;
 use super::reference::{Position, is_kind, starts_path};
 use super::symbol::Symbol;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::messages::unknown_symbol::Unknown;
+use crate::messages::unknown_symbol::UndefinedSymbol;
 use crate::messages::{invalid_reference, unlinked_reference, unqualified_reference};
 use crate::rootform::builtins;
 use crate::rootform::expression::Name;
@@ -142,8 +142,12 @@ pub(super) fn check_built_in(symbol: &Symbol, position: Position) -> Option<Diag
         return Some(diagnostic.given(Assumptions::BUILT_IN));
     }
 
-    let unknown =
-        Unknown { span: symbol.span, kind, name: &symbol.name, code: symbol.kind.unknown_code() };
+    let unknown = UndefinedSymbol {
+        span: symbol.span,
+        kind,
+        name: &symbol.name,
+        code: symbol.kind.unknown_code(),
+    };
     let mut diagnostic = unknown.built_in(built_in_names);
     if position.in_policy() {
         diagnostic = diagnostic.under(unlinked_reference::NAME, symbol.kind.unlinked_code());

@@ -188,7 +188,8 @@ fn parse_type<'t>(
     file: ParsedSchemaFile<'t>,
     setting: &Attribute<'t>,
 ) -> Result<Type, Box<Diagnostic>> {
-    let not_a_type = || invalid_schema::of_type(invalid_type::not_a_type(setting.value.span()));
+    let not_a_type =
+        || invalid_schema::type_expression(invalid_type::not_a_type(setting.value.span()));
 
     let source = file.expression_text(setting).ok_or_else(not_a_type)?;
     let Some(expression) = source.parse() else {

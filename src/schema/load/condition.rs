@@ -19,7 +19,7 @@ use crate::schema::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Block;
 use crate::syntax::reach::visit_parts;
-use crate::types::{STANDARD_FUNCTIONS, Signature};
+use crate::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{BinaryOperator, Expression, UnaryOperator};
 
@@ -256,7 +256,7 @@ impl ConditionNames {
     /// Returns the first function whose result `rf` cannot compute.
     fn first_unsupported_function(&self) -> Option<&NameInCondition> {
         self.functions.iter().find(|function| {
-            !STANDARD_FUNCTIONS.get(&function.name).is_some_and(Signature::is_evaluated)
+            !STANDARD_FUNCTIONS.get(&function.name).is_some_and(FunctionSignature::is_evaluated)
         })
     }
 }

@@ -3,8 +3,8 @@
 use super::Fault;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::messages::invalid_label::{self, Correction, Expected};
-use crate::messages::unknown_attribute::{self, Alternatives, Hint};
+use crate::messages::invalid_label::{self, ExpectedLabels, LabelCorrection};
+use crate::messages::unknown_attribute::{self, NameAlternatives, UnknownNameHint};
 use crate::messages::{
     duplicate_attribute, duplicate_block, missing_attribute, too_few_blocks, unknown_block,
 };
@@ -73,7 +73,7 @@ fn report_unknown_attribute(attribute: &Attribute, context: FaultContext) -> Dia
     let hint = hint_for_unknown(SchemaItemKind::Attribute, name, context);
 
     // A collection as the value, as in `tag = { … }`, confirms that the plural `tags` is meant.
-    if let Hint::Rename(suggestion, _) = hint
+    if let UnknownNameHint::Rename(suggestion, _) = hint
         && is_written_as_collection(attribute.value)
     {
         let mut diagnostic = unknown_attribute::unknown(name, context.block_type, hint);
@@ -85,12 +85,16 @@ fn report_unknown_attribute(attribute: &Attribute, context: FaultContext) -> Dia
 }
 
 /// Returns a suggestion for `name`, which the body does not declare.
-fn hint_for_unknown<'s>(kind: SchemaItemKind, name: &Name, context: FaultContext<'s>) -> Hint<'s> {
+fn hint_for_unknown<'s>(
+    kind: SchemaItemKind,
+    name: &Name,
+    context: FaultContext<'s>,
+) -> UnknownNameHint<'s> {
     let declared_names = context.body.names(kind);
 
     let Some(suggestion) = similar_name(&name.text, &declared_names) else {
         let is_block = kind == SchemaItemKind::Block;
-        return Hint::Other(Alternatives {
+        return UnknownNameHint::Other(NameAlternatives {
             parents: context.schema.parents(&name.text, is_block, context.body),
             at_top: is_block && context.schema.top_declares(&name.text),
             names: declared_names,
@@ -98,12 +102,12 @@ fn hint_for_unknown<'s>(kind: SchemaItemKind, name: &Name, context: FaultContext
     };
 
     if context.full.contains(&suggestion) {
-        return Hint::Used(suggestion);
+        return UnknownNameHint::Used(suggestion);
     }
 
     let replacement =
         if context.quoted { format!("\"{suggestion}\"") } else { suggestion.to_owned() };
-    Hint::Rename(suggestion, Edit::replace(name.span, replacement))
+    UnknownNameHint::Rename(suggestion, Edit::replace(name.span, replacement))
 }
 
 fn is_written_as_collection(value: ValueRef<'_>) -> bool {
@@ -146,16 +150,16 @@ fn report_invalid_body(block: &Block, context: FaultContext) -> Diagnostic {
 
 fn report_wrong_labels(block: &Block, declared: &BlockSchema, context: FaultContext) -> Diagnostic {
     let (expected, max_count) = match declared.labels {
-        Labels::Exactly(count) => (Expected::Exactly(count), count),
-        Labels::Optional => (Expected::AtMostOne, 1),
+        Labels::Exactly(count) => (ExpectedLabels::Exactly(count), count),
+        Labels::Optional => (ExpectedLabels::AtMostOne, 1),
     };
     let count = block.labels.len();
 
     let first_extra_label = block.labels.get(max_count);
     let (span, correction) = match first_extra_label {
-        None => (block.header, Correction::Write(declared.written(context.quoted))),
-        Some(label) if context.quoted => (label.span, Correction::Flatten(&label.text)),
-        Some(label) => (label.span, Correction::RemoveLast(count - max_count)),
+        None => (block.header, LabelCorrection::Write(declared.written(context.quoted))),
+        Some(label) if context.quoted => (label.span, LabelCorrection::Flatten(&label.text)),
+        Some(label) => (label.span, LabelCorrection::RemoveLast(count - max_count)),
     };
     invalid_label::wrong_count(span, &block.block_type.text, expected, count, &correction)
 }

@@ -2,7 +2,7 @@
 
 use super::{Field, Type};
 use crate::eval::Value;
-use crate::types::{self, Collection, Key, convert};
+use crate::types::{self, CollectionKind, PathKey, convert};
 use std::sync::Arc;
 
 /// Mismatch between a part of a value and its type.
@@ -27,36 +27,36 @@ pub enum Step {
 
 impl Misfit {
     /// Converts a mismatch of inference. The path ends before a step to all elements.
-    pub(crate) fn new(mismatch: types::Mismatch) -> Self {
+    pub(crate) fn new(mismatch: types::TypeMismatch) -> Self {
         let missing = mismatch.missing.map(|name| name.to_string());
         Self { path: Step::path(&mismatch.path), reason: mismatch.reason, missing }
     }
 
     /// Returns the path to the part as written in an expression, such as `[0].port`.
     pub fn steps(&self) -> String {
-        let keys: Vec<Key> = self.path.iter().map(Step::to_key).collect();
-        Key::written(&keys)
+        let keys: Vec<PathKey> = self.path.iter().map(Step::to_key).collect();
+        PathKey::format_path(&keys)
     }
 }
 
 impl Step {
     /// Returns the steps of a path, as far as it leads to a single part.
-    pub(crate) fn path(keys: &[Key]) -> Vec<Self> {
+    pub(crate) fn path(keys: &[PathKey]) -> Vec<Self> {
         keys.iter().map_while(Self::from_key).collect()
     }
 
-    fn from_key(key: &Key) -> Option<Self> {
+    fn from_key(key: &PathKey) -> Option<Self> {
         match key {
-            Key::Index(index) => Some(Self::Index(*index)),
-            Key::Name(name) => Some(Self::Name(name.to_string())),
-            Key::All => None,
+            PathKey::Index(index) => Some(Self::Index(*index)),
+            PathKey::Name(name) => Some(Self::Name(name.to_string())),
+            PathKey::All => None,
         }
     }
 
-    fn to_key(&self) -> Key {
+    fn to_key(&self) -> PathKey {
         match self {
-            Self::Index(index) => Key::Index(*index),
-            Self::Name(name) => Key::Name(name.as_str().into()),
+            Self::Index(index) => PathKey::Index(*index),
+            Self::Name(name) => PathKey::Name(name.as_str().into()),
         }
     }
 }
@@ -89,9 +89,15 @@ impl Type {
             Self::String => types::Type::STRING,
             Self::Number => types::Type::NUMBER,
             Self::Bool => types::Type::BOOL,
-            Self::List(element) => types::Type::collection(Collection::List, element.constraint()),
-            Self::Set(element) => types::Type::collection(Collection::Set, element.constraint()),
-            Self::Map(element) => types::Type::collection(Collection::Map, element.constraint()),
+            Self::List(element) => {
+                types::Type::collection(CollectionKind::List, element.constraint())
+            }
+            Self::Set(element) => {
+                types::Type::collection(CollectionKind::Set, element.constraint())
+            }
+            Self::Map(element) => {
+                types::Type::collection(CollectionKind::Map, element.constraint())
+            }
             Self::Tuple(items) => types::Type::tuple(items.iter().map(Self::constraint)).or_null(),
             Self::Object(fields) => {
                 types::Type::object(fields.iter().map(Field::constraint)).or_null()
@@ -102,9 +108,9 @@ impl Type {
 
 impl Field {
     /// Returns the field as the target of a conversion, in which an optional field defaults to `null`.
-    fn constraint(&self) -> types::Field {
+    fn constraint(&self) -> types::ObjectField {
         let field_type = self.of.constraint();
         let default = if self.optional { Some(Arc::new(field_type.null())) } else { None };
-        types::Field { name: self.name.as_str().into(), of: field_type, default }
+        types::ObjectField { name: self.name.as_str().into(), value: field_type, default }
     }
 }

@@ -4,7 +4,7 @@ use super::copies::removal_of_copy;
 use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
-use crate::messages::invalid_label::{self, Accepted};
+use crate::messages::invalid_label::{self, AcceptedLabels};
 use crate::messages::{duplicate_labels, too_few_blocks, too_many_blocks};
 use crate::schema::Block as BlockSchema;
 use crate::schema::match_body::BodyContents;
@@ -45,9 +45,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             let candidates: Vec<&str> = permitted.value.iter().map(String::as_str).collect();
             let accepted = match similar_name(&label.text, &candidates) {
                 Some(suggestion) => {
-                    Accepted::Similar(suggestion, self.replace_label(label, suggestion))
+                    AcceptedLabels::Similar(suggestion, self.replace_label(label, suggestion))
                 }
-                None => Accepted::Values(&permitted.value),
+                None => AcceptedLabels::Values(&permitted.value),
             };
 
             let diagnostic = invalid_label::invalid(label, block_type, accepted);
@@ -60,9 +60,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             let suggestion = to_identifier(&label.text).filter(|name| pattern.value.is_match(name));
             let accepted = match &suggestion {
                 Some(suggestion) => {
-                    Accepted::Similar(suggestion, self.replace_label(label, suggestion))
+                    AcceptedLabels::Similar(suggestion, self.replace_label(label, suggestion))
                 }
-                None => Accepted::Pattern(&pattern.value.source),
+                None => AcceptedLabels::Pattern(&pattern.value.source),
             };
 
             let diagnostic = invalid_label::invalid(label, block_type, accepted);

@@ -5,7 +5,7 @@ use super::attribute::CheckedAttribute;
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, EvalError, Number, Value, evaluate_with};
 use crate::lints::out_of_bounds::messages::BrokenLimit;
-use crate::messages::value_not_permitted::{self, Accepted};
+use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{failed_validation, out_of_bounds, pattern_mismatch};
 use crate::schema::evaluate::into_string;
 use crate::schema::rules::{AttributeRules, Validation};
@@ -16,7 +16,9 @@ use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
 use crate::text::spelled;
-use crate::types::{Certainty, Inferred, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer};
+use crate::types::{
+    Certainty, InferredValue, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer,
+};
 use std::rc::Rc;
 
 impl SchemaValidator<'_, '_> {
@@ -169,9 +171,9 @@ fn report_not_permitted(
         Some(suggestion) => {
             let needs_escapes = suggestion.contains(['"', '\\', '$', '%', '\n']);
             let fix_span = if needs_escapes { None } else { span_inside_quotes(attribute.value) };
-            Accepted::Similar(suggestion, fix_span)
+            AcceptedValues::Similar(suggestion, fix_span)
         }
-        None => Accepted::Values(permitted.iter().map(display_value).collect()),
+        None => AcceptedValues::Values(permitted.iter().map(display_value).collect()),
     };
     value_not_permitted::invalid(span, attribute.name, &display_value(value), accepted)
 }
@@ -250,7 +252,8 @@ fn evaluate_condition(validation: &Validation, value: &Value) -> Constant {
         functions: &STANDARD_FUNCTIONS,
         budget: &Rc::new(StepBudget::for_size(0)),
     };
-    let Inferred { of: result, problems } = infer(&mut scope, condition, source, &|span| span);
+    let InferredValue { value: result, problems } =
+        infer(&mut scope, condition, source, &|span| span);
 
     let error = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
     if let Some(error) = error {

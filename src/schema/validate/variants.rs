@@ -81,7 +81,11 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         position: BodyPosition<'_>,
     ) -> Diagnostic {
         let names: Vec<&str> = matches.iter().map(|result| &*result.variant.name).collect();
-        let diagnostic = no_matching_variant::several(position.header, position.block_type, &names);
+        let diagnostic = no_matching_variant::several_variants_match(
+            position.header,
+            position.block_type,
+            &names,
+        );
 
         let first_match = declared.variants.iter().find(|variant| names.contains(&&*variant.name));
         let origin = first_match.and_then(|variant| variant.origin);
@@ -99,8 +103,12 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let closest = results.iter().min_by_key(|result| result.error_count());
         let closest_name = closest.map(|result| &*result.variant.name);
 
-        let summary =
-            no_matching_variant::none(position.header, position.block_type, &names, closest_name);
+        let summary = no_matching_variant::no_variant_matches(
+            position.header,
+            position.block_type,
+            &names,
+            closest_name,
+        );
         let origin = results.first().and_then(|result| result.variant.origin);
 
         let mut diagnostics = vec![self.schema.pointed(summary, origin, "first variant")];

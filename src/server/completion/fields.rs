@@ -79,7 +79,7 @@ pub(super) fn attributes_after_dot(
     let completions =
         object.fields()?.iter().filter(|field| Ident::try_new(&*field.name).is_ok()).map(|field| {
             Completion {
-                detail: Some(abridged(&field.of.to_string())),
+                detail: Some(abridged(&field.value.to_string())),
                 ..Completion::plain(&*field.name, CompletionItemKind::Field)
             }
         });

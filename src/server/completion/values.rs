@@ -7,7 +7,7 @@ use crate::schema::{Attribute, Item, Value};
 use crate::server::cursor_context::{CursorContext, GroupKind};
 use crate::server::loops::LoopScopes;
 use crate::sort;
-use crate::types::Signature;
+use crate::types::FunctionSignature;
 use gen_lsp_types::CompletionItemKind;
 
 /// Returns the completions in the value of `attribute`. `word_start` is the offset of the word before the cursor.
@@ -170,7 +170,7 @@ fn add_keywords_and_functions(context: &CursorContext<'_>, candidates: &mut Vec<
     keywords.retain(|keyword| candidates.iter().all(|candidate| candidate.label != *keyword));
     candidates.extend(plain(keywords, CompletionItemKind::Keyword));
 
-    let mut signatures: Vec<&Signature> = functions.all().collect();
+    let mut signatures: Vec<&FunctionSignature> = functions.signatures().collect();
     sort::by_key(&mut signatures, |signature| signature.name);
     for signature in signatures {
         candidates.push(function_completion(context, signature.name, signature.label));

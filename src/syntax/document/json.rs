@@ -62,13 +62,16 @@ fn is_block(value: &Value) -> bool {
 }
 
 /// A string in a JSON value.
-pub(crate) enum StringIn<'t> {
+pub(crate) enum NestedString<'t> {
     Key(&'t JsonString),
     Value(&'t JsonString),
 }
 
 /// Returns all strings in `value` at any depth, in order, except for comments.
-pub(crate) fn strings<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item = StringIn<'t>> {
+pub(crate) fn strings<'t>(
+    text: &'t str,
+    value: &'t Value,
+) -> impl Iterator<Item = NestedString<'t>> {
     // The parts that are still to be visited, with the next part at the end.
     let mut pending = vec![PendingPart::Value(value)];
 
@@ -78,12 +81,12 @@ pub(crate) fn strings<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item
                 PendingPart::Value(value) => value,
                 PendingPart::Property(property) => {
                     pending.push(PendingPart::Value(&property.value));
-                    return Some(StringIn::Key(&property.name));
+                    return Some(NestedString::Key(&property.name));
                 }
             };
 
             match &value.kind {
-                Kind::String(string) => return Some(StringIn::Value(string)),
+                Kind::String(string) => return Some(NestedString::Value(string)),
                 Kind::Array(elements) => {
                     pending.extend(elements.iter().rev().map(PendingPart::Value));
                 }
@@ -109,7 +112,7 @@ pub(crate) fn string_values<'t>(
     value: &'t Value,
 ) -> impl Iterator<Item = &'t JsonString> {
     strings(text, value).filter_map(|string| match string {
-        StringIn::Value(string) => Some(string),
-        StringIn::Key(_) => None,
+        NestedString::Value(string) => Some(string),
+        NestedString::Key(_) => None,
     })
 }

@@ -9,7 +9,7 @@ mod value;
 pub(crate) use item::native_item;
 pub use item::{Attribute, Block, Item};
 pub use json::is_bodies;
-pub(crate) use node::{Dynamic, Items, Node, NodeId};
+pub(crate) use node::{BodyItems, DynamicNode, Node, NodeId};
 pub(crate) use tree::ValueTree;
 pub use value::ValueRef;
 

@@ -109,7 +109,7 @@ impl<'t> ValueTree<'t> {
     }
 
     /// Converts a span in [`Self::source`] to a span in the file.
-    pub(crate) fn place(&self, span: Span) -> Span {
+    pub(crate) fn span_in_file(&self, span: Span) -> Span {
         match &self.origin {
             TreeOrigin::File { start, .. } => span.shifted(*start),
             TreeOrigin::JsonString(string) => string.span(span.range()),
@@ -121,7 +121,7 @@ impl<'t> ValueTree<'t> {
 
     /// Returns the span in the file of a part of the tree.
     pub(crate) fn span_of(&self, part: &impl hcl_edit::Span) -> Span {
-        self.place(part.span().map(Span::from).unwrap_or_default())
+        self.span_in_file(part.span().map(Span::from).unwrap_or_default())
     }
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn compile_within(source: &str, size: usize) -> Result<Regex, Pattern
 
 /// Capture groups of a pattern.
 #[derive(Default)]
-pub(crate) struct Groups<'s> {
+pub(crate) struct CaptureGroups<'s> {
     /// The names of the groups such as `(?P<name>…)`.
     pub(crate) named: Vec<&'s str>,
     /// The number of groups without a name.
@@ -36,7 +36,7 @@ pub(crate) struct Groups<'s> {
 
 /// Returns the groups of a pattern without compiling it. Fails if RE2 certainly rejects the pattern,
 /// and returns `None` if only the crate may reject it.
-pub(crate) fn groups(source: &str) -> Result<Option<Groups<'_>>, PatternError> {
+pub(crate) fn groups(source: &str) -> Result<Option<CaptureGroups<'_>>, PatternError> {
     let translation = translate(source)?;
 
     // The size is only checked after the syntax, so a limit of zero saves the compilation.

@@ -1,6 +1,6 @@
 //! Translates a pattern from RE2 syntax to the syntax of the `regex` crate, in one pass.
 
-use super::{Groups, PatternError};
+use super::{CaptureGroups, PatternError};
 use std::fmt::Write as _;
 
 /// Maximum repetition count in RE2.
@@ -9,7 +9,7 @@ const MAX_REPETITIONS: u32 = 1000;
 /// A pattern in the syntax of the `regex` crate.
 pub(super) struct TranslatedPattern<'s> {
     pub(super) pattern: String,
-    pub(super) groups: Groups<'s>,
+    pub(super) groups: CaptureGroups<'s>,
 }
 
 /// Translates `source`. Fails for mistakes that RE2 rejects and the crate may accept.
@@ -17,7 +17,7 @@ pub(super) fn translate(source: &str) -> Result<TranslatedPattern<'_>, PatternEr
     let mut translator = PatternTranslator {
         rest: source,
         output: String::with_capacity(source.len()),
-        groups: Groups::default(),
+        groups: CaptureGroups::default(),
     };
     translator.translate_all()?;
     Ok(TranslatedPattern { pattern: translator.output, groups: translator.groups })
@@ -27,7 +27,7 @@ struct PatternTranslator<'s> {
     /// The part of the source that has not been read yet.
     rest: &'s str,
     output: String,
-    groups: Groups<'s>,
+    groups: CaptureGroups<'s>,
 }
 
 /// Where an escape is. Some escapes have another meaning inside of `[…]`.

@@ -6,7 +6,7 @@
 //! diagnostic that they could change.
 
 use super::module_check::ModuleCheck;
-use crate::analysis::{MemberReport, Passes};
+use crate::analysis::{EnabledPasses, MemberReport};
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
@@ -16,9 +16,9 @@ use crate::span::Span;
 use crate::terraform::deployed;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::{ScenarioResults, evaluated_callers};
-use crate::terraform::model::{Module, References, Sources};
-use crate::terraform::pass::Analysis;
-use crate::terraform::typing::Interface;
+use crate::terraform::model::{Module, ModuleReferences, ModuleSources};
+use crate::terraform::pass::ModuleAnalysis;
+use crate::terraform::typing::ModuleInterface;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -51,7 +51,7 @@ impl Derived for CheckedModule {
         let has_inferred_types = checked.secrets.is_some();
         if has_inferred_types && may_need_interface(&module, files) {
             // Cache the interface now, or its users would have to infer the types again.
-            Interface::of(directory, files);
+            ModuleInterface::of(directory, files);
         }
         module.release(files);
 
@@ -63,13 +63,13 @@ impl CheckedModule {
     /// Checks a module, and only searches for files that Terragrunt adds if they could change the result.
     fn with_or_without_added_files(
         module: &Arc<Module>,
-        passes: &Passes,
+        passes: &EnabledPasses,
         files: Files<'_>,
     ) -> Self {
         // Terragrunt may generate the definition of an undefined name. The search is then needed in any case,
         // so a first check without the added files could be wasted.
         let has_undefined = passes.need_analysis_of(Family::Terraform)
-            && References::of(module, files).undefined(module).next().is_some();
+            && ModuleReferences::of(module, files).undefined(module).next().is_some();
 
         let mut without_added_files = None;
         if !has_undefined {
@@ -86,7 +86,7 @@ impl CheckedModule {
         }
     }
 
-    fn new(module: &Arc<Module>, passes: &Passes, files: Files<'_>) -> Self {
+    fn new(module: &Arc<Module>, passes: &EnabledPasses, files: Files<'_>) -> Self {
         let mut checked = Self {
             module: Arc::clone(module),
             members: vec![MemberReport::default(); module.files.len()],
@@ -98,8 +98,8 @@ impl CheckedModule {
             return checked;
         }
 
-        let sources = Sources::new(module, files);
-        let analysis = Analysis::new(module, &sources, files);
+        let sources = ModuleSources::new(module, files);
+        let analysis = ModuleAnalysis::new(module, &sources, files);
         let diagnostics = ModuleCheck::run(&analysis, passes, &mut checked.omissions);
 
         for UnitDiagnostic { file, diagnostic } in diagnostics {

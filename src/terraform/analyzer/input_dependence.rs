@@ -5,8 +5,8 @@ use crate::db::Files;
 use crate::id::{DeclarationId, Id};
 use crate::span::{Span, merged};
 use crate::terraform::model::{Declaration, Role, SymbolKind, has_finite_calls, module_directory};
-use crate::terraform::typing::Interface;
-use crate::terraform::typing::cycles::Edge;
+use crate::terraform::typing::ModuleInterface;
+use crate::terraform::typing::cycles::DependencyEdge;
 use std::path::Path;
 
 /// Returns the sorted spans of the code in a file that depends on a variable or on the workspace.
@@ -17,7 +17,7 @@ pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Sp
         return vec![Span { start: 0, end: u32::MAX }];
     }
 
-    let interface = Interface::of(directory, files);
+    let interface = ModuleInterface::of(directory, files);
     let module = &interface.module;
 
     let mut spans = Vec::new();
@@ -33,10 +33,10 @@ pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Sp
 }
 
 /// Returns the declarations that use a variable or the workspace, directly or through other declarations.
-fn declarations_depending_on_inputs(interface: &Interface) -> Vec<&Declaration> {
-    let Interface { module, graph, .. } = interface;
+fn declarations_depending_on_inputs(interface: &ModuleInterface) -> Vec<&Declaration> {
+    let ModuleInterface { module, graph, .. } = interface;
     let count = module.declarations.len();
-    let targets_of = |id| graph.references(id).iter().map(Edge::target);
+    let targets_of = |id| graph.references(id).iter().map(DependencyEdge::target);
     let order = dependencies_first(count, DeclarationId::all(count), targets_of);
 
     // In a cycle, a declaration can be visited before its dependency, so all declarations count as dependent.

@@ -10,7 +10,7 @@ mod secrets;
 mod shared;
 
 pub(crate) use input_dependence::spans_depending_on_inputs;
-pub(super) use roots::Roots;
+pub(super) use roots::RootModules;
 pub(crate) use secrets::{
     SecretNames, in_other_file as secrets_in_other_file, in_shared_file as secrets_in_shared_file,
 };
@@ -23,21 +23,21 @@ use super::model::{
     FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, callers, is_hidden_code,
     local_calls, module_directory, module_paths, reachable,
 };
-use super::providers::{self, LOCK_FILE, Locks};
-use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, Edge, FileReport, SingleFile, UnitReport};
+use super::providers::{self, LOCK_FILE, LockedProviders};
+use crate::analysis::editor::LanguageEditor;
+use crate::analysis::{Analyzer, FileReport, SingleFile, UnitEdge, UnitReport};
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::{FileType, Semantics};
 use crate::path::file_name;
-use crate::providers::Use;
+use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::terraform::tool::Toolchain;
 use crate::text::find_word;
-use crate::version::Release;
+use crate::version::MinorRelease;
 use checked::CheckedModule;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -77,18 +77,18 @@ impl Analyzer for Terraform {
         module_paths(unit, files)
     }
 
-    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
-        super::edges::of_module(unit, files)
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+        super::edges::module_edges(unit, files)
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
         secrets::of_file(path, files)
     }
 
-    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<UsedProvider> {
         let module = files.get::<Module>(unit);
         let deployed = with_added_files(&module, files);
-        providers::usage(deployed.as_ref().unwrap_or(&module), files)
+        providers::provider_usage(deployed.as_ref().unwrap_or(&module), files)
     }
 
     fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
@@ -100,7 +100,7 @@ impl Analyzer for Terraform {
         Some(grammar::of_file(path)?.root())
     }
 
-    fn editor(&self) -> &'static dyn Editor {
+    fn editor(&self) -> &'static dyn LanguageEditor {
         &Self
     }
 
@@ -115,7 +115,7 @@ impl Analyzer for Terraform {
         report.omissions.extend(omissions);
 
         attach_broken_lock_file(unit, files, &mut report);
-        for error in &files.get::<Locks>(unit).errors {
+        for error in &files.get::<LockedProviders>(unit).errors {
             report.add(&unit.join(LOCK_FILE), error.clone());
         }
 
@@ -147,7 +147,7 @@ impl Analyzer for Terraform {
 }
 
 /// Caches the definitions and references of a file, so that the files of a large module can be read in parallel.
-pub(crate) fn index(path: &Path, files: Files<'_>) {
+pub(crate) fn index_terraform_file(path: &Path, files: Files<'_>) {
     if FileType::of(path).semantics() == Semantics::Terraform {
         files.get::<FileDefinitions>(path);
         files.get::<FileReferences>(path);
@@ -206,13 +206,13 @@ fn has_error_of_later_release(
     // Finding the release can search the repository, so it comes last.
     let Some(directory) = owning_module(&file.path, files) else { return false };
     let module = files.get::<Module>(&directory);
-    Toolchain::of(&module, files).is_before(Release::new(1, 7))
+    Toolchain::of(&module, files).is_before(MinorRelease::new(1, 7))
 }
 
 /// Adds the lock file in `directory` to the checked files if it is broken. It would not be found otherwise,
 /// as the search for files skips hidden ones.
 pub(crate) fn attach_broken_lock_file(directory: &Path, files: Files<'_>, report: &mut UnitReport) {
-    if files.get::<Locks>(directory).is_broken {
+    if files.get::<LockedProviders>(directory).is_broken {
         report.attachments.push(directory.join(LOCK_FILE));
         let reason = SchemaLimit::BrokenLockFile { name: LOCK_FILE };
         report.omissions.add(OmissionKind::Resources, reason, None);

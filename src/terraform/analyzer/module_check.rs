@@ -2,7 +2,7 @@
 
 use super::omissions;
 use super::queries::CachedQueries;
-use crate::analysis::{EnabledPass, LintOptions, Passes, UnitFile};
+use crate::analysis::{EnabledPass, EnabledPasses, LintOptions, UnitFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{GapReason, Omissions};
@@ -13,9 +13,11 @@ use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::evaluation::ScenarioResults;
-use crate::terraform::model::{Absence, Gap, Module, ModuleFile, SymbolKind, callers};
-use crate::terraform::pass::{Analysis, Fixer, ModuleContext, ModulePass, ModuleQueries};
-use crate::terraform::reporter::Reporter;
+use crate::terraform::model::{Module, ModuleFile, ModuleGap, NameAbsence, SymbolKind, callers};
+use crate::terraform::pass::{
+    ModuleAnalysis, ModuleContext, ModuleFixer, ModulePass, ModuleQueries,
+};
+use crate::terraform::reporter::ModuleReporter;
 use crate::terraform::{checks, upgrade};
 use crate::types::StepBudget;
 use std::cell::LazyCell;
@@ -25,27 +27,27 @@ use std::sync::Arc;
 
 /// The state of the check of one module.
 pub(super) struct ModuleCheck<'a> {
-    analysis: &'a Analysis<'a>,
+    analysis: &'a ModuleAnalysis<'a>,
     queries: CachedQueries<'a>,
-    passes: &'a Passes,
-    reporter: Reporter,
+    passes: &'a EnabledPasses,
+    reporter: ModuleReporter,
     /// The passes that add fixes after all diagnostics are known.
-    fixers: Vec<(&'a EnabledPass, Fixer)>,
+    fixers: Vec<(&'a EnabledPass, ModuleFixer)>,
     omissions: &'a mut Omissions,
 }
 
 impl<'a> ModuleCheck<'a> {
     /// Returns the diagnostics in the module's own files, in the order of their spans.
     pub(super) fn run(
-        analysis: &'a Analysis<'a>,
-        passes: &'a Passes,
+        analysis: &'a ModuleAnalysis<'a>,
+        passes: &'a EnabledPasses,
         omissions: &'a mut Omissions,
     ) -> Vec<UnitDiagnostic> {
         let mut check = Self {
             analysis,
             queries: CachedQueries::new(analysis),
             passes,
-            reporter: Reporter::default(),
+            reporter: ModuleReporter::default(),
             fixers: Vec::new(),
             omissions,
         };
@@ -59,7 +61,7 @@ impl<'a> ModuleCheck<'a> {
 
     /// Runs the passes that only need the syntax of all files of the module.
     fn run_unit_passes(&mut self) {
-        let Analysis { module, sources, .. } = *self.analysis;
+        let ModuleAnalysis { module, sources, .. } = *self.analysis;
 
         let mut valid_files = Vec::new();
         for (index, file) in FileId::enumerate(&module.files) {
@@ -98,11 +100,11 @@ impl<'a> ModuleCheck<'a> {
     /// Reports the fragment once. Returns a copy of the module that is marked as incomplete, so that its
     /// undefined names are not reported one by one.
     fn recognize_fragment(&mut self) -> Option<Module> {
-        let Analysis { module, files, .. } = *self.analysis;
+        let ModuleAnalysis { module, files, .. } = *self.analysis;
         let (file, reference) = self.queries.references().sign_of_fragment(module)?;
 
         // The missing variables are probably in a file that is generated here, not in another directory.
-        if !module.may_be_overridden() && module.absence("variable") == Absence::Unlikely {
+        if !module.may_be_overridden() && module.absence("variable") == NameAbsence::Unlikely {
             return None;
         }
 
@@ -117,7 +119,7 @@ impl<'a> ModuleCheck<'a> {
         }
 
         let mut fragment = Module::clone(module);
-        fragment.add_gap(Gap::unknown(GapReason::Fragment));
+        fragment.add_gap(ModuleGap::unknown(GapReason::Fragment));
         Some(fragment)
     }
 
@@ -137,7 +139,7 @@ impl<'a> ModuleCheck<'a> {
     }
 
     /// Returns the settings of each file of the module, or `None` if the options of lints are the same in all files.
-    fn settings_by_file(&self, module: &Module) -> Option<Vec<Arc<Passes>>> {
+    fn settings_by_file(&self, module: &Module) -> Option<Vec<Arc<EnabledPasses>>> {
         if !self.passes.has_mixed_options {
             return None;
         }
@@ -154,7 +156,7 @@ impl<'a> ModuleCheck<'a> {
         enabled: &'a EnabledPass,
         pass: &ModulePass,
         module: &Module,
-        settings_by_file: &[Arc<Passes>],
+        settings_by_file: &[Arc<EnabledPasses>],
     ) {
         for (index, settings) in settings_by_file.iter().enumerate() {
             let has_these_options =
@@ -176,7 +178,7 @@ impl<'a> ModuleCheck<'a> {
         enabled: &'a EnabledPass,
         ModulePass(check): &ModulePass,
         module: &Module,
-        settings: &Passes,
+        settings: &EnabledPasses,
     ) -> Vec<UnitDiagnostic> {
         let mut context = ModuleContext::new(module, &self.queries, settings.options_of(enabled));
         context.migrations = &settings.migrations;
@@ -189,13 +191,13 @@ impl<'a> ModuleCheck<'a> {
     }
 
     fn run_built_in_checks(&mut self, module: &Module) {
-        let Analysis { sources, files, .. } = *self.analysis;
+        let ModuleAnalysis { sources, files, .. } = *self.analysis;
         self.reporter.extend(checks::check(module, sources, &self.queries, files));
     }
 
     /// Adds the mistakes that inference has found, unless a pass has reported them.
     fn add_type_errors(&mut self) {
-        let Analysis { module, files, .. } = *self.analysis;
+        let ModuleAnalysis { module, files, .. } = *self.analysis;
         let typing = self.analysis.typing();
         let scenarios = ScenarioResults::of(&module.directory, files);
 
@@ -213,7 +215,7 @@ impl<'a> ModuleCheck<'a> {
     /// Adds the diagnostics of custom lints. A lint reports each place once: a diagnostic that holds for all
     /// inputs is preferred, and otherwise the one from the first scenario.
     fn run_custom_lints(&mut self) {
-        let Analysis { module, sources, files, .. } = *self.analysis;
+        let ModuleAnalysis { module, sources, files, .. } = *self.analysis;
         let language = FileType::TERRAFORM.language.name;
         let budget = || StepBudget::for_size(sources.size()).into();
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };

@@ -5,10 +5,10 @@ use crate::diagnostic::omission::{
     UncheckedInputs, UncheckedValues,
 };
 use crate::sort;
-use crate::terraform::environments::declared::{Environments, users_of};
+use crate::terraform::environments::declared::{DeclaredEnvironments, users_of};
 use crate::terraform::evaluation::add_declared_omissions;
 use crate::terraform::model::{
-    Absence, FileReferences, Module, ModuleFile, References, Role, SymbolKind,
+    FileReferences, Module, ModuleFile, ModuleReferences, NameAbsence, Role, SymbolKind,
 };
 use crate::terraform::pass::ModuleQueries;
 use crate::terraform::purpose::has_backend_settings;
@@ -23,7 +23,7 @@ pub(super) fn add_all(module: &Module, queries: &dyn ModuleQueries, omissions: &
 }
 
 /// Adds the parts of the module that cannot be read, with the undefined names that they may define.
-fn add_names(module: &Module, references: &References, omissions: &mut Omissions) {
+fn add_names(module: &Module, references: &ModuleReferences, omissions: &mut Omissions) {
     if module.is_complete && module.gaps.is_empty() {
         return;
     }
@@ -37,7 +37,7 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
     // Names that are certainly or probably undefined are reported, and so do not count as unchecked.
     let mut addresses = Vec::new();
     for (address, name) in undefined {
-        if matches!(module.absence(name), Absence::Possible | Absence::Unlikely) {
+        if matches!(module.absence(name), NameAbsence::Possible | NameAbsence::Unlikely) {
             addresses.push(address.to_owned());
         }
     }
@@ -67,7 +67,7 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
         if file.role == Role::Values {
             for user in users_of(&file.path, files).iter() {
                 if seen_users.insert(user.clone())
-                    && let Some(environments) = Environments::configured(user, files)
+                    && let Some(environments) = DeclaredEnvironments::configured(user, files)
                 {
                     add_declared_omissions(&environments, omissions, files);
                 }

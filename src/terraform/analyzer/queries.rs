@@ -1,6 +1,6 @@
 //! The answers to what passes ask about a module. Each is computed when it is first needed.
 
-use super::Roots;
+use super::RootModules;
 use crate::analysis::TypedUnit;
 use crate::db::Files;
 use crate::diagnostic::{RelatedFile, Severity};
@@ -9,8 +9,10 @@ use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::reach::{null_test, visit_parts};
 use crate::terraform::environments::declared::users_of;
-use crate::terraform::model::{Declaration, Module, ModuleFile, References, Sources, callers};
-use crate::terraform::pass::{Analysis, ModuleQueries};
+use crate::terraform::model::{
+    Declaration, Module, ModuleFile, ModuleReferences, ModuleSources, callers,
+};
+use crate::terraform::pass::{ModuleAnalysis, ModuleQueries};
 use crate::types::{Marks, Type};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
@@ -20,11 +22,11 @@ use std::sync::Arc;
 /// The implementation of [`ModuleQueries`] for one check of a module.
 pub(super) struct CachedQueries<'a> {
     module: &'a Arc<Module>,
-    sources: &'a Sources<'a>,
+    sources: &'a ModuleSources<'a>,
     files: Files<'a>,
-    analysis: &'a Analysis<'a>,
-    references: OnceCell<References>,
-    roots: Roots<'a>,
+    analysis: &'a ModuleAnalysis<'a>,
+    references: OnceCell<ModuleReferences>,
+    roots: RootModules<'a>,
     /// The called modules, by the id of the declaration of their call.
     called: RefCell<HashMap<DeclarationId, Option<Arc<Module>>>>,
     /// The expressions that the module compares with `null`.
@@ -32,14 +34,14 @@ pub(super) struct CachedQueries<'a> {
 }
 
 impl<'a> CachedQueries<'a> {
-    pub(super) fn new(analysis: &'a Analysis<'a>) -> Self {
+    pub(super) fn new(analysis: &'a ModuleAnalysis<'a>) -> Self {
         Self {
             module: analysis.module,
             sources: analysis.sources,
             files: analysis.files,
             analysis,
             references: OnceCell::new(),
-            roots: Roots::of(analysis.module, analysis.files),
+            roots: RootModules::of(analysis.module, analysis.files),
             called: RefCell::default(),
             tested_for_null: OnceCell::new(),
         }
@@ -72,8 +74,8 @@ impl<'a> CachedQueries<'a> {
 }
 
 impl ModuleQueries for CachedQueries<'_> {
-    fn references(&self) -> &References {
-        self.references.get_or_init(|| References::of(self.module, self.files))
+    fn references(&self) -> &ModuleReferences {
+        self.references.get_or_init(|| ModuleReferences::of(self.module, self.files))
     }
 
     fn called(&self, call: &Declaration) -> Option<Arc<Module>> {
@@ -122,7 +124,7 @@ impl ModuleQueries for CachedQueries<'_> {
         users_of(&file.path, self.files).iter().map(|user| self.files.get(user)).collect()
     }
 
-    fn analysis(&self) -> &Analysis<'_> {
+    fn analysis(&self) -> &ModuleAnalysis<'_> {
         self.analysis
     }
 }
@@ -198,8 +200,8 @@ mod tests {
 
         let files = project.workspace().files();
         let module = files.get::<Module>(&directory);
-        let sources = Sources::new(&module, files);
-        let analysis = Analysis::new(&module, &sources, files);
+        let sources = ModuleSources::new(&module, files);
+        let analysis = ModuleAnalysis::new(&module, &sources, files);
         let queries = CachedQueries::new(&analysis);
         let options = Options::default();
         let context = ModuleContext::new(&module, &queries, options.of_lint(NAME, &[]));

@@ -2,21 +2,21 @@
 
 use crate::db::Files;
 use crate::terraform::deployed::with_added_files;
-use crate::terraform::model::{Directories, Module, callers, reachable};
+use crate::terraform::model::{Module, ModuleDirectories, callers, reachable};
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The roots of one module. A shared module can have thousands, so they are only read as far as needed.
-pub(crate) struct Roots<'a> {
+pub(crate) struct RootModules<'a> {
     directory: &'a Path,
     files: Files<'a>,
     /// The results of [`root_in`], by directory.
     cache: RefCell<HashMap<PathBuf, Option<Arc<Module>>>>,
 }
 
-impl<'a> Roots<'a> {
+impl<'a> RootModules<'a> {
     pub(crate) fn of(module: &'a Module, files: Files<'a>) -> Self {
         Self::in_directory(&module.directory, files)
     }
@@ -48,7 +48,7 @@ impl<'a> Roots<'a> {
         // The search does not go beyond a module that passes. So if it reaches a root that fails, no module on the
         // chain from that root passes.
         let callers_to_search = |called: &Path| {
-            if passes(called) { Directories::default() } else { callers(called, self.files) }
+            if passes(called) { ModuleDirectories::default() } else { callers(called, self.files) }
         };
 
         let mut has_chain = false;
@@ -105,7 +105,7 @@ mod tests {
 
         let files = project.workspace().files();
         let module = files.get::<Module>(&repository.join("shared"));
-        let roots = Roots::of(&module, files);
+        let roots = RootModules::of(&module, files);
         let is_read = |name| roots.cache.borrow().contains_key(&repository.join(name));
 
         assert!(!roots.all(&|root| root.directory.ends_with("a")));

@@ -4,24 +4,24 @@ use super::CheckedModule;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::path::is_same_path;
-use crate::providers::{Kind, is_misspelled};
+use crate::providers::{DefinitionKind, is_misspelled};
 use crate::schema::recover;
 use crate::span::Span;
-use crate::suggest::{Budget, MOST};
+use crate::suggest::{MOST, SuggestionBudget};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::editor::{nearest_module, owning_module};
-use crate::terraform::environments::declared::{Flags, users_of};
-use crate::terraform::evaluation::request::Request;
+use crate::terraform::environments::declared::{FlagEnvironment, users_of};
+use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::grammar::is_backend_setting;
 use crate::terraform::model::{
-    Absence, FileDefinitions, Module, Role, SymbolKind, module_directory,
+    FileDefinitions, Module, NameAbsence, Role, SymbolKind, module_directory,
 };
-use crate::terraform::providers::{Providers, secret_arguments};
+use crate::terraform::providers::{ModuleProviders, secret_arguments};
 use crate::terraform::purpose::has_backend_settings;
 use crate::terraform::typing::secrets::{SECRET_FLAGS, has_secret_flag};
-use crate::terraform::typing::{Interface, Typing};
+use crate::terraform::typing::{ModuleInterface, Typing};
 use crate::text::find_word;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
@@ -67,8 +67,8 @@ pub(crate) fn in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     }
 
     // `--var-file` can give a module the file of any other module, whose secrets stay secret.
-    let has_flags = files.option::<Flags>().is_some()
-        || files.option::<Request>().is_some_and(|request| request.added.is_some());
+    let has_flags = files.option::<FlagEnvironment>().is_some()
+        || files.option::<EvalRequest>().is_some_and(|request| request.added.is_some());
     if has_flags && Role::of_file(path) == Role::Values {
         let owner = nearest_module(path, files);
         let names_of_owner = SecretNames::new(Vec::from_iter(owner), path, files);
@@ -145,7 +145,7 @@ fn values_for_names(path: &Path, names: &SecretNames<'_>, files: Files<'_>) -> V
 fn values_without_variable(
     path: &Path,
     module: &Module,
-    interface: &Interface,
+    interface: &ModuleInterface,
     files: Files<'_>,
 ) -> Vec<Span> {
     let is_unknown = |name: &str| module.named(SymbolKind::Variable, &[name]).is_none();
@@ -162,10 +162,10 @@ fn values_without_variable(
 }
 
 /// Checks whether a module has a secret variable, or probably has one in a part that cannot be read.
-fn may_have_secret_variable(module: &Module, interface: &Interface) -> bool {
+fn may_have_secret_variable(module: &Module, interface: &ModuleInterface) -> bool {
     let mut variables = module.symbols(SymbolKind::Variable);
     variables.any(|variable| interface.is_secret_variable(variable.symbol.name()))
-        || SECRET_FLAGS.iter().any(|flag| module.absence(flag) == Absence::Unlikely)
+        || SECRET_FLAGS.iter().any(|flag| module.absence(flag) == NameAbsence::Unlikely)
 }
 
 /// Returns the values of the secret variables that a test declares itself, and those for its providers and mocks.
@@ -197,13 +197,13 @@ fn secret_variables(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
 fn in_providers_of_test(test: Document<'_>, path: &Path, files: Files<'_>) -> Vec<Span> {
     let Some(directory) = owning_module(path, files) else { return Vec::new() };
     let module = files.get::<Module>(&directory);
-    let mut providers = Providers::new(&module, files);
+    let mut providers = ModuleProviders::new(&module, files);
 
     let mut spans = Vec::new();
     for block in test.top_level().blocks("provider", 1) {
         if let Some(name) = block.label()
-            && let Ok(schema_fit) = providers.schema_fit(&name.text, Kind::Configuration)
-            && let Some(definition) = schema_fit.provider.get(Kind::Configuration, "")
+            && let Ok(schema_fit) = providers.schema_fit(&name.text, DefinitionKind::Configuration)
+            && let Some(definition) = schema_fit.provider.get(DefinitionKind::Configuration, "")
         {
             let secrets = secret_arguments(block, Some(&definition));
             spans.extend(secrets.iter().map(|secret| secret.attribute.value_span()));
@@ -252,19 +252,20 @@ impl Derived for InferredSecrets {
 /// The names of the variables for which a file can have secret values.
 pub(crate) struct SecretNames<'a> {
     /// The modules that the file is known to be for.
-    modules: Vec<(Arc<Module>, Arc<Interface>)>,
+    modules: Vec<(Arc<Module>, Arc<ModuleInterface>)>,
     repository: PathBuf,
     /// The sensitive variables of all modules in the repository, which are searched on demand.
     in_repository: OnceCell<Arc<SensitiveVariables>>,
     /// The limit on the searches for misspelled names.
-    typo_budget: RefCell<Budget>,
+    typo_budget: RefCell<SuggestionBudget>,
     files: Files<'a>,
 }
 
 impl<'a> SecretNames<'a> {
     /// Returns the names for the file at `path`, which has values for the modules in these directories.
     pub(crate) fn new(modules: Vec<PathBuf>, path: &Path, files: Files<'a>) -> Self {
-        let read = |directory: PathBuf| (files.get(&directory), Interface::of(&directory, files));
+        let read =
+            |directory: PathBuf| (files.get(&directory), ModuleInterface::of(&directory, files));
         Self {
             modules: modules.into_iter().map(read).collect(),
             repository: files.repository(parent(path)),

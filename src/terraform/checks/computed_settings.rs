@@ -8,17 +8,17 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::grammar::{late_reference, non_constant};
 use crate::terraform::model::{Declaration, ModuleFile, Symbol, SymbolKind};
-use crate::version::Release;
+use crate::version::MinorRelease;
 use foldhash::HashSet;
 
 /// The first release of OpenTofu that evaluates `prevent_destroy`.
-const COMPUTED_PROTECTION: Release = Release::new(1, 12);
+const COMPUTED_PROTECTION: MinorRelease = MinorRelease::new(1, 12);
 
 /// The first release of Terraform with variables in `required_providers`.
-const COMPUTED_REQUIREMENTS: Release = Release::new(1, 17);
+const COMPUTED_REQUIREMENTS: MinorRelease = MinorRelease::new(1, 17);
 
 /// The first release of Terraform with variables in the `source` and the `version` of a call.
-const COMPUTED_SOURCES: Release = Release::new(1, 15);
+const COMPUTED_SOURCES: MinorRelease = MinorRelease::new(1, 15);
 
 impl BuiltInChecks<'_> {
     /// Reports computed values in the settings that the tool of the module only accepts as constants.

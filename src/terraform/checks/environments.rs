@@ -5,10 +5,12 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::missing_argument;
-use crate::terraform::environments::declared::{Environment, Environments, ValueSource};
-use crate::terraform::environments::guess::Guess;
+use crate::terraform::environments::declared::{
+    DeclaredEnvironment, DeclaredEnvironments, ValueSource,
+};
+use crate::terraform::environments::guess::EnvironmentGuess;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::scripts::Scripts;
+use crate::terraform::scripts::RepositoryScripts;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::slice;
@@ -18,13 +20,16 @@ impl BuiltInChecks<'_> {
     /// probably comes from elsewhere, such as `TF_VAR_name`.
     pub(super) fn check_environments(&mut self) {
         let Self { module, files, .. } = *self;
-        let Some(environments) = Environments::of(module, files) else { return };
+        let Some(environments) = DeclaredEnvironments::of(module, files) else { return };
         if environments.present.len() < 2 {
             return;
         }
 
-        let automatic_files: Vec<_> =
-            Guess::of(module, files).automatic.into_iter().map(ValueSource::File).collect();
+        let automatic_files: Vec<_> = EnvironmentGuess::of(module, files)
+            .automatic
+            .into_iter()
+            .map(ValueSource::File)
+            .collect();
         let Some(set_in_all) = variables_set_by(&automatic_files, files) else { return };
 
         let mut readable = Vec::new();
@@ -52,7 +57,9 @@ impl BuiltInChecks<'_> {
             if !is_required || interface.is_secret(variable.id) {
                 continue;
             }
-            if set_in_all.contains(name) || Scripts::around(&module.directory, files).passes(name) {
+            if set_in_all.contains(name)
+                || RepositoryScripts::around(&module.directory, files).passes(name)
+            {
                 continue;
             }
 
@@ -61,7 +68,10 @@ impl BuiltInChecks<'_> {
     }
 }
 
-fn unset_in_one_environment(variable: &Declaration, environment: &Environment) -> FullDiagnostic {
+fn unset_in_one_environment(
+    variable: &Declaration,
+    environment: &DeclaredEnvironment,
+) -> FullDiagnostic {
     let name = variable.symbol.name();
     let message = format!("one environment does not set the required variable `{name}`");
     let warning = Diagnostic::new(missing_argument::NAME, variable.header, message)

@@ -4,14 +4,14 @@ use super::BuiltInChecks;
 use super::refactoring::AddressArgument;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_address, unknown_block};
-use crate::terraform::address::{Step, is_string_key};
+use crate::terraform::address::{AddressStep, is_string_key};
 use crate::terraform::model::{Module, Repetition, SymbolKind, callers};
-use crate::version::Release;
+use crate::version::MinorRelease;
 use foldhash::HashMap;
 use std::sync::Arc;
 
 /// The first release of Terraform that allows `import` in a called module.
-const IMPORT_IN_MODULES: Release = Release::new(1, 16);
+const IMPORT_IN_MODULES: MinorRelease = MinorRelease::new(1, 16);
 
 impl BuiltInChecks<'_> {
     /// Reports imports in a called module, to an undefined resource, or twice to the same address.
@@ -94,15 +94,18 @@ impl BuiltInChecks<'_> {
 }
 
 /// Returns why a key, or a missing key, cannot select an instance of a block.
-fn why_key_is_wrong(key: Option<&Step>, repetition: Option<Repetition>) -> Option<&'static str> {
+fn why_key_is_wrong(
+    key: Option<&AddressStep>,
+    repetition: Option<Repetition>,
+) -> Option<&'static str> {
     match (key, repetition) {
         (Some(_), None) => Some("it has neither `count` nor `for_each`"),
         (None, Some(Repetition::Count)) => Some("it has `count`, so it needs an index"),
         (None, Some(Repetition::ForEach)) => Some("it has `for_each`, so it needs a key"),
-        (Some(Step::Key(key)), Some(Repetition::Count)) if is_string_key(key) => {
+        (Some(AddressStep::Key(key)), Some(Repetition::Count)) if is_string_key(key) => {
             Some("it has `count`, so its index is a number")
         }
-        (Some(Step::Key(key)), Some(Repetition::ForEach)) if !is_string_key(key) => {
+        (Some(AddressStep::Key(key)), Some(Repetition::ForEach)) if !is_string_key(key) => {
             Some("it has `for_each`, so its key is a string")
         }
         _ => None,

@@ -13,7 +13,7 @@ mod test_runs;
 mod versions;
 
 use super::grammar::non_constant;
-use super::model::{Module, ModuleFile, Role, Sources, SymbolKind};
+use super::model::{Module, ModuleFile, ModuleSources, Role, SymbolKind};
 use super::pass::ModuleQueries;
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
@@ -27,7 +27,7 @@ use foldhash::HashMap;
 /// Runs all of these checks on a module.
 pub(super) fn check(
     module: &Module,
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     queries: &dyn ModuleQueries,
     files: Files<'_>,
 ) -> Vec<UnitDiagnostic> {
@@ -53,7 +53,7 @@ pub(super) fn check(
 /// The module that is checked, and the diagnostics so far.
 struct BuiltInChecks<'a> {
     module: &'a Module,
-    sources: &'a Sources<'a>,
+    sources: &'a ModuleSources<'a>,
     queries: &'a dyn ModuleQueries,
     files: Files<'a>,
     diagnostics: Vec<UnitDiagnostic>,

@@ -3,7 +3,7 @@
 use super::BuiltInChecks;
 use crate::diagnostic::Severity;
 use crate::messages::{unknown_function, unknown_symbol};
-use crate::suggest::Budget;
+use crate::suggest::SuggestionBudget;
 use crate::terraform::grammar::is_provider_name;
 use crate::terraform::model::{Module, Role, SymbolKind, callers};
 use crate::terraform::provider_functions::{ProviderCall, provider_calls};
@@ -17,7 +17,7 @@ impl BuiltInChecks<'_> {
         let max_severity =
             Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
         let mut is_passed_by_alias = HashMap::default();
-        let mut suggestion_budget = Budget::default();
+        let mut suggestion_budget = SuggestionBudget::default();
 
         for (file, reference) in self.queries.references().all() {
             let symbol = &reference.symbol;

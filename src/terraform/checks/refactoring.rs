@@ -4,7 +4,7 @@ use super::{BuiltInChecks, ModuleSpan};
 use crate::diagnostic::Location;
 use crate::messages::invalid_address;
 use crate::syntax::document::Node;
-use crate::terraform::address::{Address, Object, Step, lacks_key};
+use crate::terraform::address::{AddressStep, AddressedObject, ObjectAddress, lacks_key};
 use crate::terraform::model::{Declaration, Module};
 use crate::types::Marks;
 use foldhash::HashMap;
@@ -16,7 +16,7 @@ const MAX_CHAIN: usize = 32;
 
 /// The address in a `from` or `to` attribute.
 pub(super) struct AddressArgument {
-    pub(super) address: Address,
+    pub(super) address: ObjectAddress,
     pub(super) position: ModuleSpan,
 }
 
@@ -24,7 +24,7 @@ impl AddressArgument {
     /// Reads the attribute `name` of a block, if it is the address of a resource or a module call.
     pub(super) fn of(block: Node<'_>, name: &str) -> Option<Self> {
         let value = block.attribute(name)?.value()?;
-        let address = Address::of(block.document().text(), value)?;
+        let address = ObjectAddress::of(block.document().text(), value)?;
         let position = ModuleSpan { file: block.file, span: value.span() };
 
         let is_object = address.kind().is_some();
@@ -51,7 +51,7 @@ impl Refactoring {
 /// The key by which moves with the same `from`, or with the same `to`, are found.
 #[derive(PartialEq, Eq, Hash)]
 struct MoveKey {
-    address: Address,
+    address: ObjectAddress,
     /// Whether either end of the move has an instance key. Such a move is independent of a move of the
     /// whole resource or call.
     is_instance: bool,
@@ -60,7 +60,7 @@ struct MoveKey {
 /// The first `moved` block with some [`MoveKey`].
 struct FirstMove {
     /// The address at the end of the move that is not the key.
-    other_end: Address,
+    other_end: ObjectAddress,
     /// The position of the end that is the key.
     position: ModuleSpan,
 }
@@ -88,7 +88,7 @@ impl<'a> BuiltInChecks<'a> {
             let Some(from) = AddressArgument::of(block, "from") else { continue };
             let Some(to) = AddressArgument::of(block, "to") else { continue };
             let is_instance = from.address.is_instance() || to.address.is_instance();
-            let key = |address: &Address| MoveKey { address: address.clone(), is_instance };
+            let key = |address: &ObjectAddress| MoveKey { address: address.clone(), is_instance };
 
             // The block closes a cycle if the earlier moves lead from `to` back to `from`.
             let chain = successors(Some(&to.address), |address| {
@@ -171,7 +171,7 @@ impl<'a> BuiltInChecks<'a> {
     }
 
     /// Checks whether this module has the instance at an address for all inputs.
-    fn certainly_has_instance(&self, address: &Address) -> bool {
+    fn certainly_has_instance(&self, address: &ObjectAddress) -> bool {
         let Some(object) = address.first_object() else { return false };
         if !address.ends_with(object) {
             return false;
@@ -195,7 +195,7 @@ impl<'a> BuiltInChecks<'a> {
 
         match (declaration.repetition, address.key_of(object)) {
             (None, None) => true,
-            (Some(repetition), Some(Step::Key(key))) => {
+            (Some(repetition), Some(AddressStep::Key(key))) => {
                 let argument = items.into_iter().find(|item| item.is(repetition.argument()));
                 let Some(argument) = argument else { return false };
 
@@ -231,9 +231,13 @@ impl<'a> BuiltInChecks<'a> {
 }
 
 /// Returns the address of a declaration, with the key that `object` has in `address`: `aws_vpc.a[0]`.
-fn instance_name(declaration: &Declaration, address: &Address, object: Object) -> String {
+fn instance_name(
+    declaration: &Declaration,
+    address: &ObjectAddress,
+    object: AddressedObject,
+) -> String {
     match address.key_of(object) {
-        Some(Step::Key(key)) => format!("{}[{key}]", declaration.symbol.address),
+        Some(AddressStep::Key(key)) => format!("{}[{key}]", declaration.symbol.address),
         _ => declaration.symbol.address.to_string(),
     }
 }

@@ -7,14 +7,14 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{failed_validation, missing_argument, unknown_argument, unknown_symbol};
 use crate::span::Span;
-use crate::suggest::Budget;
+use crate::suggest::SuggestionBudget;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::selections::Selections;
-use crate::terraform::address::Address;
+use crate::terraform::address::ObjectAddress;
 use crate::terraform::model::{Module, SymbolKind, has_finite_calls};
-use crate::terraform::scripts::Scripts;
+use crate::terraform::scripts::RepositoryScripts;
 use crate::terraform::test_run::{TestRun, is_of_own_module};
-use crate::terraform::typing::{Interface, Typing, Written};
+use crate::terraform::typing::{ModuleInterface, Typing, WrittenValue};
 use crate::types::{StepBudget, Type};
 use foldhash::{HashMap, HashSet};
 use std::borrow::Cow;
@@ -26,7 +26,7 @@ impl BuiltInChecks<'_> {
     pub(super) fn check_test_runs(&mut self) {
         let Self { module: owner, sources, files, .. } = *self;
         let budget = Rc::new(StepBudget::for_size(sources.size()));
-        let mut suggestion_budget = Budget::default();
+        let mut suggestion_budget = SuggestionBudget::default();
         let mut shared_inputs = HashMap::default();
         // A value at the top level of a file can be checked for several runs.
         let mut reported = HashSet::default();
@@ -46,7 +46,7 @@ impl BuiltInChecks<'_> {
                     owner,
                     typing: self.queries.analysis().typing(),
                     module: &module,
-                    interface: &Interface::of(&directory, files),
+                    interface: &ModuleInterface::of(&directory, files),
                     budget: &budget,
                     files,
                 };
@@ -88,7 +88,7 @@ struct RunCheck<'a> {
     typing: &'a Typing,
     /// The module that is run, and its interface.
     module: &'a Module,
-    interface: &'a Interface,
+    interface: &'a ModuleInterface,
     budget: &'a Rc<StepBudget>,
     files: Files<'a>,
 }
@@ -142,7 +142,7 @@ impl RunCheck<'_> {
         }
 
         let value = self.typing.value_of(attribute);
-        let written = Written::of(attribute);
+        let written = WrittenValue::of(attribute);
         let mut checked = match validation {
             ValidationUse::Ignored => input.check_type(&written, &value),
             ValidationUse::Required | ValidationUse::ExpectedInApply => {
@@ -250,7 +250,7 @@ impl RunCheck<'_> {
         let attribute = self.run.values().into_iter().find(|attribute| attribute.is(name));
         let value = if let Some(attribute) = attribute {
             let checked =
-                input.check_type(&Written::of(attribute), &self.typing.value_of(attribute));
+                input.check_type(&WrittenValue::of(attribute), &self.typing.value_of(attribute));
             let Some(converted) = checked.value else { return false };
             converted
         } else {
@@ -262,7 +262,11 @@ impl RunCheck<'_> {
     }
 
     /// Returns the diagnostics for unknown variables, or else for the `unset` variables that the run does not set.
-    fn wrong_variables(&self, unset: &[String], suggestion_budget: &mut Budget) -> Vec<Diagnostic> {
+    fn wrong_variables(
+        &self,
+        unset: &[String],
+        suggestion_budget: &mut SuggestionBudget,
+    ) -> Vec<Diagnostic> {
         // A misspelled name is reported in place of the variable that it leaves without a value.
         let mut diagnostics = self.unknown_variables(suggestion_budget);
         if diagnostics.is_empty() {
@@ -272,7 +276,7 @@ impl RunCheck<'_> {
     }
 
     /// Returns the diagnostics for values in the run that neither the module nor the test file uses.
-    fn unknown_variables(&self, suggestion_budget: &mut Budget) -> Vec<Diagnostic> {
+    fn unknown_variables(&self, suggestion_budget: &mut SuggestionBudget) -> Vec<Diagnostic> {
         let mut diagnostics = Vec::new();
         for attribute in self.run.own_values() {
             let name = attribute.name();
@@ -327,7 +331,7 @@ impl RunCheck<'_> {
             return None;
         }
 
-        let scripts = Scripts::around(&self.owner.directory, self.files);
+        let scripts = RepositoryScripts::around(&self.owner.directory, self.files);
         missing.retain(|name| !scripts.may_pass(name));
         if missing.is_empty() {
             return None;
@@ -352,7 +356,7 @@ fn undefined_providers(run: TestRun<'_>) -> Vec<Diagnostic> {
 
     let mut diagnostics = Vec::new();
     for (_, value) in entries {
-        let Some(address) = Address::of(text, value) else { continue };
+        let Some(address) = ObjectAddress::of(text, value) else { continue };
         let Some(name) = address.name(0) else { continue };
         let alias = address.name(1);
 

@@ -3,7 +3,7 @@
 //! Terraform needs one version of itself and of each provider for a module and all that it calls. A
 //! conflict is reported in the module that brings its two sides together.
 //!
-//! A [`Demand`] is one constraint with its provider and its place. Its [`Audience`] says which runs read it:
+//! A [`VersionDemand`] is one constraint with its provider and its place. Its [`FileAudience`] says which runs read it:
 //! for example, only OpenTofu reads a constraint in a `*.tofu` file. Two demands only conflict if the same
 //! runs read both.
 
@@ -15,11 +15,11 @@ use crate::messages::invalid_version;
 use crate::path::is_same_path;
 use crate::providers::CORE;
 use crate::terraform::model::{
-    Audience, Declaration, Demand, Module, SymbolKind, callers, has_finite_calls,
+    Declaration, FileAudience, Module, SymbolKind, VersionDemand, callers, has_finite_calls,
 };
-use crate::terraform::providers::Locks;
+use crate::terraform::providers::LockedProviders;
 use crate::terraform::upgrade::{UpgradeRun, upgrades};
-use crate::version::{Constraint, Operator};
+use crate::version::{VersionConstraint, VersionOperator};
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -30,7 +30,7 @@ const MAX_DEMANDS: usize = 256;
 /// A constraint with the place in the module that is responsible for it.
 #[derive(Clone, Copy)]
 struct DemandSite<'a> {
-    demand: &'a Demand,
+    demand: &'a VersionDemand,
     /// The constraint itself, or the call of the module that has it.
     position: ModuleSpan,
     /// Whether the constraint is in the module itself, and not in a called module.
@@ -42,7 +42,8 @@ impl BuiltInChecks<'_> {
     pub(super) fn check_versions(&mut self) {
         let module = self.module;
         // A module with `*.tofu` files is run with OpenTofu.
-        let audience = if module.has_tofu_files() { Audience::OpenTofu } else { Audience::All };
+        let audience =
+            if module.has_tofu_files() { FileAudience::OpenTofu } else { FileAudience::All };
         let mut called = called_modules(module, self.files);
         called.retain(|called| called.audience >= audience);
 
@@ -124,7 +125,7 @@ impl BuiltInChecks<'_> {
     /// Reports, for each provider in the lock file, the first constraint that excludes its locked version.
     fn check_locks(&mut self, sites: &[DemandSite<'_>]) {
         let module = self.module;
-        let locks = self.files.get::<Locks>(&module.directory);
+        let locks = self.files.get::<LockedProviders>(&module.directory);
         let mut seen_addresses = HashSet::default();
 
         for lock in &locks.providers {
@@ -156,7 +157,7 @@ impl BuiltInChecks<'_> {
     }
 
     /// Returns the place of a constraint, for a diagnostic in the file `from`.
-    fn location_of(&self, demand: &Demand, from: FileId) -> Location {
+    fn location_of(&self, demand: &VersionDemand, from: FileId) -> Location {
         let is_same_file = self.module.files[from].path == demand.path;
         let file = if is_same_file { None } else { Some(self.files.get(&demand.path)) };
         Location { file, span: demand.span }
@@ -164,22 +165,22 @@ impl BuiltInChecks<'_> {
 }
 
 /// The distinct constraints of a module and of all modules below it.
-struct TransitiveDemands(Vec<Demand>);
+struct TransitiveDemands(Vec<VersionDemand>);
 
 impl Derived for TransitiveDemands {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
-        let mut demands: Vec<Demand> = direct_demands(&module, files).cloned().collect();
+        let mut demands: Vec<VersionDemand> = direct_demands(&module, files).cloned().collect();
 
         for called in called_modules(&module, files) {
             for demand in &called.demands.0 {
                 // A run only reads the constraint if it also reads the file with the call.
                 let audience = demand.audience.min(called.audience);
-                let is_repeated = |earlier: &Demand| {
+                let is_repeated = |earlier: &VersionDemand| {
                     is_same_constraint(earlier, demand) && earlier.audience >= audience
                 };
                 if demands.len() < MAX_DEMANDS && !demands.iter().any(is_repeated) {
-                    demands.push(Demand { audience, ..demand.clone() });
+                    demands.push(VersionDemand { audience, ..demand.clone() });
                 }
             }
         }
@@ -192,7 +193,10 @@ impl Derived for TransitiveDemands {
 /// - its provider is not known, so that its address is empty;
 /// - it is contradictory, which the grammar reports;
 /// - `rf upgrade` is about to change it, and has diagnostics of its own for it.
-fn direct_demands<'a>(module: &'a Module, files: Files<'a>) -> impl Iterator<Item = &'a Demand> {
+fn direct_demands<'a>(
+    module: &'a Module,
+    files: Files<'a>,
+) -> impl Iterator<Item = &'a VersionDemand> {
     let upgrades = if files.option::<UpgradeRun>().is_some() { upgrades(files) } else { &[] };
     module.requirements.demands.iter().take(MAX_DEMANDS).filter(move |demand| {
         !demand.address.is_empty()
@@ -206,7 +210,7 @@ struct CalledModule<'a> {
     /// The first call of the module.
     call: &'a Declaration,
     /// The runs that read the file with the call.
-    audience: Audience,
+    audience: FileAudience,
     demands: Arc<TransitiveDemands>,
 }
 
@@ -229,17 +233,17 @@ fn called_modules<'a>(module: &'a Module, files: Files<'_>) -> Vec<CalledModule<
 
 /// Checks whether a constraint allows a locked version of its provider. A lock file can have an entry for each of the
 /// two public registries.
-fn allows_locked_version(demand: &Demand, locks: &Locks) -> bool {
+fn allows_locked_version(demand: &VersionDemand, locks: &LockedProviders) -> bool {
     let mut entries = locks.providers.iter().filter(|lock| lock.address == demand.address);
     entries.any(|lock| demand.constraint.allows(&lock.version))
 }
 
-fn is_same_constraint(a: &Demand, b: &Demand) -> bool {
+fn is_same_constraint(a: &VersionDemand, b: &VersionDemand) -> bool {
     a.address == b.address && a.constraint == b.constraint
 }
 
 /// Checks whether two constraints are for the same provider, and no version satisfies both.
-fn exclude_each_other(a: &Demand, b: &Demand) -> bool {
+fn exclude_each_other(a: &VersionDemand, b: &VersionDemand) -> bool {
     if a.address != b.address || a.constraint == b.constraint {
         return false;
     }
@@ -249,10 +253,10 @@ fn exclude_each_other(a: &Demand, b: &Demand) -> bool {
     // certainly means `~> 5.0`.
     if a.address != CORE {
         for clause in &mut clauses {
-            if clause.operator == Operator::Pessimistic {
+            if clause.operator == VersionOperator::Pessimistic {
                 clause.precision = clause.precision.max(2);
             }
         }
     }
-    Constraint { clauses }.is_contradictory()
+    VersionConstraint { clauses }.is_contradictory()
 }

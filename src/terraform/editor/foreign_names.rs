@@ -1,23 +1,25 @@
 //! The names that only the other tool has, such as `encryption` in a module that Terraform runs.
 
-use crate::analysis::editor::{Cursor, ForeignNames};
-use crate::config::terraform::Tool;
+use crate::analysis::editor::{EditorCursor, ForeignNames};
+use crate::config::terraform::TerraformTool;
 use crate::terraform::model::{Module, Role, module_directory};
 use crate::terraform::tool::Toolchain;
-use crate::terraform::tool::features::{self, Kind};
+use crate::terraform::tool::features::{self, FeatureKind};
 
 /// Returns the items at the cursor and the functions that the tool of the module lacks, if that tool is known.
-pub(super) fn at_cursor(cursor: &Cursor<'_>) -> ForeignNames {
+pub(super) fn at_cursor(cursor: &EditorCursor<'_>) -> ForeignNames {
     let Some(tool) = known_tool(cursor) else { return ForeignNames::default() };
 
     // The table names an item after the blocks around it, as in `terraform.encryption`, and a setting of a backend
     // after the label of its block.
     let (kind, path_at_cursor) = match cursor.blocks.last() {
-        Some(block) if block.block_type == "backend" => (Kind::Backend, block.labels.join(".")),
-        _ if Role::of_file(&cursor.path) == Role::Test => {
-            (Kind::Test, cursor.block_types().join("."))
+        Some(block) if block.block_type == "backend" => {
+            (FeatureKind::Backend, block.labels.join("."))
         }
-        _ => (Kind::Item, cursor.block_types().join(".")),
+        _ if Role::of_file(&cursor.path) == Role::Test => {
+            (FeatureKind::Test, cursor.block_types().join("."))
+        }
+        _ => (FeatureKind::Item, cursor.block_types().join(".")),
     };
 
     let mut items = Vec::new();
@@ -28,25 +30,25 @@ pub(super) fn at_cursor(cursor: &Cursor<'_>) -> ForeignNames {
         }
     }
 
-    ForeignNames { items, functions: missing_features(tool, Kind::Function).collect() }
+    ForeignNames { items, functions: missing_features(tool, FeatureKind::Function).collect() }
 }
 
 /// Returns the tool that runs the module with the cursor, if the repository shows it.
-fn known_tool(cursor: &Cursor<'_>) -> Option<Tool> {
+fn known_tool(cursor: &EditorCursor<'_>) -> Option<TerraformTool> {
     let module = cursor.files.get::<Module>(module_directory(&cursor.path, cursor.files));
     let toolchain = Toolchain::of(&module, cursor.files);
 
     match toolchain.selected() {
         Some(pin) => Some(pin.tool),
-        None if toolchain.is_opentofu() => Some(Tool::OpenTofu),
+        None if toolchain.is_opentofu() => Some(TerraformTool::OpenTofu),
         None => None,
     }
 }
 
 /// Returns the names of the features of one kind that no release of a tool has.
-fn missing_features(tool: Tool, kind: Kind) -> impl Iterator<Item = &'static str> {
+fn missing_features(tool: TerraformTool, kind: FeatureKind) -> impl Iterator<Item = &'static str> {
     features::TABLE
         .iter()
-        .filter(move |row| row.kind == kind && row.since.of(tool).is_none())
+        .filter(move |row| row.kind == kind && row.since.for_tool(tool).is_none())
         .flat_map(|row| row.names.iter().copied())
 }

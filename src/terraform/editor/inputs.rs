@@ -7,21 +7,21 @@ use crate::schema::{self, Attribute, Value};
 use crate::syntax::document::Node;
 use crate::syntax::parse::{expression, unwrapped};
 use crate::terraform::identifiers::plain_reference;
-use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
+use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
 use crate::text::shorten;
 use crate::types::{constant_bool, declared_type, infer_constant};
 use std::path::Path;
 
 /// Returns the variables of the module in `directory`, as the attributes that set them.
-pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
+pub(crate) fn variables_as_attributes(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
     let module = files.get::<Module>(directory);
-    let sources = Sources::new(&module, files);
+    let sources = ModuleSources::new(&module, files);
     let variables = module.symbols(SymbolKind::Variable);
     variables.map(|variable| describe_variable(variable, &sources)).collect()
 }
 
 /// Describes a `variable` block as an attribute of a schema.
-fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
+fn describe_variable(variable: &Declaration, sources: &ModuleSources<'_>) -> Attribute {
     let mut rules = AttributeRules::default();
     for item in sources.items(variable) {
         match &*item.name() {
@@ -29,10 +29,10 @@ fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute
             "default" => rules.default = Some(shorten(item.text(item.value_span()))),
             "sensitive" => rules.sensitive = constant_bool(item) != Some(false),
             "description" => {
-                rules.description = infer_constant(item).of.as_str().map(str::to_owned);
+                rules.description = infer_constant(item).value.as_str().map(str::to_owned);
             }
             "deprecated" => {
-                let message = infer_constant(item).of.as_str().unwrap_or_default().to_owned();
+                let message = infer_constant(item).value.as_str().unwrap_or_default().to_owned();
                 rules.deprecated = Some(Located { value: message, origin: None });
             }
             "validation" if rules.permitted.is_none() => {

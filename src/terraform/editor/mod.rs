@@ -11,22 +11,24 @@ mod symbols;
 mod value_list;
 mod values;
 
-pub(crate) use inputs::inputs;
+pub(crate) use inputs::variables_as_attributes;
 pub(crate) use occurrences::occurrences;
-pub(crate) use rename::{UseSearch, Verdict};
-pub(crate) use symbols::{follow, nearest_module, owning_module};
+pub(crate) use rename::{RenameVerdict, UseSearch};
+pub(crate) use symbols::{follow_module_step, nearest_module, owning_module};
 
 use super::analyzer::Terraform;
 use super::deployed::with_added_files;
 use super::grammar;
 use super::model::{Module, Role, SymbolKind, module_directory, module_paths};
-use super::typing::{self, Position};
-use crate::analysis::editor::{Cursor, Editor, ForeignNames, Header, Hint, PluginFunction};
+use super::typing::{self, ModulePosition};
+use crate::analysis::editor::{
+    CursorBlock, EditorCursor, EditorHint, ForeignNames, LanguageEditor, PluginFunction,
+};
 use crate::db::Files;
 use crate::id::{FileId, Id};
 use crate::schema::Item;
 use crate::span::Span;
-use crate::types::{Field, Functions, Type};
+use crate::types::{FunctionTable, ObjectField, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -34,13 +36,13 @@ use std::sync::Arc;
 const TYPE_KEYWORDS: [&str; 10] =
     ["string", "number", "bool", "any", "list", "set", "map", "object", "tuple", "optional"];
 
-impl Editor for Terraform {
-    fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
+impl LanguageEditor for Terraform {
+    fn items(&self, cursor: &EditorCursor<'_>) -> Vec<Item> {
         if let Some(items) = providers::items(cursor) {
             return items;
         }
 
-        let Cursor { path, files, .. } = cursor;
+        let EditorCursor { path, files, .. } = cursor;
         let label = cursor.blocks.last().and_then(|block| block.labels.first());
 
         // In `*.tfvars`, in the `variables` of a test, and in a call, the items are a module's variables.
@@ -60,10 +62,10 @@ impl Editor for Terraform {
         };
 
         let Some(directory) = module_with_variables else { return Vec::new() };
-        inputs(&directory, *files).into_iter().map(Item::Attribute).collect()
+        variables_as_attributes(&directory, *files).into_iter().map(Item::Attribute).collect()
     }
 
-    fn labels(&self, cursor: &Cursor<'_>, header: &Header) -> Vec<String> {
+    fn labels(&self, cursor: &EditorCursor<'_>, header: &CursorBlock) -> Vec<String> {
         if let Some(labels) = providers::labels(cursor, header) {
             return labels;
         }
@@ -74,7 +76,7 @@ impl Editor for Terraform {
         }
     }
 
-    fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
+    fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
         use SymbolKind::{Data, Ephemeral, Module, Provider, Resource};
 
         if let Some(actions) = policies::actions(cursor, attribute) {
@@ -99,7 +101,7 @@ impl Editor for Terraform {
         }
     }
 
-    fn roots(&self, cursor: &Cursor<'_>) -> Vec<&'static str> {
+    fn roots(&self, cursor: &EditorCursor<'_>) -> Vec<&'static str> {
         let types = cursor.block_types();
         let mut roots = vec!["path", "terraform"];
         if let ["action" | "data" | "ephemeral" | "import" | "module" | "resource", ..] = types[..]
@@ -112,7 +114,7 @@ impl Editor for Terraform {
         roots
     }
 
-    fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
+    fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {
         // A variable file cannot call functions.
         if Role::of_file(&cursor.path) == Role::Values {
             return None;
@@ -120,16 +122,16 @@ impl Editor for Terraform {
         Some(&typing::FUNCTIONS)
     }
 
-    fn plugin_functions(&self, cursor: &Cursor<'_>) -> Vec<PluginFunction> {
+    fn plugin_functions(&self, cursor: &EditorCursor<'_>) -> Vec<PluginFunction> {
         providers::functions(cursor)
     }
 
-    fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
+    fn type_at(&self, cursor: &EditorCursor<'_>) -> Option<(Span, Type)> {
         let module = module_of(cursor);
         typing::type_at(&module, cursor.files, cursor_position(cursor, &module)?)
     }
 
-    fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+    fn type_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         let module = module_of(cursor);
         let position = cursor_position(cursor, &module)?;
         let type_of = |source: &str| typing::type_of(&module, cursor.files, position, source);
@@ -143,23 +145,29 @@ impl Editor for Terraform {
             _ => return type_of(source),
         };
 
-        let field = |name: &&str| Some(Field::new(*name, type_of(&format!("{source}.{name}"))?));
+        let field =
+            |name: &&str| Some(ObjectField::new(*name, type_of(&format!("{source}.{name}"))?));
         Some(Type::object(names.iter().filter_map(field)))
     }
 
-    fn values_of(&self, cursor: &Cursor<'_>, source: &str) -> Vec<Type> {
+    fn values_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Vec<Type> {
         values::of_symbol(cursor, source)
     }
 
-    fn hints(&self, cursor: &Cursor<'_>, range: Span, environment: Option<&str>) -> Vec<Hint> {
+    fn hints(
+        &self,
+        cursor: &EditorCursor<'_>,
+        range: Span,
+        environment: Option<&str>,
+    ) -> Vec<EditorHint> {
         values::hints(cursor, range, environment)
     }
 
-    fn foreign_names(&self, cursor: &Cursor<'_>) -> ForeignNames {
+    fn foreign_names(&self, cursor: &EditorCursor<'_>) -> ForeignNames {
         foreign_names::at_cursor(cursor)
     }
 
-    fn hover(&self, cursor: &Cursor<'_>) -> Option<(String, Span)> {
+    fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
         values::hover(cursor).or_else(|| providers::hover(cursor))
     }
 
@@ -183,7 +191,7 @@ fn to_strings(words: &[&str]) -> Vec<String> {
 }
 
 /// Returns the module of the file with the cursor, with the files that Terragrunt adds to it.
-fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
+fn module_of(cursor: &EditorCursor<'_>) -> Arc<Module> {
     module_with_added_files(&cursor.path, cursor.files)
 }
 
@@ -196,15 +204,15 @@ fn module_with_added_files(path: &Path, files: Files<'_>) -> Arc<Module> {
     }
 }
 
-fn cursor_position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
+fn cursor_position(cursor: &EditorCursor<'_>, module: &Module) -> Option<ModulePosition> {
     let file = module.files.iter().position(|file| file.path == cursor.path)?;
-    Some(Position { file: FileId::new(file), offset: cursor.offset })
+    Some(ModulePosition { file: FileId::new(file), offset: cursor.offset })
 }
 
 /// Returns the addresses of the symbols of some kinds, except for the symbol around the cursor.
-fn other_addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
+fn other_addresses(cursor: &EditorCursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
     let module = module_of(cursor);
-    let Position { file, offset } = cursor_position(cursor, &module)?;
+    let ModulePosition { file, offset } = cursor_position(cursor, &module)?;
 
     let others = kinds
         .iter()

@@ -9,7 +9,7 @@
 //! }
 //! ```
 
-use crate::analysis::symbols::Rename;
+use crate::analysis::symbols::SymbolRename;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::Edit;
 use crate::span::Span;
@@ -22,7 +22,7 @@ use crate::terraform::model::{FileReferences, Role, SymbolKind};
 /// existing `moved` blocks are taken out of the rename.
 ///
 /// Fails if a `moved` or `removed` block already has the new address, or if a `removed` block has the old address.
-pub(super) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
+pub(super) fn add(rename: &mut SymbolRename<'_>, files: Files<'_>) -> Result<(), String> {
     let symbol = rename.symbol;
     if ![SymbolKind::Resource.noun(), SymbolKind::Module.noun()].contains(&symbol.kind) {
         return Ok(());
@@ -61,7 +61,7 @@ pub(super) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), Strin
     }
 
     // Existing `moved` blocks keep the old name, so that the new block extends their chain.
-    for (path, occurrences) in &mut rename.uses.found {
+    for (path, occurrences) in &mut rename.uses.occurrences_by_path {
         let references = files.get::<FileReferences>(path);
         occurrences.retain(|occurrence| !is_in(&references.moved, occurrence));
     }

@@ -4,7 +4,7 @@ use crate::sort;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 use crate::terraform::model::{
-    self, FileDefinitions, FileReferences, Module, Selector, SymbolKind,
+    self, CallSelector, FileDefinitions, FileReferences, Module, SymbolKind,
 };
 
 /// Returns the definitions and references in a file of `module`, sorted by position. Provider
@@ -43,7 +43,7 @@ pub(crate) fn occurrences(
     }
 
     for call_use in &references.call_uses {
-        if let Some(Selector::Name(name)) = call_use.output(module) {
+        if let Some(CallSelector::Name(name)) = call_use.output(module) {
             let output = new_symbol(SymbolKind::Output, &name.name, Some(&call_use.call.name));
             add(output, name.span, Role::Reference);
         }

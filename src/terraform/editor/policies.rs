@@ -1,11 +1,11 @@
 //! Completion in IAM policies.
 
-use crate::analysis::editor::Cursor;
-use crate::terraform::policies::Service;
+use crate::analysis::editor::EditorCursor;
+use crate::terraform::policies::IamService;
 
 /// Returns the completions, in quotes, if the cursor is in the string of an action. These are the prefixes
 /// of the services, such as `"s3:"`, or after a prefix the actions of that service.
-pub(super) fn actions(cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
+pub(super) fn actions(cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
     let text = cursor.files.text(&cursor.path)?;
     let (before_quote, typed) = text.get(..cursor.offset)?.rsplit_once('"')?;
     let can_be_action =
@@ -23,10 +23,10 @@ pub(super) fn actions(cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String
 
     let mut completions: Vec<String> = match typed.split_once(':') {
         Some((prefix, _)) => {
-            let actions = Service::get(prefix)?.actions();
+            let actions = IamService::get(prefix)?.actions();
             actions.iter().map(|action| format!("\"{}\"", action.name)).collect()
         }
-        None => Service::prefixes().map(|prefix| format!("\"{prefix}:\"")).collect(),
+        None => IamService::prefixes().map(|prefix| format!("\"{prefix}:\"")).collect(),
     };
     completions.sort();
     Some(completions)

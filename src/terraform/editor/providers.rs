@@ -1,24 +1,24 @@
 //! Completion and hover from the schemas of providers: resource types, arguments and functions.
 
 use super::module_of;
-use crate::analysis::editor::{Cursor, Header, PluginFunction};
-use crate::providers::{Kind, Member, Provider, flag};
+use crate::analysis::editor::{CursorBlock, EditorCursor, PluginFunction};
+use crate::providers::{DefinitionKind, ProviderSchema, SchemaMember, flag};
 use crate::schema::Item;
 use crate::sort;
 use crate::span::Span;
-use crate::terraform::model::{Definition, FileDefinitions, FileReferences, SymbolKind};
-use crate::terraform::providers::Providers;
+use crate::terraform::model::{FileDefinitions, FileReferences, SymbolKind, WrittenDefinition};
+use crate::terraform::providers::ModuleProviders;
 use std::sync::Arc;
 
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
-pub(super) fn items(cursor: &Cursor<'_>) -> Option<Vec<Item>> {
+pub(super) fn items(cursor: &EditorCursor<'_>) -> Option<Vec<Item>> {
     let schema = ResourceSchema::around_cursor(cursor)?;
     Some(schema.member_at_cursor(cursor)?.described_items())
 }
 
 /// Returns the completions for the first label of a block: the types of resources or of `dynamic`
 /// blocks, or the names of providers.
-pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>> {
+pub(super) fn labels(cursor: &EditorCursor<'_>, header: &CursorBlock) -> Option<Vec<String>> {
     if !header.labels.is_empty() {
         return None;
     }
@@ -27,14 +27,14 @@ pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>
         return nested_block_types(cursor);
     }
 
-    match Kind::of_block(&header.block_type)? {
-        Kind::Configuration => Some(provider_names(cursor)),
+    match DefinitionKind::of_block(&header.block_type)? {
+        DefinitionKind::Configuration => Some(provider_names(cursor)),
         kind => resource_types(cursor, kind),
     }
 }
 
 /// Returns the types of the blocks that the provider defines for the body at the cursor.
-fn nested_block_types(cursor: &Cursor<'_>) -> Option<Vec<String>> {
+fn nested_block_types(cursor: &EditorCursor<'_>) -> Option<Vec<String>> {
     let block_type = |item| match item {
         Item::Block(block) => Some(block.block_type.to_string()),
         Item::Attribute(_) => None,
@@ -43,16 +43,16 @@ fn nested_block_types(cursor: &Cursor<'_>) -> Option<Vec<String>> {
 }
 
 /// Returns the local names of the providers of the module.
-fn provider_names(cursor: &Cursor<'_>) -> Vec<String> {
+fn provider_names(cursor: &EditorCursor<'_>) -> Vec<String> {
     let module = module_of(cursor);
-    let names = Providers::new(&module, cursor.files).names();
+    let names = ModuleProviders::new(&module, cursor.files).names();
     names.into_iter().filter(|name| !name.is_empty()).collect()
 }
 
 /// Returns the types of resources of one `kind` that the providers of the module have.
-fn resource_types(cursor: &Cursor<'_>, kind: Kind) -> Option<Vec<String>> {
+fn resource_types(cursor: &EditorCursor<'_>, kind: DefinitionKind) -> Option<Vec<String>> {
     let module = module_of(cursor);
-    let mut providers = Providers::new(&module, cursor.files);
+    let mut providers = ModuleProviders::new(&module, cursor.files);
     let mut names = providers.names();
 
     // A provider need not be declared: the start of the type selects it, such as `aws` in `"aws_s3`.
@@ -71,15 +71,15 @@ fn resource_types(cursor: &Cursor<'_>, kind: Kind) -> Option<Vec<String>> {
 }
 
 /// Returns the functions of the providers that the module requires.
-pub(super) fn functions(cursor: &Cursor<'_>) -> Vec<PluginFunction> {
+pub(super) fn functions(cursor: &EditorCursor<'_>) -> Vec<PluginFunction> {
     let module = module_of(cursor);
-    let mut providers = Providers::new(&module, cursor.files);
+    let mut providers = ModuleProviders::new(&module, cursor.files);
 
     let mut functions = Vec::new();
     for local_name in module.requirements.declared.keys() {
         let Some(provider) = providers.get(local_name) else { continue };
-        let names = provider.names(Kind::Function).into_iter();
-        for function in names.filter_map(|name| provider.get(Kind::Function, name)) {
+        let names = provider.names(DefinitionKind::Function).into_iter();
+        for function in names.filter_map(|name| provider.get(DefinitionKind::Function, name)) {
             let name = format!("provider::{local_name}::{}", function.name);
             // The first member is the result.
             let parameters: Vec<&str> =
@@ -94,7 +94,7 @@ pub(super) fn functions(cursor: &Cursor<'_>) -> Vec<PluginFunction> {
 }
 
 /// Returns the completions for `ignore_changes`: `all`, and the names that the resource can set.
-pub(super) fn ignore_changes_values(cursor: &Cursor<'_>) -> Vec<String> {
+pub(super) fn ignore_changes_values(cursor: &EditorCursor<'_>) -> Vec<String> {
     let mut names = vec!["all".to_owned()];
     if let Some(schema) = ResourceSchema::around_cursor(cursor) {
         let settable = schema.member.members().iter().filter(|member| !member.is(flag::READ_ONLY));
@@ -104,7 +104,7 @@ pub(super) fn ignore_changes_values(cursor: &Cursor<'_>) -> Vec<String> {
 }
 
 /// Describes the resource type, argument or attribute whose name is at the cursor.
-pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
+pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     let text = cursor.files.text(&cursor.path)?;
     let word = word_at(&text, cursor.offset)?;
 
@@ -132,7 +132,7 @@ fn word_at(text: &str, offset: usize) -> Option<Span> {
 }
 
 /// Describes the resource or the attribute that a reference selects with `word`.
-fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
+fn describe_reference(cursor: &EditorCursor<'_>, text: &str, word: Span) -> Option<String> {
     let module = module_of(cursor);
     let file = cursor.files.get::<FileReferences>(&cursor.path);
 
@@ -151,7 +151,7 @@ fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<Str
 }
 
 /// Describes the argument or the block whose name is `word`.
-fn describe_item(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
+fn describe_item(cursor: &EditorCursor<'_>, text: &str, word: Span) -> Option<String> {
     let schema = ResourceSchema::around_cursor(cursor)?;
     let member = schema.member_at_cursor(cursor)?.get(&text[word.range()])?;
 
@@ -187,36 +187,41 @@ fn attribute_names(mut rest: &str) -> Option<Vec<&str>> {
 
 /// The schema of a resource type, or of the configuration of a provider.
 struct ResourceSchema {
-    provider: Arc<Provider>,
-    kind: Kind,
-    member: Arc<Member>,
+    provider: Arc<ProviderSchema>,
+    kind: DefinitionKind,
+    member: Arc<SchemaMember>,
 }
 
 impl ResourceSchema {
     /// Looks up the type `label` in the provider that the module calls `local_name`.
-    fn new(cursor: &Cursor<'_>, local_name: &str, kind: Kind, label: &str) -> Option<Self> {
-        let provider = Providers::new(&module_of(cursor), cursor.files).get(local_name)?;
-        let type_name = if kind == Kind::Configuration { "" } else { label };
+    fn new(
+        cursor: &EditorCursor<'_>,
+        local_name: &str,
+        kind: DefinitionKind,
+        label: &str,
+    ) -> Option<Self> {
+        let provider = ModuleProviders::new(&module_of(cursor), cursor.files).get(local_name)?;
+        let type_name = if kind == DefinitionKind::Configuration { "" } else { label };
         let member = provider.get(kind, type_name)?;
         Some(Self { provider, kind, member })
     }
 
     /// Returns the schema of a resource, a data source or a `provider` block.
-    fn of_definition(cursor: &Cursor<'_>, definition: &Definition) -> Option<Self> {
+    fn of_definition(cursor: &EditorCursor<'_>, definition: &WrittenDefinition) -> Option<Self> {
         let kind = match definition.symbol.kind {
-            SymbolKind::Data => Kind::Data,
-            SymbolKind::Ephemeral => Kind::Ephemeral,
-            SymbolKind::Provider => Kind::Configuration,
-            _ => Kind::Resource,
+            SymbolKind::Data => DefinitionKind::Data,
+            SymbolKind::Ephemeral => DefinitionKind::Ephemeral,
+            SymbolKind::Provider => DefinitionKind::Configuration,
+            _ => DefinitionKind::Resource,
         };
         let type_name = definition.symbol.type_name().unwrap_or_default();
         Self::new(cursor, definition.provider_name()?, kind, type_name)
     }
 
     /// Returns the schema of the resource or `provider` block around the cursor.
-    fn around_cursor(cursor: &Cursor<'_>) -> Option<Self> {
+    fn around_cursor(cursor: &EditorCursor<'_>) -> Option<Self> {
         let block = cursor.blocks.get(resource_position(cursor))?;
-        let kind = Kind::of_block(&block.block_type)?;
+        let kind = DefinitionKind::of_block(&block.block_type)?;
         let label = block.labels.first()?;
 
         // A block that is not closed yet can end before the cursor. Then the prefix of its type names
@@ -232,14 +237,14 @@ impl ResourceSchema {
     }
 
     /// Returns the member that defines the body at the cursor: the resource itself, or a block in it.
-    fn member_at_cursor(&self, cursor: &Cursor<'_>) -> Option<&Member> {
+    fn member_at_cursor(&self, cursor: &EditorCursor<'_>) -> Option<&SchemaMember> {
         let block_types = cursor.generated_block_types();
         let nested_types = block_types.get(resource_position(cursor) + 1..)?;
         self.nested_member(nested_types)
     }
 
     /// Returns the member that a path of nested blocks and attributes leads to.
-    fn nested_member(&self, names: &[&str]) -> Option<&Member> {
+    fn nested_member(&self, names: &[&str]) -> Option<&SchemaMember> {
         let mut member = &self.member;
         for name in names {
             member = member.get(name)?;
@@ -255,9 +260,9 @@ impl ResourceSchema {
     }
 }
 
-/// Returns the index of the resource or `provider` block in [`Cursor::blocks`]. It is the outermost block,
+/// Returns the index of the resource or `provider` block in [`EditorCursor::blocks`]. It is the outermost block,
 /// except for a data source in a `check` block.
-fn resource_position(cursor: &Cursor<'_>) -> usize {
+fn resource_position(cursor: &EditorCursor<'_>) -> usize {
     match cursor.blocks.first() {
         Some(outermost) if outermost.block_type == "check" => 1,
         _ => 0,

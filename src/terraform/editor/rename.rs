@@ -3,28 +3,28 @@
 //! A use can be hidden by a syntax error, by a computed `source`, or in a file whose module is not known.
 //! Any place that may be such a use prevents the rename.
 
-use super::symbols::{follow, owning_module};
-use crate::analysis::symbols::Rename;
+use super::symbols::{follow_module_step, owning_module};
+use crate::analysis::symbols::SymbolRename;
 use crate::db::{Files, ParsedFile};
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::environments::declared::{Environments, ValueSource, all_users_of};
+use crate::terraform::environments::declared::{DeclaredEnvironments, ValueSource, all_users_of};
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{
-    FileDefinitions, FileReferences, Module, References, Role, Selector, SymbolKind, callers,
-    module_directory, module_paths,
+    CallSelector, FileDefinitions, FileReferences, Module, ModuleReferences, Role, SymbolKind,
+    callers, module_directory, module_paths,
 };
 use crate::text::find_word;
 use std::path::{Path, PathBuf};
 
 /// The result of a check. The error is the message that refuses the rename, with reason and place.
-pub(crate) type Verdict = Result<(), String>;
+pub(crate) type RenameVerdict = Result<(), String>;
 
 /// Refuses a rename if a use may have been missed, or if the rename would change other modules or
 /// values.
-pub(super) fn check_uses(rename: &Rename<'_>, files: Files<'_>) -> Verdict {
+pub(super) fn check_uses(rename: &SymbolRename<'_>, files: Files<'_>) -> RenameVerdict {
     for home in &rename.uses.homes {
         UseSearch { rename, home, files }.check()?;
     }
@@ -48,7 +48,7 @@ pub(super) fn check_uses(rename: &Rename<'_>, files: Files<'_>) -> Verdict {
 
 /// The search for the uses of a symbol, for one of the modules that define it.
 pub(crate) struct UseSearch<'a> {
-    pub(crate) rename: &'a Rename<'a>,
+    pub(crate) rename: &'a SymbolRename<'a>,
     /// The directory of the module that defines the symbol.
     pub(crate) home: &'a Path,
     pub(crate) files: Files<'a>,
@@ -77,7 +77,7 @@ impl UseSearch<'_> {
     }
 
     /// Refuses the rename if there is a `span`.
-    pub(crate) fn refuse(&self, reason: &str, path: &Path, span: Option<Span>) -> Verdict {
+    pub(crate) fn refuse(&self, reason: &str, path: &Path, span: Option<Span>) -> RenameVerdict {
         match span {
             Some(span) => Err(self.rename.refusal(reason, path, span, self.files)),
             None => Ok(()),
@@ -85,13 +85,13 @@ impl UseSearch<'_> {
     }
 
     /// Refuses the rename if the file at `path` contains `word`.
-    pub(crate) fn refuse_word(&self, reason: &str, path: &Path, word: &str) -> Verdict {
+    pub(crate) fn refuse_word(&self, reason: &str, path: &Path, word: &str) -> RenameVerdict {
         let Some(text) = self.files.text(path) else { return Ok(()) };
         self.refuse(reason, path, find_word(&text, word).map(Span::from))
     }
 
     /// Refuses the rename if the module, a Terragrunt unit, a caller or any other file may hide a use.
-    fn check(&self) -> Verdict {
+    fn check(&self) -> RenameVerdict {
         self.check_module_is_readable(self.home)?;
         orchestrator(self.files).check_rename(self)?;
 
@@ -126,8 +126,8 @@ impl UseSearch<'_> {
     }
 
     /// Refuses to rename a variable that an environment sets in a place that the rename does not change.
-    fn check_declared_environments(&self) -> Verdict {
-        let Some(environments) = Environments::configured(self.home, self.files) else {
+    fn check_declared_environments(&self) -> RenameVerdict {
+        let Some(environments) = DeclaredEnvironments::configured(self.home, self.files) else {
             return Ok(());
         };
 
@@ -153,7 +153,7 @@ impl UseSearch<'_> {
         self.rename.uses.all().any(|(changed, _)| changed == path)
     }
 
-    fn check_module_is_readable(&self, directory: &Path) -> Verdict {
+    fn check_module_is_readable(&self, directory: &Path) -> RenameVerdict {
         for path in module_paths(directory, self.files) {
             self.check_file_is_readable(&path)?;
         }
@@ -161,7 +161,7 @@ impl UseSearch<'_> {
     }
 
     /// Refuses the rename if a syntax error, or a value that cannot be parsed, may hide a use in a file.
-    fn check_file_is_readable(&self, path: &Path) -> Verdict {
+    fn check_file_is_readable(&self, path: &Path) -> RenameVerdict {
         self.rename.check_syntax(path, self.files)?;
 
         let text = self.files.text(path).unwrap_or_default();
@@ -177,21 +177,22 @@ impl UseSearch<'_> {
 
     /// Checks a caller of the module with the symbol. It may use an output without naming it, for
     /// example by passing on the whole `module.NAME`.
-    fn check_caller(&self, caller: &Path) -> Verdict {
+    fn check_caller(&self, caller: &Path) -> RenameVerdict {
         self.check_module_is_readable(caller)?;
         if !self.is(SymbolKind::Output) {
             return Ok(());
         }
 
         let module = self.files.get::<Module>(caller);
-        for (file, call_use) in References::of(&module, self.files).call_uses() {
+        for (file, call_use) in ModuleReferences::of(&module, self.files).call_uses() {
             let may_use_any = match call_use.output(&module) {
-                Some(Selector::Name(_)) => false,
-                Some(Selector::Element | Selector::Splat) => true,
+                Some(CallSelector::Name(_)) => false,
+                Some(CallSelector::Element | CallSelector::Splat) => true,
                 None => call_use.escapes,
             };
             if may_use_any
-                && follow(caller, &call_use.call.name, self.files).as_deref() == Some(self.home)
+                && follow_module_step(caller, &call_use.call.name, self.files).as_deref()
+                    == Some(self.home)
             {
                 let reason = format!("any output of `module.{}` may be used", call_use.call.name);
                 self.refuse(&reason, &module.files[file].path, Some(call_use.call.span))?;
@@ -211,7 +212,7 @@ impl UseSearch<'_> {
     }
 
     /// Checks a Terraform file anywhere in the repository that contains the name.
-    fn check_file(&self, path: &Path) -> Verdict {
+    fn check_file(&self, path: &Path) -> RenameVerdict {
         let owner = owning_module(path, self.files);
         if owner.as_deref() == Some(self.home) {
             self.check_file_is_readable(path)?;
@@ -229,7 +230,7 @@ impl UseSearch<'_> {
     }
 
     /// Checks a file that belongs to another module, or to none.
-    fn check_foreign_file(&self, path: &Path, owner: Option<&Path>) -> Verdict {
+    fn check_foreign_file(&self, path: &Path, owner: Option<&Path>) -> RenameVerdict {
         let file = self.files.get::<FileDefinitions>(path);
         let directory_name = self.home.file_name().unwrap_or_default().to_string_lossy();
 
@@ -256,7 +257,7 @@ impl UseSearch<'_> {
     }
 
     /// Refuses to rename an output of a root module if a file may read it from the state of that module.
-    fn check_remote_state(&self, path: &Path) -> Verdict {
+    fn check_remote_state(&self, path: &Path) -> RenameVerdict {
         const REASON: &str = "it may be read from the remote state";
 
         let file = self.files.get::<ParsedFile>(path);
@@ -270,7 +271,7 @@ impl UseSearch<'_> {
 
         // data.terraform_remote_state.network.outputs.NAME
         let output = selections
-            .found
+            .chains
             .iter()
             .flat_map(|selection| selection.steps_after("outputs"))
             .flatten()
@@ -285,7 +286,7 @@ impl UseSearch<'_> {
         path: &Path,
         file: &FileDefinitions,
         owner: Option<&Path>,
-    ) -> Verdict {
+    ) -> RenameVerdict {
         if owner.is_some_and(|owner| self.declares_variable(owner)) {
             return Ok(());
         }
@@ -305,7 +306,7 @@ impl UseSearch<'_> {
     ///   module { source = "./setup" } # gets `stage` too
     /// }
     /// ```
-    fn check_shared_test_variable(&self, path: &Path, owner: Option<&Path>) -> Verdict {
+    fn check_shared_test_variable(&self, path: &Path, owner: Option<&Path>) -> RenameVerdict {
         let references = self.files.get::<FileReferences>(path);
         let mentions = references.mentions.iter().filter(|mention| {
             mention.symbol.kind == SymbolKind::Variable && mention.symbol.name() == self.name()
@@ -316,7 +317,7 @@ impl UseSearch<'_> {
         let is_own_test = owner == Some(self.home);
 
         for run in &references.runs {
-            let module = owner.and_then(|owner| follow(owner, &run.source, self.files));
+            let module = owner.and_then(|owner| follow_module_step(owner, &run.source, self.files));
             if module.as_deref() == owner {
                 continue;
             }

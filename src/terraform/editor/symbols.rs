@@ -1,13 +1,13 @@
 //! Finds the symbols of Terraform modules and the modules that own them, for navigation and renames.
 
 use super::{module_with_added_files, moved, occurrences, rename};
-use crate::analysis::symbols::{Rename, Symbols, check_identifier};
+use crate::analysis::symbols::{SymbolRename, SymbolResolver, check_identifier};
 use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::environments::declared::users_of;
-use crate::terraform::grammar::RESERVED;
+use crate::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::terraform::model::{
     FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, has_configuration,
     module_directory,
@@ -47,7 +47,11 @@ pub(crate) fn nearest_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
 
 /// Returns the directory of the local module that `step` leads to from `directory`. A step is a relative
 /// source such as `./db`, or the name of a call.
-pub(crate) fn follow(directory: &Path, step: &str, files: Files<'_>) -> Option<PathBuf> {
+pub(crate) fn follow_module_step(
+    directory: &Path,
+    step: &str,
+    files: Files<'_>,
+) -> Option<PathBuf> {
     if step.starts_with('.') {
         return files.directory(directory, step);
     }
@@ -58,7 +62,7 @@ pub(crate) fn follow(directory: &Path, step: &str, files: Files<'_>) -> Option<P
     files.directory(directory, &*source)
 }
 
-impl Symbols for Terraform {
+impl SymbolResolver for Terraform {
     fn occurrences(
         &self,
         path: &Path,
@@ -88,7 +92,7 @@ impl Symbols for Terraform {
         // See `occurrences` for the format of the owner.
         if let Some(owner) = &symbol.owner {
             for step in owner.split('\n') {
-                directory = follow(&directory, step, files)?;
+                directory = follow_module_step(&directory, step, files)?;
             }
         }
         Some(directory)
@@ -117,13 +121,18 @@ impl Symbols for Terraform {
         let is_variable = symbol.kind == SymbolKind::Variable.noun();
         // As the first key of an object, such as the inputs of Terragrunt, `for` starts a loop.
         let can_be_key = is_variable || symbol.kind == SymbolKind::Output.noun();
-        if (is_variable && RESERVED.contains(&name)) || (can_be_key && name == "for") {
+        if (is_variable && RESERVED_VARIABLE_NAMES.contains(&name)) || (can_be_key && name == "for")
+        {
             return Err(format!("`{name}` is not a valid name: it is reserved"));
         }
         check_identifier(name)
     }
 
-    fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
+    fn complete_rename(
+        &self,
+        rename: &mut SymbolRename<'_>,
+        files: Files<'_>,
+    ) -> Result<(), String> {
         rename::check_uses(rename, files)?;
         moved::add(rename, files)
     }

@@ -3,17 +3,17 @@
 //! A scenario is one set of inputs for the module, such as the values in `prod.tfvars`.
 
 use super::value_list::ValueList;
-use crate::analysis::editor::{Cursor, Hint};
+use crate::analysis::editor::{EditorCursor, EditorHint};
 use crate::id::{FileId, Id, ScenarioId};
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::evaluation::{
-    AnswerValues, Evaluation, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
+    AnswerValues, DeclarationValues, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
 };
 use crate::terraform::model::{
-    Declaration, FileDefinitions, FileReferences, Role, Sources, SymbolKind, module_directory,
+    Declaration, FileDefinitions, FileReferences, ModuleSources, Role, SymbolKind, module_directory,
 };
 use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::typing::Typing;
@@ -21,7 +21,7 @@ use crate::text::counted;
 use crate::types::Type;
 
 /// Returns a Markdown list of the values of the symbol or the argument whose name is at the cursor.
-pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
+pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     if !Role::of_file(&cursor.path).is_configuration() {
         return None;
     }
@@ -29,7 +29,11 @@ pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
 }
 
 /// Returns a hint after each computed argument and local value that ends in `range`.
-pub(super) fn hints(cursor: &Cursor<'_>, range: Span, environment: Option<&str>) -> Vec<Hint> {
+pub(super) fn hints(
+    cursor: &EditorCursor<'_>,
+    range: Span,
+    environment: Option<&str>,
+) -> Vec<EditorHint> {
     let is_in_range = |argument: Node<'_>| range.reaches(argument.value_span().end as usize);
 
     let mut hints = Vec::new();
@@ -37,20 +41,25 @@ pub(super) fn hints(cursor: &Cursor<'_>, range: Span, environment: Option<&str>)
         computed_arguments(cursor, environment, &is_in_range)
     {
         if let Some(tooltip) = values.markdown() {
-            hints.push(Hint { offset: value.end as usize, label: values.label(), tooltip });
+            hints.push(EditorHint { offset: value.end as usize, label: values.label(), tooltip });
         }
     }
     hints
 }
 
 /// Returns the values that the variable or local value at `address` has in the scenarios.
-pub(super) fn of_symbol(Cursor { path, files, .. }: &Cursor<'_>, address: &str) -> Vec<Type> {
+pub(super) fn of_symbol(
+    EditorCursor { path, files, .. }: &EditorCursor<'_>,
+    address: &str,
+) -> Vec<Type> {
     let values = values_in_scenarios(module_directory(path, *files), address, *files);
     values.into_iter().map(|(_, value)| value).collect()
 }
 
 /// Lists the values of a variable or a local value, if they depend on the scenario.
-fn symbol_hover(Cursor { path, files, offset, .. }: &Cursor<'_>) -> Option<(String, Span)> {
+fn symbol_hover(
+    EditorCursor { path, files, offset, .. }: &EditorCursor<'_>,
+) -> Option<(String, Span)> {
     let definitions = files.get::<FileDefinitions>(path);
     let references = files.get::<FileReferences>(path);
 
@@ -71,7 +80,7 @@ fn symbol_hover(Cursor { path, files, offset, .. }: &Cursor<'_>) -> Option<(Stri
 }
 
 /// Lists the values of the argument whose name is at the cursor.
-fn argument_hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
+fn argument_hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     let is_at_cursor = |argument: Node<'_>| argument.name_span().contains(cursor.offset);
     let argument = computed_arguments(cursor, None, &is_at_cursor).pop()?;
     Some((argument.values.markdown()?, argument.name))
@@ -86,11 +95,11 @@ struct ComputedArgument {
 
 /// Returns the wanted arguments in the file of the cursor, sorted by position.
 fn computed_arguments(
-    cursor: &Cursor<'_>,
+    cursor: &EditorCursor<'_>,
     environment: Option<&str>,
     is_wanted: &dyn Fn(Node<'_>) -> bool,
 ) -> Vec<ComputedArgument> {
-    let Cursor { path, files, .. } = cursor;
+    let EditorCursor { path, files, .. } = cursor;
     let directory = module_directory(path, *files);
     let typing = files.get::<Typing>(directory);
     let module = &typing.interface.module;
@@ -99,7 +108,7 @@ fn computed_arguments(
         return Vec::new();
     };
 
-    let sources = Sources::new(module, *files);
+    let sources = ModuleSources::new(module, *files);
     let planned = &files.get::<AnswerValues>(directory).0;
     let scenarios = planned.names(directory, environment, *files);
     let lookup = ValueLookup { typing: &typing, planned, scenarios };
@@ -163,7 +172,7 @@ impl ValueLookup<'_> {
 
         for (scenario, name) in &self.scenarios {
             let evaluation = self.planned.evaluation_in(declaration, *scenario);
-            let count = evaluation.and_then(Evaluation::instance_count);
+            let count = evaluation.and_then(DeclarationValues::instance_count);
             has_known_count |= count.is_some();
             list.add(describe_count(count), name);
         }
@@ -179,7 +188,7 @@ impl ValueLookup<'_> {
 
         for (scenario, name) in &self.scenarios {
             let evaluation = self.planned.evaluation_in(declaration, *scenario);
-            let count = evaluation.and_then(Evaluation::instance_count).unwrap_or(1);
+            let count = evaluation.and_then(DeclarationValues::instance_count).unwrap_or(1);
 
             for instance in 0..count {
                 let mut values = evaluation

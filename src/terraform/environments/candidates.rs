@@ -4,7 +4,7 @@ use crate::db::{EntryKind, Files, Listing};
 use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind};
-use crate::terraform::purpose::Purpose;
+use crate::terraform::purpose::VariableFilePurpose;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -43,15 +43,17 @@ impl CandidateFile {
         let typo_count = usize::from(is_first_unknown_name_typo(&names, module));
         let fits = 2 * (variables.len() + typo_count) > names.len();
 
-        let purpose = Purpose::of(&path, &names, module);
-        if purpose == Purpose::BackendSettings || (!fits && file.stem.contains("backend")) {
+        let purpose = VariableFilePurpose::of(&path, &names, module);
+        if purpose == VariableFilePurpose::BackendSettings
+            || (!fits && file.stem.contains("backend"))
+        {
             return None;
         }
 
         Some(Self {
             path,
             variables,
-            is_sample: purpose == Purpose::Sample,
+            is_sample: purpose == VariableFilePurpose::Sample,
             is_empty: names.is_empty(),
             fits,
         })

@@ -28,7 +28,7 @@ const MAX_DEPTH: usize = 3;
 
 /// The variable files of a module, by the way in which they are used.
 #[derive(Default)]
-pub(crate) struct Guess {
+pub(crate) struct EnvironmentGuess {
     /// The files that Terraform loads by itself, such as `terraform.tfvars`, in the order of loading.
     pub(crate) automatic: Vec<PathBuf>,
     /// The files that `-var-file` selects together with others, such as `common.tfvars`.
@@ -55,7 +55,7 @@ pub(crate) struct GuessedEnvironment {
     pub(super) variables: BTreeSet<DeclarationId>,
 }
 
-impl Guess {
+impl EnvironmentGuess {
     /// Sorts the variable files in and below the directory of a module by their use.
     pub(crate) fn of(module: &Module, files: Files<'_>) -> Self {
         let mut paths: Vec<PathBuf> = module
@@ -247,7 +247,7 @@ fn is_stray(path: &PathBuf, module: &Module, files: Files<'_>) -> bool {
         return false;
     }
     match nearest_module(path, files) {
-        Some(owner) => !Guess::of(&files.get(&owner), files).loads(path),
+        Some(owner) => !EnvironmentGuess::of(&files.get(&owner), files).loads(path),
         None => true,
     }
 }
@@ -260,7 +260,9 @@ pub(crate) fn files_of_module_above(module: &Module, files: Files<'_>) -> Vec<Pa
     }
 
     let mut paths = Vec::new();
-    for GuessedEnvironment { path, variables, .. } in Guess::of(&files.get(above), files).selected {
+    for GuessedEnvironment { path, variables, .. } in
+        EnvironmentGuess::of(&files.get(above), files).selected
+    {
         if let Some(candidate) = CandidateFile::new(path.clone(), &files.get(&path), module)
             && candidate.fits
             && candidate.variables.len() > variables.len()

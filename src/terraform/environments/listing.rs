@@ -16,8 +16,8 @@ use std::sync::Arc;
 
 /// The result of `rf environments`.
 #[derive(Default, Serialize)]
-pub(crate) struct Overview {
-    pub(crate) roots: Vec<Root>,
+pub(crate) struct EnvironmentOverview {
+    pub(crate) roots: Vec<ListedRoot>,
     /// The variable files that are in no environment.
     pub(crate) unused_files: Vec<String>,
     /// The places of the tables that match no module, as `PATH:LINE`.
@@ -29,16 +29,16 @@ pub(crate) struct Overview {
 
 /// A root module or a Terragrunt unit.
 #[derive(Serialize)]
-pub(crate) struct Root {
+pub(crate) struct ListedRoot {
     pub(crate) path: String,
     pub(crate) environments: Vec<EnvironmentSummary>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) affected_by: Vec<Cause>,
+    pub(crate) affected_by: Vec<AffectingFile>,
 }
 
 /// A changed file that affects a root.
 #[derive(Clone, Serialize)]
-pub(crate) struct Cause {
+pub(crate) struct AffectingFile {
     pub(crate) file: String,
     pub(crate) reason: FileUse,
     #[serde(rename = "certain")]
@@ -51,7 +51,7 @@ pub(crate) struct Cause {
     pub(crate) variables: Arc<BTreeSet<String>>,
 }
 
-impl Cause {
+impl AffectingFile {
     /// Checks whether the file affects an `environment`, which is one of the `siblings` in a root.
     fn affects(&self, environment: &EnvironmentSummary, siblings: &[EnvironmentSummary]) -> bool {
         // A file that is not just a variable file affects all environments.
@@ -111,7 +111,7 @@ impl Serialize for FileUse {
     }
 }
 
-impl Overview {
+impl EnvironmentOverview {
     /// Returns the overview for the files at `paths`, which have these configurations.
     pub(crate) fn of(paths: &[&Path], configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Self {
         let directories = paths.iter().map(|path| (parent(path).to_owned(), Vec::new())).collect();
@@ -124,7 +124,7 @@ impl Overview {
     /// Returns the `listed` directories that are roots, and the unused variable files among `paths`. A root with causes
     /// only has the environments that the causes affect.
     pub(crate) fn of_roots(
-        listed: &BTreeMap<PathBuf, Vec<Cause>>,
+        listed: &BTreeMap<PathBuf, Vec<AffectingFile>>,
         paths: &[&Path],
         files: Files<'_>,
     ) -> Self {
@@ -160,16 +160,16 @@ impl Overview {
             if is_uncalled_library(directory, files) {
                 overview.libraries.push(path);
             } else {
-                overview.roots.push(Root::new(path, environments, causes));
+                overview.roots.push(ListedRoot::new(path, environments, causes));
             }
         }
         overview
     }
 }
 
-impl Root {
+impl ListedRoot {
     /// Returns a root with the `environments` that the `causes` affect, or with all of them if there is no cause.
-    fn new(path: String, environments: &[EnvironmentSummary], causes: &[Cause]) -> Self {
+    fn new(path: String, environments: &[EnvironmentSummary], causes: &[AffectingFile]) -> Self {
         let is_listed = |environment: &&EnvironmentSummary| {
             causes.is_empty() || causes.iter().any(|cause| cause.affects(environment, environments))
         };

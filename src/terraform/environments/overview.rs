@@ -1,17 +1,17 @@
 //! Describes the environments of a root module or a Terragrunt unit for `rf environments`, without any value.
 
-use super::declared::Environments;
-use super::guess::Guess;
+use super::declared::DeclaredEnvironments;
+use super::guess::EnvironmentGuess;
 use super::origin::EnvironmentOrigin;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::planner::Planner;
-use crate::terraform::evaluation::runs::Run;
+use crate::terraform::evaluation::runs::ModuleRun;
 use crate::terraform::evaluation::scenario::Scenario;
 use crate::terraform::evaluation::sources::only_shares_variables;
-use crate::terraform::evaluation::{Purpose, UnknownInputReason};
-use crate::terraform::model::{Module, Sources, SymbolKind};
+use crate::terraform::evaluation::{EvaluationPurpose, UnknownInputReason};
+use crate::terraform::model::{Module, ModuleSources, SymbolKind};
 use crate::terraform::providers::LOCK_FILE;
 use crate::terraform::purpose::is_library;
 use crate::terraform::typing::Typing;
@@ -72,14 +72,14 @@ fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
     if !module.has_primary_file() {
         return false;
     }
-    if Environments::of(&module, files).is_some() {
+    if DeclaredEnvironments::of(&module, files).is_some() {
         return true;
     }
 
     // The `*.tf` files in the directory of a unit are a part of that unit.
     let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
     !is_unit
-        && Guess::of(&module, files).is_plain_root(&module, files)
+        && EnvironmentGuess::of(&module, files).is_plain_root(&module, files)
         && !only_shares_variables(&module, files)
         && !only_has_templates(&module, files)
 }
@@ -102,8 +102,8 @@ pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
 
     let has_part_of_root = module.has_backend()
         || files.file(directory, LOCK_FILE).is_some()
-        || Environments::of(&module, files).is_some()
-        || Guess::of(&module, files).has_inputs();
+        || DeclaredEnvironments::of(&module, files).is_some()
+        || EnvironmentGuess::of(&module, files).has_inputs();
     if has_part_of_root || !is_plain_root(directory, files) {
         return false;
     }
@@ -117,11 +117,11 @@ pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
 /// Returns the required variables that some guessed environment of the root module in a directory lacks.
 pub(crate) fn missing_variables(directory: &Path, files: Files<'_>) -> BTreeSet<String> {
     let module = files.get::<Module>(directory);
-    if Environments::of(&module, files).is_some() || !is_plain_root(directory, files) {
+    if DeclaredEnvironments::of(&module, files).is_some() || !is_plain_root(directory, files) {
         return BTreeSet::new();
     }
 
-    let guess = Guess::of(&module, files);
+    let guess = EnvironmentGuess::of(&module, files);
     if guess.selected.is_empty() {
         return guess
             .missing_variables(None, &module, files)
@@ -147,7 +147,7 @@ pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Environ
 
     let unit = orchestrator(files).deployment_in(directory, files);
     if orchestrator(files).plans(directory, files) {
-        let run = Run::of_unit(&unit, Purpose::Mistakes, files);
+        let run = ModuleRun::of_unit(&unit, EvaluationPurpose::Mistakes, files);
         let module = unit.modules.first().unwrap_or(&unit.directory);
         summaries.push(EnvironmentSummary::new(&run, module, files));
     }
@@ -156,11 +156,11 @@ pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Environ
 
 fn environments_of_root(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
     let module = files.get::<Module>(directory);
-    let is_guessed = Environments::of(&module, files).is_none();
-    let guess = is_guessed.then(|| Guess::of(&module, files));
+    let is_guessed = DeclaredEnvironments::of(&module, files).is_none();
+    let guess = is_guessed.then(|| EnvironmentGuess::of(&module, files));
 
     let mut summaries = Vec::new();
-    for run in Run::of_root(&files.get(directory), files) {
+    for run in ModuleRun::of_root(&files.get(directory), files) {
         let mut summary = EnvironmentSummary::new(&run, directory, files);
         if let Some(guess) = &guess {
             let scenario = run.scenario.as_ref().ok();
@@ -174,7 +174,7 @@ fn environments_of_root(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSu
 
 impl EnvironmentSummary {
     /// Describes a run of the module in a directory.
-    fn new(run: &Run, directory: &Path, files: Files<'_>) -> Self {
+    fn new(run: &ModuleRun, directory: &Path, files: Files<'_>) -> Self {
         let mut summary = Self {
             name: run.environment.clone(),
             origin: run.origin,
@@ -214,7 +214,7 @@ impl EnvironmentSummary {
     fn add_variables(
         &mut self,
         own_file: Option<&Path>,
-        guess: &Guess,
+        guess: &EnvironmentGuess,
         module: &Module,
         files: Files<'_>,
     ) {
@@ -239,8 +239,8 @@ impl EnvironmentSummary {
 /// Returns the inputs of a module that have no known value in a scenario.
 fn unknown_inputs(scenario: &Scenario, typing: &Typing, files: Files<'_>) -> Vec<UnknownInput> {
     let module = &typing.interface.module;
-    let sources = Sources::new(module, files);
-    let planner = Planner::new(typing, &sources, Purpose::Mistakes, files);
+    let sources = ModuleSources::new(module, files);
+    let planner = Planner::new(typing, &sources, EvaluationPurpose::Mistakes, files);
 
     let mut inputs = Vec::new();
     for variable in module.symbols(SymbolKind::Variable) {

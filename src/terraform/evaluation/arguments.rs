@@ -1,13 +1,13 @@
 //! The arguments of a resource as a value: what the module passes to the provider.
 
 use super::instances::{plan_instances, visit_dynamic_elements};
-use crate::providers::Member;
-use crate::syntax::document::{Dynamic, Node};
+use crate::providers::SchemaMember;
+use crate::syntax::document::{DynamicNode, Node};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::bodies::MAX_DEPTH;
-use crate::terraform::typing::evaluator::Evaluator;
-use crate::types::{Collection, Field, Marks, Type, convert};
+use crate::terraform::typing::evaluator::BlockEvaluator;
+use crate::types::{CollectionKind, Marks, ObjectField, Type, convert};
 use std::collections::BTreeMap;
 
 /// The items of a resource that are for Terraform, and not for the provider.
@@ -38,7 +38,7 @@ impl ArgumentConverter<'_> {
         &self,
         resource: &Declaration,
         items: &[Node<'_>],
-        evaluator: &mut Evaluator<'_>,
+        evaluator: &mut BlockEvaluator<'_>,
     ) -> Option<Type> {
         let instances = plan_instances(evaluator, items)?;
         let arguments: Vec<_> =
@@ -56,8 +56,8 @@ impl ArgumentConverter<'_> {
     fn instance_value(
         &self,
         arguments: &[Node<'_>],
-        schema: Option<&Member>,
-        evaluator: &mut Evaluator<'_>,
+        schema: Option<&SchemaMember>,
+        evaluator: &mut BlockEvaluator<'_>,
     ) -> Type {
         let written = self.object(arguments, schema, 0, evaluator);
 
@@ -78,9 +78,9 @@ impl ArgumentConverter<'_> {
     fn object(
         &self,
         items: &[Node<'_>],
-        schema: Option<&Member>,
+        schema: Option<&SchemaMember>,
         depth: usize,
-        evaluator: &mut Evaluator<'_>,
+        evaluator: &mut BlockEvaluator<'_>,
     ) -> Type {
         if depth == MAX_DEPTH {
             return Type::UNKNOWN;
@@ -108,15 +108,15 @@ impl ArgumentConverter<'_> {
         }
 
         fields.extend(blocks.into_tuples());
-        Type::object(fields.into_iter().map(|(name, value)| Field::new(name, value)))
+        Type::object(fields.into_iter().map(|(name, value)| ObjectField::new(name, value)))
     }
 
     fn nested_object(
         &self,
         block: Node<'_>,
-        schema: Option<&Member>,
+        schema: Option<&SchemaMember>,
         outer_depth: usize,
-        evaluator: &mut Evaluator<'_>,
+        evaluator: &mut BlockEvaluator<'_>,
     ) -> Type {
         let items: Vec<_> = block.items().iter().collect();
         self.object(&items, schema, outer_depth + 1, evaluator)
@@ -125,10 +125,10 @@ impl ArgumentConverter<'_> {
     /// Returns an object for each block that a `dynamic` block produces, if all of its elements are known.
     fn generated_objects(
         &self,
-        dynamic: &Dynamic<'_>,
-        schema: Option<&Member>,
+        dynamic: &DynamicNode<'_>,
+        schema: Option<&SchemaMember>,
         outer_depth: usize,
-        evaluator: &mut Evaluator<'_>,
+        evaluator: &mut BlockEvaluator<'_>,
     ) -> Option<Vec<Type>> {
         let mut objects = Vec::new();
         let has_visited_all = visit_dynamic_elements(evaluator, dynamic, |evaluator| {
@@ -153,7 +153,7 @@ impl ArgumentConverter<'_> {
 
         // The order of a set depends on what the provider adds, so an answer has its blocks in the written order.
         let is_set_of_blocks =
-            declared.kind() == Some(Collection::Set) && declared.element().is_keyed();
+            declared.kind() == Some(CollectionKind::Set) && declared.element().is_keyed();
         let keeps_order = is_set_of_blocks && (!self.is_for_test || filled.length() == Some(1));
         let converted = if keeps_order || is_object {
             filled
@@ -172,9 +172,9 @@ impl ArgumentConverter<'_> {
         match (declared.fields(), written.items()) {
             (Some(_), Some([only_block])) => self.completed(only_block, declared),
             (Some(fields), _) => Type::object(fields.iter().map(|field| {
-                field.with(match written.field(&field.name) {
-                    Some(part) => self.completed(part, &field.of),
-                    None => field.of.clone(),
+                field.with_value(match written.field(&field.name) {
+                    Some(part) => self.completed(part, &field.value),
+                    None => field.value.clone(),
                 })
             })),
             (None, Some(blocks)) if declared.element().fields().is_some() => {
@@ -206,7 +206,7 @@ impl BlocksByType {
 }
 
 /// Converts the value of an argument to its type in the schema. Keeps the value if that gives no known result.
-fn converted_argument(value: Type, schema: Option<&Member>) -> Type {
+fn converted_argument(value: Type, schema: Option<&SchemaMember>) -> Type {
     if let Some(member) = schema
         && member.body().is_none()
         && let Ok(converted) = convert(&value, &member.constraint())
@@ -226,5 +226,5 @@ fn without_doubtful_values(object: &Type) -> Type {
     };
 
     let fields = object.fields().unwrap_or_default();
-    Type::object(fields.iter().filter(|field| is_certain(&field.of)).cloned())
+    Type::object(fields.iter().filter(|field| is_certain(&field.value)).cloned())
 }

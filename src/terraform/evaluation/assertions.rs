@@ -25,13 +25,15 @@ use crate::messages::{failed_validation, invalid_call, invalid_index, missing_in
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::terraform::environments::guess::Guess;
-use crate::terraform::model::{Sources, SymbolKind};
-use crate::terraform::reporter::Finding;
+use crate::terraform::environments::guess::EnvironmentGuess;
+use crate::terraform::model::{ModuleSources, SymbolKind};
+use crate::terraform::reporter::ValueFinding;
 use crate::terraform::test_run::{TestRun, is_of_own_module};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::evaluator::Evaluator;
-use crate::types::{Certainty, Inferred, Marks, Problem, StepBudget, Type, convert, infer};
+use crate::terraform::typing::evaluator::BlockEvaluator;
+use crate::types::{
+    Certainty, InferredValue, Marks, StepBudget, Type, TypeProblem, convert, infer,
+};
 use hcl_edit::expr::{BinaryOp, Expression};
 use std::rc::Rc;
 
@@ -42,7 +44,7 @@ const FAILED_SELECTIONS: [&str; 3] =
 /// Adds the assertions that cannot pass.
 pub(super) fn check(
     typing: &Typing,
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     results: &mut ScenarioResults,
     files: Files<'_>,
 ) {
@@ -51,7 +53,7 @@ pub(super) fn check(
         return;
     }
 
-    let guess = Guess::of(sources.module, files);
+    let guess = EnvironmentGuess::of(sources.module, files);
     let tests = ModuleTests {
         typing,
         sources,
@@ -77,7 +79,7 @@ pub(super) fn check(
             let assertion = Assertion { tree: &tree, run, planner: &planner };
             if let Some(reason) = assertion.why_it_fails() {
                 let diagnostic = failed_validation::assertion(span, &reason);
-                results.findings.push(Finding::new(condition.file, diagnostic.warning()));
+                results.findings.push(ValueFinding::new(condition.file, diagnostic.warning()));
             }
         }
     }
@@ -103,7 +105,7 @@ fn conditions_to_decide(run: TestRun<'_>) -> Vec<Node<'_>> {
 /// What all runs in the tests of a module share.
 struct ModuleTests<'a> {
     typing: &'a Typing,
-    sources: &'a Sources<'a>,
+    sources: &'a ModuleSources<'a>,
     /// The variable files that Terraform loads by itself.
     automatic_files: Vec<InputLayer>,
     budget: Rc<StepBudget>,
@@ -141,7 +143,7 @@ fn add_names_of_test(planner: &mut Planner<'_>, run: TestRun<'_>) {
     let typing = planner.typing;
 
     for output in planner.facts.module.symbols(SymbolKind::Output) {
-        let value = planner.values.of[output.id].clone().unwrap_or(Type::UNKNOWN);
+        let value = planner.values.by_declaration[output.id].clone().unwrap_or(Type::UNKNOWN);
         planner.values.in_question.insert(format!("output.{}", output.symbol.name()), value);
     }
 
@@ -175,7 +177,7 @@ impl Assertion<'_> {
             return None;
         }
 
-        let Inferred { of: result, problems, .. } = self.evaluate(condition);
+        let InferredValue { value: result, problems, .. } = self.evaluate(condition);
         if let Some(failure) = problems.iter().find(|problem| is_failed_selection(problem)) {
             return Some(failure.diagnostic.message.clone());
         }
@@ -194,8 +196,8 @@ impl Assertion<'_> {
 
     /// Shows a comparison with the values of its operands. Returns `None` if a provider may make them equal.
     fn describe_false_comparison(&self, comparison: &BinaryOp) -> Option<String> {
-        let left = self.evaluate(&comparison.lhs_expr).of;
-        let right = self.evaluate(&comparison.rhs_expr).of;
+        let left = self.evaluate(&comparison.lhs_expr).value;
+        let right = self.evaluate(&comparison.rhs_expr).value;
         if self.has_real_provider() && may_be_normalized_alike(&left, &right) {
             return None;
         }
@@ -216,12 +218,12 @@ impl Assertion<'_> {
         Some(format!("`{:.80} {operator} {:.80}` is false", show(&left), show(&right)))
     }
 
-    fn evaluate(&self, expression: &Expression) -> Inferred {
+    fn evaluate(&self, expression: &Expression) -> InferredValue {
         let Planner { facts, values, .. } = self.planner;
         let walk = &mut ExpressionWalk { callers: &[] };
 
-        let (inferred, _) = Evaluator::run(facts, values, walk, None, |evaluator| {
-            infer(evaluator, expression, self.tree.source(), &|span| self.tree.place(span))
+        let (inferred, _) = BlockEvaluator::run(facts, values, walk, None, |evaluator| {
+            infer(evaluator, expression, self.tree.source(), &|span| self.tree.span_in_file(span))
         });
         inferred
     }
@@ -248,7 +250,7 @@ fn reads_files(expression: &Expression) -> bool {
     has_call
 }
 
-fn is_failed_selection(problem: &Problem) -> bool {
+fn is_failed_selection(problem: &TypeProblem) -> bool {
     problem.certainty == Certainty::Always && FAILED_SELECTIONS.contains(&problem.diagnostic.lint)
 }
 

@@ -6,15 +6,15 @@ use super::focus::DeclarationVisit;
 use super::instances::BlockInstances;
 use super::planner::Planner;
 use super::scenario::{CallSite, InputLayer, Scenario, UnsetVariables};
-use super::values::Purpose;
+use super::values::EvaluationPurpose;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::terraform::guards::Guards;
+use crate::terraform::guards::GuardContext;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::calls::check_arguments;
 use crate::terraform::typing::directories::into_called;
-use crate::terraform::typing::inputs::Given;
-use crate::types::{Marks, Shape, Type};
+use crate::terraform::typing::inputs::GivenValue;
+use crate::types::{Marks, Type, TypeShape};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -61,7 +61,7 @@ impl Planner<'_> {
             observed.push(visit.finish_instance());
         }
 
-        self.values.of[call.id] = self.call_value(visit, Some(&instances), &runs);
+        self.values.by_declaration[call.id] = self.call_value(visit, Some(&instances), &runs);
         self.add_runs(call, runs);
         Some(observed)
     }
@@ -72,7 +72,7 @@ impl Planner<'_> {
         &mut self,
         visit: &mut DeclarationVisit<'_>,
         items: &[Node<'_>],
-        mut arguments: Vec<Given>,
+        mut arguments: Vec<GivenValue>,
     ) {
         let DeclarationVisit { declaration: call, scenario, .. } = *visit;
 
@@ -80,14 +80,14 @@ impl Planner<'_> {
             visit.instance = BlockInstances::Unknown(call.repetition).contexts().remove(0);
             arguments = self.evaluate(visit, |evaluator| check_arguments(evaluator, call, items));
         }
-        let guards = Guards { typing: self.typing, sources: self.facts.sources };
+        let guards = GuardContext { typing: self.typing, sources: self.facts.sources };
         assume_enabled(items, &mut arguments, guards);
 
         let without_environment =
             Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
         let runs = Vec::from_iter(self.scenario_of_call(visit, &arguments, &without_environment));
 
-        self.values.of[call.id] = self.call_value(visit, None, &runs);
+        self.values.by_declaration[call.id] = self.call_value(visit, None, &runs);
         self.add_runs(call, runs);
     }
 
@@ -95,7 +95,7 @@ impl Planner<'_> {
     fn scenario_of_call(
         &self,
         visit: &DeclarationVisit<'_>,
-        arguments: &[Given],
+        arguments: &[GivenValue],
         outer: &Scenario,
     ) -> Option<Scenario> {
         let call = visit.declaration;
@@ -115,7 +115,7 @@ impl Planner<'_> {
             keys: visit.instance.keys(),
             layers: outer.layers.as_slice().into(),
         };
-        let runs = if self.purpose == Purpose::Mistakes && is_local(call) {
+        let runs = if self.purpose == EvaluationPurpose::Mistakes && is_local(call) {
             visit.runs().map(|runs| runs.through_call(&site.address()))
         } else {
             None
@@ -124,7 +124,7 @@ impl Planner<'_> {
         let depth = outer.callers.len();
         let passed_values = arguments
             .iter()
-            .map(|given| Given { value: into_called(&given.value, depth), ..given.clone() })
+            .map(|given| GivenValue { value: into_called(&given.value, depth), ..given.clone() })
             .collect();
         let path = module.files[call.file].path.clone();
         let layer = InputLayer {
@@ -151,7 +151,7 @@ impl Planner<'_> {
     /// Records the scenarios that a call gives to a local module.
     fn add_runs(&mut self, call: &Declaration, runs: Vec<Scenario>) {
         let Some(called) = self.facts.called[call.id].as_ref() else { return };
-        if self.purpose == Purpose::Outputs || !is_local(call) {
+        if self.purpose == EvaluationPurpose::Outputs || !is_local(call) {
             return;
         }
 
@@ -171,7 +171,7 @@ impl Planner<'_> {
 }
 
 /// Replaces each argument that has an update for the same variable.
-fn update_arguments(arguments: &mut [Given], updates: Vec<Given>) {
+fn update_arguments(arguments: &mut [GivenValue], updates: Vec<GivenValue>) {
     for update in updates {
         let argument = arguments.iter_mut().find(|argument| argument.variable == update.variable);
         if let Some(argument) = argument {
@@ -189,13 +189,13 @@ fn update_arguments(arguments: &mut [Given], updates: Vec<Given>) {
 ///   bucket  = var.bucket # unknown, but it has passed a test
 /// }
 /// ```
-fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given], guards: Guards<'_>) {
+fn assume_enabled(items: &[Node<'_>], arguments: &mut [GivenValue], guards: GuardContext<'_>) {
     let guard = guards.of_block(items);
     if guard.is_empty() {
         return;
     }
 
-    for Given { value, value_span, .. } in arguments {
+    for GivenValue { value, value_span, .. } in arguments {
         let Some(item) = items.iter().find(|item| item.value_span() == *value_span) else {
             continue;
         };
@@ -203,7 +203,7 @@ fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given], guards: Guards<'_
         let argument = Fingerprint::of(tree.expression());
 
         if let Some(holds) = guard.value_of(&argument)
-            && matches!(value.shape(), Shape::Bool(None))
+            && matches!(value.shape(), TypeShape::Bool(None))
         {
             *value = Type::bool(holds).marked(value.marks());
         } else if guard.tested.contains(&argument) {

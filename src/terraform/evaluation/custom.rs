@@ -7,15 +7,15 @@ use super::scenario::Scenario;
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
-use crate::lint_files::custom::{CustomCheck, KnownBlock, Recorded, Values};
+use crate::lint_files::custom::{AttributeValues, BlockWithSchema, CustomCheck, RecordedValues};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
-use crate::terraform::reporter::{Finding, Origin, Reporter};
+use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
+use crate::terraform::reporter::{FindingOrigin, ModuleReporter, ValueFinding};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::custom::Subject;
-use crate::terraform::typing::evaluator::Evaluator;
-use crate::types::{Field, Type, common_type};
+use crate::terraform::typing::custom::CustomLintSubject;
+use crate::terraform::typing::evaluator::BlockEvaluator;
+use crate::types::{ObjectField, Type, common_type};
 use foldhash::HashMap;
 use std::cell::Cell;
 
@@ -23,15 +23,15 @@ use std::cell::Cell;
 pub(super) struct CustomRun<'m> {
     check: CustomCheck<'m>,
     /// The blocks that a custom lint can match, by the ids of their declarations.
-    blocks: HashMap<DeclarationId, KnownBlock<'m>>,
-    pub(super) reporter: Reporter,
+    blocks: HashMap<DeclarationId, BlockWithSchema<'m>>,
+    pub(super) reporter: ModuleReporter,
 }
 
 impl<'m> CustomRun<'m> {
     pub(super) fn new(
         check: CustomCheck<'m>,
         typing: &'m Typing,
-        sources: &'m Sources<'m>,
+        sources: &'m ModuleSources<'m>,
         files: Files<'_>,
     ) -> Self {
         let mut blocks = HashMap::default();
@@ -42,7 +42,7 @@ impl<'m> CustomRun<'m> {
                 blocks.insert(declaration.id, subject.block);
             }
         }
-        Self { check, blocks, reporter: Reporter::default() }
+        Self { check, blocks, reporter: ModuleReporter::default() }
     }
 }
 
@@ -51,13 +51,14 @@ impl Typing {
     pub(crate) fn check_custom(
         &self,
         check: &CustomCheck<'_>,
-        sources: &Sources<'_>,
+        sources: &ModuleSources<'_>,
         files: Files<'_>,
     ) -> Vec<UnitDiagnostic> {
-        let mut values = Recorded(|value: Node<'_>| self.types.get(value.file, value.value_span()));
+        let mut values =
+            RecordedValues(|value: Node<'_>| self.types.get(value.file, value.value_span()));
 
         let mut diagnostics = Vec::new();
-        for Subject { mut block, declaration } in self.subjects(check, sources) {
+        for CustomLintSubject { mut block, declaration } in self.subjects(check, sources) {
             let possible_tags = match declaration {
                 Some(declaration) => default_tags(declaration, check, sources, files),
                 None => vec![Type::UNKNOWN],
@@ -98,7 +99,7 @@ fn shared_tags(possible_tags: &[Type]) -> Option<Type> {
 
     let fields = keys.iter().map(|&key| {
         let values = possible_tags.iter().filter_map(|tags| tags.field(key));
-        Field::new(key, common_type(values))
+        ObjectField::new(key, common_type(values))
     });
     Some(Type::object(fields))
 }
@@ -107,7 +108,7 @@ fn shared_tags(possible_tags: &[Type]) -> Option<Type> {
 fn default_tags(
     block: &Declaration,
     check: &CustomCheck<'_>,
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     files: Files<'_>,
 ) -> Vec<Type> {
     if block.symbol.kind != SymbolKind::Resource || !check.reads_all_tags() {
@@ -167,7 +168,7 @@ impl Planner<'_> {
         });
 
         for (UnitDiagnostic { file, diagnostic }, affected_item) in diagnostics {
-            let mut finding = Finding::new(file, diagnostic);
+            let mut finding = ValueFinding::new(file, diagnostic);
             if let Some(runs) = visit.runs() {
                 finding.diagnostic.set_failing_runs(runs.clone());
             }
@@ -175,7 +176,7 @@ impl Planner<'_> {
             // The inputs are searched from the item whose value the scenario has changed.
             let span = affected_item.unwrap_or_default();
             let causes = || self.causes(visit, &visit.instance.keys(), file, span);
-            custom.reporter.report_with_causes(finding, Origin::Plan, causes);
+            custom.reporter.report_with_causes(finding, FindingOrigin::Plan, causes);
         }
         self.custom = Some(custom);
     }
@@ -183,7 +184,7 @@ impl Planner<'_> {
 
 /// The values of one instance of a block in a scenario.
 struct ScenarioLookup<'c, 'm> {
-    evaluator: &'c mut Evaluator<'m>,
+    evaluator: &'c mut BlockEvaluator<'m>,
     /// Whether the walk knows which items the scenario affects. Otherwise all items are checked.
     has_focus: bool,
     /// The span of the first affected item that the current condition reads. `may_have_new_values` sets it.
@@ -192,7 +193,7 @@ struct ScenarioLookup<'c, 'm> {
     cache: HashMap<(FileId, Span), Type>,
 }
 
-impl<'m> Values<'m> for ScenarioLookup<'_, '_> {
+impl<'m> AttributeValues<'m> for ScenarioLookup<'_, '_> {
     fn value_of(&mut self, attribute: Node<'m>) -> Type {
         self.cache
             .entry((attribute.file, attribute.value_span()))

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 
 /// The values in a declaration in one scenario. They also hold in the following scenarios, until the
 /// declaration is evaluated again.
-pub(crate) struct Evaluation {
+pub(crate) struct DeclarationValues {
     pub(crate) scenario: ScenarioId,
     /// The values in each instance. `None` if the types without a scenario apply.
     pub(super) instances: Option<Vec<ObservedValues>>,
@@ -16,7 +16,7 @@ pub(crate) struct Evaluation {
     pub(super) has_secret: bool,
 }
 
-impl Evaluation {
+impl DeclarationValues {
     /// Returns the number of instances that were evaluated, or `None` if the declaration was skipped.
     pub(crate) fn instance_count(&self) -> Option<usize> {
         self.instances.as_ref().map(Vec::len)

@@ -10,12 +10,12 @@ use super::instances::{
 };
 use super::planner::Planner;
 use super::scenario::Scenario;
-use super::values::Purpose;
+use super::values::EvaluationPurpose;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::bodies::{OutputValue, output_value};
 use crate::terraform::typing::body_rules::check_body_rules;
-use crate::terraform::typing::evaluator::Evaluator;
+use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::types::{Marks, Type};
 
 /// The steps of the budget for an instance, besides the steps for its expressions.
@@ -35,7 +35,9 @@ impl Planner<'_> {
             SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
                 self.plan_resource(visit)
             }
-            SymbolKind::Provider if visit.is_affected && self.purpose == Purpose::Mistakes => {
+            SymbolKind::Provider
+                if visit.is_affected && self.purpose == EvaluationPurpose::Mistakes =>
+            {
                 self.plan_provider(visit);
                 None
             }
@@ -77,7 +79,8 @@ impl Planner<'_> {
 
         let planned = self.evaluate(visit, |evaluator| output_value(evaluator, output, &items));
         if let Some(OutputValue { value, is_unmarked }) = planned {
-            self.values.of[output.id] = Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
+            self.values.by_declaration[output.id] =
+                Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
         }
         self.check_custom(visit);
         Some(vec![visit.finish_instance()])
@@ -117,7 +120,7 @@ impl Planner<'_> {
         }
 
         // A fix also has to be right for a block whose instances are unknown, or that has none here.
-        if self.purpose == Purpose::Proof && known_count == 0 {
+        if self.purpose == EvaluationPurpose::Proof && known_count == 0 {
             return Some(BlockInstances::Unknown(block.repetition));
         }
 
@@ -141,7 +144,8 @@ impl Planner<'_> {
         let references = self.typing.interface.graph.references(block.id);
         references.iter().filter(|reference| reference.is_in_repetition()).any(|reference| {
             let id = reference.target();
-            is_guarded(&self.values.of[id]) && !is_guarded(&self.typing.declaration_values[id])
+            is_guarded(&self.values.by_declaration[id])
+                && !is_guarded(&self.typing.declaration_values[id])
         })
     }
 
@@ -166,8 +170,8 @@ impl Planner<'_> {
         } else {
             instances.keys()
         };
-        if self.purpose == Purpose::Outputs {
-            self.values.of[resource.id] = value;
+        if self.purpose == EvaluationPurpose::Outputs {
+            self.values.by_declaration[resource.id] = value;
             return None;
         }
 
@@ -184,7 +188,7 @@ impl Planner<'_> {
             observed.push(visit.finish_instance());
         }
 
-        self.values.of[resource.id] = value;
+        self.values.by_declaration[resource.id] = value;
         Some(observed)
     }
 
@@ -204,7 +208,7 @@ impl Planner<'_> {
 
         let walk = &mut Focus::on_all(visit.scenario, visit.focus.has_secret);
         let (value, _) =
-            Evaluator::run(&self.facts, &self.values, walk, Some(resource), |evaluator| {
+            BlockEvaluator::run(&self.facts, &self.values, walk, Some(resource), |evaluator| {
                 converter.resource_value(resource, items, evaluator)
             });
         value

@@ -10,12 +10,14 @@ use crate::diagnostic::omission::{
 use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::messages::invalid_value;
-use crate::terraform::environments::declared::{Environment, Environments, ValueSource};
+use crate::terraform::environments::declared::{
+    DeclaredEnvironment, DeclaredEnvironments, ValueSource,
+};
 use crate::terraform::grammar::non_constant;
-use crate::terraform::model::{FileDefinitions, Sources, SymbolKind};
-use crate::terraform::typing::Written;
-use crate::terraform::typing::evaluator::find;
-use crate::terraform::typing::inputs::Given;
+use crate::terraform::model::{FileDefinitions, ModuleSources, SymbolKind};
+use crate::terraform::typing::WrittenValue;
+use crate::terraform::typing::evaluator::item_named;
+use crate::terraform::typing::inputs::GivenValue;
 use crate::types::{Type, infer_constant};
 use std::sync::Arc;
 
@@ -23,7 +25,7 @@ impl ValueReader<'_> {
     /// Returns the scenario of an environment, on top of the files that Terraform loads by itself.
     pub(crate) fn declared_scenario(
         &mut self,
-        environment: &Arc<Environment>,
+        environment: &Arc<DeclaredEnvironment>,
         automatic: &[InputLayer],
     ) -> Scenario {
         let mut layers = automatic.to_vec();
@@ -46,7 +48,7 @@ impl ValueReader<'_> {
     /// Returns a layer for each variable file and each inline value of an environment.
     pub(super) fn read_sources(
         &mut self,
-        environment: &Environment,
+        environment: &DeclaredEnvironment,
         association: FileAssociation,
     ) -> Vec<InputLayer> {
         let mut layers = Vec::new();
@@ -69,14 +71,14 @@ impl ValueReader<'_> {
     fn read_inline(
         &self,
         inline: &InlineVariable,
-        environment: &Environment,
+        environment: &DeclaredEnvironment,
     ) -> Option<InputLayer> {
         let interface = &self.typing.interface;
         let variable = interface.find(SymbolKind::Variable, &inline.name)?;
         let input = interface.input(variable)?;
 
         // Terraform parses the text of `-var` for every type that is not primitive, including `any`.
-        let sources = Sources::new(&interface.module, self.files);
+        let sources = ModuleSources::new(&interface.module, self.files);
         let expects_expression = has_type(variable, &sources) && !input.constraint.is_primitive();
 
         let mut is_invalid_flag = false;
@@ -92,10 +94,13 @@ impl ValueReader<'_> {
         let is_secret = environment.has_secret_variables || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
-        let unchecked = Given::unknown(variable);
-        let written =
-            Written { name: inline.name.as_str().into(), span: unchecked.value_span, syntax: None };
-        let mut given = unchecked.with(input.check(&written, &value, &self.budget));
+        let unchecked = GivenValue::unknown(variable);
+        let written = WrittenValue {
+            name: inline.name.as_str().into(),
+            span: unchecked.value_span,
+            syntax: None,
+        };
+        let mut given = unchecked.with_check(input.check(&written, &value, &self.budget));
 
         if is_invalid_flag && given.rejection.is_none() {
             let expected = "an expression in `--var`, where a string needs quotes";
@@ -107,8 +112,8 @@ impl ValueReader<'_> {
 }
 
 /// Checks whether a variable has a `type`, which may be `any`.
-pub(super) fn has_type(variable: DeclarationId, sources: &Sources<'_>) -> bool {
-    find(&sources.items(&sources.module.declarations[variable]), "type").is_some()
+pub(super) fn has_type(variable: DeclarationId, sources: &ModuleSources<'_>) -> bool {
+    item_named(&sources.items(&sources.module.declarations[variable]), "type").is_some()
 }
 
 /// Returns the value of a text, if it is a constant expression.
@@ -118,13 +123,13 @@ pub(super) fn parse_value(text: &str) -> Option<Type> {
         if non_constant(attribute.document(), "value", attribute.value()?).is_some() {
             return None;
         }
-        Some(infer_constant(attribute).of)
+        Some(infer_constant(attribute).value)
     })
 }
 
 /// Records the environments and the files that cannot be evaluated.
 pub(crate) fn add_declared_omissions(
-    declared: &Environments,
+    declared: &DeclaredEnvironments,
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {

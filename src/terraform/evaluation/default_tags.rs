@@ -7,7 +7,7 @@
 //! }
 //! ```
 
-use super::Purpose;
+use super::EvaluationPurpose;
 use super::planner::Planner;
 use super::question::ExpressionWalk;
 use super::sources::scenarios_of;
@@ -15,10 +15,10 @@ use crate::db::{Derived, Files};
 use crate::syntax::document::Node;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::model::{
-    Declaration, Module, PassedProviders, Sources, callers, has_finite_calls,
+    Declaration, Module, ModuleSources, PassedProviders, callers, has_finite_calls,
 };
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::evaluator::{Evaluator, find};
+use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
 use crate::types::Type;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -38,7 +38,11 @@ impl Derived for DefaultTags {
 
 impl DefaultTags {
     /// Returns the values for a resource. There is at least one value, which can be unknown.
-    pub(crate) fn of_resource(&self, resource: &Declaration, sources: &Sources<'_>) -> Vec<Type> {
+    pub(crate) fn of_resource(
+        &self,
+        resource: &Declaration,
+        sources: &ModuleSources<'_>,
+    ) -> Vec<Type> {
         let configuration = match sources.argument(resource, "provider") {
             Some(argument) => argument.text(argument.value_span()).trim_matches('"'),
             None => resource.provider_name().unwrap_or_default(),
@@ -103,7 +107,7 @@ impl DefaultTags {
     fn configured(directory: &Path, files: Files<'_>) -> Self {
         let typing = files.get::<Typing>(directory);
         let module = &typing.interface.module;
-        let sources = Sources::new(module, files);
+        let sources = ModuleSources::new(module, files);
         let is_root = callers(directory, files).is_empty();
 
         let mut tags = Self::default();
@@ -134,28 +138,30 @@ impl DefaultTags {
         &mut self,
         provider: &Declaration,
         typing: &Typing,
-        sources: &Sources<'_>,
+        sources: &ModuleSources<'_>,
         files: Files<'_>,
     ) {
         let name = provider.symbol.address.trim_start_matches("provider.");
         let items = sources.items(provider);
 
-        let block = find(&items, "default_tags");
+        let block = item_named(&items, "default_tags");
         let Some(attribute) = block.and_then(|block| block.attribute("tags")) else {
             let value = if has_dynamic_tags(&items) { Type::UNKNOWN } else { Type::object([]) };
             self.add(name, [value]);
             return;
         };
 
-        let mut planner = Planner::new(typing, sources, Purpose::Mistakes, files);
-        for scenario in scenarios_of(typing, Purpose::Mistakes, files).deployed.scenarios {
+        let mut planner = Planner::new(typing, sources, EvaluationPurpose::Mistakes, files);
+        for scenario in scenarios_of(typing, EvaluationPurpose::Mistakes, files).deployed.scenarios
+        {
             planner.run(&scenario);
 
             let Planner { facts, values, .. } = &planner;
             let walk = &mut ExpressionWalk { callers: &scenario.callers };
-            let (value, _) = Evaluator::run(facts, values, walk, Some(provider), |evaluator| {
-                evaluator.infer(attribute)
-            });
+            let (value, _) =
+                BlockEvaluator::run(facts, values, walk, Some(provider), |evaluator| {
+                    evaluator.infer(attribute)
+                });
             self.add(name, [value]);
         }
 

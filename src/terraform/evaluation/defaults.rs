@@ -3,15 +3,15 @@
 use super::planner::Planner;
 use super::scenario::{Scenario, UnsetVariables};
 use super::value_files::ValueReader;
-use super::{Purpose, ScenarioResults};
-use crate::analysis::cycles::{Order, dependencies_first};
+use super::{EvaluationPurpose, ScenarioResults};
+use crate::analysis::cycles::{TopologicalOrder, dependencies_first};
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{DeclarationId, Id};
-use crate::terraform::environments::guess::Guess;
-use crate::terraform::model::{Sources, SymbolKind};
-use crate::terraform::typing::cycles::Edge;
-use crate::terraform::typing::{Interface, Typing};
+use crate::terraform::environments::guess::EnvironmentGuess;
+use crate::terraform::model::{ModuleSources, SymbolKind};
+use crate::terraform::typing::cycles::DependencyEdge;
+use crate::terraform::typing::{ModuleInterface, Typing};
 
 /// Returns the failures of a plan in which each variable has its default, unless a file such as
 /// `terraform.tfvars` always sets it. The required variables are unknown. Only the declarations that use a
@@ -20,12 +20,14 @@ use crate::terraform::typing::{Interface, Typing};
 /// Most failures are not mistakes, since many defaults are meant to be replaced.
 pub(crate) fn failures_with_defaults(
     typing: &Typing,
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     files: Files<'_>,
 ) -> Vec<UnitDiagnostic> {
     let order = users_of_null_defaults(typing);
-    let mut planner = Planner::with_order(typing, sources, Purpose::Mistakes, order, files);
-    let layers = ValueReader::new(typing, files).read_automatic(&Guess::of(sources.module, files));
+    let mut planner =
+        Planner::with_order(typing, sources, EvaluationPurpose::Mistakes, order, files);
+    let layers = ValueReader::new(typing, files)
+        .read_automatic(&EnvironmentGuess::of(sources.module, files));
     planner.run(&Scenario { layers, unset: UnsetVariables::Default, ..Scenario::default() });
 
     let mut results = ScenarioResults::default();
@@ -40,11 +42,12 @@ pub(crate) fn failures_with_defaults(
 
 /// Returns the declarations that refer to a variable that is `null` by default, also through local values,
 /// with all declarations that they need.
-fn users_of_null_defaults(typing: &Typing) -> Order {
-    let Interface { module, graph, .. } = &*typing.interface;
+fn users_of_null_defaults(typing: &Typing) -> TopologicalOrder {
+    let ModuleInterface { module, graph, .. } = &*typing.interface;
     let count = module.declarations.len();
-    let targets_of =
-        |id| graph.references(id).iter().filter(|edge| edge.uses_value()).map(Edge::target);
+    let targets_of = |id| {
+        graph.references(id).iter().filter(|edge| edge.uses_value()).map(DependencyEdge::target)
+    };
 
     let mut is_user = vec![false; count];
     for id in dependencies_first(count, DeclarationId::all(count), targets_of).vertices {

@@ -7,10 +7,10 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::context::{Context, Occasions};
-use crate::terraform::typing::evaluator::Problems;
-use crate::terraform::typing::walk::{Note, Walk};
-use crate::types::{Certainty, Marks, Problem, Type};
+use crate::terraform::typing::context::{Occasions, ValueContext};
+use crate::terraform::typing::evaluator::EvaluationProblems;
+use crate::terraform::typing::walk::{ModuleWalk, WalkEvent};
+use crate::types::{Certainty, Marks, Type, TypeProblem};
 use std::cell::OnceCell;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -75,7 +75,7 @@ impl Focus {
     }
 }
 
-impl Walk for Focus {
+impl ModuleWalk for Focus {
     fn observe(&mut self, file: FileId, span: Span, value: &Type) {
         self.has_secret |= value.all_marks().has(Marks::CONFIDENTIAL);
         if let Some(observed) = &mut self.observed {
@@ -83,16 +83,16 @@ impl Walk for Focus {
         }
     }
 
-    fn note(&mut self, note: Note<'_>) {
+    fn note(&mut self, note: WalkEvent<'_>) {
         match note {
-            Note::Secret => self.has_secret = true,
-            Note::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
+            WalkEvent::Secret => self.has_secret = true,
+            WalkEvent::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
             _ => {}
         }
     }
 
     /// Only an item that refers to a refined declaration or to an iterator can have a new value.
-    fn needs(&self, item: Node<'_>, context: &Context) -> bool {
+    fn needs(&self, item: Node<'_>, context: &ValueContext) -> bool {
         self.needs_all
             || self.has_reference_in(item)
             || (context.each.is_some() && item.has_name_in_code("each"))
@@ -102,7 +102,7 @@ impl Walk for Focus {
 
     /// A scenario only reports what makes its plan fail. Other problems were reported without the scenario, or
     /// may not happen in it.
-    fn keeps(&self, problem: &Problem, occasions: Occasions) -> bool {
+    fn keeps(&self, problem: &TypeProblem, occasions: Occasions) -> bool {
         !problem.is_reported_in_try
             && problem.certainty >= Certainty::Evaluated
             && occasions.is_validated_without_guard()
@@ -130,8 +130,8 @@ pub(super) struct DeclarationVisit<'a> {
     /// Whether the focus has any part of the declaration.
     pub(super) is_affected: bool,
     /// The context of the current instance.
-    pub(super) instance: Context,
-    pub(super) problems: Problems,
+    pub(super) instance: ValueContext,
+    pub(super) problems: EvaluationProblems,
     /// See [`Self::runs`].
     runs: OnceCell<RunNames>,
 }
@@ -144,8 +144,8 @@ impl<'a> DeclarationVisit<'a> {
             scenario,
             focus,
             is_affected,
-            instance: Context::default(),
-            problems: Problems::default(),
+            instance: ValueContext::default(),
+            problems: EvaluationProblems::default(),
             runs: OnceCell::new(),
         }
     }

@@ -3,15 +3,15 @@
 use super::MAX_EVALUATIONS;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::failed_validation;
-use crate::syntax::document::{Dynamic, Node};
+use crate::syntax::document::{DynamicNode, Node};
 use crate::terraform::model::Repetition;
 use crate::terraform::typing::bodies::check_argument_or_enter;
-use crate::terraform::typing::context::{BlockIterator, Context};
-use crate::terraform::typing::evaluator::{Evaluator, find};
+use crate::terraform::typing::context::{BlockIterator, ValueContext};
+use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
 use crate::terraform::typing::remote_state::check_remote_state;
 use crate::terraform::typing::repetition::{check_collection, check_count, check_for_each};
 use crate::terraform::typing::template_source::check_template_source;
-use crate::types::{Certainty, Collection, Field, Marks, Type, convert, infer_constant};
+use crate::types::{Certainty, CollectionKind, Marks, ObjectField, Type, convert, infer_constant};
 use std::iter::repeat;
 use std::rc::Rc;
 
@@ -38,13 +38,13 @@ impl BlockInstances {
     }
 
     /// Returns the context of each instance that is evaluated.
-    pub(super) fn contexts(&self) -> Vec<Context> {
-        let with_index = |index| Context { index: Some(index), ..Context::default() };
-        let with_each = |element| Context { each: Some(element), ..Context::default() };
+    pub(super) fn contexts(&self) -> Vec<ValueContext> {
+        let with_index = |index| ValueContext { index: Some(index), ..ValueContext::default() };
+        let with_each = |element| ValueContext { each: Some(element), ..ValueContext::default() };
 
         match self {
             Self::Single { exists: false } => Vec::new(),
-            Self::Single { exists: true } | Self::Unknown(None) => vec![Context::default()],
+            Self::Single { exists: true } | Self::Unknown(None) => vec![ValueContext::default()],
             Self::Count(count) => {
                 (0..MAX_EVALUATIONS.min(*count)).map(Type::count).map(with_index).collect()
             }
@@ -65,7 +65,7 @@ impl BlockInstances {
             Self::ForEach(collection) => {
                 let mut fields = Vec::new();
                 for (element, value) in iterators(collection).zip(values) {
-                    fields.push(Field::new(element.field("key")?.as_str()?, value));
+                    fields.push(ObjectField::new(element.field("key")?.as_str()?, value));
                 }
                 Some(Type::object(fields).marked(collection.all_marks() & Marks::ORIGIN))
             }
@@ -87,7 +87,7 @@ impl BlockInstances {
 
 /// Returns the value of `each`, or of the iterator of a `dynamic` block.
 fn iterator(key: Type, value: Type) -> Type {
-    Type::object([Field::new("key", key), Field::new("value", value)])
+    Type::object([ObjectField::new("key", key), ObjectField::new("value", value)])
 }
 
 /// Returns the [`iterator`] for each element of a known collection, up to [`MAX_EVALUATIONS`].
@@ -95,7 +95,7 @@ fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
     collection.parts().take(MAX_EVALUATIONS).enumerate().map(|(index, value)| {
         let key = match collection.fields() {
             Some(fields) => Type::string(fields[index].name.clone()),
-            None if collection.kind() == Some(Collection::Set) => value.clone(),
+            None if collection.kind() == Some(CollectionKind::Set) => value.clone(),
             None => Type::count(index),
         };
         iterator(key, value.clone()).marked(collection.marks() & (Marks::SECRET | Marks::ORIGIN))
@@ -105,7 +105,7 @@ fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
 /// Evaluates `count`, `for_each` or `enabled` among the items of a block. Returns `None` if the
 /// instances are not known.
 pub(super) fn plan_instances(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     items: &[Node<'_>],
 ) -> Option<BlockInstances> {
     match find_repetition(items) {
@@ -117,7 +117,7 @@ pub(super) fn plan_instances(
 /// Like [`plan_instances`], for a block whose `count` or `for_each` is unknown without a scenario. That value stays
 /// unknown if the scenario does not affect it.
 pub(super) fn plan_instances_if_affected(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     items: &[Node<'_>],
 ) -> Option<BlockInstances> {
     match find_repetition(items) {
@@ -128,10 +128,13 @@ pub(super) fn plan_instances_if_affected(
 }
 
 fn find_repetition<'a>(items: &[Node<'a>]) -> Option<Node<'a>> {
-    find(items, "count").or_else(|| find(items, "for_each"))
+    item_named(items, "count").or_else(|| item_named(items, "for_each"))
 }
 
-fn plan_repetition(evaluator: &mut Evaluator<'_>, repetition: Node<'_>) -> Option<BlockInstances> {
+fn plan_repetition(
+    evaluator: &mut BlockEvaluator<'_>,
+    repetition: Node<'_>,
+) -> Option<BlockInstances> {
     if repetition.is("count") {
         let count = check_count(evaluator, repetition);
         return count.as_number()?.as_index().map(BlockInstances::Count);
@@ -143,10 +146,10 @@ fn plan_repetition(evaluator: &mut Evaluator<'_>, repetition: Node<'_>) -> Optio
 
 /// Decides whether a block that is not repeated exists. OpenTofu can turn it off with `lifecycle { enabled = var.on }`.
 fn plan_single_instance(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     items: &[Node<'_>],
 ) -> Option<BlockInstances> {
-    let lifecycle = find(items, "lifecycle");
+    let lifecycle = item_named(items, "lifecycle");
     let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) else {
         return Some(BlockInstances::Single { exists: true });
     };
@@ -156,7 +159,7 @@ fn plan_single_instance(
 
 /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
 /// postconditions only run in an apply.
-pub(super) fn plan_body(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+pub(super) fn plan_body(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) {
     check_template_source(evaluator, items);
     check_remote_state(evaluator, items);
 
@@ -170,7 +173,7 @@ pub(super) fn plan_body(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
 }
 
 /// Evaluates an argument or a nested block, if the scenario affects it.
-fn plan_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
+fn plan_item(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
     if !evaluator.needs(item) {
         return;
     }
@@ -188,7 +191,7 @@ fn plan_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
     });
 }
 
-fn plan_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
+fn plan_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) {
     visit_dynamic_elements(evaluator, dynamic, |evaluator| {
         for item in dynamic.block.items().iter() {
             if !item.is("for_each") && !item.is("iterator") {
@@ -200,9 +203,9 @@ fn plan_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
 
 /// Runs `visit` for each known element of a `dynamic` block. Returns whether it has visited all elements.
 pub(super) fn visit_dynamic_elements(
-    evaluator: &mut Evaluator<'_>,
-    dynamic: &Dynamic<'_>,
-    mut visit: impl FnMut(&mut Evaluator<'_>),
+    evaluator: &mut BlockEvaluator<'_>,
+    dynamic: &DynamicNode<'_>,
+    mut visit: impl FnMut(&mut BlockEvaluator<'_>),
 ) -> bool {
     let Some(for_each) = dynamic.for_each() else { return false };
     let collection = check_collection(evaluator, for_each);
@@ -216,7 +219,7 @@ pub(super) fn visit_dynamic_elements(
     }
 
     for element in iterators(&collection) {
-        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), of: element };
+        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), element };
         evaluator.context.iterators.push(iterator);
         visit(evaluator);
         evaluator.context.iterators.pop();
@@ -226,7 +229,7 @@ pub(super) fn visit_dynamic_elements(
 
 /// Evaluates the conditions in the blocks of one type among `items`.
 pub(super) fn plan_conditions<'m>(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     items: impl IntoIterator<Item = Node<'m>>,
     block_type: &str,
 ) {
@@ -238,12 +241,12 @@ pub(super) fn plan_conditions<'m>(
 }
 
 /// Evaluates the condition of a validation or a precondition, and reports if it is false.
-fn plan_condition(evaluator: &mut Evaluator<'_>, condition: Node<'_>, block: Node<'_>) {
+fn plan_condition(evaluator: &mut BlockEvaluator<'_>, condition: Node<'_>, block: Node<'_>) {
     let Some(value) = evaluator.try_infer(condition) else { return };
     evaluator.expect_type(condition, &value, &Type::BOOL);
 
     if value.as_bool() == Some(false) {
-        let message = block.attribute("error_message").map(|message| infer_constant(message).of);
+        let message = block.attribute("error_message").map(|message| infer_constant(message).value);
         let message = message.as_ref().and_then(Type::as_str);
         let diagnostic = failed_validation::unmet(condition.value_span(), &block.name(), message);
         evaluator.fail(Certainty::Evaluated, diagnostic);

@@ -13,8 +13,8 @@
 
 use super::planner::Planner;
 use crate::syntax::document::Node;
-use crate::terraform::address::Address;
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
+use crate::terraform::address::ObjectAddress;
+use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::terraform::test_run::TestRun;
 use crate::types::Type;
 
@@ -118,13 +118,13 @@ impl<'a> Mocks<'a> {
     }
 }
 
-fn target_of(block: Node<'_>) -> Option<Address> {
+fn target_of(block: Node<'_>) -> Option<ObjectAddress> {
     let target = block.attribute("target")?;
-    Address::of(target.document().text(), target.value()?)
+    ObjectAddress::of(target.document().text(), target.value()?)
 }
 
 /// Checks whether a declaration can have values from the state that differ from its code.
-fn may_keep_old_values(declaration: &Declaration, sources: &Sources<'_>) -> bool {
+fn may_keep_old_values(declaration: &Declaration, sources: &ModuleSources<'_>) -> bool {
     // Any resource in the child module can ignore changes.
     if declaration.call().is_some() {
         return true;

@@ -46,22 +46,22 @@ mod values;
 mod variables;
 mod witnesses;
 
-pub(crate) use causes::Cause;
-pub(crate) use declaration_values::Evaluation;
+pub(crate) use causes::MistakeCause;
+pub(crate) use declaration_values::DeclarationValues;
 pub(crate) use declared::add_declared_omissions;
 pub(crate) use defaults::failures_with_defaults;
 pub(crate) use sources::evaluated_callers;
 pub(crate) use unknown_input::UnknownInputReason;
-pub(crate) use values::{AnswerValues, CauseSearch, Purpose, ScenarioValues};
+pub(crate) use values::{AnswerValues, CauseSearch, EvaluationPurpose, ScenarioValues};
 
-use super::reporter::Finding;
+use super::reporter::ValueFinding;
 use super::typing::Typing;
 use crate::db::{Derived, Files};
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::Omissions;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
-use crate::terraform::model::{Declaration, Module, Sources};
+use crate::terraform::model::{Declaration, Module, ModuleSources};
 use crate::types::Type;
 use calls::CallScenario;
 use foldhash::HashMap;
@@ -79,7 +79,7 @@ pub(crate) const MAX_EVALUATIONS: usize = 2048;
 #[derive(Default)]
 pub(crate) struct ScenarioResults {
     /// The mistakes that do not show without a scenario.
-    pub(super) findings: Vec<Finding>,
+    pub(super) findings: Vec<ValueFinding>,
     /// The diagnostics of custom lints in any scenario.
     pub(crate) custom_diagnostics: Vec<UnitDiagnostic>,
     pub(crate) omissions: Omissions,
@@ -169,11 +169,13 @@ pub(crate) fn values_in_scenarios(
     let Some(declaration) = module.symbol(address) else { return Vec::new() };
 
     let typing = files.get::<Typing>(directory);
-    let sources = Sources::new(&module, files);
+    let sources = ModuleSources::new(&module, files);
     let mut planner = Planner::for_answer(&[declaration.id], &typing, &sources, files);
 
     let mut values = Vec::new();
-    for scenario in sources::scenarios_of(&typing, Purpose::Answer, files).deployed.scenarios {
+    for scenario in
+        sources::scenarios_of(&typing, EvaluationPurpose::Answer, files).deployed.scenarios
+    {
         planner.run(&scenario);
         if let Some(value) = planner.refined_value(declaration.id) {
             values.push((scenario.name(files), value.clone()));
@@ -191,14 +193,14 @@ pub(crate) struct KnownInputs {
 }
 
 impl KnownInputs {
-    pub(crate) fn of(&self, variable: &Declaration) -> &[Type] {
+    pub(crate) fn values_for(&self, variable: &Declaration) -> &[Type] {
         self.values.get(&variable.id).map_or(&[], Vec::as_slice)
     }
 }
 
 /// Returns the inputs in all scenarios of a module, or `None` if some were left out. Searches the repository.
 pub(crate) fn known_inputs(typing: &Typing, files: Files<'_>) -> Option<KnownInputs> {
-    let scenarios = sources::scenarios_of(typing, Purpose::Proof, files);
+    let scenarios = sources::scenarios_of(typing, EvaluationPurpose::Proof, files);
     if !scenarios.is_complete || scenarios.has_omissions() {
         return None;
     }

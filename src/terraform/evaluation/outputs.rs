@@ -7,15 +7,15 @@ use super::focus::DeclarationVisit;
 use super::instances::BlockInstances;
 use super::planner::Planner;
 use super::scenario::Scenario;
-use super::values::Purpose;
-use crate::analysis::cycles::{Order, dependencies_first};
+use super::values::EvaluationPurpose;
+use crate::analysis::cycles::{TopologicalOrder, dependencies_first};
 use crate::id::DeclarationId;
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
+use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::terraform::typing::block_references::{any_instances, call_instance};
-use crate::terraform::typing::cycles::Edge;
+use crate::terraform::typing::cycles::DependencyEdge;
 use crate::terraform::typing::directories::into_caller;
-use crate::terraform::typing::{Interface, Typing};
-use crate::types::{Field, Marks, Type};
+use crate::terraform::typing::{ModuleInterface, Typing};
+use crate::types::{Marks, ObjectField, Type};
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::iter::repeat;
@@ -29,13 +29,17 @@ pub(super) struct UsedOutputs(HashMap<DeclarationId, BTreeSet<DeclarationId>>);
 
 impl UsedOutputs {
     /// Finds the outputs that the declarations in `order` use.
-    fn new(interface: &Interface, order: &Order, purpose: Purpose) -> Self {
+    fn new(
+        interface: &ModuleInterface,
+        order: &TopologicalOrder,
+        purpose: EvaluationPurpose,
+    ) -> Self {
         let graph = &interface.graph;
         let mut by_call: HashMap<DeclarationId, BTreeSet<DeclarationId>> = HashMap::default();
         let mut used_as_whole = BTreeSet::new();
 
         // The question of a user can select any output.
-        if purpose == Purpose::Answer {
+        if purpose == EvaluationPurpose::Answer {
             used_as_whole.extend(&order.vertices);
         }
 
@@ -143,16 +147,17 @@ impl Planner<'_> {
     fn evaluate_outputs(
         &self,
         visit: &mut DeclarationVisit<'_>,
-        called: &Interface,
+        called: &ModuleInterface,
         used: &BTreeSet<DeclarationId>,
-        order: Order,
+        order: TopologicalOrder,
         runs: &[Scenario],
     ) -> Vec<Type> {
         let files = self.facts.files;
         let typing = files.get::<Typing>(&called.module.directory);
-        let sources = Sources::new(&called.module, files);
+        let sources = ModuleSources::new(&called.module, files);
 
-        let mut planner = Planner::with_order(&typing, &sources, Purpose::Outputs, order, files);
+        let mut planner =
+            Planner::with_order(&typing, &sources, EvaluationPurpose::Outputs, order, files);
         planner.values.budget = Rc::clone(&self.output_budget);
         planner.output_budget = Rc::clone(&self.output_budget);
         planner.values.causes.clone_from(&self.values.causes);
@@ -165,7 +170,7 @@ impl Planner<'_> {
             }
 
             planner.run(run);
-            values.push(instance_value(called, used, &planner.values.of, run));
+            values.push(instance_value(called, used, &planner.values.by_declaration, run));
             visit.focus.depends_on_callers |= planner.depends_on_callers();
         }
         values
@@ -176,10 +181,10 @@ impl Planner<'_> {
     fn order_to_evaluate(
         &self,
         call: &Declaration,
-        called: &Interface,
+        called: &ModuleInterface,
         used: &BTreeSet<DeclarationId>,
         runs: &[Scenario],
-    ) -> Option<Order> {
+    ) -> Option<TopologicalOrder> {
         if self.is_asked() {
             return Some(needed_declarations(called, used, ResourceParts::Arguments));
         }
@@ -206,24 +211,24 @@ pub(super) enum ResourceParts {
 
 /// Returns the `wanted` declarations of a module with the declarations that their values need.
 pub(super) fn needed_declarations(
-    interface: &Interface,
+    interface: &ModuleInterface,
     wanted: &BTreeSet<DeclarationId>,
     parts: ResourceParts,
-) -> Order {
+) -> TopologicalOrder {
     let declarations = &interface.module.declarations;
     dependencies_first(declarations.len(), wanted.iter().copied(), |id| {
         let needs_only_keys = declarations[id].resource().is_some()
             && parts == ResourceParts::InstanceKeys
             && !wanted.contains(&id);
-        let is_needed = move |reference: &&Edge| {
+        let is_needed = move |reference: &&DependencyEdge| {
             if needs_only_keys { reference.is_in_repetition() } else { reference.uses_value() }
         };
-        interface.graph.references(id).iter().filter(is_needed).map(Edge::target)
+        interface.graph.references(id).iter().filter(is_needed).map(DependencyEdge::target)
     })
 }
 
 /// Checks whether a scenario can refine any of the declarations in `order`.
-fn depends_on_scenario(called: &Interface, order: &Order) -> bool {
+fn depends_on_scenario(called: &ModuleInterface, order: &TopologicalOrder) -> bool {
     order.vertices.iter().map(|id| &called.module.declarations[*id]).any(|declaration| {
         matches!(declaration.symbol.kind, SymbolKind::Variable | SymbolKind::Module)
             || declaration.repetition.is_some()
@@ -232,7 +237,7 @@ fn depends_on_scenario(called: &Interface, order: &Order) -> bool {
 
 /// Returns the object with the outputs of one `run` of a module. `values` has the value of each declaration.
 fn instance_value(
-    called: &Interface,
+    called: &ModuleInterface,
     used: &BTreeSet<DeclarationId>,
     values: &[Option<Type>],
     run: &Scenario,
@@ -260,7 +265,7 @@ fn instance_value(
             if is_more_precise { into_caller(value, caller_depth) } else { declared_value.clone() };
         let value = value.marked(Marks::DEFERRED | Marks::SENSITIVE.when(is_exposed));
         let is_secret = value.marks().has(Marks::CONFIDENTIAL);
-        planned.push(Field::new(name, if is_secret { value.hidden() } else { value }));
+        planned.push(ObjectField::new(name, if is_secret { value.hidden() } else { value }));
     }
 
     let Some(fields) = declared.fields() else { return declared };
@@ -273,9 +278,9 @@ fn instance_value(
 
 /// Returns the `declared` outputs with the sensitive marks that they have in `planned`, if that adds any.
 fn with_sensitive_outputs(declared: &Type, planned: &Type) -> Option<Type> {
-    let marked = |field: &Field| {
+    let marked = |field: &ObjectField| {
         let marks = planned.field(&field.name).map_or(Marks::NONE, Type::marks);
-        field.with(field.of.clone().marked(marks & Marks::SENSITIVE))
+        field.with_value(field.value.clone().marked(marks & Marks::SENSITIVE))
     };
 
     let instance = Type::object(declared.fields()?.iter().map(marked)).or_null();

@@ -4,7 +4,7 @@
 use crate::diagnostic::run_names::RunNames;
 use crate::id::FileId;
 use crate::span::{Span, merged};
-use crate::terraform::reporter::Finding;
+use crate::terraform::reporter::ValueFinding;
 use std::collections::BTreeMap;
 
 /// A set of spans that do not overlap, by their files and starts.
@@ -18,7 +18,7 @@ struct ReportedPlace {
 
 impl ReportedPlaces {
     /// Returns the places of the mistakes that show without a scenario.
-    pub(super) fn of(findings: &[Finding]) -> Self {
+    pub(super) fn of(findings: &[ValueFinding]) -> Self {
         let mut by_file: BTreeMap<FileId, Vec<Span>> = BTreeMap::new();
         for finding in findings {
             by_file.entry(finding.file).or_default().push(finding.diagnostic.span);
@@ -35,7 +35,7 @@ impl ReportedPlaces {
 
     /// Adds the place of a finding that shows in `runs`, and returns whether the place is new. If the finding
     /// overlaps an earlier place, its runs are added to that place.
-    pub(super) fn insert(&mut self, finding: &mut Finding, runs: Option<&RunNames>) -> bool {
+    pub(super) fn insert(&mut self, finding: &mut ValueFinding, runs: Option<&RunNames>) -> bool {
         let (file, Span { start, end }) = (finding.file, finding.diagnostic.span);
 
         if let Some((_, earlier)) = self.0.range((file, 0)..(file, end)).next_back()

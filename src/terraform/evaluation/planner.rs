@@ -4,25 +4,25 @@
 //! and then only in the parts that refer to [refined](super#terms) declarations.
 
 use super::custom::CustomRun;
-use super::declaration_values::{Evaluation, ObservedValues};
+use super::declaration_values::{DeclarationValues, ObservedValues};
 use super::distinct::DistinctScenarios;
 use super::focus::{DeclarationVisit, Focus};
 use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
 use super::scenario::Scenario;
-use super::{InstancePresence, Purpose};
-use crate::analysis::cycles::{Order, dependencies_first};
+use super::{EvaluationPurpose, InstancePresence};
+use crate::analysis::cycles::{TopologicalOrder, dependencies_first};
 use crate::db::Files;
 use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, Id, ScenarioId};
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
-use crate::terraform::reporter::Reporter;
-use crate::terraform::scripts::Scripts;
+use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
+use crate::terraform::reporter::ModuleReporter;
+use crate::terraform::scripts::RepositoryScripts;
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::cycles::Edge;
-use crate::terraform::typing::evaluator::Evaluator;
-use crate::terraform::typing::facts::{Facts, Values};
+use crate::terraform::typing::cycles::DependencyEdge;
+use crate::terraform::typing::evaluator::BlockEvaluator;
+use crate::terraform::typing::facts::{ModuleFacts, ModuleValues};
 use crate::types::{StepBudget, Type};
 use foldhash::HashMap;
 use indexmap::IndexMap;
@@ -39,19 +39,19 @@ pub(super) const ANSWER_STEPS: usize = 20_000_000;
 /// The state of the evaluation of one module, which is kept from one scenario to the next.
 pub(crate) struct Planner<'m> {
     pub(crate) typing: &'m Typing,
-    pub(crate) facts: Facts<'m>,
+    pub(crate) facts: ModuleFacts<'m>,
     /// The values in the latest scenario.
-    pub(super) values: Values,
-    pub(super) purpose: Purpose,
+    pub(super) values: ModuleValues,
+    pub(super) purpose: EvaluationPurpose,
     /// In a test, the attributes that mocks give to each resource.
     pub(super) mocks: HashMap<DeclarationId, Type>,
     /// Whether code is evaluated even if no input affects it.
     pub(super) needs_all: bool,
     /// The scripts that may pass variables to the module. They are only searched if a default is needed.
-    pub(super) scripts: OnceCell<Arc<Scripts>>,
+    pub(super) scripts: OnceCell<Arc<RepositoryScripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
     /// The declarations to evaluate, each after the declarations that it refers to.
-    pub(super) order: Order,
+    pub(super) order: TopologicalOrder,
     /// The outputs that the declarations in `order` use. They are computed for the first call.
     pub(super) used_outputs: OnceCell<UsedOutputs>,
     /// The steps for the outputs of child modules, which must not use up the steps for the module itself.
@@ -66,14 +66,14 @@ pub(crate) struct Planner<'m> {
     is_in_change: bool,
 
     // The results of all scenarios so far.
-    pub(super) reporter: Reporter,
+    pub(super) reporter: ModuleReporter,
     pub(super) omissions: Omissions,
     pub(super) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     /// The places of the diagnostics, including the mistakes that show without a scenario.
     pub(super) reported: ReportedPlaces,
     /// The scenarios for each local child module, by its directory.
     pub(super) calls: IndexMap<&'m Path, DistinctScenarios>,
-    pub(super) evaluations: HashMap<DeclarationId, Vec<Evaluation>>,
+    pub(super) evaluations: HashMap<DeclarationId, Vec<DeclarationValues>>,
     /// The addresses of the blocks with more instances than are evaluated.
     pub(super) with_skipped_instances: BTreeSet<&'m str>,
 }
@@ -96,13 +96,13 @@ impl<'m> Planner<'m> {
     /// Returns a planner that evaluates all declarations of a module.
     pub(crate) fn new(
         typing: &'m Typing,
-        sources: &'m Sources<'m>,
-        purpose: Purpose,
+        sources: &'m ModuleSources<'m>,
+        purpose: EvaluationPurpose,
         files: Files<'m>,
     ) -> Self {
         let graph = &typing.interface.graph;
         let count = sources.module.declarations.len();
-        let targets_of = |id| graph.references(id).iter().map(Edge::target);
+        let targets_of = |id| graph.references(id).iter().map(DependencyEdge::target);
         let order = dependencies_first(count, DeclarationId::all(count), targets_of);
         Self::with_order(typing, sources, purpose, order, files)
     }
@@ -110,19 +110,19 @@ impl<'m> Planner<'m> {
     /// Returns a planner that only evaluates the declarations in `order`.
     pub(super) fn with_order(
         typing: &'m Typing,
-        sources: &'m Sources<'m>,
-        purpose: Purpose,
-        order: Order,
+        sources: &'m ModuleSources<'m>,
+        purpose: EvaluationPurpose,
+        order: TopologicalOrder,
         files: Files<'m>,
     ) -> Self {
-        let is_answer = purpose == Purpose::Answer;
+        let is_answer = purpose == EvaluationPurpose::Answer;
         let budget_of = |steps| {
             let steps = if is_answer { ANSWER_STEPS } else { steps };
             Rc::new(StepBudget::with_steps(steps))
         };
 
         let mut values =
-            Values::new(typing.declaration_values.clone(), budget_of(typing.steps_left));
+            ModuleValues::new(typing.declaration_values.clone(), budget_of(typing.steps_left));
         if is_answer {
             values.causes = Some(files.get(Path::new("")));
         }
@@ -138,12 +138,12 @@ impl<'m> Planner<'m> {
             mocks: HashMap::default(),
             order,
             used_outputs: OnceCell::new(),
-            output_budget: budget_of(StepBudget::for_size(0).left()),
+            output_budget: budget_of(StepBudget::for_size(0).remaining_steps()),
             states: vec![DeclarationState::default(); sources.module.declarations.len()],
             latest_runs: vec![None; sources.module.declarations.len()],
             scenario_count: 0,
             is_in_change: false,
-            reporter: Reporter::default(),
+            reporter: ModuleReporter::default(),
             omissions: Omissions::default(),
             read_files: typing.read_files.iter().cloned().collect(),
             reported: ReportedPlaces::of(&typing.findings),
@@ -165,7 +165,7 @@ impl<'m> Planner<'m> {
 
         // In a cycle, a value is read before it is evaluated, and must not come from the previous scenario.
         if enters_change || self.order.has_cycle {
-            self.values.of.clone_from(&self.typing.declaration_values);
+            self.values.by_declaration.clone_from(&self.typing.declaration_values);
             self.states.fill(DeclarationState::default());
         }
 
@@ -198,7 +198,7 @@ impl<'m> Planner<'m> {
 
     /// Returns the value of a declaration, if it is refined.
     pub(super) fn refined_value(&self, id: DeclarationId) -> Option<&Type> {
-        if self.states[id].is_refined { self.values.of[id].as_ref() } else { None }
+        if self.states[id].is_refined { self.values.by_declaration[id].as_ref() } else { None }
     }
 
     /// Returns for each declaration whether it is refined.
@@ -244,9 +244,9 @@ impl<'m> Planner<'m> {
     }
 
     /// Checks whether a declaration with these `references` may have another value than in the previous scenario.
-    fn is_outdated(&self, declaration: &Declaration, references: &[Edge]) -> bool {
+    fn is_outdated(&self, declaration: &Declaration, references: &[DependencyEdge]) -> bool {
         let state = &self.states[declaration.id];
-        let has_new_value = |reference: &Edge| {
+        let has_new_value = |reference: &DependencyEdge| {
             reference.uses_value() && self.states[reference.target()].has_changed
         };
 
@@ -258,9 +258,14 @@ impl<'m> Planner<'m> {
     }
 
     /// Evaluates a declaration with these `references`, and records its state, its mistakes and its values.
-    fn update(&mut self, declaration: &'m Declaration, references: &[Edge], scenario: &Scenario) {
+    fn update(
+        &mut self,
+        declaration: &'m Declaration,
+        references: &[DependencyEdge],
+        scenario: &Scenario,
+    ) {
         let id = declaration.id;
-        let is_observed = self.purpose != Purpose::Outputs && !scenario.is_test;
+        let is_observed = self.purpose != EvaluationPurpose::Outputs && !scenario.is_test;
 
         let mut focus = self.focus_on(declaration, references, scenario);
         if is_observed {
@@ -268,12 +273,14 @@ impl<'m> Planner<'m> {
         }
         let mut visit = DeclarationVisit::new(declaration, scenario, focus);
 
-        let previous_value =
-            mem::replace(&mut self.values.of[id], self.typing.declaration_values[id].clone());
+        let previous_value = mem::replace(
+            &mut self.values.by_declaration[id],
+            self.typing.declaration_values[id].clone(),
+        );
         let instances = self.plan(&mut visit);
         self.explain(&mut visit);
 
-        let value = &self.values.of[id];
+        let value = &self.values.by_declaration[id];
         let state = &mut self.states[id];
         state.is_evaluated = true;
         state.is_refined = *value != self.typing.declaration_values[id];
@@ -281,7 +288,7 @@ impl<'m> Planner<'m> {
         state.depends_on_callers = visit.focus.depends_on_callers;
 
         // The mistakes in a child module are found in its own scenarios.
-        if self.purpose == Purpose::Outputs {
+        if self.purpose == EvaluationPurpose::Outputs {
             return;
         }
 
@@ -297,7 +304,7 @@ impl<'m> Planner<'m> {
     fn focus_on(
         &self,
         declaration: &Declaration,
-        references: &[Edge],
+        references: &[DependencyEdge],
         scenario: &Scenario,
     ) -> Focus {
         if self.is_asked() || self.needs_all {
@@ -321,7 +328,7 @@ impl<'m> Planner<'m> {
     }
 
     /// Checks whether the value that a reference selects is refined.
-    fn is_refined_at(&self, reference: &Edge) -> bool {
+    fn is_refined_at(&self, reference: &DependencyEdge) -> bool {
         let id = reference.target();
         let Some(value) = self.refined_value(id) else { return false };
 
@@ -340,11 +347,11 @@ impl<'m> Planner<'m> {
     pub(super) fn evaluate<T>(
         &self,
         visit: &mut DeclarationVisit<'_>,
-        check: impl FnOnce(&mut Evaluator<'_>) -> T,
+        check: impl FnOnce(&mut BlockEvaluator<'_>) -> T,
     ) -> T {
         let owner = Some(visit.declaration);
         let (value, problems) =
-            Evaluator::run(&self.facts, &self.values, &mut visit.focus, owner, |evaluator| {
+            BlockEvaluator::run(&self.facts, &self.values, &mut visit.focus, owner, |evaluator| {
                 evaluator.context = visit.instance.clone();
                 check(evaluator)
             });
@@ -352,7 +359,7 @@ impl<'m> Planner<'m> {
         value
     }
 
-    /// Records the values in the instances of a declaration as its [`Evaluation`] in the current scenario.
+    /// Records the values in the instances of a declaration as its [`DeclarationValues`] in the current scenario.
     fn keep_values(
         &mut self,
         visit: &DeclarationVisit<'_>,
@@ -366,7 +373,7 @@ impl<'m> Planner<'m> {
             return;
         }
 
-        let evaluation = Evaluation {
+        let evaluation = DeclarationValues {
             scenario: ScenarioId::new(self.scenario_count),
             instances,
             has_secret: visit.focus.has_secret,
@@ -377,6 +384,7 @@ impl<'m> Planner<'m> {
     /// Stores the value of a variable or a local value.
     pub(super) fn set_value(&mut self, declaration: &Declaration, value: Type) {
         let is_secret = self.typing.interface.is_secret(declaration.id);
-        self.values.of[declaration.id] = Some(if is_secret { value.hidden() } else { value });
+        self.values.by_declaration[declaration.id] =
+            Some(if is_secret { value.hidden() } else { value });
     }
 }

@@ -1,11 +1,11 @@
 //! Evaluates an expression that a user asks for, in each run of a module.
 
-use super::Purpose;
+use super::EvaluationPurpose;
 use super::arguments::ArgumentConverter;
 use super::focus::Focus;
 use super::planner::Planner;
-use super::request::Request;
-use super::runs::{DeployedTyping, ModuleRuns, Run};
+use super::request::EvalRequest;
+use super::runs::{DeployedTyping, ModuleRun, ModuleRuns};
 use super::scenario::Scenario;
 use super::unit_values::values_of_unit;
 use crate::db::{Files, ParsedFile};
@@ -20,13 +20,13 @@ use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::environments::origin::EnvironmentOrigin;
-use crate::terraform::model::{Declaration, FileReferences, Module, Reference, Sources};
+use crate::terraform::model::{Declaration, FileReferences, Module, ModuleSources, Reference};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::context::Occasions;
-use crate::terraform::typing::evaluator::Evaluator;
+use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::terraform::typing::legacy::is_untyped;
-use crate::terraform::typing::walk::{Note, Walk};
-use crate::types::{Cause, Certainty, Marks, Problem, Type};
+use crate::terraform::typing::walk::{ModuleWalk, WalkEvent};
+use crate::types::{Certainty, Marks, Type, TypeProblem, UnknownCause};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use hcl_edit::{Decorated, Span as _};
@@ -34,12 +34,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// A module with the runs in which it can be asked for values.
-pub(crate) struct Subject {
+pub(crate) struct QuestionSubject {
     typing: Arc<Typing>,
-    pub(crate) runs: Vec<Run>,
+    pub(crate) runs: Vec<ModuleRun>,
 }
 
-impl Subject {
+impl QuestionSubject {
     /// Returns the module in a directory, or the module that the Terragrunt unit in it runs. Fails with the reason.
     pub(crate) fn at(directory: &Path, files: Files<'_>) -> Result<Self, String> {
         let unit = orchestrator(files).deployment_in(directory, files);
@@ -63,10 +63,14 @@ impl Subject {
         let mut runs = if unit.configs.is_empty() {
             files.get::<ModuleRuns>(directory).0.clone()
         } else {
-            vec![Run::of_unit(&unit, Purpose::Answer, files)]
+            vec![ModuleRun::of_unit(&unit, EvaluationPurpose::Answer, files)]
         };
         if runs.is_empty() {
-            runs.push(Run::new("default", EnvironmentOrigin::Guessed, Ok(Scenario::default())));
+            runs.push(ModuleRun::new(
+                "default",
+                EnvironmentOrigin::Guessed,
+                Ok(Scenario::default()),
+            ));
         }
         Ok(Self { typing: Arc::clone(&files.get::<DeployedTyping>(directory).0), runs })
     }
@@ -79,7 +83,7 @@ impl Subject {
 }
 
 /// The value of an expression in one run.
-pub(crate) struct Answer {
+pub(crate) struct RunAnswer {
     pub(crate) value: Type,
     /// The mistakes in the expression. Their spans are in its text.
     pub(crate) mistakes: Vec<Diagnostic>,
@@ -90,9 +94,9 @@ pub(crate) struct Answer {
 /// Returns an answer for each run, or the mistakes that do not depend on a run.
 pub(crate) fn ask(
     expression: &str,
-    subject: &Subject,
+    subject: &QuestionSubject,
     files: Files<'_>,
-) -> Result<Vec<Answer>, Vec<Diagnostic>> {
+) -> Result<Vec<RunAnswer>, Vec<Diagnostic>> {
     let file = ExpressionFile::new(expression);
     let attribute = file.attribute().map_err(|error| vec![file.relocate(*error)])?;
 
@@ -124,7 +128,7 @@ pub(crate) fn ask(
         references: &references,
         unit_values,
         typing: &subject.typing,
-        sources: &Sources::new(module, files),
+        sources: &ModuleSources::new(module, files),
         files,
     };
     Ok(subject.runs.iter().map(|run| question.answer_in(run)).collect())
@@ -210,12 +214,12 @@ struct Question<'q> {
     /// The values of a Terragrunt unit that the expression uses, by their addresses.
     unit_values: HashMap<String, Type>,
     typing: &'q Typing,
-    sources: &'q Sources<'q>,
+    sources: &'q ModuleSources<'q>,
     files: Files<'q>,
 }
 
 impl Question<'_> {
-    fn answer_in(&self, run: &Run) -> Answer {
+    fn answer_in(&self, run: &ModuleRun) -> RunAnswer {
         let without_inputs = Scenario::default();
         let scenario = run.scenario.as_ref().unwrap_or(&without_inputs);
 
@@ -238,7 +242,7 @@ impl Question<'_> {
         answer.notes.extend(self.assumptions_of_unit(run));
 
         let hides_files =
-            self.files.option::<Request>().is_some_and(|request| !request.shows_files);
+            self.files.option::<EvalRequest>().is_some_and(|request| !request.shows_files);
         if hides_files && answer.value.all_marks().has(Marks::FROM_FILE) {
             answer.notes.push("pass `--show-files` to see the content of files".to_owned());
         }
@@ -256,7 +260,7 @@ impl Question<'_> {
         let Some(tree) = self.attribute.tree() else { return false };
         let is_selection = |step: &Decorated<TraversalOperator>| {
             let Some(range) = step.span() else { return false };
-            let span = tree.place(range.into());
+            let span = tree.span_in_file(range.into());
             matches!(step.value(), TraversalOperator::GetAttr(_))
                 && !self.references.iter().any(|reference| reference.span.overlaps(span))
         };
@@ -282,7 +286,7 @@ impl Question<'_> {
         for resource in self.declarations().filter(|declaration| declaration.resource().is_some()) {
             let walk = &mut Focus::on_all(scenario, planner.has_secret(resource));
             let (value, _) =
-                Evaluator::run(&facts, &planner.values, walk, Some(resource), |evaluator| {
+                BlockEvaluator::run(&facts, &planner.values, walk, Some(resource), |evaluator| {
                     converter.resource_value(resource, &facts.sources.items(resource), evaluator)
                 });
             if let Some(value) = value {
@@ -293,10 +297,10 @@ impl Question<'_> {
     }
 
     /// Evaluates the expression after a plan, and explains the parts of its value that are not known.
-    fn evaluate(&self, planner: &Planner<'_>, scenario: &Scenario) -> Answer {
+    fn evaluate(&self, planner: &Planner<'_>, scenario: &Scenario) -> RunAnswer {
         let walk = &mut ExpressionWalk { callers: &scenario.callers };
         let (value, problems) =
-            Evaluator::run(&planner.facts, &planner.values, walk, None, |evaluator| {
+            BlockEvaluator::run(&planner.facts, &planner.values, walk, None, |evaluator| {
                 evaluator.infer_from_outside(self.attribute)
             });
 
@@ -312,10 +316,10 @@ impl Question<'_> {
         if mistakes.is_empty()
             && let Some(causes) = &planner.values.causes
         {
-            for cause in causes.of(&value) {
+            for cause in causes.causes_of(&value) {
                 match cause {
-                    Cause::Unknown(reason) => notes.push(reason),
-                    Cause::Failure(message) => {
+                    UnknownCause::Unknown(reason) => notes.push(reason),
+                    UnknownCause::Failure(message) => {
                         let span = self.attribute.value_span();
                         let failure = Diagnostic::new(invalid_value::NAME, span, message);
                         mistakes.push(self.file.relocate(failure));
@@ -323,11 +327,11 @@ impl Question<'_> {
                 }
             }
         }
-        Answer { value, mistakes, notes }
+        RunAnswer { value, mistakes, notes }
     }
 
     /// Returns what the Terragrunt unit of a run has assumed for its own values in the expression.
-    fn assumptions_of_unit(&self, run: &Run) -> Vec<String> {
+    fn assumptions_of_unit(&self, run: &ModuleRun) -> Vec<String> {
         self.references
             .iter()
             .map(|reference| &*reference.symbol.address)
@@ -342,12 +346,12 @@ pub(super) struct ExpressionWalk<'s> {
     pub(super) callers: &'s [PathBuf],
 }
 
-impl Walk for ExpressionWalk<'_> {
+impl ModuleWalk for ExpressionWalk<'_> {
     fn observe(&mut self, _: FileId, _: Span, _: &Type) {}
 
-    fn note(&mut self, _: Note<'_>) {}
+    fn note(&mut self, _: WalkEvent<'_>) {}
 
-    fn keeps(&self, problem: &Problem, _: Occasions) -> bool {
+    fn keeps(&self, problem: &TypeProblem, _: Occasions) -> bool {
         let is_deprecation =
             matches!(problem.diagnostic.lint, deprecated_attribute::NAME | deprecated_block::NAME);
         problem.certainty >= Certainty::Evaluated && !is_deprecation

@@ -1,8 +1,8 @@
 //! Turns the problems that a [`Planner`] finds into diagnostics, and hands over its results after the last scenario.
 
 use super::calls::CallScenario;
-use super::causes::{Cause, CauseFinder};
-use super::declaration_values::Evaluation;
+use super::causes::{CauseFinder, MistakeCause};
+use super::declaration_values::DeclarationValues;
 use super::focus::{DeclarationVisit, Focus};
 use super::planner::Planner;
 use super::scenario::{InputLayer, Scenario};
@@ -13,7 +13,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::messages::late_repetition;
 use crate::sort;
 use crate::span::Span;
-use crate::terraform::reporter::{Finding, Origin, Reporter};
+use crate::terraform::reporter::{FindingOrigin, ModuleReporter, ValueFinding};
 use crate::types::Type;
 use foldhash::HashMap;
 use std::mem;
@@ -43,7 +43,12 @@ impl Planner<'_> {
     }
 
     /// Reports a mistake that only shows after a `change` of the inputs, such as ``with `backup = true` ``.
-    fn report_with_witness(&mut self, mut finding: Finding, change: &str, reporter: &mut Reporter) {
+    fn report_with_witness(
+        &mut self,
+        mut finding: ValueFinding,
+        change: &str,
+        reporter: &mut ModuleReporter,
+    ) {
         if !self.reported.insert(&mut finding, None) {
             return;
         }
@@ -51,15 +56,15 @@ impl Planner<'_> {
         // No input in the repository has this mistake.
         finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
         finding.diagnostic.text_mut().message.extend([", ", change]);
-        reporter.report_failure(finding, Origin::Plan, Cause::default);
+        reporter.report_failure(finding, FindingOrigin::Plan, MistakeCause::default);
     }
 
     /// Reports a mistake with the inputs that cause it, unless it only overlaps an earlier mistake.
     fn report_with_causes(
         &mut self,
-        mut finding: Finding,
+        mut finding: ValueFinding,
         visit: &DeclarationVisit<'_>,
-        reporter: &mut Reporter,
+        reporter: &mut ModuleReporter,
     ) {
         // The reporter itself merges the mistakes that several scenarios have at the same place.
         let skips_overlap_check =
@@ -71,7 +76,8 @@ impl Planner<'_> {
         let file = finding.file;
         let span = finding.diagnostic.span;
         let keys = mem::take(&mut finding.keys);
-        reporter.report_failure(finding, Origin::Plan, || self.causes(visit, &keys, file, span));
+        reporter
+            .report_failure(finding, FindingOrigin::Plan, || self.causes(visit, &keys, file, span));
     }
 
     /// Reports the values that variables reject in a file that is in no scenario.
@@ -93,7 +99,7 @@ impl Planner<'_> {
         keys: &[Type],
         file: FileId,
         span: Span,
-    ) -> Cause {
+    ) -> MistakeCause {
         let finder = CauseFinder {
             sources: self.facts.sources,
             graph: &self.typing.interface.graph,
@@ -111,7 +117,7 @@ impl Planner<'_> {
     pub(super) fn finish(
         self,
         results: &mut ScenarioResults,
-    ) -> HashMap<DeclarationId, Vec<Evaluation>> {
+    ) -> HashMap<DeclarationId, Vec<DeclarationValues>> {
         results.omissions.extend(&self.omissions);
         if self.has_skipped_instances() {
             let reason = UncheckedValues::TooManyInstances { limit: MAX_EVALUATIONS };

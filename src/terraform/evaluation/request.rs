@@ -2,7 +2,7 @@
 
 use crate::db::Files;
 use crate::languages::FileType;
-use crate::terraform::environments::declared::{Environment, all_users_of};
+use crate::terraform::environments::declared::{DeclaredEnvironment, all_users_of};
 use crate::types::Marks;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -12,18 +12,18 @@ const SECRET_FILES: [&str; 8] =
     ["credentials", "key", "password", "pem", "secret", "secrets", "tfstate", "token"];
 
 /// The arguments of `rf eval`, as an option of the workspace.
-pub(crate) struct Request {
+pub(crate) struct EvalRequest {
     /// The directory in which the user asks.
     pub(crate) directory: PathBuf,
     /// The name of the selected environment.
     pub(crate) environment: Option<String>,
     /// The flags that apply on top of each environment.
-    pub(crate) added: Option<Arc<Environment>>,
+    pub(crate) added: Option<Arc<DeclaredEnvironment>>,
     /// Whether `--show-files` is passed.
     pub(crate) shows_files: bool,
 }
 
-impl Request {
+impl EvalRequest {
     /// Returns an address in backticks, with the directory of its module unless the user asks in that directory.
     pub(crate) fn qualified(address: &str, module: &Path, files: Files<'_>) -> String {
         match files.option::<Self>() {

@@ -2,9 +2,9 @@
 //!
 //! Lints merge scenarios with equal inputs. A user who asks for `prod` needs it even if it equals `dev`.
 
-use super::Purpose;
+use super::EvaluationPurpose;
 use super::planner::Planner;
-use super::request::Request;
+use super::request::EvalRequest;
 use super::scenario::{InputLayer, Scenario, from_repository};
 use super::sources::evaluated_callers;
 use super::units::scenario_of_unit;
@@ -13,10 +13,10 @@ use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, UnitValues, orchestrator};
-use crate::terraform::environments::declared::{Environments, Flags};
-use crate::terraform::environments::guess::Guess;
+use crate::terraform::environments::declared::{DeclaredEnvironments, FlagEnvironment};
+use crate::terraform::environments::guess::EnvironmentGuess;
 use crate::terraform::environments::origin::EnvironmentOrigin;
-use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
+use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
 use crate::terraform::typing::Typing;
 use std::fmt;
 use std::path::Path;
@@ -27,7 +27,7 @@ pub(crate) const MAX_RUNS: usize = super::MAX_EVALUATIONS;
 
 /// One way in which a module is run.
 #[derive(Clone)]
-pub(crate) struct Run {
+pub(crate) struct ModuleRun {
     /// The environment of the root module, as `rf environments` lists it.
     pub(crate) environment: String,
     pub(crate) origin: EnvironmentOrigin,
@@ -71,7 +71,7 @@ impl fmt::Display for CallChain {
     }
 }
 
-impl Run {
+impl ModuleRun {
     pub(super) fn new(
         environment: &str,
         origin: EnvironmentOrigin,
@@ -90,7 +90,7 @@ impl Run {
     /// Returns the environments of a root module. Other modules have none.
     pub(crate) fn of_root(typing: &Typing, files: Files<'_>) -> Vec<Self> {
         let module = &typing.interface.module;
-        let guess = Guess::of(module, files);
+        let guess = EnvironmentGuess::of(module, files);
         let mut reader = ValueReader::new(typing, files);
         let automatic = reader.read_automatic(&guess);
 
@@ -111,7 +111,7 @@ impl Run {
     }
 
     fn of_declared(
-        declared: &Environments,
+        declared: &DeclaredEnvironments,
         automatic: &[InputLayer],
         reader: &mut ValueReader<'_>,
     ) -> Vec<Self> {
@@ -131,7 +131,7 @@ impl Run {
     }
 
     /// Returns the run of the module of a Terragrunt unit.
-    pub(crate) fn of_unit(unit: &Deployment, purpose: Purpose, files: Files<'_>) -> Self {
+    pub(crate) fn of_unit(unit: &Deployment, purpose: EvaluationPurpose, files: Files<'_>) -> Self {
         let name = unit.directory.file_name().unwrap_or_default().to_string_lossy();
         let values = match orchestrator(files).values_of(unit, purpose, files) {
             Ok(values) => values,
@@ -143,7 +143,8 @@ impl Run {
         let directory = unit.modules.first().unwrap_or(&unit.directory);
         let typing = Arc::clone(&files.get::<DeployedTyping>(directory).0);
         let mut reader = ValueReader::new(&typing, files);
-        let automatic = reader.read_automatic(&Guess::of(&typing.interface.module, files));
+        let automatic =
+            reader.read_automatic(&EnvironmentGuess::of(&typing.interface.module, files));
 
         let scenario = Scenario {
             environment: unit.configs.first().cloned(),
@@ -190,7 +191,7 @@ fn guessed_name(scenario: &Scenario, directory: &Path) -> String {
 
 /// Adds the flags of `rf eval` to the scenario of a root module.
 fn with_added_inputs(mut scenario: Scenario, reader: &mut ValueReader<'_>) -> Scenario {
-    if let Some(Request { added: Some(added), .. }) = reader.files.option() {
+    if let Some(EvalRequest { added: Some(added), .. }) = reader.files.option() {
         scenario.layers.extend(reader.read_sources(added, FileAssociation::AdHoc));
         scenario.workspace = added.workspace.as_deref().map(Arc::from).or(scenario.workspace);
     }
@@ -213,20 +214,20 @@ impl Derived for DeployedTyping {
 
 /// The runs of a module: as a root module, in Terragrunt units, and in each run of its callers. The search stops
 /// after [`MAX_RUNS`] in the selected environment.
-pub(crate) struct ModuleRuns(pub(crate) Vec<Run>);
+pub(crate) struct ModuleRuns(pub(crate) Vec<ModuleRun>);
 
 impl Derived for ModuleRuns {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let typing = files.get::<Typing>(directory);
-        let mut runs = Run::of_root(&typing, files);
+        let mut runs = ModuleRun::of_root(&typing, files);
 
         // The command line replaces all other environments.
-        if runs.is_empty() || files.option::<Flags>().is_none() {
+        if runs.is_empty() || files.option::<FlagEnvironment>().is_none() {
             for unit in &orchestrator(files).deployments_of(directory, files) {
                 if unit.modules.first().is_some_and(|module| module == directory) {
-                    runs.push(Run {
+                    runs.push(ModuleRun {
                         caller: Some(CallChain::starting_at(&unit.directory, files)),
-                        ..Run::of_unit(unit, Purpose::Answer, files)
+                        ..ModuleRun::of_unit(unit, EvaluationPurpose::Answer, files)
                     });
                 }
             }
@@ -240,12 +241,12 @@ impl Derived for ModuleRuns {
 }
 
 /// Adds a run for each instance of each call from `caller` to `module`.
-fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>) {
-    let selected = files.option::<Request>().and_then(|request| request.environment.as_ref());
-    let is_selected = |run: &Run| selected.is_none_or(|name| run.is_selected_by(name));
+fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<ModuleRun>, files: Files<'_>) {
+    let selected = files.option::<EvalRequest>().and_then(|request| request.environment.as_ref());
+    let is_selected = |run: &ModuleRun| selected.is_none_or(|name| run.is_selected_by(name));
 
     let typing = Arc::clone(&files.get::<DeployedTyping>(caller).0);
-    let sources = Sources::new(&typing.interface.module, files);
+    let sources = ModuleSources::new(&typing.interface.module, files);
 
     let is_to_module = |call: &&Declaration| {
         typing.interface.called(call).is_some_and(|called| called.directory() == module)
@@ -263,7 +264,7 @@ fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>
         }
 
         let chain = outer.caller.clone().unwrap_or_else(|| CallChain::starting_at(caller, files));
-        let unevaluated = Run { caller: Some(chain.clone()), unit: None, ..outer.clone() };
+        let unevaluated = ModuleRun { caller: Some(chain.clone()), unit: None, ..outer.clone() };
         let scenario = match &outer.scenario {
             Ok(scenario) if is_selected(&unevaluated) => scenario,
             // A run that is not selected, or whose inputs are not known, only has to keep its name.
@@ -279,10 +280,10 @@ fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>
 
         for child_scenario in planner.calls.swap_remove(module).unwrap_or_default().scenarios {
             let Some(site) = child_scenario.call_site() else { continue };
-            runs.push(Run {
+            runs.push(ModuleRun {
                 caller: Some(chain.with_call(site.address())),
                 notes: notes.clone(),
-                ..Run::new(&outer.environment, outer.origin, Ok(child_scenario))
+                ..ModuleRun::new(&outer.environment, outer.origin, Ok(child_scenario))
             });
         }
     }

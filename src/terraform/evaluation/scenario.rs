@@ -7,8 +7,8 @@ use crate::sort;
 use crate::terraform::analyzer::secrets_in_shared_file;
 use crate::terraform::environments::declared;
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::Interface;
-use crate::terraform::typing::inputs::Given;
+use crate::terraform::typing::ModuleInterface;
+use crate::terraform::typing::inputs::GivenValue;
 use crate::types::{Marks, Type};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::Arc;
@@ -22,7 +22,7 @@ pub(crate) struct Scenario {
     /// The variable file or the Terragrunt unit with which the root module is run.
     pub(crate) environment: Option<PathBuf>,
     /// The environment of the root module, if it is declared. `environment` is then `None`.
-    pub(super) declared: Option<Arc<declared::Environment>>,
+    pub(super) declared: Option<Arc<declared::DeclaredEnvironment>>,
     pub(crate) workspace: Option<Arc<str>>,
     /// The directories of the modules whose calls lead to this run, starting with the outermost.
     pub(super) callers: Arc<[PathBuf]>,
@@ -42,13 +42,13 @@ pub(crate) struct InputLayer {
     /// The call, if the values are its arguments.
     pub(super) call: Option<CallSite>,
     /// The values, sorted by their variables. Many scenarios share them.
-    pub(super) given: Arc<[Given]>,
+    pub(super) given: Arc<[GivenValue]>,
 }
 
 /// The `module` block that gives a scenario its inputs.
 #[derive(Clone)]
 pub(super) struct CallSite {
-    pub(super) caller: Arc<Interface>,
+    pub(super) caller: Arc<ModuleInterface>,
     /// The id of the block in the caller.
     pub(super) id: DeclarationId,
     /// The key of the instance of the call, if it has one.
@@ -72,8 +72,8 @@ impl CallSite {
     /// Returns the first input of the caller that an argument is computed from, with its variable and its layer.
     pub(super) fn input_behind(
         &self,
-        argument: &Given,
-    ) -> Option<(&Declaration, &Given, &InputLayer)> {
+        argument: &GivenValue,
+    ) -> Option<(&Declaration, &GivenValue, &InputLayer)> {
         let block = self.block();
         let mut variables = self.caller.variables_at(block, block.file, argument.value_span);
 
@@ -94,13 +94,16 @@ impl CallSite {
 }
 
 /// Returns the value of a variable in the last of the `layers` that sets it, with that layer.
-fn find_given(layers: &[InputLayer], variable: DeclarationId) -> Option<(&Given, &InputLayer)> {
+fn find_given(
+    layers: &[InputLayer],
+    variable: DeclarationId,
+) -> Option<(&GivenValue, &InputLayer)> {
     layers.iter().rev().find_map(|layer| Some((layer.value_for(variable)?, layer)))
 }
 
 impl InputLayer {
     /// Returns the layer for the values in the file at `path`.
-    pub(super) fn new(path: PathBuf, mut values: Vec<Given>, files: Files<'_>) -> Self {
+    pub(super) fn new(path: PathBuf, mut values: Vec<GivenValue>, files: Files<'_>) -> Self {
         // A variable of another module that loads the file can make a value secret.
         let shared_secrets = secrets_in_shared_file(&path, files);
         let is_confidential = files.is_confidential(&path);
@@ -117,7 +120,7 @@ impl InputLayer {
     }
 
     /// Returns the layer for a `--var`, or for an entry of `variables` in the configuration.
-    pub(super) fn inline(given: Given) -> Self {
+    pub(super) fn inline(given: GivenValue) -> Self {
         Self { path: PathBuf::new(), call: None, given: [given].into() }
     }
 
@@ -125,7 +128,7 @@ impl InputLayer {
         self.path.as_os_str().is_empty()
     }
 
-    fn value_for(&self, variable: DeclarationId) -> Option<&Given> {
+    fn value_for(&self, variable: DeclarationId) -> Option<&GivenValue> {
         let position = self.given.partition_point(|given| given.variable < variable);
         self.given.get(position).filter(|given| given.variable == variable)
     }
@@ -146,12 +149,12 @@ pub(crate) enum UnsetVariables {
 
 impl Scenario {
     /// Returns the value that a variable is given, with its layer.
-    pub(crate) fn given(&self, variable: DeclarationId) -> Option<(&Given, &InputLayer)> {
+    pub(crate) fn given(&self, variable: DeclarationId) -> Option<(&GivenValue, &InputLayer)> {
         find_given(&self.layers, variable)
     }
 
     /// Returns the values in all layers, including the values that a later layer replaces.
-    pub(super) fn given_values(&self) -> impl Iterator<Item = &Given> {
+    pub(super) fn given_values(&self) -> impl Iterator<Item = &GivenValue> {
         self.layers.iter().flat_map(|layer| layer.given.iter())
     }
 

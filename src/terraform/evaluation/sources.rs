@@ -7,15 +7,17 @@ use super::scenario::{InputLayer, Scenario, UnsetVariables};
 use super::test_runs::test_scenarios;
 use super::units::scenario_of_unit;
 use super::value_files::{CheckedFiles, ValueReader};
-use super::{MAX_EVALUATIONS, Purpose, ScenarioResults, ScenarioValues};
+use super::{EvaluationPurpose, MAX_EVALUATIONS, ScenarioResults, ScenarioValues};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
 use crate::path::is_same_path;
 use crate::terraform::deployment::{Deployment, orchestrator};
-use crate::terraform::environments::declared::{self, Flags, takes_inputs};
-use crate::terraform::environments::guess::{Guess, MAX_ENVIRONMENTS};
-use crate::terraform::model::{Declaration, Module, SymbolKind, callers, has_finite_calls, runs};
+use crate::terraform::environments::declared::{self, FlagEnvironment, takes_inputs};
+use crate::terraform::environments::guess::{EnvironmentGuess, MAX_ENVIRONMENTS};
+use crate::terraform::model::{
+    Declaration, Module, SymbolKind, callers, calls_directory, has_finite_calls,
+};
 use crate::terraform::typing::Typing;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -38,20 +40,24 @@ pub(super) struct ModuleScenarios {
 }
 
 /// Returns the scenarios of a module. Searches the repository.
-pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> ModuleScenarios {
+pub(super) fn scenarios_of(
+    typing: &Typing,
+    purpose: EvaluationPurpose,
+    files: Files<'_>,
+) -> ModuleScenarios {
     let module = &*typing.interface.module;
     let mut scenarios = ModuleScenarios {
         is_complete: true,
-        named_root: (purpose == Purpose::Mistakes).then(|| module.directory.clone()),
+        named_root: (purpose == EvaluationPurpose::Mistakes).then(|| module.directory.clone()),
         ..ModuleScenarios::default()
     };
 
     // A caller in another repository may leave all variables at their defaults.
-    if purpose == Purpose::Proof || !module.has_variables() {
+    if purpose == EvaluationPurpose::Proof || !module.has_variables() {
         scenarios.add(&Scenario::default(), files);
     }
 
-    if purpose == Purpose::Answer {
+    if purpose == EvaluationPurpose::Answer {
         for run in &files.get::<ModuleRuns>(&module.directory).0 {
             if let Ok(scenario) = &run.scenario {
                 scenarios.add(scenario, files);
@@ -87,9 +93,9 @@ impl ModuleScenarios {
     }
 
     /// Adds the scenarios in which the module is run as a root: by its environments, its units and its tests.
-    fn add_root_runs(&mut self, typing: &Typing, purpose: Purpose, files: Files<'_>) {
+    fn add_root_runs(&mut self, typing: &Typing, purpose: EvaluationPurpose, files: Files<'_>) {
         let module = &typing.interface.module;
-        let guess = Guess::of(module, files);
+        let guess = EnvironmentGuess::of(module, files);
         let mut reader = ValueReader::new(typing, files);
         let automatic = reader.read_automatic(&guess);
 
@@ -103,11 +109,12 @@ impl ModuleScenarios {
 
         // The command line replaces all other environments, and a declaration or a unit replaces the guess. But a fix has
         // to be right for all of them.
-        let is_proof = purpose == Purpose::Proof;
-        let has_flags = reader.declared.is_some() && files.option::<Flags>().is_some();
+        let is_proof = purpose == EvaluationPurpose::Proof;
+        let has_flags = reader.declared.is_some() && files.option::<FlagEnvironment>().is_some();
         if is_proof
             && has_flags
-            && let Some(configured) = declared::Environments::configured(&module.directory, files)
+            && let Some(configured) =
+                declared::DeclaredEnvironments::configured(&module.directory, files)
         {
             self.add_declared(&configured, &automatic, &mut reader);
         }
@@ -136,7 +143,7 @@ impl ModuleScenarios {
 
     fn add_declared(
         &mut self,
-        declared: &declared::Environments,
+        declared: &declared::DeclaredEnvironments,
         automatic: &[InputLayer],
         reader: &mut ValueReader<'_>,
     ) {
@@ -151,7 +158,7 @@ impl ModuleScenarios {
     /// Adds the environments that are guessed, if the module is a root.
     fn add_guessed(
         &mut self,
-        guess: &Guess,
+        guess: &EnvironmentGuess,
         automatic: &[InputLayer],
         reader: &mut ValueReader<'_>,
     ) {
@@ -180,7 +187,8 @@ impl ModuleScenarios {
         let module = &reader.typing.interface.module;
         let environment = unit.configs.first().cloned();
 
-        let scenario = match orchestrator(files).values_of(unit, Purpose::Mistakes, files) {
+        let scenario = match orchestrator(files).values_of(unit, EvaluationPurpose::Mistakes, files)
+        {
             Ok(values) => scenario_of_unit(&values, automatic, reader),
             Err(reason) => {
                 self.omissions.add(OmissionKind::Values, reason, None);
@@ -201,7 +209,7 @@ impl ModuleScenarios {
     }
 
     /// Adds the scenarios that `module` blocks pass to `module`. This evaluates the calling modules.
-    fn add_calls(&mut self, module: &Module, purpose: Purpose, files: Files<'_>) {
+    fn add_calls(&mut self, module: &Module, purpose: EvaluationPurpose, files: Files<'_>) {
         self.is_complete &= callers(&module.directory, files).len() <= MAX_EVALUATIONS;
 
         for caller in evaluated_callers(module, files) {
@@ -210,12 +218,12 @@ impl ModuleScenarios {
             }
 
             let caller_results = match purpose {
-                Purpose::Mistakes | Purpose::Outputs | Purpose::Answer => {
-                    ScenarioResults::of(&caller, files)
-                }
+                EvaluationPurpose::Mistakes
+                | EvaluationPurpose::Outputs
+                | EvaluationPurpose::Answer => ScenarioResults::of(&caller, files),
                 // The proof has already failed.
-                Purpose::Proof if !self.is_complete => return,
-                Purpose::Proof => {
+                EvaluationPurpose::Proof if !self.is_complete => return,
+                EvaluationPurpose::Proof => {
                     let for_proof = files.get::<ProofScenarios>(&caller);
                     self.is_complete &= for_proof.is_exhaustive;
                     Arc::clone(&for_proof.results)
@@ -251,18 +259,20 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
     callers(&module.directory, files)
         .iter()
         .take(MAX_EVALUATIONS)
-        .filter(|caller| runs(caller, &module.directory, files) && has_finite_calls(caller, files))
+        .filter(|caller| {
+            calls_directory(caller, &module.directory, files) && has_finite_calls(caller, files)
+        })
         .cloned()
         .collect()
 }
 
 /// Checks whether the inputs that the caller or the unit at `path` gives are not evaluated. Users exclude code that is
 /// broken on purpose, so it must not cause diagnostics elsewhere. A fix still has to be right for it.
-fn is_left_out(path: &Path, purpose: Purpose, files: Files<'_>) -> bool {
-    purpose == Purpose::Mistakes && files.is_excluded(path)
+fn is_left_out(path: &Path, purpose: EvaluationPurpose, files: Files<'_>) -> bool {
+    purpose == EvaluationPurpose::Mistakes && files.is_excluded(path)
 }
 
-/// The result of evaluating a caller with [`Purpose::Proof`].
+/// The result of evaluating a caller with [`EvaluationPurpose::Proof`].
 struct ProofScenarios {
     results: Arc<ScenarioResults>,
     is_exhaustive: bool,
@@ -270,7 +280,7 @@ struct ProofScenarios {
 
 impl Derived for ProofScenarios {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let values = ScenarioValues::new(directory, Purpose::Proof, files);
+        let values = ScenarioValues::new(directory, EvaluationPurpose::Proof, files);
 
         // The evaluation has loaded the syntax trees of the caller again. Its own check, which normally frees
         // them, is already over.

@@ -3,10 +3,10 @@
 use super::MAX_EVALUATIONS;
 use super::scenario::{InputLayer, Scenario, UnsetVariables};
 use crate::db::Files;
-use crate::terraform::model::{Role, Sources, SymbolKind};
+use crate::terraform::model::{ModuleSources, Role, SymbolKind};
 use crate::terraform::test_run::{TestRun, is_of_own_module};
-use crate::terraform::typing::inputs::Given;
-use crate::terraform::typing::{Typing, Written};
+use crate::terraform::typing::inputs::GivenValue;
+use crate::terraform::typing::{Typing, WrittenValue};
 use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub(super) fn test_scenarios(
         return Vec::new();
     }
 
-    let sources = Sources::new(module, files);
+    let sources = ModuleSources::new(module, files);
     let budget = Rc::new(StepBudget::for_size(sources.size()));
 
     let mut seen = HashSet::default();
@@ -64,7 +64,7 @@ pub(super) fn scenario_of_run(
     let mut layers = automatic.to_vec();
     for variable in module.symbols(SymbolKind::Variable) {
         if run.has_other_input(variable.symbol.name(), module, files) {
-            layers.push(InputLayer::inline(Given::unknown(variable.id)));
+            layers.push(InputLayer::inline(GivenValue::unknown(variable.id)));
         }
     }
     layers.push(InputLayer::new(path.clone(), given_values(run, typing, budget, files), files));
@@ -94,7 +94,7 @@ fn given_values(
     typing: &Typing,
     budget: &Rc<StepBudget>,
     files: Files<'_>,
-) -> Vec<Given> {
+) -> Vec<GivenValue> {
     let interface = &typing.interface;
 
     let mut values = Vec::new();
@@ -105,11 +105,11 @@ fn given_values(
         let Some(input) = interface.input(variable) else { continue };
 
         let value = typing.value_of(attribute);
-        let mut checked = input.check(&Written::of(attribute), &value, budget);
+        let mut checked = input.check(&WrittenValue::of(attribute), &value, budget);
 
         // The check of the test file reports the warnings. Taking them supersedes the diagnostic at the variable.
         checked.take_warnings(&interface.module, files);
-        values.push(Given::new(variable, attribute, value).with(checked));
+        values.push(GivenValue::new(variable, attribute, value).with_check(checked));
     }
     values
 }

@@ -1,24 +1,24 @@
 //! The local values and the inputs of a Terragrunt unit, for a question that is asked in the directory of the unit.
 
-use super::request::Request;
-use super::runs::Run;
+use super::request::EvalRequest;
+use super::runs::ModuleRun;
 use crate::db::{Files, ParsedFile};
 use crate::terraform::analyzer::SecretNames;
-use crate::terraform::deployment::{Inputs, UnitValues};
+use crate::terraform::deployment::{InputsObject, UnitValues};
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::model::{Module, Reference, Symbol, SymbolKind};
-use crate::types::{self, Shape, Type, infer_constant};
+use crate::types::{self, Type, TypeShape, infer_constant};
 use foldhash::HashMap;
 use std::path::Path;
 
 /// Returns the values of the `references` that the unit of a run defines and its module lacks, by their addresses.
 pub(super) fn values_of_unit(
-    run: &Run,
+    run: &ModuleRun,
     references: &[Reference],
     module: &Module,
     files: Files<'_>,
 ) -> HashMap<String, Type> {
-    let causes = files.get::<types::Causes>(Path::new(""));
+    let causes = files.get::<types::CauseTable>(Path::new(""));
     let secrets = SecretNames::new(Vec::new(), &module.directory.join("terragrunt.hcl"), files);
 
     let mut values = HashMap::default();
@@ -41,14 +41,19 @@ pub(super) fn values_of_unit(
 }
 
 /// Returns the value of `local.NAME` or `var.NAME` in the unit of a run, or `None` if the unit does not have it.
-fn value_in_unit(symbol: &Symbol, run: &Run, module: &Module, files: Files<'_>) -> Option<Type> {
+fn value_in_unit(
+    symbol: &Symbol,
+    run: &ModuleRun,
+    module: &Module,
+    files: Files<'_>,
+) -> Option<Type> {
     // A unit that cannot be evaluated may have any name.
     let Some(unit) = &run.unit else { return Some(Type::UNKNOWN) };
 
     match symbol.kind {
         SymbolKind::Local => {
             let local = unit.locals.iter().find(|local| local.name == symbol.name())?;
-            Some(local.of.clone())
+            Some(local.value.clone())
         }
         SymbolKind::Variable => {
             let input = unconverted_input(unit, symbol.name(), &module.directory, files);
@@ -70,7 +75,7 @@ fn unconverted_input(
     directory: &Path,
     files: Files<'_>,
 ) -> Option<Type> {
-    let flags = files.option::<Request>().and_then(|request| request.added.as_ref());
+    let flags = files.option::<EvalRequest>().and_then(|request| request.added.as_ref());
     let flag_sources = flags.iter().flat_map(|flags| &flags.sources);
     let last_source = unit
         .arguments
@@ -84,7 +89,7 @@ fn unconverted_input(
             Some(Type::string(&*inline.text))
         }
         Some(source) => value_in_file(&files.file(directory, source.path()?)?, name, files),
-        None => Inputs::last_value(&unit.inputs, name),
+        None => InputsObject::last_value(&unit.inputs, name),
     }
 }
 
@@ -93,7 +98,7 @@ fn value_in_file(path: &Path, name: &str, files: Files<'_>) -> Option<Type> {
     let file = files.get::<ParsedFile>(path);
     let attribute = file.valid_document()?.top_level().find(name)?;
 
-    let value = infer_constant(attribute).of;
+    let value = infer_constant(attribute).value;
     Some(if files.is_confidential(path) { value.hidden() } else { value })
 }
 
@@ -108,11 +113,12 @@ fn without_named_secrets(name: &str, value: Type, secrets: &SecretNames<'_>) -> 
 
     let hide_in = |name: &str, part: &Type| without_named_secrets(name, part.clone(), secrets);
     match value.shape() {
-        Shape::Object(fields) => {
-            let fields = fields.iter().map(|field| field.with(hide_in(&field.name, &field.of)));
+        TypeShape::Object(fields) => {
+            let fields =
+                fields.iter().map(|field| field.with_value(hide_in(&field.name, &field.value)));
             Type::object(fields).marked(value.marks())
         }
-        Shape::Tuple(items) => {
+        TypeShape::Tuple(items) => {
             Type::tuple(items.iter().map(|item| hide_in(name, item))).marked(value.marks())
         }
         _ => value,

@@ -3,11 +3,11 @@
 use super::declared::{has_type, parse_value};
 use super::scenario::{InputLayer, Scenario, UnsetVariables};
 use super::value_files::{FileAssociation, ValueReader};
-use crate::terraform::deployment::{Inputs, UnitValues};
-use crate::terraform::model::{Sources, SymbolKind};
-use crate::terraform::typing::Written;
-use crate::terraform::typing::inputs::Given;
-use crate::types::{Marks, Shape, Type, convert};
+use crate::terraform::deployment::{InputsObject, UnitValues};
+use crate::terraform::model::{ModuleSources, SymbolKind};
+use crate::terraform::typing::WrittenValue;
+use crate::terraform::typing::inputs::GivenValue;
+use crate::types::{Marks, Type, TypeShape, convert};
 use std::borrow::Cow;
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
@@ -36,20 +36,23 @@ pub(crate) fn scenario_of_unit(
 }
 
 /// Returns a layer that gives each variable the unknown value of the other keys of `inputs`, which has a cause.
-fn layer_of_unknown_keys(inputs: &Inputs, reader: &ValueReader<'_>) -> InputLayer {
+fn layer_of_unknown_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> InputLayer {
     let module = &reader.typing.interface.module;
     let values = module
         .symbols(SymbolKind::Variable)
-        .map(|variable| Given { value: inputs.other.clone(), ..Given::unknown(variable.id) })
+        .map(|variable| GivenValue {
+            value: inputs.other.clone(),
+            ..GivenValue::unknown(variable.id)
+        })
         .collect();
     InputLayer::new(inputs.path.clone(), values, reader.files)
 }
 
 /// Returns the values that the variables of the module get from one object of Terragrunt inputs.
-fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> InputLayer {
+fn layer_of(inputs: &InputsObject, reader: &ValueReader<'_>) -> InputLayer {
     let ValueReader { typing, files, ref budget, .. } = *reader;
     let interface = &typing.interface;
-    let sources = Sources::new(&interface.module, files);
+    let sources = ModuleSources::new(&interface.module, files);
     let is_confidential = files.is_confidential(&inputs.path);
 
     let mut values = Vec::new();
@@ -66,17 +69,20 @@ fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> InputLayer {
         let is_secret = is_confidential || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
-        let given = Given {
+        let given = GivenValue {
             name_span: input.name_span,
             value_span: input.value_span,
-            ..Given::unknown(variable)
+            ..GivenValue::unknown(variable)
         };
         if value.is_unknown() {
-            values.push(Given { value, ..given });
+            values.push(GivenValue { value, ..given });
         } else {
-            let written =
-                Written { name: Cow::Borrowed(&input.name), span: input.value_span, syntax: None };
-            values.push(given.with(target.check(&written, &value, budget)));
+            let written = WrittenValue {
+                name: Cow::Borrowed(&input.name),
+                span: input.value_span,
+                syntax: None,
+            };
+            values.push(given.with_check(target.check(&written, &value, budget)));
         }
     }
     InputLayer::new(inputs.path.clone(), values, files)
@@ -89,7 +95,7 @@ fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
         return None;
     }
 
-    let is_parsed = matches!(value.shape(), Shape::String(_)) && !constraint.is_primitive();
+    let is_parsed = matches!(value.shape(), TypeShape::String(_)) && !constraint.is_primitive();
     if !is_parsed {
         return convert(value, constraint).ok();
     }

@@ -1,21 +1,21 @@
 //! The evaluation for a user who asks: why an input is not known, and what the answer assumes.
 
-use super::Purpose;
+use super::EvaluationPurpose;
 use super::UnknownInputReason;
 use super::focus::DeclarationVisit;
 use super::outputs::{ResourceParts, needed_declarations};
 use super::planner::Planner;
-use super::runs::Run;
+use super::runs::ModuleRun;
 use super::scenario::{Scenario, UnsetVariables, from_repository};
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::environments::guess::stray_files;
 use crate::terraform::environments::origin::EnvironmentOrigin;
-use crate::terraform::model::{Declaration, Sources};
+use crate::terraform::model::{Declaration, ModuleSources};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::facts::Facts;
-use crate::types::{self, Cause, Type};
+use crate::terraform::typing::facts::ModuleFacts;
+use crate::types::{self, Type, UnknownCause};
 use std::cell::LazyCell;
 use std::path::PathBuf;
 
@@ -24,12 +24,12 @@ impl<'m> Planner<'m> {
     pub(super) fn for_answer(
         wanted: &[DeclarationId],
         typing: &'m Typing,
-        sources: &'m Sources<'m>,
+        sources: &'m ModuleSources<'m>,
         files: Files<'m>,
     ) -> Self {
         let wanted = wanted.iter().copied().collect();
         let order = needed_declarations(&typing.interface, &wanted, ResourceParts::Arguments);
-        Self::with_order(typing, sources, Purpose::Answer, order, files)
+        Self::with_order(typing, sources, EvaluationPurpose::Answer, order, files)
     }
 
     /// Checks whether a user asks for the values of this module, or of a caller.
@@ -80,10 +80,11 @@ impl<'m> Planner<'m> {
     pub(super) fn explain(&mut self, visit: &mut DeclarationVisit<'_>) {
         let Some(causes) = self.values.causes.clone() else { return };
         let declaration = visit.declaration;
-        let value = self.values.of[declaration.id].clone().unwrap_or(Type::UNKNOWN);
+        let value = self.values.by_declaration[declaration.id].clone().unwrap_or(Type::UNKNOWN);
 
         if declaration.variable().is_some() {
-            self.values.of[declaration.id] = Some(self.explain_variable(visit, value, &causes));
+            self.values.by_declaration[declaration.id] =
+                Some(self.explain_variable(visit, value, &causes));
         } else if !value.is_present()
             && let Some(repetition) = declaration.repetition
             && let Some(attribute) = self.facts.sources.argument(declaration, repetition.argument())
@@ -94,7 +95,7 @@ impl<'m> Planner<'m> {
 
             let value = value.due_to(instances.first_cause());
             let reason = || format!("the instances of {name} are invalid, or too many");
-            self.values.of[declaration.id] = Some(causes.explain(value, &reason));
+            self.values.by_declaration[declaration.id] = Some(causes.explain(value, &reason));
         }
     }
 
@@ -103,7 +104,7 @@ impl<'m> Planner<'m> {
         &self,
         visit: &DeclarationVisit<'_>,
         value: Type,
-        causes: &types::Causes,
+        causes: &types::CauseTable,
     ) -> Type {
         let DeclarationVisit { declaration: variable, scenario, .. } = *visit;
         let name = self.facts.name_of(variable);
@@ -112,7 +113,7 @@ impl<'m> Planner<'m> {
         let value = match scenario.given(variable.id) {
             Some(_) if is_rejected => {
                 let message = format!("the type or a validation of {name} rejects its value");
-                value.due_to(causes.add(Cause::Failure(message)))
+                value.due_to(causes.add(UnknownCause::Failure(message)))
             }
             Some((given, _)) => value.due_to(given.value.first_cause()),
             None => value,
@@ -145,8 +146,8 @@ impl<'m> Planner<'m> {
     }
 
     /// Returns a note for each evaluated input of a root module that the real run may set differently.
-    pub(super) fn assumptions(&self, run: &Run, scenario: &Scenario) -> Vec<String> {
-        let Facts { module, files, .. } = self.facts;
+    pub(super) fn assumptions(&self, run: &ModuleRun, scenario: &Scenario) -> Vec<String> {
+        let ModuleFacts { module, files, .. } = self.facts;
         let is_guessed = run.origin == EnvironmentOrigin::Guessed && scenario.callers.is_empty();
         let stray_paths = LazyCell::new(|| stray_files(module, files));
 

@@ -1,4 +1,4 @@
-//! Turns the files of the [`Guess`] of a module into scenarios.
+//! Turns the files of the [`EnvironmentGuess`] of a module into scenarios.
 
 use super::scenario::{InputLayer, Scenario, UnsetVariables};
 use crate::db::{Files, ParsedFile, parent};
@@ -8,11 +8,11 @@ use crate::path::is_same_path;
 use crate::source::is_outside;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::environments::declared;
-use crate::terraform::environments::guess::{Guess, GuessedEnvironment};
+use crate::terraform::environments::guess::{EnvironmentGuess, GuessedEnvironment};
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::model::{Role, SymbolKind, missing_generated_files};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::inputs::{Given, Placement, ValueFile};
+use crate::terraform::typing::inputs::{GivenValue, MistakePlacement, ValueFile};
 use crate::types::StepBudget;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -41,7 +41,7 @@ pub(crate) struct ValueReader<'a> {
     /// The files that only some unknown runs use. They are in no scenario.
     pub(super) shared: Vec<InputLayer>,
     /// The environments of the module, unless they are guessed.
-    pub(crate) declared: Option<Arc<declared::Environments>>,
+    pub(crate) declared: Option<Arc<declared::DeclaredEnvironments>>,
 }
 
 impl<'a> ValueReader<'a> {
@@ -52,12 +52,12 @@ impl<'a> ValueReader<'a> {
             budget: Rc::new(StepBudget::with_steps(typing.steps_left)),
             checked_files: CheckedFiles::new(),
             shared: Vec::new(),
-            declared: declared::Environments::of(&typing.interface.module, files),
+            declared: declared::DeclaredEnvironments::of(&typing.interface.module, files),
         }
     }
 
     /// Reads the files that Terraform loads by itself, including the files that a build still has to generate.
-    pub(crate) fn read_automatic(&mut self, guess: &Guess) -> Vec<InputLayer> {
+    pub(crate) fn read_automatic(&mut self, guess: &EnvironmentGuess) -> Vec<InputLayer> {
         let mut layers = self.read_layers(&guess.automatic);
 
         let directory = self.typing.interface.directory();
@@ -70,7 +70,11 @@ impl<'a> ValueReader<'a> {
     }
 
     /// Returns a scenario for each guessed environment. Without any, the only scenario has just the `automatic` files.
-    pub(crate) fn scenarios(&mut self, guess: &Guess, automatic: &[InputLayer]) -> Vec<Scenario> {
+    pub(crate) fn scenarios(
+        &mut self,
+        guess: &EnvironmentGuess,
+        automatic: &[InputLayer],
+    ) -> Vec<Scenario> {
         let base = Scenario {
             layers: automatic.to_vec(),
             unset: UnsetVariables::RealDefault,
@@ -93,7 +97,11 @@ impl<'a> ValueReader<'a> {
     }
 
     /// Returns the layer for the file of a guessed environment. A variable that another file may set is unknown.
-    fn read_guessed(&mut self, environment: &GuessedEnvironment, guess: &Guess) -> InputLayer {
+    fn read_guessed(
+        &mut self,
+        environment: &GuessedEnvironment,
+        guess: &EnvironmentGuess,
+    ) -> InputLayer {
         let path = &environment.path;
         let mut values = if environment.is_doubtful {
             self.unknown_values()
@@ -107,7 +115,7 @@ impl<'a> ValueReader<'a> {
             values = self.without_sample_values(&values);
         }
 
-        values.extend(guess.set_elsewhere(environment).into_iter().map(Given::unknown));
+        values.extend(guess.set_elsewhere(environment).into_iter().map(GivenValue::unknown));
         InputLayer::new(path.clone(), values, self.files)
     }
 
@@ -125,7 +133,7 @@ impl<'a> ValueReader<'a> {
     }
 
     /// Returns the checked values in a file.
-    fn read(&mut self, path: &Path, association: FileAssociation) -> Vec<Given> {
+    fn read(&mut self, path: &Path, association: FileAssociation) -> Vec<GivenValue> {
         // A file that cannot be read may set any variable.
         let file = self.files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else {
@@ -156,7 +164,7 @@ impl<'a> ValueReader<'a> {
         path: &Path,
         document: Document<'_>,
         association: FileAssociation,
-    ) -> Vec<Given> {
+    ) -> Vec<GivenValue> {
         let Self { typing, files, .. } = *self;
         let module = &typing.interface.module;
         let is_known = association == FileAssociation::Known;
@@ -175,7 +183,11 @@ impl<'a> ValueReader<'a> {
         let file = ValueFile {
             path,
             is_confidential,
-            placement: if is_shown { Placement::OwnDirectory } else { Placement::Nowhere },
+            placement: if is_shown {
+                MistakePlacement::OwnDirectory
+            } else {
+                MistakePlacement::Nowhere
+            },
             interface: &typing.interface,
             budget: &self.budget,
             files,
@@ -204,13 +216,16 @@ impl<'a> ValueReader<'a> {
     }
 
     /// Returns an unknown value for each variable of the module.
-    fn unknown_values(&self) -> Vec<Given> {
+    fn unknown_values(&self) -> Vec<GivenValue> {
         let module = &self.typing.interface.module;
-        module.symbols(SymbolKind::Variable).map(|variable| Given::unknown(variable.id)).collect()
+        module
+            .symbols(SymbolKind::Variable)
+            .map(|variable| GivenValue::unknown(variable.id))
+            .collect()
     }
 
     /// Returns the values of a file that has a block. The mistake is reported at the first variable.
-    fn rejected_values(&self, block: Node<'_>) -> Vec<Given> {
+    fn rejected_values(&self, block: Node<'_>) -> Vec<GivenValue> {
         let mut values = self.unknown_values();
         if let Some(first) = values.first_mut()
             && let Some(input) = self.typing.interface.input(first.variable)
@@ -225,16 +240,16 @@ impl<'a> ValueReader<'a> {
 
     /// Makes the values of a sample unknown. A value that only repeats its default does not ask for a change, and is
     /// left out.
-    fn without_sample_values(&self, sample: &[Given]) -> Vec<Given> {
+    fn without_sample_values(&self, sample: &[GivenValue]) -> Vec<GivenValue> {
         let defaults = &self.typing.given.defaults;
-        let repeats_default = |given: &Given| {
+        let repeats_default = |given: &GivenValue| {
             defaults.get(&given.variable).is_some_and(|default| default.value == given.value)
         };
 
         sample
             .iter()
             .filter(|given| !repeats_default(given))
-            .map(|given| Given::unknown(given.variable))
+            .map(|given| GivenValue::unknown(given.variable))
             .collect()
     }
 }

@@ -1,8 +1,8 @@
 //! The values that the expressions of a module have in each of its scenarios.
 
-use super::causes::{Cause, CauseFinder};
+use super::causes::{CauseFinder, MistakeCause};
 use super::custom::CustomRun;
-use super::declaration_values::Evaluation;
+use super::declaration_values::DeclarationValues;
 use super::planner::Planner;
 use super::runs::ModuleRuns;
 use super::scenario::Scenario;
@@ -15,8 +15,8 @@ use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
 use crate::lint_files::custom::CustomCheck;
 use crate::span::Span;
-use crate::terraform::guards::Guards;
-use crate::terraform::model::{Declaration, Module, Sources};
+use crate::terraform::guards::GuardContext;
+use crate::terraform::model::{Declaration, Module, ModuleSources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
 use crate::types::StepBudget;
@@ -27,7 +27,7 @@ use std::sync::Arc;
 
 /// The reason for which scenarios are evaluated. It decides what happens where the inputs are not known.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum EvaluationPurpose {
     /// Only what certainly happens counts. So a block is skipped if it is not known whether it has instances.
     Mistakes,
     /// Everything that may happen counts, since a fix has to be right for all of it. Each block is evaluated,
@@ -46,7 +46,7 @@ pub(crate) struct ScenarioValues {
     pub(super) results: Arc<ScenarioResults>,
     scenarios: Vec<PlannedScenario>,
     /// The evaluations of each declaration, in the order of the scenarios.
-    evaluations: HashMap<DeclarationId, Vec<Evaluation>>,
+    evaluations: HashMap<DeclarationId, Vec<DeclarationValues>>,
     /// Whether all inputs and all instances were evaluated.
     pub(crate) is_exhaustive: bool,
 }
@@ -57,7 +57,7 @@ pub(crate) struct CauseSearch<'a> {
     /// The index of the instance, if it is known.
     pub(crate) instance: Option<usize>,
     pub(crate) typing: &'a Typing,
-    pub(crate) sources: &'a Sources<'a>,
+    pub(crate) sources: &'a ModuleSources<'a>,
     pub(crate) budget: &'a StepBudget,
     pub(crate) files: Files<'a>,
 }
@@ -75,7 +75,7 @@ impl Derived for ScenarioValues {
     }
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self::new(directory, Purpose::Mistakes, files)
+        Self::new(directory, EvaluationPurpose::Mistakes, files)
     }
 }
 
@@ -84,18 +84,18 @@ pub(crate) struct AnswerValues(pub(crate) ScenarioValues);
 
 impl Derived for AnswerValues {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(ScenarioValues::new(directory, Purpose::Answer, files))
+        Self(ScenarioValues::new(directory, EvaluationPurpose::Answer, files))
     }
 }
 
 impl ScenarioValues {
     /// Evaluates the module in a directory in all of its scenarios.
-    pub(crate) fn new(directory: &Path, purpose: Purpose, files: Files<'_>) -> Self {
+    pub(crate) fn new(directory: &Path, purpose: EvaluationPurpose, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
 
         // Terraform 0.11 has different types, so its modules are not searched for mistakes. A fix still has
         // to be right with the types of current versions.
-        if purpose != Purpose::Proof && is_untyped(&module, files) {
+        if purpose != EvaluationPurpose::Proof && is_untyped(&module, files) {
             return Self::default();
         }
         if module.is_excerpt || module.configuration().next().is_none() {
@@ -104,15 +104,15 @@ impl ScenarioValues {
 
         let typing = files.get::<Typing>(directory);
         let scenarios = scenarios_of(&typing, purpose, files);
-        if purpose == Purpose::Proof && !scenarios.is_complete {
+        if purpose == EvaluationPurpose::Proof && !scenarios.is_complete {
             return Self::default();
         }
 
-        let sources = Sources::new(&module, files);
+        let sources = ModuleSources::new(&module, files);
         let passes = files.engine().passes(&mut module.files.iter().map(|file| &*file.path), files);
 
         let mut planner = Planner::new(&typing, &sources, purpose, files);
-        if purpose == Purpose::Mistakes {
+        if purpose == EvaluationPurpose::Mistakes {
             let budget = Rc::clone(planner.budget());
             let language = FileType::TERRAFORM.language.name;
             let check = CustomCheck::new(&passes.custom, language, || budget);
@@ -168,8 +168,8 @@ impl ScenarioValues {
         let is_exhaustive = !is_cut_short && !planner.has_skipped_instances();
         let evaluations = planner.finish(&mut results);
 
-        if purpose == Purpose::Mistakes && !is_cut_short {
-            let guards = Guards { typing, sources: facts.sources };
+        if purpose == EvaluationPurpose::Mistakes && !is_cut_short {
+            let guards = GuardContext { typing, sources: facts.sources };
             let inputs = evaluated.iter().map(|scenario| &scenario.inputs);
             witnesses::check(guards, inputs, &covered_inputs, &mut results, facts.files);
             assertions::check(typing, facts.sources, &mut results, facts.files);
@@ -178,11 +178,11 @@ impl ScenarioValues {
     }
 
     /// Returns the evaluations of a declaration in the scenarios that change its values.
-    pub(crate) fn evaluations(&self, declaration: &Declaration) -> &[Evaluation] {
+    pub(crate) fn evaluations(&self, declaration: &Declaration) -> &[DeclarationValues] {
         self.evaluations_by_id(declaration.id)
     }
 
-    fn evaluations_by_id(&self, declaration: DeclarationId) -> &[Evaluation] {
+    fn evaluations_by_id(&self, declaration: DeclarationId) -> &[DeclarationValues] {
         self.evaluations.get(&declaration).map_or(&[], Vec::as_slice)
     }
 
@@ -191,7 +191,7 @@ impl ScenarioValues {
         &self,
         declaration: &Declaration,
         scenario: ScenarioId,
-    ) -> Option<&Evaluation> {
+    ) -> Option<&DeclarationValues> {
         let evaluations = self.evaluations(declaration);
         let end = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
         evaluations[..end].last()
@@ -259,7 +259,7 @@ impl ScenarioValues {
         declaration: &Declaration,
         file: FileId,
         span: Span,
-    ) -> Cause {
+    ) -> MistakeCause {
         let PlannedScenario { inputs, is_refined } = &self.scenarios[search.scenario];
         let evaluation = self.evaluation_in(declaration, search.scenario);
 

@@ -5,16 +5,16 @@ use super::focus::DeclarationVisit;
 use super::instances::plan_conditions;
 use super::planner::Planner;
 use super::scenario::{Scenario, UnsetVariables};
-use super::values::Purpose;
+use super::values::EvaluationPurpose;
 use super::witnesses::VariableValues;
 use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::purpose::is_placeholder;
-use crate::terraform::reporter::Finding;
-use crate::terraform::scripts::Scripts;
-use crate::terraform::typing::Interface;
-use crate::terraform::typing::input::Input;
-use crate::terraform::typing::inputs::Given;
+use crate::terraform::reporter::ValueFinding;
+use crate::terraform::scripts::RepositoryScripts;
+use crate::terraform::typing::ModuleInterface;
+use crate::terraform::typing::input::VariableInput;
+use crate::terraform::typing::inputs::GivenValue;
 use crate::terraform::typing::variables::DefaultValue;
 use crate::types::{Marks, Type};
 
@@ -33,7 +33,7 @@ impl Planner<'_> {
         let given = scenario.given(variable.id).map(|(given, _)| given);
         if let Some(rejection) = given.and_then(|given| given.rejection.as_deref()) {
             visit.focus.has_secret = self.typing.interface.is_secret(variable.id);
-            let finding = Finding::new(rejection.file, rejection.diagnostic.clone());
+            let finding = ValueFinding::new(rejection.file, rejection.diagnostic.clone());
             visit.problems.findings.push(finding);
             return;
         }
@@ -47,7 +47,7 @@ impl Planner<'_> {
         }
 
         if needs_validation
-            && self.purpose != Purpose::Outputs
+            && self.purpose != EvaluationPurpose::Outputs
             && has_validations(variable.id, &self.typing.interface)
         {
             let items = self.facts.sources.items(variable);
@@ -56,7 +56,8 @@ impl Planner<'_> {
 
         // A rejected value would only cause further errors.
         if !visit.problems.findings.is_empty() {
-            self.values.of[variable.id].clone_from(&self.typing.declaration_values[variable.id]);
+            self.values.by_declaration[variable.id]
+                .clone_from(&self.typing.declaration_values[variable.id]);
         }
     }
 
@@ -78,7 +79,7 @@ impl Planner<'_> {
     fn assignment(
         &self,
         variable: &Declaration,
-        given: Option<&Given>,
+        given: Option<&GivenValue>,
         scenario: &Scenario,
     ) -> Option<VariableValue> {
         let interface = &self.typing.interface;
@@ -107,10 +108,10 @@ impl Planner<'_> {
     fn unset_value(
         &self,
         variable: &Declaration,
-        declared: &Input,
+        declared: &VariableInput,
         scenario: &Scenario,
     ) -> Option<VariableValue> {
-        if self.purpose == Purpose::Proof {
+        if self.purpose == EvaluationPurpose::Proof {
             return self.unset_value_for_proof(variable, declared);
         }
 
@@ -132,12 +133,12 @@ impl Planner<'_> {
         Some(VariableValue { value: default.value.clone(), is_validated: !default.is_empty })
     }
 
-    /// Returns the value that [`Purpose::Proof`] assumes for a variable that no layer sets: its default, or
+    /// Returns the value that [`EvaluationPurpose::Proof`] assumes for a variable that no layer sets: its default, or
     /// else any value of its type other than `null`.
     fn unset_value_for_proof(
         &self,
         variable: &Declaration,
-        declared: &Input,
+        declared: &VariableInput,
     ) -> Option<VariableValue> {
         let value = if declared.has_default {
             self.typing.given.defaults.get(&variable.id)?.value.clone()
@@ -159,14 +160,14 @@ impl Planner<'_> {
             return Some(UnknownInputReason::PlaceholderDefault);
         }
 
-        let scripts = self
-            .scripts
-            .get_or_init(|| Scripts::around(&self.facts.module.directory, self.facts.files));
+        let scripts = self.scripts.get_or_init(|| {
+            RepositoryScripts::around(&self.facts.module.directory, self.facts.files)
+        });
         scripts.passes(variable).then_some(UnknownInputReason::PassedByScript)
     }
 }
 
 /// Checks whether a variable has any `validation` block.
-pub(super) fn has_validations(variable: DeclarationId, interface: &Interface) -> bool {
+pub(super) fn has_validations(variable: DeclarationId, interface: &ModuleInterface) -> bool {
     interface.input(variable).is_some_and(|input| !input.validations.is_empty())
 }

@@ -17,9 +17,9 @@ use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedExample};
 use crate::languages::FileType;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::syntax::markdown::{CodeBlock, Markdown};
+use crate::syntax::markdown::{CodeBlock, MarkdownFile};
 use crate::terraform::purpose::ShownCall;
-use crate::terraform::typing::Interface;
+use crate::terraform::typing::ModuleInterface;
 use crate::terraform::typing::calls::META_ARGUMENTS;
 use std::path::Path;
 use std::sync::Arc;
@@ -33,7 +33,7 @@ pub(super) struct ExampleCall<'a> {
     block: &'a CodeBlock,
     /// The offset of the call in the code of the block.
     start: u32,
-    pub(super) called: Arc<Interface>,
+    pub(super) called: Arc<ModuleInterface>,
 }
 
 impl ExampleCall<'_> {
@@ -59,7 +59,7 @@ pub(super) fn visit_arguments(
 ) -> Omissions {
     let is_history = shows_old_versions(path, files);
     let text = files.text(path).unwrap_or_default();
-    let blocks = Markdown::parse(&text).blocks;
+    let blocks = MarkdownFile::parse(&text).blocks;
 
     let mut skipped = Omissions::default();
     let mut skip = |call: &ShownCall, reason: UncheckedExample| {
@@ -67,7 +67,7 @@ pub(super) fn visit_arguments(
     };
 
     for block in &blocks {
-        for call in ShownCall::all(&block.code) {
+        for call in ShownCall::find_all(&block.code) {
             if is_history {
                 skip(&call, UncheckedExample::OldVersion);
             } else if let Err(reason) = visit_call(&call, block, parent(path), files, visit) {
@@ -76,7 +76,7 @@ pub(super) fn visit_arguments(
         }
     }
 
-    for call in ShownCall::all(&text) {
+    for call in ShownCall::find_all(&text) {
         if !is_in_block(call.span.start, &blocks) {
             skip(&call, UncheckedExample::NotFenced);
         }
@@ -119,7 +119,7 @@ fn visit_call(
         .and_then(|source| called_directory(&source.text, directory, files))
         .ok_or(UncheckedExample::UnknownSource)?;
     let example =
-        ExampleCall { block, start: shown.span.start, called: Interface::of(&called, files) };
+        ExampleCall { block, start: shown.span.start, called: ModuleInterface::of(&called, files) };
 
     for item in call.items().iter() {
         if !item.is_block() && !META_ARGUMENTS.contains(&&*item.name()) {

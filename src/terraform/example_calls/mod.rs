@@ -8,9 +8,9 @@ mod sources;
 use super::model::SymbolKind;
 use super::purpose::{EmptyValues, without_placeholders};
 use super::typing::inputs::dropped_attributes;
-use super::typing::{Interface, Written};
-use crate::analysis::symbols::Symbols;
-use crate::analysis::{Analyzer, Edge, Reason, UnitReport};
+use super::typing::{ModuleInterface, WrittenValue};
+use crate::analysis::symbols::SymbolResolver;
+use crate::analysis::{Analyzer, EdgeReason, UnitEdge, UnitReport};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
@@ -46,13 +46,13 @@ impl Analyzer for ExampleCalls {
         vec![unit.to_owned()]
     }
 
-    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         let mut modules = Vec::new();
         visit_arguments(unit, files, &mut |_, example| {
             modules.push(example.called.directory().to_owned());
         });
         modules.dedup();
-        Edge::all(Reason::Uses, modules)
+        UnitEdge::all(EdgeReason::Uses, modules)
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
@@ -85,7 +85,7 @@ impl Analyzer for ExampleCalls {
     }
 }
 
-impl Symbols for ExampleCalls {
+impl SymbolResolver for ExampleCalls {
     fn occurrences(&self, _: &Path, _: &Arc<ParsedFile>, _: Files<'_>) -> Vec<Occurrence> {
         Vec::new()
     }
@@ -122,7 +122,7 @@ fn check_argument(
 
     let value = shown_value(argument, called);
     let mut diagnostics = Vec::new();
-    for problem in input.check(&Written::of(argument), &value, budget).problems {
+    for problem in input.check(&WrittenValue::of(argument), &value, budget).problems {
         if VALUE_LINTS.contains(&problem.diagnostic.lint) {
             diagnostics.push(problem.diagnostic);
         }
@@ -134,8 +134,8 @@ fn check_argument(
 }
 
 /// Returns the value of an argument. Its placeholders are unknown, and a value for a secret variable is hidden.
-fn shown_value(argument: Node<'_>, called: &Interface) -> Type {
-    let mut value = without_placeholders(infer_constant(argument).of, EmptyValues::AreBlanks);
+fn shown_value(argument: Node<'_>, called: &ModuleInterface) -> Type {
+    let mut value = without_placeholders(infer_constant(argument).value, EmptyValues::AreBlanks);
     if value.as_str() == Some("...") {
         value = Type::UNKNOWN;
     }

@@ -3,7 +3,7 @@
 //! Terraform reads these values as they are written, and does not evaluate them.
 
 use super::GrammarRules;
-use crate::messages::value_not_permitted::{self, Accepted};
+use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{invalid_address, invalid_value, quoted_reference, unknown_attribute};
 use crate::schema::match_body::BodyContents;
 use crate::span::Name;
@@ -12,7 +12,7 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::selections::selections;
 use crate::syntax::token::TokenKind;
-use crate::terraform::address::{Address, Step};
+use crate::terraform::address::{AddressStep, ObjectAddress};
 use crate::terraform::{Role, SymbolKind};
 use crate::text::shorten;
 use foldhash::HashMap;
@@ -83,7 +83,7 @@ impl<'t> GrammarRules<'_, 't> {
             return elements;
         }
 
-        let address = Address::of(self.document.text(), value);
+        let address = ObjectAddress::of(self.document.text(), value);
         if address.is_some_and(|address| !has_value_root(&address)) {
             self.report(invalid_address::missing_brackets(value.span(), name));
         } else {
@@ -99,9 +99,9 @@ impl<'t> GrammarRules<'_, 't> {
         value: ValueRef<'t>,
         quotes: QuotedAddress,
         expected: &str,
-        is_valid: impl Fn(&Address) -> bool,
-    ) -> Option<Address> {
-        let Some(address) = Address::of(self.document.text(), value).filter(is_valid) else {
+        is_valid: impl Fn(&ObjectAddress) -> bool,
+    ) -> Option<ObjectAddress> {
+        let Some(address) = ObjectAddress::of(self.document.text(), value).filter(is_valid) else {
             self.report(invalid_address::expected(value.span(), expected));
             return None;
         };
@@ -130,7 +130,7 @@ impl<'t> GrammarRules<'_, 't> {
 
         if !words.contains(&word) {
             let name = &attribute.name.text;
-            let accepted = Accepted::Values(words.iter().map(ToString::to_string).collect());
+            let accepted = AcceptedValues::Values(words.iter().map(ToString::to_string).collect());
             let diagnostic =
                 value_not_permitted::invalid(value.span(), name, &shorten(word), accepted);
             self.report(diagnostic);
@@ -178,7 +178,7 @@ impl<'t> GrammarRules<'_, 't> {
 
     /// Reports a string in place of a keyword. If it holds a name, only its quotes are wrong.
     fn reject_quoted_keyword(&mut self, value: ValueRef<'t>) {
-        if Address::of(self.document.text(), value).is_some() {
+        if ObjectAddress::of(self.document.text(), value).is_some() {
             self.check_quotes(value, QuotedAddress::Rejected);
         } else {
             self.report(invalid_address::expected(value.span(), "a keyword"));
@@ -280,7 +280,7 @@ impl<'t> GrammarRules<'_, 't> {
 
     /// Checks the address of what a block moves, removes, imports or overrides.
     pub(super) fn check_target(&mut self, block_type: &str, value: ValueRef<'t>) {
-        let (expected, is_valid): (&str, fn(&Address) -> bool) = match block_type {
+        let (expected, is_valid): (&str, fn(&ObjectAddress) -> bool) = match block_type {
             "import" => ("the address of a resource", can_be_imported),
             "removed" => ("the address of a resource or module, without keys", can_be_removed),
             "moved" => ("the address of a resource or module, with constant keys", can_be_moved),
@@ -298,7 +298,7 @@ impl<'t> GrammarRules<'_, 't> {
         let Some(from) = contents.attribute("from") else { return };
         let Some(to) = contents.attribute("to") else { return };
 
-        let kind_of = |value| Address::of(text, value)?.kind();
+        let kind_of = |value| ObjectAddress::of(text, value)?.kind();
         let Some(from_kind) = kind_of(from.value) else { return };
         let Some(to_kind) = kind_of(to.value) else { return };
 
@@ -313,17 +313,17 @@ impl<'t> GrammarRules<'_, 't> {
 }
 
 /// Checks whether an address starts with one of the [`VALUE_ROOTS`].
-fn has_value_root(address: &Address) -> bool {
+fn has_value_root(address: &ObjectAddress) -> bool {
     address.name(0).is_some_and(|root| VALUE_ROOTS.contains(&root))
 }
 
 /// Checks whether an address starts with two names, as `var.a` and `aws_vpc.a.id` do.
-fn is_reference(address: &Address) -> bool {
+fn is_reference(address: &ObjectAddress) -> bool {
     address.name(1).is_some()
 }
 
 /// Checks whether an address can be in `ignore_changes`, as `tags["Name"]` can and `var.a` cannot.
-fn is_attribute_path(address: &Address) -> bool {
+fn is_attribute_path(address: &ObjectAddress) -> bool {
     let refers_to_value =
         is_reference(address) && matches!(address.name(0), Some("var" | "self" | "each"));
     address.is_constant() && !refers_to_value
@@ -331,32 +331,32 @@ fn is_attribute_path(address: &Address) -> bool {
 
 /// Checks for the name of a provider, which an alias and the key of an instance can follow: `aws`,
 /// `aws.west` or `aws.by_region[each.key]`.
-fn is_provider(address: &Address) -> bool {
+fn is_provider(address: &ObjectAddress) -> bool {
     match &address.steps[..] {
-        [Step::Name(name), ..] if name == "var" => false,
-        [_] | [_, _] | [_, _, Step::Key(_) | Step::Computed] => true,
+        [AddressStep::Name(name), ..] if name == "var" => false,
+        [_] | [_, _] | [_, _, AddressStep::Key(_) | AddressStep::Computed] => true,
         _ => false,
     }
 }
 
-fn can_be_imported(address: &Address) -> bool {
+fn can_be_imported(address: &ObjectAddress) -> bool {
     address.kind() == Some(SymbolKind::Resource)
 }
 
-fn can_be_removed(address: &Address) -> bool {
+fn can_be_removed(address: &ObjectAddress) -> bool {
     matches!(address.kind(), Some(SymbolKind::Module | SymbolKind::Resource)) && !address.has_keys()
 }
 
-fn can_be_moved(address: &Address) -> bool {
+fn can_be_moved(address: &ObjectAddress) -> bool {
     address.kind().is_some() && address.is_constant()
 }
 
-fn can_be_overridden(address: &Address) -> bool {
+fn can_be_overridden(address: &ObjectAddress) -> bool {
     address.kind().is_some()
 }
 
 /// Checks whether an address can be in `depends_on`: it is constant, and selects no attribute.
-fn is_dependency(address: &Address) -> bool {
+fn is_dependency(address: &ObjectAddress) -> bool {
     let Some(object) = address.first_object() else { return false };
 
     let max_steps = if has_value_root(address) {

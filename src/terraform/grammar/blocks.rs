@@ -10,7 +10,7 @@ use crate::messages::{
 use crate::schema::built_in::Visited;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::suggest::similar_name;
-use crate::syntax::document::{Block, BodyRef, Item, Items, Node};
+use crate::syntax::document::{Block, BodyItems, BodyRef, Item, Node};
 use crate::syntax::duplicates::for_each_twice;
 use crate::types::infer_constant;
 
@@ -18,7 +18,7 @@ use crate::types::infer_constant;
 const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
 
 impl<'t> GrammarRules<'_, 't> {
-    fn items_in(&self, block: &Block<'t>) -> Items<'t> {
+    fn items_in(&self, block: &Block<'t>) -> BodyItems<'t> {
         self.document.items_of(FileId::FIRST, block.body)
     }
 
@@ -120,7 +120,7 @@ impl<'t> GrammarRules<'_, 't> {
             _ => return,
         };
 
-        let is_null = |item: &Node<'_>| infer_constant(*item).of.is_null();
+        let is_null = |item: &Node<'_>| infer_constant(*item).value.is_null();
         let items = self.items_in(block).iter();
         let mut sources =
             items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));

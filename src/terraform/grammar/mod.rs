@@ -24,7 +24,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 pub(crate) use constants::{late_reference, non_constant};
-pub(crate) use names::RESERVED;
+pub(crate) use names::RESERVED_VARIABLE_NAMES;
 pub(super) use names::is_provider_name;
 
 static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));

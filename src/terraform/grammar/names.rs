@@ -7,7 +7,7 @@ use crate::span::Name;
 use crate::syntax::document::{Attribute, Block};
 
 /// Names that a variable cannot have, because they have a meaning in a `module` block.
-pub(crate) const RESERVED: [&str; 10] = [
+pub(crate) const RESERVED_VARIABLE_NAMES: [&str; 10] = [
     "_",
     "count",
     "depends_on",
@@ -31,7 +31,7 @@ impl<'t> GrammarRules<'_, 't> {
         for label in &block.labels {
             match &*block.block_type.text {
                 "provider" | "provider_meta" | "mock_provider" => self.check_provider_name(label),
-                "variable" if RESERVED.contains(&&*label.text) => {
+                "variable" if RESERVED_VARIABLE_NAMES.contains(&&*label.text) => {
                     let reason = "it is reserved in `module` blocks";
                     self.report(invalid_name(label, "variable", reason));
                 }

@@ -4,7 +4,7 @@ use super::{GrammarRules, QuotedAddress, is_provider_name, non_constant};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::eval::Value;
-use crate::messages::unknown_attribute::{self, Alternatives, Hint};
+use crate::messages::unknown_attribute::{self, NameAlternatives, UnknownNameHint};
 use crate::messages::{invalid_source, invalid_version, wrong_type};
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::BodyContents;
@@ -13,7 +13,7 @@ use crate::suggest::similar_name;
 use crate::syntax::document::{Block, ValueRef};
 use crate::syntax::template::is_template;
 use crate::terraform::model::SourceKind;
-use crate::version::{Clause, Constraint};
+use crate::version::{VersionClause, VersionConstraint};
 
 /// The keys of an entry in `required_providers`.
 const REQUIREMENT_KEYS: [&str; 3] = ["source", "version", "configuration_aliases"];
@@ -31,10 +31,10 @@ impl<'t> GrammarRules<'_, 't> {
     /// Reports a version constraint that is invalid, or that no version satisfies.
     pub(super) fn check_version(&mut self, value: ValueRef<'t>, syntax: VersionSyntax) {
         let Some(Name { text, span }) = self.literal(value) else { return };
-        let constraint = match Constraint::parse(&text) {
+        let constraint = match VersionConstraint::parse(&text) {
             Ok(constraint) => constraint,
             Err(clause) => {
-                self.report(invalid_version::invalid(span, clause));
+                self.report(invalid_version::malformed_constraint(span, clause));
                 return;
             }
         };
@@ -44,7 +44,7 @@ impl<'t> GrammarRules<'_, 't> {
             && let Some((clause_text, _)) =
                 clauses.find(|(clause_text, clause)| !is_strict(clause_text, clause))
         {
-            self.report(invalid_version::invalid(span, clause_text));
+            self.report(invalid_version::malformed_constraint(span, clause_text));
         } else if constraint.is_contradictory() {
             self.report(invalid_version::contradictory(span));
         }
@@ -53,7 +53,7 @@ impl<'t> GrammarRules<'_, 't> {
     /// Reports a pre-release in `required_version`.
     pub(super) fn check_no_prerelease(&mut self, value: ValueRef<'t>) {
         let Some(Name { text, span }) = self.literal(value) else { return };
-        let Ok(constraint) = Constraint::parse(&text) else { return };
+        let Ok(constraint) = VersionConstraint::parse(&text) else { return };
 
         let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
         if let Some((clause_text, clause)) =
@@ -167,11 +167,11 @@ impl<'t> GrammarRules<'_, 't> {
         let suggestion = similar_name(&key.text, &REQUIREMENT_KEYS);
         let quote = if self.document.is_json() { "\"" } else { "" };
         let hint = match suggestion {
-            Some(suggestion) => Hint::Rename(
+            Some(suggestion) => UnknownNameHint::Rename(
                 suggestion,
                 Edit::replace(key.span, [quote, suggestion, quote].concat()),
             ),
-            None => Hint::Other(Alternatives {
+            None => UnknownNameHint::Other(NameAlternatives {
                 parents: Vec::new(),
                 at_top: false,
                 names: REQUIREMENT_KEYS.to_vec(),
@@ -186,7 +186,7 @@ impl<'t> GrammarRules<'_, 't> {
 }
 
 /// Checks whether a clause has at most three numbers, no two spaces in a row, and no `v` prefix.
-fn is_strict(text: &str, clause: &Clause) -> bool {
+fn is_strict(text: &str, clause: &VersionClause) -> bool {
     clause.precision <= 3
         && !text.contains("  ")
         && text.chars().find(char::is_ascii_alphanumeric) != Some('v')

@@ -1,8 +1,8 @@
 //! The guards of blocks, and of the attributes in them.
 
-use super::{Guard, Source};
+use super::{Guard, GuardSource};
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
+use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::terraform::typing::Typing;
 
 /// Maximum depth of nested blocks that are searched.
@@ -13,12 +13,12 @@ const ADDRESS_LISTS: [&str; 3] = ["depends_on", "replace_triggered_by", "ignore_
 
 /// The module in which guards are read.
 #[derive(Clone, Copy)]
-pub(crate) struct Guards<'a> {
+pub(crate) struct GuardContext<'a> {
     pub(crate) typing: &'a Typing,
-    pub(crate) sources: &'a Sources<'a>,
+    pub(crate) sources: &'a ModuleSources<'a>,
 }
 
-impl<'a> Guards<'a> {
+impl<'a> GuardContext<'a> {
     /// Returns the condition under which `count`, `for_each` or `enabled` among the items of a block let it exist.
     pub(crate) fn of_block(self, items: &[Node<'_>]) -> Guard {
         let guard = match items.iter().find(|item| is_repetition(**item)) {
@@ -35,7 +35,7 @@ impl<'a> Guards<'a> {
             return Guard { is_partial: true, ..guard };
         };
 
-        let source = Source { file: enabled.file, tree: &tree };
+        let source = GuardSource { file: enabled.file, tree: &tree };
         guard.and(source, tree.expression(), true, self)
     }
 

@@ -1,7 +1,7 @@
 //! Splits conditions into the operands of a guard.
 
 use super::operand::{GuardOperand, GuardTerm};
-use super::{Guard, Guards, Source};
+use super::{Guard, GuardContext, GuardSource};
 use crate::id::FileId;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;
@@ -20,11 +20,11 @@ pub(super) struct GuardBuilder<'a> {
     guard: Guard,
     /// The number of local values that may still be expanded.
     expansions_left: usize,
-    context: Guards<'a>,
+    context: GuardContext<'a>,
 }
 
 impl<'a> GuardBuilder<'a> {
-    pub(super) fn new(guard: Guard, context: Guards<'a>) -> Self {
+    pub(super) fn new(guard: Guard, context: GuardContext<'a>) -> Self {
         Self { guard, expansions_left: MAX_EXPANSIONS, context }
     }
 
@@ -34,10 +34,10 @@ impl<'a> GuardBuilder<'a> {
 
     /// Adds the conditions under which a value of `count` or `for_each` gives instances. Makes the guard partial if
     /// they are not known.
-    pub(super) fn add_repetition(&mut self, source: Source<'_>, value: &Expression) {
+    pub(super) fn add_repetition(&mut self, source: GuardSource<'_>, value: &Expression) {
         let value = unwrapped(value);
         if let Some((file, tree)) = self.expand_local(value) {
-            self.add_repetition(Source { file, tree: &tree }, tree.expression());
+            self.add_repetition(GuardSource { file, tree: &tree }, tree.expression());
             return;
         }
 
@@ -65,7 +65,7 @@ impl<'a> GuardBuilder<'a> {
     /// Adds the requirement that `condition` has the value `holds`.
     pub(super) fn add_condition(
         &mut self,
-        source: Source<'_>,
+        source: GuardSource<'_>,
         condition: &Expression,
         holds: bool,
     ) {
@@ -76,7 +76,7 @@ impl<'a> GuardBuilder<'a> {
 
         self.guard.decided.push((Fingerprint::of(condition), holds));
         if let Some((file, tree)) = self.expand_local(condition) {
-            self.add_condition(Source { file, tree: &tree }, tree.expression(), holds);
+            self.add_condition(GuardSource { file, tree: &tree }, tree.expression(), holds);
             return;
         }
 
@@ -97,7 +97,7 @@ impl<'a> GuardBuilder<'a> {
     /// Adds a `condition` that is a binary `operation`. A conjunction and a comparison are split into their parts.
     fn add_operation(
         &mut self,
-        source: Source<'_>,
+        source: GuardSource<'_>,
         condition: &Expression,
         operation: &BinaryOp,
         holds: bool,
@@ -137,7 +137,7 @@ impl<'a> GuardBuilder<'a> {
     /// Adds the requirement that `left == right` has the value `holds`.
     fn add_equality(
         &mut self,
-        source: Source<'_>,
+        source: GuardSource<'_>,
         left: &Expression,
         right: &Expression,
         holds: bool,
@@ -160,7 +160,7 @@ impl<'a> GuardBuilder<'a> {
     /// since the other branch then has to be taken.
     fn add_conditional(
         &mut self,
-        source: Source<'_>,
+        source: GuardSource<'_>,
         condition: &Expression,
         conditional: &Conditional,
         holds: bool,
@@ -183,7 +183,7 @@ impl<'a> GuardBuilder<'a> {
     /// Adds a whole condition as one operand.
     fn add_unsplit(
         &mut self,
-        source: Source<'_>,
+        source: GuardSource<'_>,
         condition: &Expression,
         holds: bool,
         alternatives: Vec<Guard>,
@@ -199,7 +199,12 @@ impl<'a> GuardBuilder<'a> {
     }
 
     /// Returns the guard of a single condition, and leaves the guard that is being built as it is.
-    fn separate_guard(&mut self, source: Source<'_>, condition: &Expression, holds: bool) -> Guard {
+    fn separate_guard(
+        &mut self,
+        source: GuardSource<'_>,
+        condition: &Expression,
+        holds: bool,
+    ) -> Guard {
         let outer = mem::take(&mut self.guard);
         self.add_condition(source, condition, holds);
         mem::replace(&mut self.guard, outer)
@@ -224,7 +229,7 @@ impl<'a> GuardBuilder<'a> {
     }
 
     /// Returns whether a value of `count` or `for_each` gives any instances, if that is known.
-    fn gives_instances(&self, source: Source<'_>, repetition: &Expression) -> Option<bool> {
+    fn gives_instances(&self, source: GuardSource<'_>, repetition: &Expression) -> Option<bool> {
         let value = self.value(source, repetition);
         match value.as_number() {
             Some(count) => Some(!count.is_zero()),
@@ -234,7 +239,7 @@ impl<'a> GuardBuilder<'a> {
     }
 
     /// Returns what is known about an expression for all inputs.
-    fn value(&self, source: Source<'_>, expression: &Expression) -> Type {
+    fn value(&self, source: GuardSource<'_>, expression: &Expression) -> Type {
         let types = &self.context.typing.types;
         types.get(source.file, source.span_of(expression)).unwrap_or(Type::UNKNOWN)
     }

@@ -9,14 +9,14 @@ mod blocks;
 mod builder;
 mod operand;
 
-pub(crate) use blocks::Guards;
+pub(crate) use blocks::GuardContext;
 
 use super::typing::Typing;
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::reach::Reach;
+use crate::syntax::reach::ExpressionReach;
 use builder::GuardBuilder;
 use hcl_edit::expr::Expression;
 use operand::{GuardOperand, InputRequirement};
@@ -36,12 +36,12 @@ pub(crate) struct Guard {
 
 /// The tree of the value of an attribute, with its file.
 #[derive(Clone, Copy)]
-pub(crate) struct Source<'t> {
+pub(crate) struct GuardSource<'t> {
     pub(crate) file: FileId,
     pub(crate) tree: &'t ValueTree<'t>,
 }
 
-impl Source<'_> {
+impl GuardSource<'_> {
     pub(crate) fn span_of(self, part: &impl hcl_edit::Span) -> Span {
         self.tree.span_of(part)
     }
@@ -50,24 +50,25 @@ impl Source<'_> {
 impl Guard {
     /// Returns the condition under which `count` or `for_each` gives instances. It is partial unless it has a form
     /// such as `condition ? 1 : 0`.
-    pub(crate) fn of_count(attribute: Node<'_>, context: Guards<'_>) -> Self {
+    pub(crate) fn of_count(attribute: Node<'_>, context: GuardContext<'_>) -> Self {
         let tree = match attribute.tree() {
             Some(tree) if !attribute.is_json() => tree,
             _ => return Self { is_partial: true, ..Self::default() },
         };
 
         let mut builder = GuardBuilder::new(Self::default(), context);
-        builder.add_repetition(Source { file: attribute.file, tree: &tree }, tree.expression());
+        builder
+            .add_repetition(GuardSource { file: attribute.file, tree: &tree }, tree.expression());
         builder.finish()
     }
 
     /// Returns a copy of this guard that also requires `condition` to have the value `holds`.
     pub(crate) fn and(
         &self,
-        source: Source<'_>,
+        source: GuardSource<'_>,
         condition: &Expression,
         holds: bool,
-        context: Guards<'_>,
+        context: GuardContext<'_>,
     ) -> Self {
         let mut builder = GuardBuilder::new(self.clone(), context);
         builder.add_condition(source, condition, holds);
@@ -75,7 +76,12 @@ impl Guard {
     }
 
     /// Returns the guard of a part of a value, given that this is the guard of the whole value.
-    pub(crate) fn at(&self, source: Source<'_>, reach: Reach<'_>, context: Guards<'_>) -> Self {
+    pub(crate) fn at(
+        &self,
+        source: GuardSource<'_>,
+        reach: ExpressionReach<'_>,
+        context: GuardContext<'_>,
+    ) -> Self {
         let innermost_first: Vec<_> = reach.conditions().collect();
 
         let mut guard = self.clone();

@@ -1,6 +1,6 @@
 //! The operands of a guard, which are compared by their structure and shown as they are written.
 
-use super::{Guard, Source};
+use super::{Guard, GuardSource};
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
@@ -114,7 +114,7 @@ enum TermPrecedence {
 }
 
 impl GuardTerm {
-    pub(super) fn new(source: Source<'_>, expression: &Expression) -> Self {
+    pub(super) fn new(source: GuardSource<'_>, expression: &Expression) -> Self {
         let written = expression.span().and_then(|range| source.tree.source().get(range));
         let code = without_comments(written.unwrap_or_default());
         let lines: Vec<&str> =

@@ -1,12 +1,12 @@
 //! Names that a module does not define: whether that is a mistake, and which name was meant.
 //!
-//! A module can have [gaps](Gap): parts that cannot be read, such as the template `main.tf.j2`. A name that
+//! A module can have [gaps](ModuleGap): parts that cannot be read, such as the template `main.tf.j2`. A name that
 //! seems to be undefined may be defined there.
 //!
 //! A check stays on unless a further file could refute its diagnostic. A check that reports something as missing
 //! asks [`Module::lacks`]. A check that relies on a known definition asks [`Module::may_be_overridden`].
 
-use super::gaps::{Gap, GapExtent};
+use super::gaps::{GapExtent, ModuleGap};
 use super::{Module, Symbol, SymbolKind};
 use crate::diagnostic::Severity;
 use crate::suggest::{MOST, similar_name};
@@ -16,7 +16,7 @@ const MAX_CANDIDATES: usize = 10_000;
 
 /// The certainty that a module lacks a name, given the parts of it that cannot be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Absence {
+pub(crate) enum NameAbsence {
     /// No gap can define the name.
     Certain,
     /// A gap could define the name, but its file probably does not exist.
@@ -30,18 +30,18 @@ pub(crate) enum Absence {
 impl Module {
     /// Returns how certain it is that `name` does not occur in the parts of the module that cannot be read.
     /// Callers ask this for a name that the readable files do not define, or do not use.
-    pub(crate) fn absence(&self, name: &str) -> Absence {
+    pub(crate) fn absence(&self, name: &str) -> NameAbsence {
         // A module can be incomplete without a gap that explains it, for example if it has no configuration
         // files. Then there is no text to search, and any name may be defined elsewhere.
-        let is_unexplained = !self.is_complete && self.gaps.iter().all(Gap::is_doubtful);
+        let is_unexplained = !self.is_complete && self.gaps.iter().all(ModuleGap::is_doubtful);
         if self.is_excerpt || is_unexplained || self.gaps.iter().any(|gap| gap.mentions(name)) {
-            return Absence::Unlikely;
+            return NameAbsence::Unlikely;
         }
 
         match self.gaps.iter().map(|gap| gap.extent).max() {
-            None | Some(GapExtent::Nothing) => Absence::Certain,
-            Some(GapExtent::Doubtful) => Absence::Probable,
-            Some(GapExtent::Anything | GapExtent::Overrides) => Absence::Possible,
+            None | Some(GapExtent::Nothing) => NameAbsence::Certain,
+            Some(GapExtent::Doubtful) => NameAbsence::Probable,
+            Some(GapExtent::Anything | GapExtent::Overrides) => NameAbsence::Possible,
         }
     }
 
@@ -49,9 +49,9 @@ impl Module {
     /// well be such a file.
     pub(crate) fn lacks(&self, name: &str) -> Option<Severity> {
         match self.absence(name) {
-            Absence::Certain => Some(Severity::Error),
-            Absence::Probable => Some(Severity::Warning),
-            Absence::Possible | Absence::Unlikely => None,
+            NameAbsence::Certain => Some(Severity::Error),
+            NameAbsence::Probable => Some(Severity::Warning),
+            NameAbsence::Possible | NameAbsence::Unlikely => None,
         }
     }
 
@@ -61,7 +61,7 @@ impl Module {
     }
 
     /// Returns a file of the module that exists, but whose text is not known. It may use any name.
-    pub(crate) fn unreadable_file(&self) -> Option<&Gap> {
+    pub(crate) fn unreadable_file(&self) -> Option<&ModuleGap> {
         self.gaps.iter().find(|gap| gap.is_unreadable)
     }
 

@@ -16,9 +16,9 @@ const MAX_DEPTH: usize = 32;
 
 /// Directories of modules, sorted.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub(crate) struct Directories(Arc<[PathBuf]>);
+pub(crate) struct ModuleDirectories(Arc<[PathBuf]>);
 
-impl Deref for Directories {
+impl Deref for ModuleDirectories {
     type Target = [PathBuf];
 
     fn deref(&self) -> &[PathBuf] {
@@ -26,22 +26,22 @@ impl Deref for Directories {
     }
 }
 
-impl FromIterator<PathBuf> for Directories {
+impl FromIterator<PathBuf> for ModuleDirectories {
     fn from_iter<I: IntoIterator<Item = PathBuf>>(directories: I) -> Self {
         Self(BTreeSet::from_iter(directories).into_iter().collect())
     }
 }
 
 /// Returns the local modules that the module in `directory` calls. Only reads files that may have calls.
-pub(crate) fn local_calls(directory: &Path, files: Files<'_>) -> Directories {
-    files.get::<LocalCalls>(directory).found.clone()
+pub(crate) fn local_calls(directory: &Path, files: Files<'_>) -> ModuleDirectories {
+    files.get::<LocalCalls>(directory).directories.clone()
 }
 
 /// The calls in a module whose sources are local, or may be local.
 #[derive(PartialEq, Eq)]
 pub(crate) struct LocalCalls {
     /// The directories of the called modules that exist.
-    pub(crate) found: Directories,
+    pub(crate) directories: ModuleDirectories,
     /// The sources that are missing, lead through a symlink, or have gaps.
     pub(crate) other_sources: Vec<String>,
 }
@@ -51,12 +51,12 @@ impl Derived for LocalCalls {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut sources = possibly_local_sources(directory, files);
-        let targets: Directories =
+        let targets: ModuleDirectories =
             sources.iter().filter_map(|source| files.directory(directory, source)).collect();
 
         sources
             .retain(|source| targets.binary_search(&absolute(directory, source.as_ref())).is_err());
-        Self { found: targets, other_sources: sources }
+        Self { directories: targets, other_sources: sources }
     }
 }
 
@@ -101,13 +101,13 @@ fn assigns_computed_value(after_name: &str) -> bool {
 }
 
 /// Returns the modules that call the module in `directory`. Searches the repository.
-pub(crate) fn callers(directory: &Path, files: Files<'_>) -> Directories {
+pub(crate) fn callers(directory: &Path, files: Files<'_>) -> ModuleDirectories {
     files.get::<ModuleCallers>(directory).0.clone()
 }
 
 /// The cached result of [`callers`].
 #[derive(PartialEq, Eq)]
-struct ModuleCallers(Directories);
+struct ModuleCallers(ModuleDirectories);
 
 impl Derived for ModuleCallers {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -130,7 +130,7 @@ impl Derived for CallGraph {
 
         let mut callers: HashMap<PathBuf, Vec<PathBuf>> = HashMap::default();
         for ((directory, _), calls) in tree.directories.iter().zip(calls_by_directory) {
-            for called in calls.found.iter() {
+            for called in calls.directories.iter() {
                 callers.entry(called.clone()).or_default().push(directory.clone());
             }
         }
@@ -143,7 +143,7 @@ impl Derived for CallGraph {
 /// The search stops when the iterator is dropped, which matters for a module with thousands of callers.
 pub(crate) fn reachable(
     start: &Path,
-    next: impl Fn(&Path) -> Directories,
+    next: impl Fn(&Path) -> ModuleDirectories,
 ) -> impl Iterator<Item = PathBuf> {
     let mut queue = VecDeque::from([start.to_owned()]);
     // Texts are hashed much faster than paths.
@@ -161,18 +161,18 @@ pub(crate) fn reachable(
 }
 
 /// Returns the local and installed modules that the module in `caller` calls, after overrides are applied.
-pub(crate) fn called_directories(caller: &Path, files: Files<'_>) -> Directories {
+pub(crate) fn called_directories(caller: &Path, files: Files<'_>) -> ModuleDirectories {
     files.get::<CallTargets>(caller).0.clone()
 }
 
 /// Checks whether the module in `caller` calls the module in `directory`, after overrides are applied.
-pub(crate) fn runs(caller: &Path, directory: &Path, files: Files<'_>) -> bool {
+pub(crate) fn calls_directory(caller: &Path, directory: &Path, files: Files<'_>) -> bool {
     files.get::<CallTargets>(caller).0.iter().any(|target| is_same_path(target, directory))
 }
 
 /// The cached result of [`called_directories`].
 #[derive(PartialEq, Eq)]
-struct CallTargets(Directories);
+struct CallTargets(ModuleDirectories);
 
 impl Derived for CallTargets {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);

@@ -90,7 +90,7 @@ mod tests {
     use super::*;
     use crate::db::ParsedFile;
     use crate::languages::FileType;
-    use crate::terraform::model::{Call, FileDefinitions};
+    use crate::terraform::model::{CallDetails, FileDefinitions};
     use proptest::prelude::*;
     use proptest::sample::select;
 
@@ -116,7 +116,7 @@ mod tests {
             let parsed = ParsedFile::new(text.as_str().into(), FileType::TERRAFORM);
             let file = FileDefinitions::of_file(&parsed, "main.tf".as_ref());
 
-            let may_be_own = |call: &Call| {
+            let may_be_own = |call: &CallDetails| {
                 call.source.as_ref().is_none_or(|source| source.local_path().is_some() || source.subdirectory().is_some())
             };
             let has_own_call = file.definitions.iter().filter_map(|definition| definition.call()).any(may_be_own);

@@ -1,7 +1,9 @@
 //! The `module` blocks of a module, and the directories that they run.
 
 use super::installed::RemoteCall;
-use super::{Call, Constants, Declaration, Module, ModuleSource, Sources, VersionText};
+use super::{
+    CallDetails, ConstantScope, Declaration, Module, ModuleSource, ModuleSources, VersionText,
+};
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
 use crate::id::FileId;
@@ -64,7 +66,7 @@ impl Module {
     /// ```
     pub(super) fn compute_sources(&self, files: Files<'_>) -> BTreeMap<String, String> {
         // Most modules have no computed source, and then need no parsed files.
-        let sources = LazyCell::new(|| Sources::new(self, files));
+        let sources = LazyCell::new(|| ModuleSources::new(self, files));
         let mut constants = None;
 
         let mut computed_sources = BTreeMap::new();
@@ -74,7 +76,8 @@ impl Module {
             }
             let Some(source) = sources.argument(merged, "source") else { continue };
 
-            let value = constants.get_or_insert_with(|| Constants::new(&sources)).value_of(source);
+            let value =
+                constants.get_or_insert_with(|| ConstantScope::new(&sources)).value_of(source);
             let text = value.text().unwrap_or(UNKNOWN_TEXT).replace(MODULE_GAP, ".");
 
             let may_be_local = text.starts_with(['.', UNKNOWN_GAP, ROOT_GAP]);
@@ -89,7 +92,7 @@ impl Module {
 /// A `module` block as it is written.
 pub(crate) struct CallBlock<'a> {
     pub(crate) file: FileId,
-    pub(crate) call: &'a Call,
+    pub(crate) call: &'a CallDetails,
     /// The call with all overrides.
     pub(crate) merged: &'a Declaration,
 }

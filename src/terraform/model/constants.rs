@@ -1,11 +1,12 @@
 //! The values that a module has before any input or any other module is known. They can select the source of a call.
 
-use super::{Flavor, Sources, SymbolKind};
+use super::{ModuleSources, SymbolKind, ToolFlavor};
 use crate::id::DeclarationId;
 use crate::syntax::document::Node;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::types::{
-    Functions, Problem, Reference, STANDARD_FUNCTIONS, Scope, Type, infer_attribute,
+    FunctionTable, InferenceScope, STANDARD_FUNCTIONS, Type, TypeProblem, ValueReference,
+    infer_attribute,
 };
 use foldhash::HashMap;
 use hcl_edit::expr::FuncCall;
@@ -14,16 +15,16 @@ use hcl_edit::expr::FuncCall;
 const MAX_DEPTH: usize = 24;
 
 /// The scope in which only local values and paths are known.
-pub(crate) struct Constants<'a> {
-    sources: &'a Sources<'a>,
+pub(crate) struct ConstantScope<'a> {
+    sources: &'a ModuleSources<'a>,
     /// The local values that have been evaluated.
     locals: HashMap<DeclarationId, Type>,
     /// The number of attributes that are being evaluated.
     depth: usize,
 }
 
-impl<'a> Constants<'a> {
-    pub(crate) fn new(sources: &'a Sources<'a>) -> Self {
+impl<'a> ConstantScope<'a> {
+    pub(crate) fn new(sources: &'a ModuleSources<'a>) -> Self {
         Self { sources, locals: HashMap::default(), depth: 0 }
     }
 
@@ -36,12 +37,13 @@ impl<'a> Constants<'a> {
         let inferred = infer_attribute(self, attribute);
         self.depth -= 1;
 
-        inferred.map_or(Type::UNKNOWN, |inferred| inferred.of)
+        inferred.map_or(Type::UNKNOWN, |inferred| inferred.value)
     }
 
     fn local(&mut self, name: &str) -> Option<Type> {
         let module = self.sources.module;
-        let local = module.resolve(module.named(SymbolKind::Local, &[name])?, Flavor::OpenTofu)?;
+        let local =
+            module.resolve(module.named(SymbolKind::Local, &[name])?, ToolFlavor::OpenTofu)?;
         if let Some(value) = self.locals.get(&local.id) {
             return Some(value.clone());
         }
@@ -52,8 +54,12 @@ impl<'a> Constants<'a> {
     }
 }
 
-impl Scope for Constants<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for ConstantScope<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         match (reference.root, reference.name(0)) {
             ("local", Some(name)) => (self.local(name).unwrap_or(Type::UNKNOWN), 1),
             ("path", Some("module")) => (Type::gap(MODULE_GAP), 1),
@@ -62,7 +68,7 @@ impl Scope for Constants<'_> {
         }
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(&STANDARD_FUNCTIONS)
     }
 

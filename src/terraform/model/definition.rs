@@ -3,11 +3,11 @@
 use super::{ModuleSource, Place, Symbol, Variable};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
-use crate::version::Constraint;
+use crate::version::VersionConstraint;
 
 /// A definition of a symbol in a file.
 #[derive(Clone, Debug)]
-pub(crate) struct Definition {
+pub(crate) struct WrittenDefinition {
     pub(crate) symbol: Symbol,
     /// The span of its name, without quotes.
     pub(crate) name: Span,
@@ -18,7 +18,7 @@ pub(crate) struct Definition {
     /// The block or attribute. An entry of `configuration_aliases` has none.
     pub(crate) node: Option<NodeId>,
     pub(crate) repetition: Option<Repetition>,
-    pub(crate) details: Details,
+    pub(crate) details: DefinitionDetails,
 }
 
 /// The argument that gives a resource or a module call several instances.
@@ -39,21 +39,21 @@ impl Repetition {
 
 /// The part of a definition that depends on the kind of its symbol.
 #[derive(Clone, Debug)]
-pub(crate) enum Details {
+pub(crate) enum DefinitionDetails {
     Local,
     Variable(Variable),
     Output {
         has_description: bool,
     },
     /// A resource, a data source or an ephemeral resource.
-    Resource(Resource),
-    Call(Box<Call>),
+    Resource(ResourceDetails),
+    Call(Box<CallDetails>),
     Provider(ProviderBlock),
 }
 
 /// The details of a `resource`, `data` or `ephemeral` block.
 #[derive(Clone, Debug)]
-pub(crate) struct Resource {
+pub(crate) struct ResourceDetails {
     /// The local name in its `provider` argument, such as `aws` for `provider = aws.west`.
     pub(crate) provider: Option<Box<str>>,
     /// Whether there are conditions, which are checked even if nothing refers to the resource.
@@ -74,18 +74,18 @@ pub(crate) struct ProviderBlock {
 
 /// A call of a module.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Call {
+pub(crate) struct CallDetails {
     /// The source, if it is a literal.
     pub(crate) source: Option<ModuleSource>,
     pub(crate) version: Option<VersionText>,
     /// The arguments that set variables of the module.
-    pub(crate) arguments: Vec<Argument>,
+    pub(crate) arguments: Vec<VariableArgument>,
     pub(crate) providers: Option<PassedProviders>,
 }
 
 /// A value for a variable, in a call or in a `*.tfvars` file.
 #[derive(Clone, Debug)]
-pub(crate) struct Argument {
+pub(crate) struct VariableArgument {
     pub(crate) name: Place,
 }
 
@@ -131,12 +131,12 @@ pub(crate) struct VersionText {
 
 impl VersionText {
     /// Returns the constraint, if it is known and valid.
-    pub(crate) fn constraint(&self) -> Option<Constraint> {
-        Constraint::parse(self.text.as_ref()?).ok()
+    pub(crate) fn constraint(&self) -> Option<VersionConstraint> {
+        VersionConstraint::parse(self.text.as_ref()?).ok()
     }
 }
 
-impl Call {
+impl CallDetails {
     /// Checks whether `providers` may have an entry for `configuration`, which is a name in the called
     /// module, such as `aws.source`.
     pub(crate) fn may_pass(&self, configuration: &str) -> bool {
@@ -172,21 +172,29 @@ fn without_alias(address: &str) -> &str {
     address.split_once('.').map_or(address, |(name, _)| name)
 }
 
-impl Definition {
+impl WrittenDefinition {
     pub(crate) fn variable(&self) -> Option<Variable> {
-        if let Details::Variable(variable) = self.details { Some(variable) } else { None }
+        if let DefinitionDetails::Variable(variable) = self.details { Some(variable) } else { None }
     }
 
-    pub(crate) fn resource(&self) -> Option<&Resource> {
-        if let Details::Resource(resource) = &self.details { Some(resource) } else { None }
+    pub(crate) fn resource(&self) -> Option<&ResourceDetails> {
+        if let DefinitionDetails::Resource(resource) = &self.details {
+            Some(resource)
+        } else {
+            None
+        }
     }
 
-    pub(crate) fn call(&self) -> Option<&Call> {
-        if let Details::Call(call) = &self.details { Some(call) } else { None }
+    pub(crate) fn call(&self) -> Option<&CallDetails> {
+        if let DefinitionDetails::Call(call) = &self.details { Some(call) } else { None }
     }
 
     pub(crate) fn provider(&self) -> Option<&ProviderBlock> {
-        if let Details::Provider(provider) = &self.details { Some(provider) } else { None }
+        if let DefinitionDetails::Provider(provider) = &self.details {
+            Some(provider)
+        } else {
+            None
+        }
     }
 
     /// Returns the source of a module call, if it is a literal.
@@ -197,9 +205,9 @@ impl Definition {
     /// Returns the local name of the provider that a resource uses, or that a block configures.
     pub(crate) fn provider_name(&self) -> Option<&str> {
         match &self.details {
-            Details::Resource(Resource { provider: Some(name), .. }) => Some(name),
-            Details::Resource(_) => self.symbol.type_name()?.split('_').next(),
-            Details::Provider(_) => Some(without_alias(self.symbol.full_name())),
+            DefinitionDetails::Resource(ResourceDetails { provider: Some(name), .. }) => Some(name),
+            DefinitionDetails::Resource(_) => self.symbol.type_name()?.split('_').next(),
+            DefinitionDetails::Provider(_) => Some(without_alias(self.symbol.full_name())),
             _ => None,
         }
     }
@@ -209,14 +217,19 @@ impl Definition {
         self.repetition = change.repetition.or(self.repetition);
 
         match (&mut self.details, &change.details) {
-            (Details::Variable(base), Details::Variable(change)) => base.combine(*change),
-            (Details::Output { has_description }, Details::Output { has_description: true }) => {
+            (DefinitionDetails::Variable(base), DefinitionDetails::Variable(change)) => {
+                base.combine(*change)
+            }
+            (
+                DefinitionDetails::Output { has_description },
+                DefinitionDetails::Output { has_description: true },
+            ) => {
                 *has_description = true;
             }
-            (Details::Resource(base), Details::Resource(change)) => {
+            (DefinitionDetails::Resource(base), DefinitionDetails::Resource(change)) => {
                 base.provider = change.provider.clone().or(base.provider.take());
             }
-            (Details::Call(base), Details::Call(change)) => {
+            (DefinitionDetails::Call(base), DefinitionDetails::Call(change)) => {
                 base.source = change.source.clone().or(base.source.take());
                 base.version = change.version.clone().or(base.version.take());
                 base.providers = change.providers.clone().or(base.providers.take());
@@ -230,10 +243,10 @@ impl Definition {
     /// variable is optional if either definition has a default.
     pub(super) fn merge_alternative(&mut self, alternative: &Self) {
         match (&mut self.details, &alternative.details) {
-            (Details::Variable(variable), Details::Variable(alternative)) => {
+            (DefinitionDetails::Variable(variable), DefinitionDetails::Variable(alternative)) => {
                 variable.combine(*alternative);
             }
-            (Details::Call(call), Details::Call(alternative)) => {
+            (DefinitionDetails::Call(call), DefinitionDetails::Call(alternative)) => {
                 // The source is only known if the calls agree on it.
                 let text = call.source.as_ref().map(|source| &source.text);
                 let alternative_text = alternative.source.as_ref().map(|source| &source.text);

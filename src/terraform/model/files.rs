@@ -1,11 +1,11 @@
 //! The files of a module. They are in its directory, or Terragrunt copies or generates them.
 
-use super::{FileDefinitions, FileReferences, Gap, Role};
-use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, parent};
+use super::{FileDefinitions, FileReferences, ModuleGap, Role};
+use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, ParsedFile, parent};
 use crate::diagnostic::omission::GapReason;
 use crate::languages::{FileType, Semantics};
 use crate::path::{is_hidden, is_same_path};
-use crate::terraform::deployment::Generated;
+use crate::terraform::deployment::GeneratedSource;
 use std::collections::VecDeque;
 use std::iter;
 use std::ops::Deref;
@@ -37,7 +37,7 @@ pub(crate) enum FileOrigin {
 
 /// The runs of a module that certainly read one of its files, from the fewest to the most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Audience {
+pub(crate) enum FileAudience {
     /// Only some runs: a Terragrunt unit adds the file, or OpenTofu reads a `*.tofu` file in its place.
     Some,
     /// All runs with OpenTofu.
@@ -65,7 +65,10 @@ impl Derived for RecentlyGenerated {
 
 impl RecentlyGenerated {
     /// Returns the parsed form of a generated file, from the cache if possible.
-    fn get_or_parse(&self, Generated { name, text, .. }: &Generated) -> Arc<ParsedGeneratedFile> {
+    fn get_or_parse(
+        &self,
+        GeneratedSource { name, text, .. }: &GeneratedSource,
+    ) -> Arc<ParsedGeneratedFile> {
         let mut recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(file) =
             recent.iter().find(|file| file.name == *name && file.parsed.text == *text)
@@ -100,7 +103,7 @@ impl ModuleFile {
         Self { path, origin: FileOrigin::Own, is_replaced: false, contents }
     }
 
-    pub(crate) fn generated(generated: &Generated, files: Files<'_>) -> Self {
+    pub(crate) fn generated(generated: &GeneratedSource, files: Files<'_>) -> Self {
         let file = files.get::<RecentlyGenerated>(&generated.origin).get_or_parse(generated);
         let contents = Arc::clone(&file.definitions);
         Self {
@@ -123,13 +126,13 @@ impl ModuleFile {
         matches!(self.role, Role::Terraform | Role::OpenTofu) && !self.is_replaced
     }
 
-    pub(crate) fn audience(&self) -> Audience {
+    pub(crate) fn audience(&self) -> FileAudience {
         if !self.is_own() || self.is_replaced {
-            Audience::Some
+            FileAudience::Some
         } else if self.role == Role::OpenTofu {
-            Audience::OpenTofu
+            FileAudience::OpenTofu
         } else {
-            Audience::All
+            FileAudience::All
         }
     }
 
@@ -162,8 +165,8 @@ impl ModuleFile {
         }
     }
 
-    /// Returns a [`Gap`] for the definitions that may be missing, if this is a broken configuration file.
-    pub(super) fn gap(&self) -> Option<Gap> {
+    /// Returns a [`ModuleGap`] for the definitions that may be missing, if this is a broken configuration file.
+    pub(super) fn gap(&self) -> Option<ModuleGap> {
         let text = self.broken_text.as_ref()?;
         if !self.role.is_configuration() {
             return None;
@@ -176,7 +179,7 @@ impl ModuleFile {
         };
         // The text of a file that is encrypted as a whole, or kept in Git LFS, has no code.
         let is_unreadable = self.is_own() && !text.contains(['{', '}']);
-        Some(Gap { text: Some(Arc::clone(text)), is_unreadable, ..Gap::file(reason) })
+        Some(ModuleGap { text: Some(Arc::clone(text)), is_unreadable, ..ModuleGap::file(reason) })
     }
 }
 
@@ -187,7 +190,7 @@ pub(crate) fn is_hidden_code(path: &Path) -> bool {
 
 /// Returns the paths of the configuration, test and `*.tfvars` files in a directory.
 pub(super) fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> {
-    let is_terraform = |entry: &&Entry| {
+    let is_terraform = |entry: &&ListingEntry| {
         entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform)
             && !is_hidden_code(&entry.path)
     };
@@ -269,7 +272,7 @@ fn list_test_directories(
     listing: &Listing,
     files: Files<'_>,
 ) -> Vec<Arc<Listing>> {
-    let is_directory = |entry: &&Entry| entry.kind == EntryKind::Directory;
+    let is_directory = |entry: &&ListingEntry| entry.kind == EntryKind::Directory;
     let Some(tests) = listing.entry(&directory.join("tests")).filter(is_directory) else {
         return Vec::new();
     };

@@ -4,7 +4,7 @@
 //! the template `variables.tf.j2`, from which a build generates `variables.tf`.
 
 use super::{Role, ignored_files};
-use crate::config::terraform::GeneratedFile;
+use crate::config::terraform::GeneratedFileGlob;
 use crate::db::{AllEntries, Files, Listing, SMALL_FILE};
 use crate::diagnostic::omission::GapReason;
 use crate::syntax::tags;
@@ -25,7 +25,7 @@ const ENCRYPTED_EXTENSIONS: [&str; 8] =
 
 /// A part of a module whose definitions are not known.
 #[derive(Clone, Debug)]
-pub(crate) struct Gap {
+pub(crate) struct ModuleGap {
     pub(crate) reason: GapReason,
     /// The text of the template or the broken file, if it can be read.
     pub(super) text: Option<Arc<str>>,
@@ -47,7 +47,7 @@ pub(super) enum GapExtent {
     Overrides,
 }
 
-impl Gap {
+impl ModuleGap {
     /// Returns a gap that can consist of any files.
     pub(crate) const fn unknown(reason: GapReason) -> Self {
         Self { reason, text: None, extent: GapExtent::Overrides, is_unreadable: false }
@@ -116,7 +116,7 @@ enum GeneratedFileSearch {
 }
 
 /// Returns a gap for each file that a build adds to the module in `directory`, and that is not there yet.
-pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
+pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<ModuleGap> {
     let listing = files.get::<Listing>(directory);
     let generated_files = missing_generated_files(directory, files);
     let search = match generated_files {
@@ -126,7 +126,7 @@ pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
 
     let mut gaps = find_templates_and_encrypted_files(directory, &listing, search, files);
     if let Some(generated_files) = generated_files {
-        gaps.extend(generated_files.iter().map(|file| Gap::generated(&file.name)));
+        gaps.extend(generated_files.iter().map(|file| ModuleGap::generated(&file.name)));
     } else {
         gaps.extend(ignored_files::gaps(directory, &listing, files));
         gaps.extend(find_terraspace_templates(directory, files));
@@ -138,11 +138,11 @@ pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
 pub(crate) fn missing_generated_files(
     directory: &Path,
     files: Files<'_>,
-) -> Option<Vec<GeneratedFile>> {
+) -> Option<Vec<GeneratedFileGlob>> {
     let config = files.config_in(directory);
     let generated_files = config.more.terraform.generated_files.as_ref()?;
 
-    let exists = |file: &GeneratedFile| {
+    let exists = |file: &GeneratedFileGlob| {
         let AllEntries(entries) = &*files.get::<AllEntries>(directory);
         entries.keys().any(|name| file.name_glob.matches(name.as_ref()))
     };
@@ -160,7 +160,7 @@ fn find_templates_and_encrypted_files(
     listing: &Listing,
     search: GeneratedFileSearch,
     files: Files<'_>,
-) -> Vec<Gap> {
+) -> Vec<ModuleGap> {
     let mut gaps = Vec::new();
     for entry in listing.entries.iter().filter(|entry| entry.is_derived_name()) {
         let name = entry.path.file_name().unwrap_or_default().to_string_lossy();
@@ -170,17 +170,17 @@ fn find_templates_and_encrypted_files(
         }
 
         if search == GeneratedFileSearch::Guessed && TEMPLATE_EXTENSIONS.contains(&extension) {
-            gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
+            gaps.push(ModuleGap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
             let reason = GapReason::EncryptedFile { name: name.to_string() };
-            gaps.push(Gap { is_unreadable: true, ..Gap::file(reason) });
+            gaps.push(ModuleGap { is_unreadable: true, ..ModuleGap::file(reason) });
         }
     }
     gaps
 }
 
 /// Returns a gap for each file that Terraspace renders into `directory`, if the directory is a stack.
-fn find_terraspace_templates(directory: &Path, files: Files<'_>) -> Vec<Gap> {
+fn find_terraspace_templates(directory: &Path, files: Files<'_>) -> Vec<ModuleGap> {
     if !is_terraspace_stack(directory, files) {
         return Vec::new();
     }
@@ -194,7 +194,7 @@ fn find_terraspace_templates(directory: &Path, files: Files<'_>) -> Vec<Gap> {
             && can_define_names(name)
         {
             let text = files.text_up_to(&entry.path, SMALL_FILE);
-            gaps.push(Gap::template(&format!("config/terraform/{name}"), text));
+            gaps.push(ModuleGap::template(&format!("config/terraform/{name}"), text));
         }
     }
     gaps

@@ -1,7 +1,7 @@
 //! Finds the files that a build probably generates for a module, from lines such as `*.gen.tf` in
 //! `.gitignore`.
 
-use super::gaps::{Gap, GapExtent, can_define_names};
+use super::gaps::{GapExtent, ModuleGap, can_define_names};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::diagnostic::omission::GapReason;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -9,7 +9,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Returns a gap for each line that names a generated file which is missing in `directory`.
-pub(super) fn gaps(directory: &Path, listing: &Listing, files: Files<'_>) -> Vec<Gap> {
+pub(super) fn gaps(directory: &Path, listing: &Listing, files: Files<'_>) -> Vec<ModuleGap> {
     let IgnoredFiles(lines) = &*files.get::<IgnoredFiles>(directory);
     lines.iter().filter_map(|line| line.gap(directory, listing)).collect()
 }
@@ -60,7 +60,7 @@ impl IgnoredFile {
     }
 
     /// Returns a gap if the line applies to `directory`, and no file there matches it yet.
-    fn gap(&self, directory: &Path, listing: &Listing) -> Option<Gap> {
+    fn gap(&self, directory: &Path, listing: &Listing) -> Option<ModuleGap> {
         let is_ignored = |path: &Path| self.rule.matched(path, false).is_ignore();
         // The rule can only be matched against a path, so make up a file that has a matching name.
         let example = directory.join(self.name.replace('*', "x"));
@@ -71,7 +71,7 @@ impl IgnoredFile {
         // A line for all directories in a `.gitignore` further up is probably meant for another module.
         let is_for_others = self.is_for_all_directories && self.rule.path() != directory;
         let is_doubtful = is_for_others || !looks_generated(&self.name);
-        Some(Gap {
+        Some(ModuleGap {
             reason: GapReason::IgnoredFile { name: self.name.to_string() },
             text: None,
             extent: if is_doubtful { GapExtent::Doubtful } else { GapExtent::Anything },

@@ -3,10 +3,10 @@
 //! Each root module has a manifest of all calls below it. The key of a call is the path of the names of
 //! the calls that lead to it, such as `app.network`.
 
-use super::{Directories, ModuleSource, callers, reachable};
+use super::{ModuleDirectories, ModuleSource, callers, reachable};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::source::absolute;
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
@@ -23,7 +23,7 @@ pub(crate) struct DataDirectory(pub(crate) PathBuf);
 pub(super) struct RemoteCall<'a> {
     pub(super) name: &'a str,
     pub(super) source: &'a ModuleSource,
-    pub(super) version: Option<Constraint>,
+    pub(super) version: Option<VersionConstraint>,
 }
 
 impl RemoteCall<'_> {
@@ -135,7 +135,7 @@ impl ModuleManifest {
 
 /// The other root modules whose manifests may list the calls in a module. Searches the repository.
 #[derive(PartialEq, Eq)]
-struct InstallingRoots(Directories);
+struct InstallingRoots(ModuleDirectories);
 
 impl Derived for InstallingRoots {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);

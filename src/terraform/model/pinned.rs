@@ -1,6 +1,6 @@
 //! The tool and the version that the configuration or a version manager selects for a directory.
 
-use crate::config::terraform::{Pin, Tool};
+use crate::config::terraform::{TerraformTool, ToolPin};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::diagnostic::{Location, RelatedFile};
 use crate::source::text::strip_bom;
@@ -10,25 +10,27 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// The file in which version managers look for the version of each tool.
-const VERSION_FILES: [(Tool, &str); 2] =
-    [(Tool::Terraform, ".terraform-version"), (Tool::OpenTofu, ".opentofu-version")];
+const VERSION_FILES: [(TerraformTool, &str); 2] = [
+    (TerraformTool::Terraform, ".terraform-version"),
+    (TerraformTool::OpenTofu, ".opentofu-version"),
+];
 
 /// Returns the version of Terraform that is selected for `directory`.
 pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Version> {
-    files.get::<Pins>(directory).of(Tool::Terraform)?.version.clone()
+    files.get::<ToolPins>(directory).for_tool(TerraformTool::Terraform)?.version.clone()
 }
 
 /// The selections of a tool and its version that apply to a directory.
-pub(crate) struct Pins {
+pub(crate) struct ToolPins {
     /// The pin in `rf-lint.toml`.
-    pub(crate) configured: Option<Pin>,
+    pub(crate) configured: Option<ToolPin>,
     /// The pins of the nearest directory with a version file. That directory can have a file for each tool.
-    pub(crate) in_files: Vec<Pin>,
+    pub(crate) in_files: Vec<ToolPin>,
 }
 
-impl Pins {
+impl ToolPins {
     /// Returns the pin that decides the version of a tool.
-    pub(crate) fn of(&self, tool: Tool) -> Option<&Pin> {
+    pub(crate) fn for_tool(&self, tool: TerraformTool) -> Option<&ToolPin> {
         match &self.configured {
             Some(pin) if pin.tool != tool => None,
             Some(pin) if pin.version.is_some() => Some(pin),
@@ -37,7 +39,7 @@ impl Pins {
     }
 }
 
-impl Derived for Pins {
+impl Derived for ToolPins {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut in_files = Vec::new();
         if files.get::<Listing>(directory).has_version_file {
@@ -59,7 +61,7 @@ impl Derived for Pins {
 }
 
 /// Reads a version file. With a text such as `latest`, it only selects the tool.
-fn read_version_file(tool: Tool, path: &Path, files: Files<'_>) -> Pin {
+fn read_version_file(tool: TerraformTool, path: &Path, files: Files<'_>) -> ToolPin {
     let text = files.text_up_to(path, SMALL_FILE).unwrap_or_default();
     let version = Version::parse(strip_bom(&text).trim());
 
@@ -68,5 +70,5 @@ fn read_version_file(tool: Tool, path: &Path, files: Files<'_>) -> Pin {
     let file = Arc::new(RelatedFile::new(files.shown(path), excerpt));
     let span = Span::new(0, excerpt.trim_end().len());
 
-    Pin { tool, version, location: Location { file: Some(file), span } }
+    ToolPin { tool, version, location: Location { file: Some(file), span } }
 }

@@ -1,23 +1,23 @@
 //! The version constraints of a module, for Terraform and for its providers.
 
 use super::file_definitions::ProviderSource;
-use super::{Audience, Definition, Module, ModuleFile, Role, VersionText};
+use super::{FileAudience, Module, ModuleFile, Role, VersionText, WrittenDefinition};
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
 use crate::sort;
 use crate::span::Span;
-use crate::version::{Constraint, Version};
+use crate::version::{Version, VersionConstraint};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The providers and versions that a module requires, with override files applied.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub(crate) struct Requirements {
+pub(crate) struct ModuleRequirements {
     /// The addresses of the required providers by their local names. An unknown address is empty.
     pub(crate) declared: BTreeMap<String, String>,
     /// The version constraints that are known and valid.
-    pub(crate) demands: Vec<Demand>,
+    pub(crate) demands: Vec<VersionDemand>,
     /// The local names in called modules to which a call passes a provider with a different name, such as
     /// `google` in `providers = { google = google-beta }`.
     pub(crate) replaced: Vec<String>,
@@ -25,17 +25,17 @@ pub(crate) struct Requirements {
 
 /// A version constraint for a provider, or for Terraform itself if the address is [`CORE`].
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Demand {
+pub(crate) struct VersionDemand {
     pub(crate) address: String,
-    pub(crate) constraint: Constraint,
+    pub(crate) constraint: VersionConstraint,
     pub(crate) path: PathBuf,
     pub(crate) span: Span,
-    pub(crate) audience: Audience,
+    pub(crate) audience: FileAudience,
 }
 
 /// The requirements of the module in a directory. Unlike the module, they rarely change.
 #[derive(PartialEq)]
-struct CachedRequirements(Arc<Requirements>);
+struct CachedRequirements(Arc<ModuleRequirements>);
 
 impl Derived for CachedRequirements {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -87,7 +87,7 @@ impl<'a> LocalConstraints<'a> {
     }
 
     /// Adds the `version` of a definition, if it is a `provider` block that has one.
-    fn add_provider_block(&mut self, definition: &'a Definition, file: &'a ModuleFile) {
+    fn add_provider_block(&mut self, definition: &'a WrittenDefinition, file: &'a ModuleFile) {
         let Some(provider) = definition.provider() else { return };
         let Some(version) = &provider.version else { return };
         let Some(name) = definition.provider_name() else { return };
@@ -110,7 +110,7 @@ fn implied_address(name: &str) -> String {
     if name == "terraform" { CORE.to_owned() } else { address(name) }
 }
 
-impl Requirements {
+impl ModuleRequirements {
     pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
         Arc::clone(&files.get::<CachedRequirements>(directory).0)
     }
@@ -154,7 +154,7 @@ impl Requirements {
 
     fn add_demand(&mut self, LocalConstraint { name, version, file }: &LocalConstraint<'_>) {
         let Some(constraint) = version.constraint() else { return };
-        self.demands.push(Demand {
+        self.demands.push(VersionDemand {
             address: self.address(name),
             constraint,
             path: file.path.clone(),
@@ -169,21 +169,21 @@ impl Requirements {
     }
 
     /// Returns the constraint on the version of Terraform itself.
-    pub(crate) fn required_version(&self) -> Constraint {
-        let mut versions = Constraint::default();
+    pub(crate) fn required_version(&self) -> VersionConstraint {
+        let mut versions = VersionConstraint::default();
         self.constrain(CORE, &mut versions);
         versions
     }
 
     /// Returns the lower bound of the constraints for a provider, if they have one.
     pub(crate) fn oldest(&self, address: &str) -> Option<Version> {
-        let mut versions = Constraint::default();
+        let mut versions = VersionConstraint::default();
         self.constrain(address, &mut versions);
-        versions.oldest().cloned()
+        versions.lower_bound().cloned()
     }
 
     /// Adds the clauses of the constraints for a provider to `versions`, without duplicates.
-    pub(crate) fn constrain(&self, address: &str, versions: &mut Constraint) {
+    pub(crate) fn constrain(&self, address: &str, versions: &mut VersionConstraint) {
         let demands = self.demands.iter().filter(|demand| demand.address == address);
         for clause in demands.flat_map(|demand| &demand.constraint.clauses) {
             if !versions.clauses.contains(clause) {

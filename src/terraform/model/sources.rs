@@ -5,19 +5,19 @@ use super::{Declaration, Module, ModuleFile};
 use crate::db::{Files, ParsedFile};
 use crate::id::{FileId, Id};
 use crate::span::Span;
-use crate::syntax::document::{Document, Items, Node, NodeId};
+use crate::syntax::document::{BodyItems, Document, Node, NodeId};
 use std::cell::OnceCell;
 use std::sync::Arc;
 
 /// A module with its parsed files.
-pub(crate) struct Sources<'m> {
+pub(crate) struct ModuleSources<'m> {
     pub(crate) module: &'m Module,
     /// In the order of [`Module::files`].
     parsed: Vec<Arc<ParsedFile>>,
     has_experiments: OnceCell<bool>,
 }
 
-impl<'m> Sources<'m> {
+impl<'m> ModuleSources<'m> {
     pub(crate) fn new(module: &'m Module, files: Files<'_>) -> Self {
         Self {
             module,
@@ -48,7 +48,7 @@ impl<'m> Sources<'m> {
     /// Returns the items at the top level of a file, which can have syntax errors.
     pub(crate) fn top_level(&self, file: FileId) -> impl Iterator<Item = Node<'_>> {
         let body = self.parsed[file].document().map(|document| document.top_level_of_file(file));
-        body.into_iter().flat_map(Items::iter)
+        body.into_iter().flat_map(BodyItems::iter)
     }
 
     /// Returns the top-level blocks of a type in the module's own valid files that `is_wanted` accepts.

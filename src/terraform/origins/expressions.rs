@@ -1,6 +1,6 @@
 //! Follows a value through the parts of an expression.
 
-use super::{EnteredModule, EnteredValue, Origin, Selected, WantedPart};
+use super::{EnteredModule, EnteredValue, SelectedName, ValueOrigin, WantedPart};
 use crate::db::Files;
 use crate::syntax::document::Node;
 use crate::syntax::parse::{keys, unwrapped};
@@ -37,7 +37,7 @@ const MAX_DEPTH: usize = 24;
 /// The search for the origins of one value.
 pub(super) struct OriginSearch<'f> {
     pub(super) files: Files<'f>,
-    pub(super) origins: Vec<Origin>,
+    pub(super) origins: Vec<ValueOrigin>,
     /// The number of definitions that have been entered.
     pub(super) entered: usize,
     /// The number of definitions in the current chain of references.
@@ -67,7 +67,7 @@ impl<'f> OriginSearch<'f> {
             self.follow(EnteredValue { module, attribute, tree: &tree }, tree.expression(), wanted);
             self.depth -= 1;
         } else {
-            self.origins.push(Origin::Other);
+            self.origins.push(ValueOrigin::Other);
         }
     }
 
@@ -81,7 +81,7 @@ impl<'f> OriginSearch<'f> {
     ) {
         match module.sources.argument(block, name) {
             Some(argument) => self.enter(module, argument, wanted),
-            None => self.origins.push(Origin::Other),
+            None => self.origins.push(ValueOrigin::Other),
         }
     }
 
@@ -95,7 +95,7 @@ impl<'f> OriginSearch<'f> {
         match unwrapped(expression) {
             Expression::Null(_) => {
                 if wanted.keeps_null && wanted.path.is_empty() {
-                    self.origins.push(Origin::Null);
+                    self.origins.push(ValueOrigin::Null);
                 }
             }
             Expression::Array(elements) => self.follow_all(value, elements, &wanted.in_element()),
@@ -123,7 +123,7 @@ impl<'f> OriginSearch<'f> {
             Expression::Variable(root) => {
                 self.follow_reference(value, root, value.tree.span_of(root), wanted);
             }
-            _ => self.origins.push(Origin::Other),
+            _ => self.origins.push(ValueOrigin::Other),
         }
     }
 
@@ -165,7 +165,7 @@ impl<'f> OriginSearch<'f> {
         } else if PASSING_FUNCTIONS.contains(&name) {
             self.follow_all(value, &call.args, &wanted.in_element());
         } else {
-            self.origins.push(Origin::Other);
+            self.origins.push(ValueOrigin::Other);
         }
     }
 
@@ -173,13 +173,13 @@ impl<'f> OriginSearch<'f> {
     fn follow_lookup(&mut self, value: EnteredValue<'_>, call: &FuncCall, wanted: &WantedPart) {
         let mut arguments = call.args.iter();
         let (Some(map), Some(key)) = (arguments.next(), arguments.next()) else {
-            self.origins.push(Origin::Other);
+            self.origins.push(ValueOrigin::Other);
             return;
         };
 
         let mut wanted_of_map = wanted.clone();
         if let Some(name) = key.as_str() {
-            let selected = Selected {
+            let selected = SelectedName {
                 name: name.to_owned(),
                 file: PathBuf::new(),
                 span: value.tree.span_of(key),

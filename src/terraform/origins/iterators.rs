@@ -3,7 +3,7 @@
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::reach::visit_parts;
-use crate::terraform::model::Sources;
+use crate::terraform::model::ModuleSources;
 use hcl_edit::expr::ForExpr;
 
 /// Returns the `for_each` that defines an iterator in an attribute. The `name` is `each`, or the iterator of a `dynamic`
@@ -11,7 +11,7 @@ use hcl_edit::expr::ForExpr;
 pub(super) fn collection_of_iterator<'a>(
     name: &str,
     attribute: Node<'_>,
-    sources: &'a Sources<'_>,
+    sources: &'a ModuleSources<'_>,
 ) -> Option<Node<'a>> {
     let is_around =
         |block: &Node<'_>| block.is_block() && block.extent().covers(attribute.extent());

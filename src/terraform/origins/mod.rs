@@ -18,7 +18,7 @@ mod expressions;
 mod iterators;
 mod references;
 
-use super::model::{Declaration, Sources};
+use super::model::{Declaration, ModuleSources};
 use crate::db::Files;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
@@ -28,7 +28,7 @@ use hcl_edit::expr::{Expression, TraversalOperator};
 use std::path::PathBuf;
 
 /// A source of a value, or of one of its elements.
-pub(crate) enum Origin {
+pub(crate) enum ValueOrigin {
     /// A written `null` that becomes the whole value.
     Null,
     /// An attribute of a resource or a data source.
@@ -44,12 +44,12 @@ pub(crate) struct ResourceAttribute {
     /// The address of the resource, such as `data.azuread_group.admins`.
     pub(crate) address: String,
     /// The names after the address. Indexes are left out.
-    pub(crate) path: Vec<Selected>,
+    pub(crate) path: Vec<SelectedName>,
 }
 
 /// A name that is selected from a value, and the place at which that is written.
 #[derive(Clone)]
-pub(crate) struct Selected {
+pub(crate) struct SelectedName {
     pub(crate) name: String,
     pub(crate) file: PathBuf,
     pub(crate) span: Span,
@@ -59,20 +59,24 @@ pub(crate) struct Selected {
 
 impl ResourceAttribute {
     /// Checks whether its resource has one of these types, such as `data.azuread_group`.
-    pub(crate) fn is_of(&self, types: &[String]) -> bool {
+    pub(crate) fn has_resource_type(&self, types: &[String]) -> bool {
         let (resource_type, _) = self.address.rsplit_once('.').unwrap_or_default();
         types.iter().any(|name| name == resource_type)
     }
 
     /// Returns the place that selects the attribute `name`, if the value is that whole attribute.
-    pub(crate) fn selected_as(&self, name: &str) -> Option<&Selected> {
+    pub(crate) fn selected_as(&self, name: &str) -> Option<&SelectedName> {
         let [selected] = &self.path[..] else { return None };
         (selected.name == name).then_some(selected)
     }
 }
 
 /// Returns the origins of the value of an attribute.
-pub(crate) fn origins(attribute: Node<'_>, sources: &Sources<'_>, files: Files<'_>) -> Vec<Origin> {
+pub(crate) fn origins(
+    attribute: Node<'_>,
+    sources: &ModuleSources<'_>,
+    files: Files<'_>,
+) -> Vec<ValueOrigin> {
     let mut search = OriginSearch::new(files);
     search.enter(EnteredModule { sources, call: None }, attribute, &WantedPart::WHOLE);
     search.origins
@@ -82,9 +86,9 @@ pub(crate) fn origins(attribute: Node<'_>, sources: &Sources<'_>, files: Files<'
 pub(crate) fn origins_of_part(
     (attribute, tree): (Node<'_>, &ValueTree<'_>),
     (start, steps): (&Expression, &[Decorated<TraversalOperator>]),
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     files: Files<'_>,
-) -> Vec<Origin> {
+) -> Vec<ValueOrigin> {
     let value = EnteredValue { module: EnteredModule { sources, call: None }, attribute, tree };
     let mut search = OriginSearch::new(files);
     search.follow(value, start, &WantedPart::WHOLE.after(value, steps));
@@ -94,7 +98,7 @@ pub(crate) fn origins_of_part(
 /// A module, with the call through which the search has entered it.
 #[derive(Clone, Copy)]
 struct EnteredModule<'a> {
-    sources: &'a Sources<'a>,
+    sources: &'a ModuleSources<'a>,
     /// The calling module and its `module` block. `None` if any caller may run the module.
     call: Option<(&'a EnteredModule<'a>, &'a Declaration)>,
 }
@@ -111,7 +115,7 @@ struct EnteredValue<'a> {
 #[derive(Clone)]
 struct WantedPart {
     /// The names that are still to be selected.
-    path: Vec<Selected>,
+    path: Vec<SelectedName>,
     /// Whether a `null` in that part becomes the whole result.
     keeps_null: bool,
 }
@@ -127,7 +131,7 @@ impl WantedPart {
         let mut path = Vec::new();
         for step in steps {
             if let TraversalOperator::GetAttr(name) = step.value() {
-                path.push(Selected {
+                path.push(SelectedName {
                     name: name.as_str().to_owned(),
                     file: file.clone(),
                     span: value.tree.span_of(name),

@@ -2,13 +2,13 @@
 
 use super::expressions::{MAX_DEFINITIONS, OriginSearch};
 use super::iterators::{collection_of_iterator, loop_around};
-use super::{EnteredModule, EnteredValue, Origin, ResourceAttribute, WantedPart};
+use super::{EnteredModule, EnteredValue, ResourceAttribute, ValueOrigin, WantedPart};
 use crate::db::Files;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
-use crate::terraform::model::{Declaration, Module, Sources, SymbolKind, callers};
-use crate::terraform::typing::Interface;
+use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind, callers};
+use crate::terraform::typing::ModuleInterface;
 
 impl OriginSearch<'_> {
     /// Follows the reference that starts with the name `root` at a `span`.
@@ -24,7 +24,7 @@ impl OriginSearch<'_> {
             if for_expr.intro.value_var.as_str() == root {
                 self.follow(value, &for_expr.intro.collection_expr, &wanted.in_element());
             } else {
-                self.origins.push(Origin::Other);
+                self.origins.push(ValueOrigin::Other);
             }
             return;
         }
@@ -35,7 +35,7 @@ impl OriginSearch<'_> {
             if wanted.name(0) == "value" || is_converted_to_set(for_each) {
                 self.enter(value.module, for_each, &wanted.skipping(1).in_element());
             } else {
-                self.origins.push(Origin::Other);
+                self.origins.push(ValueOrigin::Other);
             }
             return;
         }
@@ -53,7 +53,7 @@ impl OriginSearch<'_> {
 
         let sources = module.sources;
         let Some(declaration) = sources.module.symbol(&address) else {
-            self.origins.push(Origin::Other);
+            self.origins.push(ValueOrigin::Other);
             return;
         };
 
@@ -65,7 +65,7 @@ impl OriginSearch<'_> {
             }
             SymbolKind::Variable => self.follow_variable(module, declaration, wanted),
             SymbolKind::Module => self.follow_output(module, declaration, &wanted),
-            _ => self.origins.push(Origin::Attribute(ResourceAttribute {
+            _ => self.origins.push(ValueOrigin::Attribute(ResourceAttribute {
                 directory: sources.module.directory.clone(),
                 address,
                 path: wanted.path,
@@ -89,7 +89,7 @@ impl OriginSearch<'_> {
         }
 
         // The user can set the variable too.
-        self.origins.push(Origin::Other);
+        self.origins.push(ValueOrigin::Other);
 
         let files = self.files;
         let directory = &module.sources.module.directory;
@@ -97,13 +97,13 @@ impl OriginSearch<'_> {
         if callers.is_empty() {
             self.enter_argument(module, variable, "default", &wanted);
             if wanted.keeps_null && selects_optional(module.sources, variable, &wanted, files) {
-                self.origins.push(Origin::Null);
+                self.origins.push(ValueOrigin::Null);
             }
         }
 
         for caller in callers.iter().take(MAX_DEFINITIONS.saturating_sub(self.entered)) {
             let caller = files.get::<Module>(caller);
-            let sources = Sources::new(&caller, files);
+            let sources = ModuleSources::new(&caller, files);
             let outer = EnteredModule { sources: &sources, call: None };
 
             for call in caller.symbols(SymbolKind::Module) {
@@ -139,11 +139,11 @@ impl OriginSearch<'_> {
         if let Some(called) = module.sources.module.called(call, self.files)
             && let Some(output) = called.named(SymbolKind::Output, &[wanted.name(0)])
         {
-            let sources = Sources::new(&called, self.files);
+            let sources = ModuleSources::new(&called, self.files);
             let child = EnteredModule { sources: &sources, call: Some((&module, call)) };
             self.enter_argument(child, output, "value", &wanted.skipping(1).in_other_module());
         } else {
-            self.origins.push(Origin::Other);
+            self.origins.push(ValueOrigin::Other);
         }
     }
 }
@@ -158,12 +158,12 @@ fn is_converted_to_set(for_each: Node<'_>) -> bool {
 
 /// Checks whether the wanted part of a variable is an `optional` attribute without a default.
 fn selects_optional(
-    sources: &Sources<'_>,
+    sources: &ModuleSources<'_>,
     variable: &Declaration,
     wanted: &WantedPart,
     files: Files<'_>,
 ) -> bool {
-    let interface = Interface::of(&sources.module.directory, files);
+    let interface = ModuleInterface::of(&sources.module.directory, files);
     let Some(mut part_type) = interface.variable_type(variable.symbol.name()).cloned() else {
         return false;
     };
@@ -180,7 +180,7 @@ fn selects_optional(
             return false;
         };
         is_optional = field.default.as_ref().is_some_and(|default| default.is_null());
-        part_type = field.of.clone();
+        part_type = field.value.clone();
     }
     is_optional
 }

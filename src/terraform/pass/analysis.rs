@@ -6,9 +6,11 @@ use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::declared::users_of;
-use crate::terraform::evaluation::{Cause, CauseSearch, Purpose, ScenarioResults, ScenarioValues};
-use crate::terraform::model::{Declaration, Module, ModuleFile, Sources};
-use crate::terraform::policies::Policies;
+use crate::terraform::evaluation::{
+    CauseSearch, EvaluationPurpose, MistakeCause, ScenarioResults, ScenarioValues,
+};
+use crate::terraform::model::{Declaration, Module, ModuleFile, ModuleSources};
+use crate::terraform::policies::ModulePolicies;
 use crate::terraform::reporter::InstanceId;
 use crate::terraform::tool::Toolchain;
 use crate::terraform::typing::Typing;
@@ -19,9 +21,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The syntax of a module, with the results that have been computed from it so far.
-pub(crate) struct Analysis<'a> {
+pub(crate) struct ModuleAnalysis<'a> {
     pub(in crate::terraform) module: &'a Arc<Module>,
-    pub(in crate::terraform) sources: &'a Sources<'a>,
+    pub(in crate::terraform) sources: &'a ModuleSources<'a>,
     pub(in crate::terraform) files: Files<'a>,
     pub(in crate::terraform) toolchain: Toolchain<'a>,
     typing: OnceCell<Arc<Typing>>,
@@ -29,7 +31,7 @@ pub(crate) struct Analysis<'a> {
     scenario_values: OnceCell<Arc<ScenarioValues>>,
     /// The values from which [`Self::possible_values_at`] proves that a fix is right.
     values_for_proof: OnceCell<ScenarioValues>,
-    pub(super) policies: OnceCell<Policies>,
+    pub(super) policies: OnceCell<ModulePolicies>,
     /// The blocks of the declarations and of their overrides, by their files and starts.
     blocks: OnceCell<BTreeMap<(FileId, u32), IndexedBlock>>,
     /// The module that the files belong to, if the directory only has values.
@@ -38,17 +40,17 @@ pub(crate) struct Analysis<'a> {
     budget: StepBudget,
 }
 
-/// An entry of [`Analysis::blocks`].
+/// An entry of [`ModuleAnalysis::blocks`].
 struct IndexedBlock {
     end: u32,
     /// The id of the declaration that the block defines or overrides.
     declaration: DeclarationId,
 }
 
-impl<'a> Analysis<'a> {
+impl<'a> ModuleAnalysis<'a> {
     pub(in crate::terraform) fn new(
         module: &'a Arc<Module>,
-        sources: &'a Sources<'a>,
+        sources: &'a ModuleSources<'a>,
         files: Files<'a>,
     ) -> Self {
         Self {
@@ -131,7 +133,7 @@ impl<'a> Analysis<'a> {
         }
 
         let proof = self.values_for_proof.get_or_init(|| {
-            ScenarioValues::new(&self.module.directory, Purpose::Proof, self.files)
+            ScenarioValues::new(&self.module.directory, EvaluationPurpose::Proof, self.files)
         });
 
         // An input or an instance that was not evaluated could give the expression any other value.
@@ -161,9 +163,11 @@ impl<'a> Analysis<'a> {
     }
 
     /// Returns the inputs from which a scenario computes the expression at a span, for a mistake in an instance.
-    pub(super) fn causes(&self, instance: InstanceId, file: FileId, span: Span) -> Cause {
-        let Some(scenario) = instance.scenario else { return Cause::default() };
-        let Some(declaration) = self.declaration_at(file, span) else { return Cause::default() };
+    pub(super) fn causes(&self, instance: InstanceId, file: FileId, span: Span) -> MistakeCause {
+        let Some(scenario) = instance.scenario else { return MistakeCause::default() };
+        let Some(declaration) = self.declaration_at(file, span) else {
+            return MistakeCause::default();
+        };
 
         let search = CauseSearch {
             scenario,
@@ -178,7 +182,7 @@ impl<'a> Analysis<'a> {
     }
 }
 
-/// Computes [`Analysis::blocks`].
+/// Computes [`ModuleAnalysis::blocks`].
 fn index_blocks(module: &Module) -> BTreeMap<(FileId, u32), IndexedBlock> {
     let mut blocks = BTreeMap::new();
     for declaration in &module.declarations {

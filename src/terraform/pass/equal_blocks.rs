@@ -1,6 +1,6 @@
 //! Finds blocks, or instances of one block, that exist together and have equal arguments.
 
-use super::{Instance, ModuleContext};
+use super::{ModuleContext, ScenarioInstance};
 use crate::eval::Number;
 use crate::id::ScenarioId;
 use crate::syntax::document::{Node, ValueTree};
@@ -8,7 +8,7 @@ use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::calls_any;
 use crate::syntax::selections::selections;
 use crate::terraform::model::Declaration;
-use crate::types::{Property, STANDARD_FUNCTIONS, Type, convert};
+use crate::types::{FunctionProperty, STANDARD_FUNCTIONS, Type, convert};
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::hash::Hash;
@@ -31,13 +31,17 @@ pub(crate) enum ArgumentKey {
 
 /// Two instances with equal keys. `first` comes earlier in the list of blocks, or belongs to the same block.
 pub(crate) struct EqualPair<'a> {
-    pub(crate) first: Instance<'a>,
-    pub(crate) second: Instance<'a>,
+    pub(crate) first: ScenarioInstance<'a>,
+    pub(crate) second: ScenarioInstance<'a>,
 }
 
 impl<'a> ModuleContext<'a> {
     /// Returns the form in which an argument of an instance is compared, or `None` if it cannot be.
-    pub(crate) fn argument_key(&self, instance: &Instance<'_>, name: &str) -> Option<ArgumentKey> {
+    pub(crate) fn argument_key(
+        &self,
+        instance: &ScenarioInstance<'_>,
+        name: &str,
+    ) -> Option<ArgumentKey> {
         let Some(argument) = self.argument(instance.declaration, name) else {
             return Some(ArgumentKey::Unset);
         };
@@ -75,7 +79,7 @@ impl<'a> ModuleContext<'a> {
     pub(crate) fn equal_pairs<K: Eq + Hash>(
         &self,
         blocks: &[&'a Declaration],
-        key_of: impl Fn(&Instance<'a>) -> Option<K>,
+        key_of: impl Fn(&ScenarioInstance<'a>) -> Option<K>,
     ) -> Vec<EqualPair<'a>> {
         let blocks: Vec<&Declaration> =
             blocks.iter().copied().filter(|block| !self.may_be_disabled(block)).collect();
@@ -96,15 +100,15 @@ impl<'a> ModuleContext<'a> {
     /// Pairs each of the `instances` with the first earlier instance that has its key and exists together with it.
     fn equal_pairs_among<K: Eq + Hash>(
         &self,
-        instances: Vec<Instance<'a>>,
-        key_of: &impl Fn(&Instance<'a>) -> Option<K>,
+        instances: Vec<ScenarioInstance<'a>>,
+        key_of: &impl Fn(&ScenarioInstance<'a>) -> Option<K>,
     ) -> Vec<EqualPair<'a>> {
         if instances.len() < 2 {
             return Vec::new();
         }
 
         let mut pairs = Vec::new();
-        let mut by_key: HashMap<K, Vec<Instance<'a>>> = HashMap::default();
+        let mut by_key: HashMap<K, Vec<ScenarioInstance<'a>>> = HashMap::default();
         for second in instances {
             let Some(key) = key_of(&second) else { continue };
             let earlier = by_key.entry(key).or_default();
@@ -129,7 +133,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Checks whether one of two instances exists whenever the other does.
-    fn exist_together(&self, first: &Instance<'_>, second: &Instance<'_>) -> bool {
+    fn exist_together(&self, first: &ScenarioInstance<'_>, second: &ScenarioInstance<'_>) -> bool {
         // A scenario only has the instances that exist in it.
         if first.id.scenario.is_some() {
             return true;
@@ -161,7 +165,7 @@ pub(crate) fn may_be_random(attribute: Node<'_>) -> bool {
     }
 
     let Some(tree) = tree_of(attribute) else { return true };
-    calls_any(tree.expression(), &|name| STANDARD_FUNCTIONS.is(name, Property::Impure))
+    calls_any(tree.expression(), &|name| STANDARD_FUNCTIONS.is(name, FunctionProperty::Impure))
 }
 
 /// Checks whether an attribute refers to `each` or `count`.

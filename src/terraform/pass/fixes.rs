@@ -1,6 +1,6 @@
 //! Adds fixes to the diagnostics of a module, in the files that people edit by hand.
 
-use super::{Fixer, ModuleContext};
+use super::{ModuleContext, ModuleFixer};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
@@ -16,7 +16,7 @@ impl ModuleContext<'_> {
     pub(in crate::terraform) fn add_fixes(
         &self,
         lint: &str,
-        fixer: Fixer,
+        fixer: ModuleFixer,
         diagnostics: &mut [UnitDiagnostic],
     ) {
         let mut of_lint: Vec<_> =

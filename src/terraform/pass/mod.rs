@@ -9,27 +9,27 @@ mod settings;
 mod values;
 
 pub(crate) use super::reporter::InstanceId;
-pub(crate) use analysis::Analysis;
+pub(crate) use analysis::ModuleAnalysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
 pub(crate) use fixes::is_written_by_hand;
-pub(crate) use values::{Instance, Value};
+pub(crate) use values::{InstanceValue, ScenarioInstance};
 
 use super::evaluation::ScenarioResults;
-use super::model::{Declaration, Module, References, Sources, SymbolKind};
-use super::origins::{Origin, origins};
-use super::policies::Policies;
-use super::reporter::Reporter;
-use super::typing::{Interface, Typing};
+use super::model::{Declaration, Module, ModuleReferences, ModuleSources, SymbolKind};
+use super::origins::{ValueOrigin, origins};
+use super::policies::ModulePolicies;
+use super::reporter::ModuleReporter;
+use super::typing::{ModuleInterface, Typing};
 use crate::analysis::{LintOptions, Pass};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::{Location, RelatedFile, Severity};
 use crate::id::FileId;
 use crate::lint_files::migrations::Migration;
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::guards::Guards;
+use crate::terraform::guards::GuardContext;
 use crate::terraform::model::ModuleFile;
 use crate::terraform::tool::Toolchain;
 use crate::types::Type;
@@ -47,12 +47,12 @@ impl Pass for ModulePass {
 }
 
 /// A function that adds fixes to the diagnostics of one lint; see [`ModuleContext::fix_with`].
-pub(crate) type Fixer = fn(&ModuleContext<'_>, &mut [&mut UnitDiagnostic]);
+pub(crate) type ModuleFixer = fn(&ModuleContext<'_>, &mut [&mut UnitDiagnostic]);
 
 /// The facts about a module that are not in its model.
 pub(crate) trait ModuleQueries {
     /// Returns the references in all files of the module.
-    fn references(&self) -> &References;
+    fn references(&self) -> &ModuleReferences;
 
     /// Returns the module that a call runs, if it is local or installed.
     fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
@@ -88,7 +88,7 @@ pub(crate) trait ModuleQueries {
     }
 
     /// Returns the types and the values of the module, which are computed on demand.
-    fn analysis(&self) -> &Analysis<'_>;
+    fn analysis(&self) -> &ModuleAnalysis<'_>;
 }
 
 /// The module that a [`ModulePass`] checks, and the diagnostics that it has reported.
@@ -99,8 +99,8 @@ pub(crate) struct ModuleContext<'a> {
     /// The migrations that the configuration defines.
     pub(crate) migrations: &'a [Arc<Migration>],
     queries: &'a dyn ModuleQueries,
-    reporter: RefCell<Reporter>,
-    fixer: Cell<Option<Fixer>>,
+    reporter: RefCell<ModuleReporter>,
+    fixer: Cell<Option<ModuleFixer>>,
 }
 
 impl<'a> Deref for ModuleContext<'a> {
@@ -128,7 +128,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the syntax of the module.
-    pub(crate) fn sources(&self) -> &'a Sources<'a> {
+    pub(crate) fn sources(&self) -> &'a ModuleSources<'a> {
         self.queries.analysis().sources
     }
 
@@ -157,7 +157,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the places at which the value of an attribute is written. May search the repository.
-    pub(crate) fn origins(&self, attribute: Node<'_>) -> Vec<Origin> {
+    pub(crate) fn origins(&self, attribute: Node<'_>) -> Vec<ValueOrigin> {
         origins(attribute, self.sources(), self.files())
     }
 
@@ -171,17 +171,17 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the types of the variables of the module and of its child modules.
-    pub(crate) fn interface(&self) -> &'a Interface {
+    pub(crate) fn interface(&self) -> &'a ModuleInterface {
         &self.typing().interface
     }
 
     /// Returns the provider's schema for a resource, if it is known.
-    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&'a Member> {
+    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&'a SchemaMember> {
         self.typing().schema(resource)
     }
 
     /// Returns the provider's schema for an argument, if it is known.
-    pub(crate) fn schema_of_argument(&self, argument: Node<'_>) -> Option<&'a Member> {
+    pub(crate) fn schema_of_argument(&self, argument: Node<'_>) -> Option<&'a SchemaMember> {
         self.typing().argument(argument)
     }
 
@@ -197,13 +197,13 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the context for the conditions under which the code of the module runs.
-    pub(crate) fn guards(&self) -> Guards<'_> {
-        Guards { typing: self.typing(), sources: self.sources() }
+    pub(crate) fn guards(&self) -> GuardContext<'_> {
+        GuardContext { typing: self.typing(), sources: self.sources() }
     }
 
     /// Returns the policies of AWS IAM in the module.
-    pub(crate) fn policies(&self) -> &'a Policies {
-        self.queries.analysis().policies.get_or_init(|| Policies::of(self))
+    pub(crate) fn policies(&self) -> &'a ModulePolicies {
+        self.queries.analysis().policies.get_or_init(|| ModulePolicies::of(self))
     }
 
     /// Returns the result of evaluating the module with the inputs that the repository gives it.
@@ -236,12 +236,12 @@ impl<'a> ModuleContext<'a> {
 
     /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the
     /// engine reports. Most fixers call [`Self::fix_each`].
-    pub(crate) fn fix_with(&self, fixer: Fixer) {
+    pub(crate) fn fix_with(&self, fixer: ModuleFixer) {
         self.fixer.set(Some(fixer));
     }
 
     /// Returns the function that the pass has given to [`Self::fix_with`].
-    pub(super) fn fixer(&self) -> Option<Fixer> {
+    pub(super) fn fixer(&self) -> Option<ModuleFixer> {
         self.fixer.get()
     }
 

@@ -9,7 +9,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{FileId, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::evaluation::{Cause, Evaluation, ScenarioValues};
+use crate::terraform::evaluation::{DeclarationValues, MistakeCause, ScenarioValues};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use crate::types::{Marks, Type, infer_constant};
@@ -19,23 +19,23 @@ use std::ops::Deref;
 ///
 /// A lint that compares several arguments takes them from the same instance.
 #[derive(Clone, Copy)]
-pub(crate) struct Instance<'a> {
+pub(crate) struct ScenarioInstance<'a> {
     pub(crate) declaration: &'a Declaration,
     pub(crate) id: InstanceId,
     /// The values in the scenario. `None` if the values for all inputs apply.
-    evaluation: Option<&'a Evaluation>,
+    evaluation: Option<&'a DeclarationValues>,
     typing: &'a Typing,
 }
 
 /// The value of an attribute in one instance.
-pub(crate) struct Value {
+pub(crate) struct InstanceValue {
     inferred: Type,
     instance: InstanceId,
     file: FileId,
     pub(crate) span: Span,
 }
 
-impl Deref for Value {
+impl Deref for InstanceValue {
     type Target = Type;
 
     fn deref(&self) -> &Type {
@@ -43,20 +43,20 @@ impl Deref for Value {
     }
 }
 
-impl Value {
+impl InstanceValue {
     /// Checks whether any part of it must not appear in a message.
     pub(crate) fn is_secret(&self) -> bool {
         self.inferred.all_marks().has(Marks::SECRET)
     }
 }
 
-impl Instance<'_> {
+impl ScenarioInstance<'_> {
     /// Returns the value of an attribute of the declaration.
-    pub(crate) fn value_of(&self, attribute: Node<'_>) -> Value {
+    pub(crate) fn value_of(&self, attribute: Node<'_>) -> InstanceValue {
         // Inference skips literals that are certainly valid.
         let value = self
             .value_at(attribute.file, attribute.value_span())
-            .unwrap_or_else(|| infer_constant(attribute).of);
+            .unwrap_or_else(|| infer_constant(attribute).value);
         self.attribute_value(attribute, value)
     }
 
@@ -74,14 +74,14 @@ impl Instance<'_> {
     }
 
     /// Returns the values that the scenario gives an attribute. It has several in a `dynamic` block.
-    fn planned_values(&self, attribute: Node<'_>) -> Vec<Value> {
+    fn planned_values(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
         let Some(evaluation) = self.evaluation else { return Vec::new() };
         let values = evaluation.values_at(self.id.index, attribute.file, attribute.value_span());
         values.into_iter().map(|value| self.attribute_value(attribute, value.clone())).collect()
     }
 
-    fn attribute_value(&self, attribute: Node<'_>, value: Type) -> Value {
-        Value {
+    fn attribute_value(&self, attribute: Node<'_>, value: Type) -> InstanceValue {
+        InstanceValue {
             inferred: value,
             instance: self.id,
             file: attribute.file,
@@ -93,16 +93,16 @@ impl Instance<'_> {
 impl<'a> ModuleContext<'a> {
     /// Returns a declaration as it is for all inputs, followed by its instances in each scenario that
     /// changes any of its values.
-    pub(crate) fn instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
+    pub(crate) fn instances(&self, declaration: &'a Declaration) -> Vec<ScenarioInstance<'a>> {
         let mut instances = vec![self.for_all_inputs(declaration)];
         instances.extend(self.planned_instances(declaration));
         instances
     }
 
     /// Returns a declaration with the values that hold whatever the inputs are.
-    pub(crate) fn for_all_inputs(&self, declaration: &'a Declaration) -> Instance<'a> {
+    pub(crate) fn for_all_inputs(&self, declaration: &'a Declaration) -> ScenarioInstance<'a> {
         let id = InstanceId { declaration: declaration.id, scenario: None, index: 0 };
-        Instance { declaration, id, evaluation: None, typing: self.typing() }
+        ScenarioInstance { declaration, id, evaluation: None, typing: self.typing() }
     }
 
     /// Returns the scenarios that change any value of a declaration.
@@ -124,7 +124,7 @@ impl<'a> ModuleContext<'a> {
         &self,
         declaration: &'a Declaration,
         scenario: Option<ScenarioId>,
-    ) -> Instance<'a> {
+    ) -> ScenarioInstance<'a> {
         let mut instance = self.for_all_inputs(declaration);
         if let Some(scenario) = scenario
             && let Some(evaluation) = self.scenario_values().evaluation_in(declaration, scenario)
@@ -141,9 +141,9 @@ impl<'a> ModuleContext<'a> {
         &self,
         declaration: &'a Declaration,
         scenario: ScenarioId,
-    ) -> impl Iterator<Item = Instance<'a>> + use<'a> {
+    ) -> impl Iterator<Item = ScenarioInstance<'a>> + use<'a> {
         let evaluation = self.scenario_values().evaluation_in(declaration, scenario);
-        let count = match evaluation.and_then(Evaluation::instance_count) {
+        let count = match evaluation.and_then(DeclarationValues::instance_count) {
             Some(count) => count,
             None if declaration.repetition.is_none() => 1,
             None => 0,
@@ -152,13 +152,13 @@ impl<'a> ModuleContext<'a> {
         let typing = self.typing();
         (0..count).map(move |index| {
             let id = InstanceId { declaration: declaration.id, scenario: Some(scenario), index };
-            Instance { declaration, id, evaluation, typing }
+            ScenarioInstance { declaration, id, evaluation, typing }
         })
     }
 
     /// Returns the value that an attribute has for all inputs, followed by its values in each scenario and
     /// instance.
-    pub(crate) fn values_of(&self, attribute: Node<'_>) -> Vec<Value> {
+    pub(crate) fn values_of(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
         let Some(declaration) = self.declaration_at(attribute.file, attribute.name_span()) else {
             return Vec::new();
         };
@@ -182,13 +182,13 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Reports a mistake in a value. See [`Self::report_in`].
-    pub(crate) fn report_value(&self, value: &Value, diagnostic: Diagnostic) {
+    pub(crate) fn report_value(&self, value: &InstanceValue, diagnostic: Diagnostic) {
         self.report_values(&[value], diagnostic);
     }
 
     /// Like [`Self::report_value`], for values of one scenario that do not fit together. The diagnostic is in
     /// the file of the first value.
-    pub(crate) fn report_values(&self, values: &[&Value], diagnostic: Diagnostic) {
+    pub(crate) fn report_values(&self, values: &[&InstanceValue], diagnostic: Diagnostic) {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
         let mut diagnostic = FullDiagnostic::from(diagnostic);
         if values.iter().any(|value| value.is_secret()) {
@@ -228,8 +228,13 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.
-    fn causes(&self, instance: InstanceId, places: &[(FileId, Span)], file: FileId) -> Cause {
-        let mut combined = Cause::default();
+    fn causes(
+        &self,
+        instance: InstanceId,
+        places: &[(FileId, Span)],
+        file: FileId,
+    ) -> MistakeCause {
+        let mut combined = MistakeCause::default();
         for &(value_file, span) in places {
             let cause = self.queries.analysis().causes(instance, value_file, span);
             combined.environment = combined.environment.or(cause.environment);
@@ -256,14 +261,19 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the instances of a declaration in each scenario that changes any of its values.
-    fn planned_instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
+    fn planned_instances(&self, declaration: &'a Declaration) -> Vec<ScenarioInstance<'a>> {
         let mut instances = Vec::new();
         for evaluation in self.scenario_values().evaluations(declaration) {
             let scenario = Some(evaluation.scenario);
             for index in 0..evaluation.instance_count().unwrap_or(0) {
                 let id = InstanceId { declaration: declaration.id, scenario, index };
                 let evaluation = Some(evaluation);
-                instances.push(Instance { declaration, id, evaluation, typing: self.typing() });
+                instances.push(ScenarioInstance {
+                    declaration,
+                    id,
+                    evaluation,
+                    typing: self.typing(),
+                });
             }
         }
         instances

@@ -4,23 +4,23 @@
 //!
 //! 1. The prefix of the service.
 //! 2. The texts that the last field of its ARNs can start with, each after a `=`.
-//! 3. Its actions, sorted without regard to case. A sign after an action is its [`Scope`].
+//! 3. Its actions, sorted without regard to case. A sign after an action is its [`ActionScope`].
 
 use foldhash::HashMap;
 use std::sync::{LazyLock, OnceLock};
 
-static SERVICES: LazyLock<HashMap<&str, Service>> = LazyLock::new(|| {
+static SERVICES: LazyLock<HashMap<&str, IamService>> = LazyLock::new(|| {
     let mut services = HashMap::default();
     for line in include_str!("actions.txt").lines().filter(|line| !line.starts_with('#')) {
         if let Some((prefix, words)) = line.split_once(' ') {
-            services.insert(prefix, Service { words, actions: OnceLock::new() });
+            services.insert(prefix, IamService { words, actions: OnceLock::new() });
         }
     }
     services
 });
 
 /// A service of AWS. Its actions are parsed on first use.
-pub(crate) struct Service {
+pub(crate) struct IamService {
     /// Its line in `actions.txt`, without the prefix.
     words: &'static str,
     actions: OnceLock<Vec<IamAction>>,
@@ -30,12 +30,12 @@ pub(crate) struct Service {
 #[derive(Clone, Copy)]
 pub(crate) struct IamAction {
     pub(crate) name: &'static str,
-    pub(crate) scope: Scope,
+    pub(crate) scope: ActionScope,
 }
 
 /// The resources that an action applies to.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Scope {
+pub(crate) enum ActionScope {
     /// The resources are not known, or some belong to other services.
     Any,
     /// Resources of the service that the action belongs to.
@@ -48,17 +48,21 @@ pub(crate) enum Scope {
 
 impl IamAction {
     fn parse(word: &'static str) -> Self {
-        let signs = [('+', Scope::OwnService), ('/', Scope::Objects), ('.', Scope::Buckets)];
+        let signs = [
+            ('+', ActionScope::OwnService),
+            ('/', ActionScope::Objects),
+            ('.', ActionScope::Buckets),
+        ];
         for (sign, scope) in signs {
             if let Some(name) = word.strip_suffix(sign) {
                 return Self { name, scope };
             }
         }
-        Self { name: word, scope: Scope::Any }
+        Self { name: word, scope: ActionScope::Any }
     }
 }
 
-impl Service {
+impl IamService {
     /// Returns the service with a prefix in lower case, such as `s3`.
     pub(crate) fn get(prefix: &str) -> Option<&'static Self> {
         SERVICES.get(prefix)
@@ -108,6 +112,9 @@ mod tests {
                 assert!(service.action(&action.name.to_uppercase()).is_some(), "{}", action.name);
             }
         }
-        assert!(Service::get("s3").unwrap().action("GetObject").unwrap().scope == Scope::Objects);
+        assert!(
+            IamService::get("s3").unwrap().action("GetObject").unwrap().scope
+                == ActionScope::Objects
+        );
     }
 }

@@ -1,54 +1,60 @@
 //! The arguments of resources that take a policy, with the limits for their sizes.
 
-use super::{KeyRule, Kind, Limit};
+use super::{KeyRule, PolicyKind, SizeLimit};
 
 /// The unit in which the size of a policy is limited.
 const UNIT: &str = "characters without white space";
 
 /// The policy of a resource, whose statements may have `Resource` or not.
-const OF_RESOURCE: Kind = Kind::Resource(KeyRule::Optional);
+const OF_RESOURCE: PolicyKind = PolicyKind::Resource(KeyRule::Optional);
 /// S3 rejects a statement without `Resource`, and KMS ignores it. Sources:
 /// <https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-policy-language-overview.html>, and
 /// <https://docs.aws.amazon.com/kms/latest/developerguide/key-policy-overview.html>.
-const WITH_RESOURCE: Kind = Kind::Resource(KeyRule::Required);
+const WITH_RESOURCE: PolicyKind = PolicyKind::Resource(KeyRule::Required);
 /// ECR answers "Invalid repository policy provided". Source: reports of users, and the examples at
 /// <https://docs.aws.amazon.com/AmazonECR/latest/userguide/repository-policy-examples.html>.
-const WITHOUT_RESOURCE: Kind = Kind::Resource(KeyRule::Forbidden);
+const WITHOUT_RESOURCE: PolicyKind = PolicyKind::Resource(KeyRule::Forbidden);
 
 /// All known arguments, sorted by resource type.
 static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
     argument("aws_ecr_repository_policy", "policy", WITHOUT_RESOURCE),
     argument("aws_efs_file_system_policy", "policy", OF_RESOURCE),
-    argument("aws_iam_group_policy", "policy", Kind::Identity)
+    argument("aws_iam_group_policy", "policy", PolicyKind::Identity)
         .with_limit("the inline policies of a group", 5_120),
-    argument("aws_iam_policy", "policy", Kind::Identity).with_limit("a managed policy", 6_144),
-    argument("aws_iam_role", "assume_role_policy", Kind::Trust).with_quota("a trust policy", 2_048),
-    argument("aws_iam_role_policy", "policy", Kind::Identity)
+    argument("aws_iam_policy", "policy", PolicyKind::Identity)
+        .with_limit("a managed policy", 6_144),
+    argument("aws_iam_role", "assume_role_policy", PolicyKind::Trust)
+        .with_quota("a trust policy", 2_048),
+    argument("aws_iam_role_policy", "policy", PolicyKind::Identity)
         .with_limit("the inline policies of a role", 10_240),
-    argument("aws_iam_user_policy", "policy", Kind::Identity)
+    argument("aws_iam_user_policy", "policy", PolicyKind::Identity)
         .with_limit("the inline policies of a user", 2_048),
     argument("aws_kms_key", "policy", WITH_RESOURCE).with_limit("a key policy", 32_768),
     argument("aws_kms_key_policy", "policy", WITH_RESOURCE).with_limit("a key policy", 32_768),
-    argument("aws_organizations_policy", "content", Kind::ServiceControl),
+    argument("aws_organizations_policy", "content", PolicyKind::ServiceControl),
     argument("aws_s3_bucket_policy", "policy", WITH_RESOURCE).with_limit("a bucket policy", 20_480),
     argument("aws_secretsmanager_secret_policy", "policy", OF_RESOURCE),
     argument("aws_sns_topic", "policy", OF_RESOURCE),
     argument("aws_sns_topic_policy", "policy", OF_RESOURCE),
     argument("aws_sqs_queue", "policy", OF_RESOURCE),
     argument("aws_sqs_queue_policy", "policy", OF_RESOURCE),
-    argument("aws_ssoadmin_permission_set_inline_policy", "inline_policy", Kind::Identity),
+    argument("aws_ssoadmin_permission_set_inline_policy", "inline_policy", PolicyKind::Identity),
 ];
 
 /// An argument whose value is a policy, such as `assume_role_policy` of an `aws_iam_role`.
 pub(super) struct PolicyArgument {
     resource_type: &'static str,
     pub(super) name: &'static str,
-    pub(super) kind: Kind,
-    pub(super) limit: Option<Limit>,
+    pub(super) kind: PolicyKind,
+    pub(super) limit: Option<SizeLimit>,
 }
 
 /// Creates an argument without a limit for its size.
-const fn argument(resource_type: &'static str, name: &'static str, kind: Kind) -> PolicyArgument {
+const fn argument(
+    resource_type: &'static str,
+    name: &'static str,
+    kind: PolicyKind,
+) -> PolicyArgument {
     PolicyArgument { resource_type, name, kind, limit: None }
 }
 
@@ -62,12 +68,12 @@ impl PolicyArgument {
 
     /// Sets a hard limit. `what` is the name of the policy in messages.
     const fn with_limit(self, what: &'static str, max: usize) -> Self {
-        Self { limit: Some(Limit { what, unit: UNIT, max, is_fixed: true }), ..self }
+        Self { limit: Some(SizeLimit { subject: what, unit: UNIT, max, is_fixed: true }), ..self }
     }
 
     /// Like [`Self::with_limit`], for a limit that AWS raises on request.
     const fn with_quota(self, what: &'static str, max: usize) -> Self {
-        Self { limit: Some(Limit { what, unit: UNIT, max, is_fixed: false }), ..self }
+        Self { limit: Some(SizeLimit { subject: what, unit: UNIT, max, is_fixed: false }), ..self }
     }
 }
 

@@ -7,11 +7,11 @@ mod part;
 mod reader;
 
 pub(crate) use crate::types::partial::FIELD_GAP as FIELD;
-pub(crate) use actions::{Scope, Service};
-pub(crate) use part::{ANY, Part, Place, Value};
+pub(crate) use actions::{ActionScope, IamService};
+pub(crate) use part::{ANY, PolicyPart, PolicyPlace, PolicyValue};
 
 use super::model::{Declaration, SymbolKind};
-use super::pass::{Instance, InstanceId, ModuleContext};
+use super::pass::{InstanceId, ModuleContext, ScenarioInstance};
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -21,7 +21,7 @@ use reader::{POLICY_DOCUMENT, PolicyReader, defining_declaration};
 
 /// What a policy is attached to, which decides what its statements need.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum PolicyKind {
     /// A policy that gives permissions to a user, a group or a role.
     Identity,
     /// A policy that says who may assume a role.
@@ -42,9 +42,9 @@ pub(crate) enum KeyRule {
 
 /// A limit for the size of a value.
 #[derive(Clone, Copy)]
-pub(crate) struct Limit {
+pub(crate) struct SizeLimit {
     /// The name of the limited value in messages, such as "a managed policy".
-    pub(crate) what: &'static str,
+    pub(crate) subject: &'static str,
     pub(crate) unit: &'static str,
     pub(crate) max: usize,
     /// Whether it is a hard limit, as opposed to a quota that AWS raises on request.
@@ -52,42 +52,42 @@ pub(crate) struct Limit {
 }
 
 /// The limit for the `user_data` of an instance.
-pub(super) const USER_DATA: Limit =
-    Limit { what: "user data", unit: "bytes", max: 16_384, is_fixed: true };
+pub(super) const USER_DATA: SizeLimit =
+    SizeLimit { subject: "user data", unit: "bytes", max: 16_384, is_fixed: true };
 
 /// The types of resources with a `user_data` argument.
 const WITH_USER_DATA: [&str; 3] =
     ["aws_instance", "aws_launch_configuration", "aws_spot_instance_request"];
 
 /// A policy in an argument, or an `aws_iam_policy_document` on its own, in one instance.
-pub(crate) struct Policy {
-    pub(crate) document: Part,
+pub(crate) struct IamPolicy {
+    pub(crate) document: PolicyPart,
     /// `None` for an `aws_iam_policy_document` on its own. If an argument uses that document, it is listed a
     /// second time, with the kind of the argument.
-    pub(crate) kind: Option<Kind>,
+    pub(crate) kind: Option<PolicyKind>,
     pub(crate) instance: InstanceId,
 }
 
 /// The minimum size that a value with a limit has in one instance.
-pub(crate) struct Size {
+pub(crate) struct LimitedSize {
     pub(crate) file: FileId,
     /// The span of the name of its argument.
     pub(crate) name: Span,
     /// The size of the parts that are known, in the unit of the limit.
-    pub(crate) least: usize,
-    pub(crate) limit: Limit,
+    pub(crate) min_size: usize,
+    pub(crate) limit: SizeLimit,
     pub(crate) instance: InstanceId,
 }
 
 /// The policies and sizes in a module. Each is listed once with what is known for all inputs, and again for
 /// each scenario and instance in which more is known.
 #[derive(Default)]
-pub(crate) struct Policies {
-    pub(crate) all: Vec<Policy>,
-    pub(crate) sizes: Vec<Size>,
+pub(crate) struct ModulePolicies {
+    pub(crate) documents: Vec<IamPolicy>,
+    pub(crate) sizes: Vec<LimitedSize>,
 }
 
-impl Policies {
+impl ModulePolicies {
     /// Reads the policies and the user data of all resources and data sources in a module.
     pub(super) fn of(context: &ModuleContext<'_>) -> Self {
         let module = context.module;
@@ -117,7 +117,7 @@ impl Policies {
     fn add_document<'a>(&mut self, data_source: &'a Declaration, context: &ModuleContext<'a>) {
         for instance in context.instances(data_source) {
             let document = PolicyReader { context, instance }.read_document();
-            self.all.push(Policy { document, kind: None, instance: instance.id });
+            self.documents.push(IamPolicy { document, kind: None, instance: instance.id });
         }
     }
 
@@ -145,7 +145,7 @@ impl Policies {
 
         for instance in instances_with_policy(resource, argument, context) {
             // An organization has other types of policies too.
-            if kind == Kind::ServiceControl
+            if kind == PolicyKind::ServiceControl
                 && let Some(policy_type) = context.argument(resource, "type")
                 && instance.value_of(policy_type).as_str() != Some("SERVICE_CONTROL_POLICY")
             {
@@ -156,15 +156,21 @@ impl Policies {
             if let Some(limit) = limit {
                 self.add_size(argument, document.min_size(), limit, instance.id);
             }
-            self.all.push(Policy { document, kind: Some(kind), instance: instance.id });
+            self.documents.push(IamPolicy { document, kind: Some(kind), instance: instance.id });
         }
     }
 
-    fn add_size(&mut self, argument: Node<'_>, least: usize, limit: Limit, instance: InstanceId) {
-        self.sizes.push(Size {
+    fn add_size(
+        &mut self,
+        argument: Node<'_>,
+        least: usize,
+        limit: SizeLimit,
+        instance: InstanceId,
+    ) {
+        self.sizes.push(LimitedSize {
             file: argument.file,
             name: argument.name_span(),
-            least,
+            min_size: least,
             limit,
             instance,
         });
@@ -177,7 +183,7 @@ fn instances_with_policy<'a>(
     resource: &'a Declaration,
     argument: Node<'_>,
     context: &ModuleContext<'a>,
-) -> Vec<Instance<'a>> {
+) -> Vec<ScenarioInstance<'a>> {
     let mut instances = vec![context.for_all_inputs(resource)];
 
     // In `policy = data.aws_iam_policy_document.a.json`, the string usually stays unknown when a scenario
@@ -193,10 +199,10 @@ fn instances_with_policy<'a>(
     instances
 }
 
-impl Policy {
+impl IamPolicy {
     /// Returns the statements whose keys are known.
-    pub(crate) fn statements(&self) -> impl Iterator<Item = &Part> {
-        let statements = self.document.get("Statement").into_iter().flat_map(Part::elements);
-        statements.filter(|statement| matches!(statement.value, Value::Object(_)))
+    pub(crate) fn statements(&self) -> impl Iterator<Item = &PolicyPart> {
+        let statements = self.document.get("Statement").into_iter().flat_map(PolicyPart::elements);
+        statements.filter(|statement| matches!(statement.value, PolicyValue::Object(_)))
     }
 }

@@ -1,6 +1,6 @@
 //! Finds the position of a mistake in a policy that is read from a file, such as a template.
 
-use super::{ANY, FIELD, Place, Policy};
+use super::{ANY, FIELD, IamPolicy, PolicyPlace};
 use crate::db::{Derived, Files, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::DeclarationId;
@@ -31,8 +31,8 @@ impl ModuleContext<'_> {
     /// comes from a file, the diagnostic points to its position in that file.
     pub(crate) fn report_in_policy(
         &self,
-        policy: &Policy,
-        place: Place,
+        policy: &IamPolicy,
+        place: PolicyPlace,
         text: &str,
         mut diagnostic: Diagnostic,
     ) {
@@ -46,7 +46,11 @@ impl ModuleContext<'_> {
 
     /// Returns the file and the span of a `text` of the policy at `place`. The text is searched for in the files that
     /// the declaration around that place reads, and then in the files that the callers of the module read.
-    fn find_in_read_files(&self, place: Place, text: &str) -> Option<(Arc<RelatedFile>, Span)> {
+    fn find_in_read_files(
+        &self,
+        place: PolicyPlace,
+        text: &str,
+    ) -> Option<(Arc<RelatedFile>, Span)> {
         // The unknown parts of the text cannot be searched for.
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
         let files = self.files();
@@ -73,7 +77,7 @@ impl ModuleContext<'_> {
 
     /// Returns the ids of the declarations that may have read the policy at `place` from a file: the
     /// declaration around that place, and the local values that it uses, directly or not.
-    fn readers(&self, place: Place) -> Vec<DeclarationId> {
+    fn readers(&self, place: PolicyPlace) -> Vec<DeclarationId> {
         let is_around = |declaration: &&Declaration| {
             declaration.file == place.file && declaration.span.covers(place.span)
         };

@@ -9,7 +9,7 @@ use crate::id::FileId;
 use crate::span::Span;
 use crate::terraform::nested_blocks::NestedBlock;
 use crate::text::spelled;
-use crate::types::{Field, Marks, Type, convert, is_gap, known_parts};
+use crate::types::{Marks, ObjectField, Type, convert, is_gap, known_parts};
 use foldhash::HashSet;
 use serde_json::Value as Json;
 
@@ -18,14 +18,14 @@ pub(crate) const ANY: char = crate::types::UNKNOWN_GAP;
 
 /// A value in a policy, with the place at which its mistakes are reported.
 #[derive(Clone)]
-pub(crate) struct Part {
-    pub(crate) place: Place,
-    pub(crate) value: Value,
+pub(crate) struct PolicyPart {
+    pub(crate) place: PolicyPlace,
+    pub(crate) value: PolicyValue,
 }
 
 /// The position of a key or a value in the source.
 #[derive(Clone, Copy)]
-pub(crate) struct Place {
+pub(crate) struct PolicyPlace {
     pub(crate) file: FileId,
     pub(crate) span: Span,
     /// Whether the value must not appear in a message.
@@ -34,15 +34,15 @@ pub(crate) struct Place {
     is_generated: bool,
 }
 
-/// The content of a [`Part`].
+/// The content of a [`PolicyPart`].
 #[derive(Clone)]
-pub(crate) enum Value {
+pub(crate) enum PolicyValue {
     /// A value of which nothing is known. In a list, it stands for any number of elements.
     Unknown,
     Null,
     /// A string with gaps, a number or a boolean.
     Text(String),
-    List(Vec<Part>),
+    List(Vec<PolicyPart>),
     Object(Vec<PolicyEntry>),
 }
 
@@ -51,11 +51,11 @@ pub(crate) enum Value {
 pub(crate) struct PolicyEntry {
     pub(crate) key: String,
     /// The position of the key.
-    pub(crate) place: Place,
-    pub(crate) value: Part,
+    pub(crate) place: PolicyPlace,
+    pub(crate) value: PolicyPart,
 }
 
-impl Place {
+impl PolicyPlace {
     pub(super) const fn new(file: FileId, span: Span) -> Self {
         Self { file, span, is_secret: false, is_generated: false }
     }
@@ -76,32 +76,32 @@ impl Place {
     }
 }
 
-impl Part {
-    pub(super) const fn unknown(place: Place) -> Self {
-        Self { place, value: Value::Unknown }
+impl PolicyPart {
+    pub(super) const fn unknown(place: PolicyPlace) -> Self {
+        Self { place, value: PolicyValue::Unknown }
     }
 
     /// Converts the result of type inference. The value and everything nested in it are reported at `place`.
-    pub(super) fn of_type(inferred: &Type, mut place: Place) -> Self {
+    pub(super) fn of_type(inferred: &Type, mut place: PolicyPlace) -> Self {
         place.is_secret |= inferred.marks().has(Marks::SECRET);
 
         let value = if inferred.is_null() {
-            Value::Null
+            PolicyValue::Null
         } else if !inferred.is_present() {
-            Value::Unknown
+            PolicyValue::Unknown
         } else if let Some(fields) = inferred.fields() {
-            let entry = |field: &Field| PolicyEntry {
+            let entry = |field: &ObjectField| PolicyEntry {
                 key: field.name.to_string(),
                 place,
-                value: Self::of_type(&field.of, place),
+                value: Self::of_type(&field.value, place),
             };
-            Value::Object(fields.iter().map(entry).collect())
+            PolicyValue::Object(fields.iter().map(entry).collect())
         } else if let Some(items) = inferred.items() {
-            Value::List(items.iter().map(|item| Self::of_type(item, place)).collect())
+            PolicyValue::List(items.iter().map(|item| Self::of_type(item, place)).collect())
         } else if let Some(text) = text_with_gaps(inferred) {
-            Value::Text(text)
+            PolicyValue::Text(text)
         } else {
-            Value::Unknown
+            PolicyValue::Unknown
         };
         Self { place, value }
     }
@@ -110,7 +110,7 @@ impl Part {
     ///
     /// `evaluated` is the value of the string, which can have gaps. `hcl_source` is the expression as it is
     /// written at `place`, such as a heredoc. It is only used to find the spans of keys and strings.
-    pub(super) fn of_json(evaluated: &str, hcl_source: &str, place: Place) -> Self {
+    pub(super) fn of_json(evaluated: &str, hcl_source: &str, place: PolicyPlace) -> Self {
         let Ok(json) = serde_json::from_str(&escape_gaps(evaluated)) else {
             return Self::unknown(place);
         };
@@ -122,7 +122,7 @@ impl Part {
 
     /// Converts parsed JSON. A key or a string gets its own place if `hcl_source` contains it exactly once.
     /// Everything else is reported at the `first_line` of that source.
-    fn of_parsed_json(json: &Json, hcl_source: &str, first_line: Place) -> Self {
+    fn of_parsed_json(json: &Json, hcl_source: &str, first_line: PolicyPlace) -> Self {
         let place_of = |text: &str| match find_unique_string(hcl_source, text) {
             Some(span) => first_line.at(span.shifted(first_line.span.start)),
             None => first_line,
@@ -130,23 +130,25 @@ impl Part {
         let part = |json| Self::of_parsed_json(json, hcl_source, first_line);
 
         let value = match json {
-            Json::Null => Value::Null,
-            Json::String(text) if text.chars().eq([ANY]) => Value::Unknown,
+            Json::Null => PolicyValue::Null,
+            Json::String(text) if text.chars().eq([ANY]) => PolicyValue::Unknown,
             Json::String(text) => {
-                return Self { place: place_of(text), value: Value::Text(text.clone()) };
+                return Self { place: place_of(text), value: PolicyValue::Text(text.clone()) };
             }
-            Json::Array(items) => Value::List(items.iter().map(part).collect()),
+            Json::Array(items) => PolicyValue::List(items.iter().map(part).collect()),
             // A key with a gap could be any key, so no key is certainly missing.
-            Json::Object(entries) if entries.keys().any(|key| key.contains(ANY)) => Value::Unknown,
+            Json::Object(entries) if entries.keys().any(|key| key.contains(ANY)) => {
+                PolicyValue::Unknown
+            }
             Json::Object(entries) => {
                 let entry = |(key, value): (&String, _)| PolicyEntry {
                     key: key.clone(),
                     place: place_of(key),
                     value: part(value),
                 };
-                Value::Object(entries.iter().map(entry).collect())
+                PolicyValue::Object(entries.iter().map(entry).collect())
             }
-            Json::Bool(_) | Json::Number(_) => Value::Text(json.to_string()),
+            Json::Bool(_) | Json::Number(_) => PolicyValue::Text(json.to_string()),
         };
         Self { place: first_line, value }
     }
@@ -159,7 +161,7 @@ impl Part {
 
     /// Removes the repeated texts of a list, as its conversion to a set does.
     pub(super) fn into_set(mut self) -> Self {
-        if let Value::List(items) = &mut self.value {
+        if let PolicyValue::List(items) = &mut self.value {
             let mut seen = HashSet::default();
             items.retain(|item| item.text().is_none_or(|text| seen.insert(text.to_owned())));
         }
@@ -168,7 +170,7 @@ impl Part {
 
     /// Returns the entries of an object. Any other value has none.
     pub(crate) fn entries(&self) -> &[PolicyEntry] {
-        if let Value::Object(entries) = &self.value { entries } else { &[] }
+        if let PolicyValue::Object(entries) = &self.value { entries } else { &[] }
     }
 
     /// Returns the value of a key, unless it is `null`.
@@ -178,17 +180,17 @@ impl Part {
     }
 
     pub(super) const fn is_null(&self) -> bool {
-        matches!(self.value, Value::Null)
+        matches!(self.value, PolicyValue::Null)
     }
 
     /// Returns the elements of a list. Any other value stands for a list of itself.
     pub(crate) fn elements(&self) -> &[Self] {
-        if let Value::List(items) = &self.value { items } else { std::slice::from_ref(self) }
+        if let PolicyValue::List(items) = &self.value { items } else { std::slice::from_ref(self) }
     }
 
     /// Returns the text of a primitive value, which can have gaps.
     pub(crate) fn text(&self) -> Option<&str> {
-        if let Value::Text(text) = &self.value { Some(text) } else { None }
+        if let PolicyValue::Text(text) = &self.value { Some(text) } else { None }
     }
 
     /// Returns the text of a primitive value, unless it has gaps.
@@ -204,12 +206,14 @@ impl Part {
         }
 
         match &self.value {
-            Value::Unknown | Value::Null => 0,
-            Value::Text(text) => quoted_size(text),
+            PolicyValue::Unknown | PolicyValue::Null => 0,
+            PolicyValue::Text(text) => quoted_size(text),
             // The provider writes a list of one element as that element.
-            Value::List(items) if items.len() == 1 => items[0].min_size(),
-            Value::List(items) => bracketed_size(items.iter().map(Self::min_size)),
-            Value::Object(entries) => bracketed_size(entries.iter().map(PolicyEntry::min_size)),
+            PolicyValue::List(items) if items.len() == 1 => items[0].min_size(),
+            PolicyValue::List(items) => bracketed_size(items.iter().map(Self::min_size)),
+            PolicyValue::Object(entries) => {
+                bracketed_size(entries.iter().map(PolicyEntry::min_size))
+            }
         }
     }
 }

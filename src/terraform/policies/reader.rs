@@ -3,14 +3,14 @@
 //! The values come from inference. The syntax of list and object literals is only walked so that each
 //! element gets its own span.
 
-use super::part::{Part, Place, PolicyEntry, Value};
+use super::part::{PolicyEntry, PolicyPart, PolicyPlace, PolicyValue};
 use crate::id::FileId;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::terraform::identifiers::{form_of, plain_reference, reference_names};
+use crate::terraform::identifiers::{arn_form, plain_reference, reference_names};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::nested_blocks::{NestedBlock, blocks_of_type};
-use crate::terraform::pass::{Instance, ModuleContext};
+use crate::terraform::pass::{ModuleContext, ScenarioInstance};
 use crate::types::{NoScope, Type, infer};
 use hcl_edit::expr::Expression;
 
@@ -51,7 +51,7 @@ pub(super) fn defining_declaration<'m>(
 #[derive(Clone, Copy)]
 pub(super) struct PolicyReader<'c, 'a> {
     pub(super) context: &'c ModuleContext<'a>,
-    pub(super) instance: Instance<'a>,
+    pub(super) instance: ScenarioInstance<'a>,
 }
 
 impl<'a> PolicyReader<'_, 'a> {
@@ -61,7 +61,7 @@ impl<'a> PolicyReader<'_, 'a> {
     }
 
     /// Reads the policy in an attribute whose value is a text in JSON.
-    pub(super) fn read_policy(self, argument: Node<'_>) -> Part {
+    pub(super) fn read_policy(self, argument: Node<'_>) -> PolicyPart {
         if let Some(source) = defining_declaration(argument, self.context.module) {
             if source.symbol.kind == SymbolKind::Data {
                 return self.for_declaration(source).read_document();
@@ -87,66 +87,77 @@ impl<'a> PolicyReader<'_, 'a> {
         let span = argument.value_span();
         let value = self.read_attribute(argument);
         match value.text() {
-            Some(json) => Part::of_json(json, argument.text(span), value.place.at(span)),
-            None => Part::unknown(Place::new(argument.file, span)),
+            Some(json) => PolicyPart::of_json(json, argument.text(span), value.place.at(span)),
+            None => PolicyPart::unknown(PolicyPlace::new(argument.file, span)),
         }
     }
 
     /// Reads the value of an attribute as it is. A string is not parsed as JSON.
-    fn read_attribute(self, attribute: Node<'_>) -> Part {
+    fn read_attribute(self, attribute: Node<'_>) -> PolicyPart {
         if let Some(tree) = native_tree(attribute) {
             return self.read_expression(&tree, tree.expression(), attribute.file);
         }
-        let place = Place::new(attribute.file, attribute.value_span());
-        Part::of_type(&self.instance.value_of(attribute), place)
+        let place = PolicyPlace::new(attribute.file, attribute.value_span());
+        PolicyPart::of_type(&self.instance.value_of(attribute), place)
     }
 
     /// Reads an expression in `tree`. The elements of literal lists and objects keep their own spans.
-    fn read_expression(self, tree: &ValueTree<'_>, expression: &Expression, file: FileId) -> Part {
+    fn read_expression(
+        self,
+        tree: &ValueTree<'_>,
+        expression: &Expression,
+        file: FileId,
+    ) -> PolicyPart {
         let expression = unwrapped(expression);
-        let place = Place::new(file, tree.span_of(expression));
+        let place = PolicyPlace::new(file, tree.span_of(expression));
 
         let value = match expression {
-            Expression::String(text) => Value::Text(text.value().clone()),
-            Expression::Array(items) => Value::List(
+            Expression::String(text) => PolicyValue::Text(text.value().clone()),
+            Expression::Array(items) => PolicyValue::List(
                 items.iter().map(|item| self.read_expression(tree, item, file)).collect(),
             ),
             // `keys` skips computed keys, so this only matches objects whose keys are all literals.
             Expression::Object(object) if object.len() == keys(expression).count() => {
                 let entries = keys(expression).map(|key| PolicyEntry {
                     key: key.name.to_owned(),
-                    place: Place::new(file, tree.place(key.span)),
+                    place: PolicyPlace::new(file, tree.span_in_file(key.span)),
                     value: self.read_expression(tree, key.value, file),
                 });
-                Value::Object(entries.collect())
+                PolicyValue::Object(entries.collect())
             }
-            _ => return Part::of_type(&self.infer_value(tree, expression, place), place),
+            _ => return PolicyPart::of_type(&self.infer_value(tree, expression, place), place),
         };
-        Part { place, value }
+        PolicyPart { place, value }
     }
 
     /// Returns the inferred value of the `expression` at `place`.
-    fn infer_value(self, tree: &ValueTree<'_>, expression: &Expression, place: Place) -> Type {
+    fn infer_value(
+        self,
+        tree: &ValueTree<'_>,
+        expression: &Expression,
+        place: PolicyPlace,
+    ) -> Type {
         // Inference skips attributes that only have literals.
-        let constant =
-            || infer(&mut NoScope, expression, tree.source(), &|span| tree.place(span)).of;
+        let constant = || {
+            infer(&mut NoScope, expression, tree.source(), &|span| tree.span_in_file(span)).value
+        };
         let value = self.instance.value_at(place.file, place.span).unwrap_or_else(constant);
 
         // The value of a reference such as `aws_s3_bucket.logs.arn` is unknown, but its form is known.
-        match form_of(expression) {
+        match arn_form(expression) {
             Some(form) if !value.is_present() && is_of_resource(expression) => Type::partial(form),
             _ => value,
         }
     }
 
     /// Reads the instance as an `aws_iam_policy_document`.
-    pub(super) fn read_document(self) -> Part {
+    pub(super) fn read_document(self) -> PolicyPart {
         let source = self.instance.declaration;
-        let place = Place::new(source.file, source.header);
+        let place = PolicyPlace::new(source.file, source.header);
         let items = self.context.sources().items(source);
         // An argument such as `override_policy_documents` can replace any statement.
         if items.iter().any(|item| item.name().starts_with("override_")) {
-            return Part::unknown(place);
+            return PolicyPart::unknown(place);
         }
 
         let mut statements = Vec::new();
@@ -154,16 +165,16 @@ impl<'a> PolicyReader<'_, 'a> {
             statements.push(self.read_statement(block.node).in_block(&block));
         }
         // `source_policy_documents` can add further statements.
-        statements.push(Part::unknown(place));
+        statements.push(PolicyPart::unknown(place));
 
-        let statements = Part { place, value: Value::List(statements) };
-        Part { place, value: Value::Object(vec![entry("Statement", statements)]) }
+        let statements = PolicyPart { place, value: PolicyValue::List(statements) };
+        PolicyPart { place, value: PolicyValue::Object(vec![entry("Statement", statements)]) }
     }
 
     /// Reads a `statement` block as the object that the provider writes for it. For example,
     /// `statement { actions = ["s3:*"] }` becomes `{ "Action": ["s3:*"], "Effect": "Allow", "Condition": {} }`.
-    fn read_statement(self, block: Node<'_>) -> Part {
-        let place = Place::new(block.file, block.header());
+    fn read_statement(self, block: Node<'_>) -> PolicyPart {
+        let place = PolicyPlace::new(block.file, block.header());
         let items: Vec<Node<'_>> = block.items().iter().collect();
 
         let mut entries = Vec::new();
@@ -176,7 +187,10 @@ impl<'a> PolicyReader<'_, 'a> {
             }
         }
         if entries.iter().all(|entry| entry.key != "Effect") {
-            entries.push(entry("Effect", Part { place, value: Value::Text("Allow".to_owned()) }));
+            entries.push(entry(
+                "Effect",
+                PolicyPart { place, value: PolicyValue::Text("Allow".to_owned()) },
+            ));
         }
 
         for (block_type, key) in [("principals", "Principal"), ("not_principals", "NotPrincipal")] {
@@ -187,28 +201,28 @@ impl<'a> PolicyReader<'_, 'a> {
         }
 
         entries.push(entry("Condition", self.read_conditions(&items, place)));
-        Part { place, value: Value::Object(entries) }
+        PolicyPart { place, value: PolicyValue::Object(entries) }
     }
 
     /// Reads the `condition` blocks among the `items` of a statement. Only their operators are checked, so each
     /// operator gets an unknown value.
-    fn read_conditions(self, items: &[Node<'_>], place: Place) -> Part {
+    fn read_conditions(self, items: &[Node<'_>], place: PolicyPlace) -> PolicyPart {
         let mut operators = Vec::new();
         for condition in blocks_of_type(items, "condition") {
             if let Some(test) = self.read_block_argument(condition.node, "test")
                 && let Some(operator) = test.constant()
             {
-                operators.push(entry(operator, Part::unknown(test.place)));
+                operators.push(entry(operator, PolicyPart::unknown(test.place)));
             }
         }
-        Part { place, value: Value::Object(operators) }
+        PolicyPart { place, value: PolicyValue::Object(operators) }
     }
 
     /// Reads `principals` blocks as an object with the identifiers of each type.
-    fn read_principals(self, blocks: &[NestedBlock<'_>], place: Place) -> Part {
+    fn read_principals(self, blocks: &[NestedBlock<'_>], place: PolicyPlace) -> PolicyPart {
         // `dynamic` blocks can have no elements, so the statement may have no principals at all.
         if blocks.iter().all(|block| block.is_dynamic) {
-            return Part::unknown(place);
+            return PolicyPart::unknown(place);
         }
 
         let mut by_type = Vec::new();
@@ -220,11 +234,11 @@ impl<'a> PolicyReader<'_, 'a> {
                 by_type.push(entry(principal_type, identifiers.in_block(block)));
             }
         }
-        Part { place, value: Value::Object(by_type) }
+        PolicyPart { place, value: PolicyValue::Object(by_type) }
     }
 
     /// Reads an argument of a block in a policy document. Its lists are sets, so duplicates are removed.
-    fn read_block_argument(self, block: Node<'_>, name: &str) -> Option<Part> {
+    fn read_block_argument(self, block: Node<'_>, name: &str) -> Option<PolicyPart> {
         Some(self.read_attribute(block.attribute(name)?).into_set())
     }
 }
@@ -243,6 +257,6 @@ fn native_tree(attribute: Node<'_>) -> Option<ValueTree<'_>> {
 }
 
 /// Creates an entry whose key is not written in the source, and is therefore reported at its value.
-fn entry(key: &str, value: Part) -> PolicyEntry {
+fn entry(key: &str, value: PolicyPart) -> PolicyEntry {
     PolicyEntry { key: key.to_owned(), place: value.place, value }
 }

@@ -1,23 +1,23 @@
 //! Binds the resources and `provider` blocks of a module to their definitions in provider schemas.
 //!
-//! A binding links a name in the source, such as a resource or its argument `ami`, to the [`Member`] of
+//! A binding links a name in the source, such as a resource or its argument `ami`, to the [`SchemaMember`] of
 //! the schema that defines it. Type inference looks the bindings up to check values and references.
 
 use super::bodies::{BodyChecker, OverrideRole};
-use super::matches::{Matches, MemberBinding, NamePosition};
+use super::matches::{MemberBinding, NamePosition, SchemaBindings};
 use super::secret_arguments::BodyValidity;
-use super::{Providers, SchemaFit, SecretArgument, is_used, secret_arguments};
+use super::{ModuleProviders, SchemaFit, SecretArgument, is_used, secret_arguments};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
 use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
-use crate::providers::{Kind, Member, flag};
+use crate::providers::{DefinitionKind, SchemaMember, flag};
 use crate::span::Span;
-use crate::suggest::{Budget, similar_name};
+use crate::suggest::{SuggestionBudget, similar_name};
 use crate::syntax::document::Node;
-use crate::terraform::model::{Definition, Module, Role, Sources};
+use crate::terraform::model::{Module, ModuleSources, Role, WrittenDefinition};
 use crate::types::{TypeTable, convert, infer_constant, is_known_to_fit};
 use std::cell::LazyCell;
 use std::sync::Arc;
@@ -27,49 +27,49 @@ use std::sync::Arc;
 pub(super) struct SuggestedMember {
     /// The span of the value of the argument.
     pub(super) value: Span,
-    pub(super) member: Arc<Member>,
-    /// The index in [`Bindings::found`] of the diagnostic that has the fix.
+    pub(super) member: Arc<SchemaMember>,
+    /// The index in [`SchemaBinder::found`] of the diagnostic that has the fix.
     pub(super) diagnostic_index: usize,
 }
 
 /// The result of matching the blocks of a module with the schemas of its providers.
-pub(crate) struct Bindings<'m> {
-    pub(crate) providers: Providers<'m>,
+pub(crate) struct SchemaBinder<'m> {
+    pub(crate) providers: ModuleProviders<'m>,
     /// The diagnostics about the types and the structure of the blocks.
-    pub(crate) found: Vec<UnitDiagnostic>,
+    pub(crate) diagnostics: Vec<UnitDiagnostic>,
     /// The arguments whose values no output may show.
     pub(crate) secrets: Vec<SecretArgument<'m>>,
     /// The number of bodies so far that do not fit their schemas.
     pub(super) faulty_bodies: usize,
     pub(crate) omissions: Omissions,
-    pub(crate) matches: Matches,
+    pub(crate) matches: SchemaBindings,
     /// The fixes of unknown arguments that [`Self::review_suggestions`] still has to check.
     pub(super) suggestions: Vec<SuggestedMember>,
     pub(super) module: &'m Module,
     files: Files<'m>,
     /// Limits the number of searches for similar names.
-    suggestion_budget: Budget,
+    suggestion_budget: SuggestionBudget,
 }
 
-impl<'m> Bindings<'m> {
+impl<'m> SchemaBinder<'m> {
     /// Checks the blocks of a module against the schemas of its providers, and binds their names.
     pub(crate) fn new(
-        sources: &'m Sources<'m>,
-        providers: Providers<'m>,
+        sources: &'m ModuleSources<'m>,
+        providers: ModuleProviders<'m>,
         files: Files<'m>,
     ) -> Self {
         let module = sources.module;
         let mut bindings = Self {
             providers,
-            found: Vec::new(),
+            diagnostics: Vec::new(),
             secrets: Vec::new(),
             faulty_bodies: 0,
             omissions: Omissions::default(),
-            matches: Matches::default(),
+            matches: SchemaBindings::default(),
             suggestions: Vec::new(),
             module,
             files,
-            suggestion_budget: Budget::default(),
+            suggestion_budget: SuggestionBudget::default(),
         };
 
         for (file, definition) in module.definitions() {
@@ -90,11 +90,11 @@ impl<'m> Bindings<'m> {
     }
 
     /// Withdraws or confirms the fix of each unknown argument, by whether its value fits the suggested name.
-    pub(crate) fn review_suggestions(&mut self, sources: &Sources<'_>, types: &TypeTable) {
+    pub(crate) fn review_suggestions(&mut self, sources: &ModuleSources<'_>, types: &TypeTable) {
         for SuggestedMember { value, member, diagnostic_index } in &self.suggestions {
-            let UnitDiagnostic { file, diagnostic } = &mut self.found[*diagnostic_index];
+            let UnitDiagnostic { file, diagnostic } = &mut self.diagnostics[*diagnostic_index];
             let Some(document) = sources.valid_document(*file) else { continue };
-            let infer_literal = || Some(infer_constant(document.attribute_at(*value)?).of);
+            let infer_literal = || Some(infer_constant(document.attribute_at(*value)?).value);
             let Some(value) = types.get(*file, *value).or_else(infer_literal) else { continue };
 
             let target = member.constraint();
@@ -108,17 +108,17 @@ impl<'m> Bindings<'m> {
     }
 
     pub(super) fn report(&mut self, file: FileId, diagnostic: FullDiagnostic) {
-        self.found.push(UnitDiagnostic { file, diagnostic });
+        self.diagnostics.push(UnitDiagnostic { file, diagnostic });
     }
 
     /// Binds a resource or a `provider` block, and finds its secret arguments.
-    fn check_definition(&mut self, block: Node<'m>, definition: &Definition) {
+    fn check_definition(&mut self, block: Node<'m>, definition: &WrittenDefinition) {
         let faulty_before = self.faulty_bodies;
 
         // If an exported schema file cannot be read, no provider has a schema. Report that only once.
         match &self.providers.catalog.error {
             None => self.bind_definition(block, definition),
-            Some(error) if self.found.is_empty() => {
+            Some(error) if self.diagnostics.is_empty() => {
                 let diagnostic = unresolved_schema::unreadable(definition.header, error);
                 self.report(block.file, diagnostic.into());
             }
@@ -134,7 +134,7 @@ impl<'m> Bindings<'m> {
     }
 
     /// Matches a resource or a `provider` block with its schema.
-    fn bind_definition(&mut self, block: Node<'m>, definition: &Definition) {
+    fn bind_definition(&mut self, block: Node<'m>, definition: &WrittenDefinition) {
         let module = self.module;
         let files = self.files;
 
@@ -192,7 +192,7 @@ impl<'m> Bindings<'m> {
 
     /// Matches the `config` of an `action` or a `list` block with its schema.
     fn bind_action_or_list(&mut self, block: Node<'m>) {
-        let Some(kind) = Kind::of_block(&block.name()) else { return };
+        let Some(kind) = DefinitionKind::of_block(&block.name()) else { return };
         let Some(label) = block.label() else { return };
 
         // The local name is `aws` both for `provider = aws.west` and for the type `aws_instance`.
@@ -240,10 +240,10 @@ impl<'m> Bindings<'m> {
     fn find_schema_fit(
         &mut self,
         block: Node<'_>,
-        definition: &Definition,
+        definition: &WrittenDefinition,
         name: &str,
     ) -> Option<SchemaFit> {
-        let kind = Kind::of_block(&block.name())?;
+        let kind = DefinitionKind::of_block(&block.name())?;
         let schema_fit = match self.providers.schema_fit(name, kind) {
             Ok(schema_fit) => schema_fit,
             Err(cause) => {
@@ -271,11 +271,11 @@ impl<'m> Bindings<'m> {
     fn resolve_type(
         &mut self,
         block: Node<'_>,
-        definition: &Definition,
+        definition: &WrittenDefinition,
         schema_fit: &SchemaFit,
-    ) -> Option<Arc<Member>> {
+    ) -> Option<Arc<SchemaMember>> {
         // A `provider` block has no type. Its schema is stored under the empty name.
-        if schema_fit.kind == Kind::Configuration {
+        if schema_fit.kind == DefinitionKind::Configuration {
             return schema_fit.provider.get(schema_fit.kind, "");
         }
 
@@ -311,7 +311,7 @@ impl<'m> Bindings<'m> {
     }
 
     /// Records that a resource is not checked.
-    fn record_unchecked_resource(&mut self, definition: &Definition, reason: SchemaLimit) {
+    fn record_unchecked_resource(&mut self, definition: &WrittenDefinition, reason: SchemaLimit) {
         if definition.resource().is_some() {
             let address = definition.symbol.address.to_string();
             self.omissions.add(OmissionKind::Resources, reason, [address]);
@@ -326,12 +326,15 @@ impl<'m> Bindings<'m> {
         span: Span,
     ) -> Option<FullDiagnostic> {
         let SchemaFit { provider, kind, .. } = schema_fit;
-        let similar =
-            if self.suggestion_budget.spend() { provider.similar(*kind, name) } else { Vec::new() };
+        let similar = if self.suggestion_budget.spend() {
+            provider.similar_names(*kind, name)
+        } else {
+            Vec::new()
+        };
 
         // The type may exist for another kind of block, such as `data` in place of `resource`.
         let has_type = |block_type: &&str| {
-            Kind::of_block(block_type).and_then(|kind| provider.get(kind, name)).is_some()
+            DefinitionKind::of_block(block_type).and_then(|kind| provider.get(kind, name)).is_some()
         };
         let other_block_type = ["resource", "data", "ephemeral"].into_iter().find(has_type);
 

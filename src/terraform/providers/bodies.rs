@@ -3,25 +3,25 @@
 //! Values are not checked here. Unknown, missing and repeated items are reported in [`super::faults`].
 
 use super::SchemaFit;
-use super::bindings::Bindings;
+use super::bindings::SchemaBinder;
 use super::matches::{MemberBinding, NamePosition};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
 use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute};
-use crate::providers::{Fit, Kind, Member, flag};
+use crate::providers::{DefinitionKind, SchemaMember, VersionFit, flag};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};
 use crate::span::{Name, Span};
-use crate::syntax::document::{Attribute, Block, Document, Dynamic};
+use crate::syntax::document::{Attribute, Block, Document, DynamicNode};
 use foldhash::HashSet;
 use std::sync::Arc;
 
 /// Returns the names that Terraform itself defines or reserves in a block of this kind.
-pub(crate) fn meta_arguments(kind: Kind) -> &'static [&'static str] {
+pub(crate) fn meta_arguments(kind: DefinitionKind) -> &'static [&'static str] {
     match kind {
-        Kind::Configuration => &[
+        DefinitionKind::Configuration => &[
             "alias",
             "version",
             "count",
@@ -32,7 +32,7 @@ pub(crate) fn meta_arguments(kind: Kind) -> &'static [&'static str] {
             "locals",
             "_",
         ],
-        Kind::Resource => &[
+        DefinitionKind::Resource => &[
             "count",
             "for_each",
             "provider",
@@ -43,7 +43,7 @@ pub(crate) fn meta_arguments(kind: Kind) -> &'static [&'static str] {
             "connection",
             "provisioner",
         ],
-        Kind::Action | Kind::List => &[],
+        DefinitionKind::Action | DefinitionKind::List => &[],
         _ => &["count", "for_each", "provider", "depends_on", "lifecycle", "locals", "_"],
     }
 }
@@ -61,7 +61,7 @@ pub(super) enum OverrideRole {
 
 /// The check of one resource or `provider` block.
 pub(super) struct BodyChecker<'a, 'm> {
-    pub(super) bindings: &'a mut Bindings<'m>,
+    pub(super) bindings: &'a mut SchemaBinder<'m>,
     pub(super) file: FileId,
     /// The header of the resource or `provider` block.
     pub(super) header: Span,
@@ -86,14 +86,14 @@ pub(super) struct MatchedBody<'a, 'm> {
     pub(super) block: &'a Block<'m>,
     /// The name of the block in messages.
     pub(super) name: &'a str,
-    pub(super) member: &'a Member,
+    pub(super) member: &'a SchemaMember,
     pub(super) schema: &'a Schema,
     pub(super) contents: BodyContents<'m, 'a>,
-    pub(super) dynamic_blocks: Vec<Dynamic<'m>>,
+    pub(super) dynamic_blocks: Vec<DynamicNode<'m>>,
 }
 
 /// Returns a `dynamic` block as if it had the type that it generates.
-pub(super) fn as_generated<'m>(dynamic: &Dynamic<'m>) -> Block<'m> {
+pub(super) fn as_generated<'m>(dynamic: &DynamicNode<'m>) -> Block<'m> {
     let span = if dynamic.block.is_json() { dynamic.label.span } else { dynamic.label_span() };
     let block_type = Name { text: dynamic.label.text.clone(), span };
     Block { block_type, labels: Vec::new(), ..dynamic.block.to_block() }
@@ -135,7 +135,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Checks the body of a block that is called `name` in messages.
-    pub(super) fn check_body(&mut self, block: &Block<'m>, name: &str, member: &'a Member) {
+    pub(super) fn check_body(&mut self, block: &Block<'m>, name: &str, member: &'a SchemaMember) {
         let Some(body) = member.body() else { return };
         let (schema, id) = body.schema();
         self.path.push(&member.name);
@@ -165,17 +165,21 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Returns the member `name` of the current body, unless a meta-argument with that name hides it.
-    fn provider_member(&self, parent: &'a Member, name: &str) -> Option<&'a Arc<Member>> {
+    fn provider_member(
+        &self,
+        parent: &'a SchemaMember,
+        name: &str,
+    ) -> Option<&'a Arc<SchemaMember>> {
         if self.meta_arguments().contains(&name) { None } else { parent.get(name) }
     }
 
     /// Records that `member` defines an argument.
-    fn bind_attribute(&mut self, attribute: &Attribute<'m>, member: &Arc<Member>) {
+    fn bind_attribute(&mut self, attribute: &Attribute<'m>, member: &Arc<SchemaMember>) {
         // In JSON, Terraform reads a member as an attribute if it can be an attribute or a block. But the version in
         // use may only allow a block, which looks the same and has different rules. So the member is left unbound.
         if self.document.is_json()
             && member.is(flag::BLOCK)
-            && self.schema_fit.provider.fit != Fit::Exact
+            && self.schema_fit.provider.fit != VersionFit::Exact
         {
             return;
         }
@@ -194,7 +198,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Checks whether a member of the current body is deprecated, and records an omission if that is not certain.
-    fn check_deprecation(&mut self, member: &Member) -> bool {
+    fn check_deprecation(&mut self, member: &SchemaMember) -> bool {
         if !member.is(flag::DEPRECATED) {
             return false;
         }
@@ -210,7 +214,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Returns what to use in place of a deprecated member of the current body.
-    fn replacement(&self, member: &Member) -> Option<Arc<str>> {
+    fn replacement(&self, member: &SchemaMember) -> Option<Arc<str>> {
         let path = [&self.path[..], &[&member.name]].concat();
         self.schema_fit.replacement(&path, Some(member))
     }
@@ -219,7 +223,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     fn check_block_type(
         &mut self,
         block_type: &Name<'_>,
-        member: &Member,
+        member: &SchemaMember,
         read_only_severity: Severity,
     ) {
         if member.is(flag::READ_ONLY) {
@@ -239,7 +243,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Checks the nested blocks that are not `dynamic`.
-    fn check_written_blocks(&mut self, contents: &BodyContents<'m, '_>, parent: &'a Member) {
+    fn check_written_blocks(&mut self, contents: &BodyContents<'m, '_>, parent: &'a SchemaMember) {
         for (declared, block) in &contents.blocks {
             if let Some(member) = self.provider_member(parent, &declared.block_type) {
                 self.check_block_type(&block.block_type, member, Severity::Error);
@@ -249,7 +253,11 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Checks the `content` of each `dynamic` block against the type that it generates.
-    fn check_dynamic_blocks(&mut self, dynamic_blocks: &[Dynamic<'m>], parent: &'a Member) {
+    fn check_dynamic_blocks(
+        &mut self,
+        dynamic_blocks: &[DynamicNode<'m>],
+        parent: &'a SchemaMember,
+    ) {
         let mut seen_types = HashSet::default();
         for dynamic in dynamic_blocks {
             let Some(member) = parent.get(&dynamic.label.text) else { continue };

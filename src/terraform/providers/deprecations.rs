@@ -3,9 +3,9 @@
 use super::SchemaFit;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SchemaLimit;
-use crate::lint_files::migrations::{Migration, of_member};
+use crate::lint_files::migrations::{Migration, member_migrations};
 use crate::messages::{deprecated_attribute, deprecated_block};
-use crate::providers::{Kind, Member, flag};
+use crate::providers::{DefinitionKind, SchemaMember, flag};
 use crate::span::Span;
 use std::sync::Arc;
 
@@ -13,12 +13,16 @@ impl SchemaFit {
     /// Returns the built-in migrations of a name. `path` is the name of its definition, followed by the names
     /// of members.
     pub(crate) fn migrations(&self, path: &[&str]) -> Vec<&'static Migration> {
-        of_member(self.provider.address(), self.kind, path)
+        member_migrations(self.provider.address(), self.kind, path)
     }
 
     /// Returns what to use in place of the `old` member at `path`. A migration takes precedence over the
     /// advice of the provider.
-    pub(super) fn replacement(&self, path: &[&str], old: Option<&Member>) -> Option<Arc<str>> {
+    pub(super) fn replacement(
+        &self,
+        path: &[&str],
+        old: Option<&SchemaMember>,
+    ) -> Option<Arc<str>> {
         let name = path.last()?;
         match self.migrations(path).iter().find_map(|migration| migration.replacement(name)) {
             Some(replacement) => Some(replacement.into()),
@@ -28,7 +32,7 @@ impl SchemaFit {
 
     /// Checks whether the `member` at `path` is deprecated. That is not reported if a pin or a lock file selects a
     /// version that may lack its replacement.
-    pub(super) fn deprecates(&self, path: &[&str], member: &Member) -> bool {
+    pub(super) fn deprecates(&self, path: &[&str], member: &SchemaMember) -> bool {
         if !member.is(flag::DEPRECATED) {
             return false;
         }
@@ -38,7 +42,7 @@ impl SchemaFit {
         let names: Vec<&str> = replacement.split('.').collect();
         let sibling = [&path[..path.len() - 1], &names].concat();
         !self.provider.may_precede(self.kind, &sibling)
-            && !self.provider.may_precede(Kind::Resource, &names)
+            && !self.provider.may_precede(DefinitionKind::Resource, &names)
     }
 
     /// Returns the reason why a deprecation is not reported.
@@ -47,7 +51,7 @@ impl SchemaFit {
     }
 
     /// Returns the member at `path` in the previous major version.
-    pub(crate) fn former(&self, path: &[&str]) -> Option<Arc<Member>> {
+    pub(crate) fn former_member(&self, path: &[&str]) -> Option<Arc<SchemaMember>> {
         let (_, member) = self.removed(path)?;
         Some(member)
     }
@@ -56,10 +60,10 @@ impl SchemaFit {
     pub(super) fn deprecated_type(
         &self,
         span: impl FnOnce() -> Span,
-        definition: &Member,
+        definition: &SchemaMember,
     ) -> Option<FullDiagnostic> {
         let name = &*definition.name;
-        if self.kind == Kind::Configuration || !self.deprecates(&[name], definition) {
+        if self.kind == DefinitionKind::Configuration || !self.deprecates(&[name], definition) {
             return None;
         }
 
@@ -71,7 +75,11 @@ impl SchemaFit {
 
     /// Returns the diagnostic for an output of a whole resource, as in `value = aws_instance.web`, if the
     /// resource has deprecated attributes.
-    pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<FullDiagnostic> {
+    pub(crate) fn diagnose_output(
+        &self,
+        span: Span,
+        definition: &SchemaMember,
+    ) -> Option<FullDiagnostic> {
         let names: Vec<&str> = definition
             .members()
             .iter()
@@ -86,7 +94,7 @@ impl SchemaFit {
     }
 
     /// Returns the diagnostic for a deprecated attribute.
-    pub(crate) fn deprecated(
+    pub(crate) fn diagnose_deprecated(
         &self,
         span: Span,
         name: &str,

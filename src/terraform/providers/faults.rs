@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
 use crate::messages::{too_few_blocks, too_many_blocks};
-use crate::providers::{Kind, Member, flag, is_misspelled};
+use crate::providers::{DefinitionKind, SchemaMember, flag, is_misspelled};
 use crate::schema::match_body::{self, Fault, FaultContext};
 use crate::span::Name;
 use crate::suggest::similar_name;
@@ -102,7 +102,7 @@ impl<'m> BodyChecker<'_, 'm> {
         // for a provider in the environment or at a prompt.
         let is_partial = special.has_escaping_block
             || (self.is_outermost() && self.override_role == OverrideRole::Overrides)
-            || self.schema_fit.kind == Kind::Configuration;
+            || self.schema_fit.kind == DefinitionKind::Configuration;
 
         matched.contents.faults.retain(|fault| match fault {
             Fault::MissingAttribute(attribute) => !is_partial && !is_generated(&attribute.name),
@@ -150,7 +150,7 @@ impl<'m> BodyChecker<'_, 'm> {
         &mut self,
         attribute: &Attribute<'m>,
         diagnostic: &mut Diagnostic,
-        parent: &Member,
+        parent: &SchemaMember,
     ) {
         let Some(fix) = &diagnostic.fix else { return };
         let [rename] = &fix.edits[..] else { return };
@@ -165,7 +165,7 @@ impl<'m> BodyChecker<'_, 'm> {
         self.bindings.suggestions.push(SuggestedMember {
             value: attribute.value.span(),
             member: Arc::clone(member),
-            diagnostic_index: self.bindings.found.len(),
+            diagnostic_index: self.bindings.diagnostics.len(),
         });
     }
 
@@ -265,7 +265,7 @@ impl<'m> BodyChecker<'_, 'm> {
     /// Checks whether an argument of the current body should be in the `lifecycle` of the resource.
     fn belongs_in_lifecycle(&self, name: &Name<'_>) -> bool {
         self.is_outermost()
-            && self.schema_fit.kind == Kind::Resource
+            && self.schema_fit.kind == DefinitionKind::Resource
             && LIFECYCLE.contains(&&*name.text)
     }
 
@@ -300,7 +300,7 @@ impl<'m> BodyChecker<'_, 'm> {
         &self,
         diagnostic: Diagnostic,
         name: &Name<'_>,
-        members: &[Arc<Member>],
+        members: &[Arc<SchemaMember>],
     ) -> Diagnostic {
         let unknown_name = &*name.text;
         if let Some(meta_argument) = similar_name(unknown_name, self.meta_arguments()) {

@@ -1,24 +1,24 @@
 //! Checks calls of the functions of providers, such as `provider::aws::arn_parse(arn)`.
 
-use super::{Providers, SchemaFit};
+use super::{ModuleProviders, SchemaFit};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::messages::{invalid_call, unknown_function, wrong_type};
-use crate::providers::{Kind, Member, flag};
+use crate::providers::{DefinitionKind, SchemaMember, flag};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::types::{Certainty, Marks, Problem, Type, convert};
+use crate::types::{Certainty, Marks, Type, TypeProblem, convert};
 use hcl_edit::expr::FuncCall;
 use std::sync::Arc;
 
 /// Checks a call whose name is at `span`, and returns its type if a provider defines the function.
 pub(crate) fn check_call(
-    providers: &mut Providers<'_>,
+    providers: &mut ModuleProviders<'_>,
     call: &FuncCall,
     span: Span,
     arguments: &[(Type, Span)],
-    problems: &mut Vec<Problem>,
+    problems: &mut Vec<TypeProblem>,
     omissions: &mut Omissions,
 ) -> Option<Type> {
     let [prefix, local_name, ..] = &call.name.namespace[..] else { return None };
@@ -26,11 +26,11 @@ pub(crate) fn check_call(
         return None;
     }
 
-    let schema_fit = providers.schema_fit(local_name, Kind::Function).ok()?;
+    let schema_fit = providers.schema_fit(local_name, DefinitionKind::Function).ok()?;
     let name = call.name.name.as_str();
-    let Some(function) = schema_fit.provider.get(Kind::Function, name) else {
+    let Some(function) = schema_fit.provider.get(DefinitionKind::Function, name) else {
         if let Some(diagnostic) = diagnose_unknown_function(&schema_fit, name, span) {
-            problems.push(Problem::mistake(diagnostic));
+            problems.push(TypeProblem::mistake(diagnostic));
         } else {
             let full_name = format!("provider::{}::{name}", local_name.as_str());
             omissions.add(OmissionKind::Values, schema_fit.unchecked_reason(), [full_name]);
@@ -71,7 +71,7 @@ fn diagnose_unknown_function(
     name: &str,
     span: Span,
 ) -> Option<FullDiagnostic> {
-    let functions = schema_fit.provider.names(Kind::Function);
+    let functions = schema_fit.provider.names(DefinitionKind::Function);
 
     // A schema without any functions does not prove that there are none: older exports leave them out, and
     // with OpenTofu the configuration of a provider can add some.
@@ -84,17 +84,17 @@ fn diagnose_unknown_function(
 struct ProviderSignature<'a> {
     schema_fit: &'a SchemaFit,
     name: &'a str,
-    parameters: &'a [Arc<Member>],
+    parameters: &'a [Arc<SchemaMember>],
 }
 
 impl ProviderSignature<'_> {
     /// Returns the last parameter, if it can be repeated.
-    fn variadic(&self) -> Option<&Arc<Member>> {
+    fn variadic(&self) -> Option<&Arc<SchemaMember>> {
         self.parameters.last().filter(|last| last.is(flag::VARIADIC))
     }
 
     /// Returns the problem with a call that has too few or too many arguments.
-    fn check_count(&self, count: usize, span: Span) -> Option<Problem> {
+    fn check_count(&self, count: usize, span: Span) -> Option<TypeProblem> {
         let is_variadic = self.variadic().is_some();
         let min = self.parameters.len() - usize::from(is_variadic);
         if count == min || (is_variadic && count > min) {
@@ -106,11 +106,11 @@ impl ProviderSignature<'_> {
         let label = format!("{}({}{ellipsis})", self.name, names.join(", "));
         let max = if is_variadic { None } else { Some(min) };
         let diagnostic = invalid_call::argument_count(span, self.name, &label, (min, max), count);
-        Some(Problem::mistake(self.schema_fit.adjust_error(diagnostic)))
+        Some(TypeProblem::mistake(self.schema_fit.adjust_error(diagnostic)))
     }
 
     /// Returns the problem with the first argument that cannot be converted to its parameter.
-    fn check_types(&self, arguments: &[(Type, Span)]) -> Option<Problem> {
+    fn check_types(&self, arguments: &[(Type, Span)]) -> Option<TypeProblem> {
         for (index, (value, span)) in arguments.iter().enumerate() {
             let parameter = self.parameters.get(index).or(self.variadic())?;
             let Err(mismatches) = convert(value, &parameter.constraint()) else { continue };
@@ -121,7 +121,7 @@ impl ProviderSignature<'_> {
             let certainty =
                 if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
 
-            return Some(Problem {
+            return Some(TypeProblem {
                 diagnostic: self.schema_fit.adjust_error(diagnostic),
                 certainty,
                 is_reported_in_try: false,

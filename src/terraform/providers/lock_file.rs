@@ -15,7 +15,7 @@ use crate::providers::address;
 use crate::schema::built_in::BuiltIn;
 use crate::sort;
 use crate::syntax::document::{Node, ValueRef};
-use crate::version::{Clause, Constraint, Operator, Version};
+use crate::version::{Version, VersionClause, VersionConstraint, VersionOperator};
 use std::path::Path;
 
 /// The name of the file.
@@ -25,8 +25,8 @@ static GRAMMAR: BuiltIn = BuiltIn::new(include_str!("../grammar/lock.schema.hcl"
 
 /// The lock file of a directory. It is empty if there is none.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) struct Locks {
-    pub(crate) providers: Vec<Lock>,
+pub(crate) struct LockedProviders {
+    pub(crate) providers: Vec<ProviderLock>,
     /// The mistakes for which Terraform rejects the file.
     pub(crate) errors: Vec<Diagnostic>,
     /// Whether the file exists, and cannot be read or has mistakes.
@@ -35,14 +35,14 @@ pub(crate) struct Locks {
 
 /// The selected version of a provider.
 #[derive(PartialEq, Eq)]
-pub(crate) struct Lock {
+pub(crate) struct ProviderLock {
     pub(crate) address: String,
     pub(crate) version: Version,
     /// The constraint that only allows this version.
-    pub(super) exact: Constraint,
+    pub(super) exact: VersionConstraint,
 }
 
-impl Derived for Locks {
+impl Derived for LockedProviders {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
@@ -75,7 +75,7 @@ impl Derived for Locks {
     }
 }
 
-impl Locks {
+impl LockedProviders {
     /// Adds the version in a `provider` block, and the mistakes in its values.
     fn add_provider(&mut self, block: Node<'_>) {
         let [source] = &block.labels()[..] else { return };
@@ -90,10 +90,10 @@ impl Locks {
         let Some(attribute) = block.attribute("version") else { return };
         let text = attribute.literal().map(|literal| literal.text).unwrap_or_default();
         if let Some(version) = Version::parse(&text)
-            && let Ok(exact) = Constraint::parse(&text)
+            && let Ok(exact) = VersionConstraint::parse(&text)
         {
             self.errors.extend(check_form(attribute, &text, &version.to_string()));
-            self.providers.push(Lock { address: address(&source.text), version, exact });
+            self.providers.push(ProviderLock { address: address(&source.text), version, exact });
         } else {
             self.errors.push(invalid_version::not_exact(attribute.value_span()));
         }
@@ -116,17 +116,17 @@ fn check_constraints(attribute: Node<'_>) -> Option<Diagnostic> {
         return None;
     }
 
-    match Constraint::parse(&text) {
+    match VersionConstraint::parse(&text) {
         Ok(constraint) => check_form(attribute, &text, &normalize(constraint.clauses)),
-        Err(clause) => Some(invalid_version::invalid(attribute.value_span(), clause)),
+        Err(clause) => Some(invalid_version::malformed_constraint(attribute.value_span(), clause)),
     }
 }
 
 /// Returns a constraint as Terraform writes it: sorted, with all numbers, and without duplicates or `=`.
-fn normalize(mut clauses: Vec<Clause>) -> String {
+fn normalize(mut clauses: Vec<VersionClause>) -> String {
     // Only `~> 1.2` keeps two numbers, since `~> 1.2.0` has a different meaning.
     for clause in &mut clauses {
-        let is_short = clause.operator == Operator::Pessimistic && clause.precision < 3;
+        let is_short = clause.operator == VersionOperator::Pessimistic && clause.precision < 3;
         clause.precision = if is_short { 2 } else { 3 };
     }
 
@@ -135,7 +135,7 @@ fn normalize(mut clauses: Vec<Clause>) -> String {
     });
     clauses.dedup();
 
-    let text = Constraint { clauses }.to_string();
+    let text = VersionConstraint { clauses }.to_string();
     text.trim_start_matches("= ").replace(", = ", ", ")
 }
 

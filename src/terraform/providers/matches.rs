@@ -2,7 +2,7 @@
 
 use super::SchemaFit;
 use crate::id::FileId;
-use crate::providers::{Kind, Member};
+use crate::providers::{DefinitionKind, SchemaMember};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
@@ -11,30 +11,30 @@ use std::sync::Arc;
 
 /// The bindings of all resources and arguments of a module. They do not borrow the syntax.
 #[derive(Clone, Default)]
-pub(crate) struct Matches {
+pub(crate) struct SchemaBindings {
     pub(super) names: HashMap<NamePosition, MemberBinding>,
     schema_fits: Vec<SchemaFit>,
     /// The schemas that lack the type of a resource, by the position of the name of the resource.
     pub(super) unknown_types: HashMap<NamePosition, SchemaFit>,
 }
 
-impl Matches {
+impl SchemaBindings {
     /// Stores a [`SchemaFit`], and returns its index for [`MemberBinding::schema_fit_index`].
     pub(super) fn add_schema_fit(&mut self, schema_fit: &SchemaFit) -> usize {
         self.schema_fits.push(schema_fit.clone());
         self.schema_fits.len() - 1
     }
 
-    pub(super) fn get(&self, file: FileId, name: Span) -> Option<Bound<'_>> {
+    pub(super) fn get(&self, file: FileId, name: Span) -> Option<BoundMember<'_>> {
         let binding = self.names.get(&NamePosition::new(file, name))?;
-        Some(Bound {
+        Some(BoundMember {
             schema_fit: &self.schema_fits[binding.schema_fit_index],
             member: &binding.member,
         })
     }
 
     /// Returns the definition of a resource or a `provider` block.
-    pub(crate) fn of_declaration(&self, declaration: &Declaration) -> Option<Bound<'_>> {
+    pub(crate) fn of_declaration(&self, declaration: &Declaration) -> Option<BoundMember<'_>> {
         self.get(declaration.file, declaration.name)
     }
 
@@ -47,12 +47,12 @@ impl Matches {
     }
 
     /// Like [`Self::of_declaration`], but returns `None` for a `provider` block.
-    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
+    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<BoundMember<'_>> {
         if resource.resource().is_some() { self.of_declaration(resource) } else { None }
     }
 
     /// Returns the definition of an argument at any depth of a resource or a `provider` block.
-    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<Bound<'_>> {
+    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<BoundMember<'_>> {
         self.get(argument.file, argument.name_span())
     }
 }
@@ -73,24 +73,24 @@ impl NamePosition {
 /// The definition of a resource or an argument in a schema.
 #[derive(Clone)]
 pub(super) struct MemberBinding {
-    pub(super) member: Arc<Member>,
-    /// The index in [`Matches::schema_fits`].
+    pub(super) member: Arc<SchemaMember>,
+    /// The index in [`SchemaBindings::schema_fits`].
     pub(super) schema_fit_index: usize,
 }
 
 /// A [`MemberBinding`] with its [`SchemaFit`].
 #[derive(Clone, Copy)]
-pub(crate) struct Bound<'a> {
+pub(crate) struct BoundMember<'a> {
     pub(crate) schema_fit: &'a SchemaFit,
-    pub(crate) member: &'a Arc<Member>,
+    pub(crate) member: &'a Arc<SchemaMember>,
 }
 
-impl Bound<'_> {
+impl BoundMember<'_> {
     /// Returns the schema of the identity of a managed resource, if its type has one.
-    pub(crate) fn identity(self) -> Option<Arc<Member>> {
-        if self.schema_fit.kind != Kind::Resource {
+    pub(crate) fn identity(self) -> Option<Arc<SchemaMember>> {
+        if self.schema_fit.kind != DefinitionKind::Resource {
             return None;
         }
-        self.schema_fit.provider.get(Kind::Identity, &self.member.name)
+        self.schema_fit.provider.get(DefinitionKind::Identity, &self.member.name)
     }
 }

@@ -1,6 +1,6 @@
 //! The providers of a module, and the checks of its blocks against their schemas.
 //!
-//! [`Bindings`] checks the structure of the blocks, and records the definition of each resource and
+//! [`SchemaBinder`] checks the structure of the blocks, and records the definition of each resource and
 //! argument. Their values and the references to them are checked when types are inferred.
 
 mod bindings;
@@ -18,15 +18,15 @@ mod secret_arguments;
 mod usage;
 mod versions;
 
-pub(super) use bindings::Bindings;
+pub(super) use bindings::SchemaBinder;
 pub(crate) use bodies::meta_arguments;
 pub(super) use functions::check_call;
-pub(crate) use lock_file::{LOCK_FILE, Lock, Locks};
-pub(crate) use matches::Bound;
-pub(super) use matches::Matches;
+pub(crate) use lock_file::{LOCK_FILE, LockedProviders, ProviderLock};
+pub(crate) use matches::BoundMember;
+pub(super) use matches::SchemaBindings;
 pub(crate) use runs::RootVersion;
 pub(crate) use schema_fit::SchemaFit;
 pub(crate) use secret_arguments::{SecretArgument, SecretParts, secret_arguments};
 pub(super) use usage::is_used;
-pub(crate) use versions::usage;
-pub(super) use versions::{Providers, SingleVersion};
+pub(crate) use versions::provider_usage;
+pub(super) use versions::{ModuleProviders, SingleVersion};

@@ -6,10 +6,10 @@ use super::SchemaFit;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
-use crate::providers::{Body, Leaf, Member, flag};
+use crate::providers::{MemberBody, MemberLeaf, SchemaMember, flag};
 use crate::span::Span;
 use crate::terraform::model::Declaration;
-use crate::types::{Access, Collection, Marks, Step, Type};
+use crate::types::{CollectionKind, Marks, StepAccess, TraversalStep, Type};
 use hcl_edit::expr::Expression;
 use smallvec::{SmallVec, smallvec};
 
@@ -52,9 +52,9 @@ enum KeyKind {
 struct SchemaCursor<'a> {
     schema_fit: &'a SchemaFit,
     resource: &'a Declaration,
-    member: &'a Member,
+    member: &'a SchemaMember,
     /// The collections around the member from which no element is selected yet, the outermost first.
-    layers: &'a [Collection],
+    layers: &'a [CollectionKind],
     /// The names of the type of the resource and of the members so far.
     path: SmallVec<[&'a str; 4]>,
     /// The span of the reference so far, if a fix can wrap it in `tolist(…)`.
@@ -74,10 +74,10 @@ impl SchemaFit {
     pub(crate) fn follow(
         &self,
         resource: &Declaration,
-        definition: &Member,
-        instances: Option<Collection>,
+        definition: &SchemaMember,
+        instances: Option<CollectionKind>,
         address: Option<Span>,
-        steps: &[Step<'_>],
+        steps: &[TraversalStep<'_>],
     ) -> PathOutcome {
         // A deprecated type is reported at the block of the resource.
         let type_deprecation = address.and_then(|span| self.deprecated_type(|| span, definition));
@@ -132,35 +132,39 @@ impl<'a> SchemaCursor<'a> {
             && self.member.body().is_some()
             && self
                 .schema_fit
-                .former(&self.path)
-                .is_some_and(|former| *former.layers == [Collection::List])
+                .former_member(&self.path)
+                .is_some_and(|former| *former.layers == [CollectionKind::List])
     }
 
-    fn follow_step(&mut self, Step { access, span }: Step<'a>) -> StepOutcome {
+    fn follow_step(&mut self, TraversalStep { access, span }: TraversalStep<'a>) -> StepOutcome {
         match access {
             // After `.*`, an index or a splat applies to the resulting list, and not to its elements.
-            Access::Index(_) | Access::Splat | Access::LegacySplat if self.is_in_legacy_splat => {
-                StepOutcome::Unknown
-            }
-            // A splat does not iterate over a map.
-            Access::Splat | Access::LegacySplat
-                if self.layers.first() == Some(&Collection::Map) =>
+            StepAccess::Index(_) | StepAccess::Splat | StepAccess::LegacySplat
+                if self.is_in_legacy_splat =>
             {
                 StepOutcome::Unknown
             }
-            Access::Splat | Access::LegacySplat => {
-                self.is_in_legacy_splat = matches!(access, Access::LegacySplat);
+            // A splat does not iterate over a map.
+            StepAccess::Splat | StepAccess::LegacySplat
+                if self.layers.first() == Some(&CollectionKind::Map) =>
+            {
+                StepOutcome::Unknown
+            }
+            StepAccess::Splat | StepAccess::LegacySplat => {
+                self.is_in_legacy_splat = matches!(access, StepAccess::LegacySplat);
                 self.result.is_computed = true;
                 self.span_so_far = None;
                 self.enter_collection()
             }
-            Access::Attribute(name) => self.follow_attribute(name, span),
-            Access::Index(Expression::Number(_)) | Access::LegacyIndex(_) if self.was_list() => {
+            StepAccess::Attribute(name) => self.follow_attribute(name, span),
+            StepAccess::Index(Expression::Number(_)) | StepAccess::LegacyIndex(_)
+                if self.was_list() =>
+            {
                 self.reject_former_index(span)
             }
-            Access::Index(Expression::Number(_) | Expression::String(_))
-            | Access::LegacyIndex(_) => self.follow_index(span, KeyKind::Literal),
-            Access::Index(_) => self.follow_index(span, KeyKind::Computed),
+            StepAccess::Index(Expression::Number(_) | Expression::String(_))
+            | StepAccess::LegacyIndex(_) => self.follow_index(span, KeyKind::Literal),
+            StepAccess::Index(_) => self.follow_index(span, KeyKind::Computed),
         }
     }
 
@@ -193,11 +197,11 @@ impl<'a> SchemaCursor<'a> {
             // The instance key is missing, as in `aws_instance.web.id` with `count`. That is reported when
             // the address is resolved.
             (Some(_), _) if self.is_at_resource() => return StepOutcome::Unknown,
-            (None, Leaf::Object(body)) => return self.enter_member(body, name, span),
-            (Some(Collection::Map), _) => return self.enter_collection(),
-            (None, Leaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
-            (None, Leaf::Value(leaf)) => leaf.noun(),
-            (Some(Collection::Set), _) => "a set",
+            (None, MemberLeaf::Object(body)) => return self.enter_member(body, name, span),
+            (Some(CollectionKind::Map), _) => return self.enter_collection(),
+            (None, MemberLeaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
+            (None, MemberLeaf::Value(leaf)) => leaf.noun(),
+            (Some(CollectionKind::Set), _) => "a set",
             (Some(_), _) => "a list",
         };
 
@@ -209,7 +213,7 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Moves to the member `name` of an object. Only the first deprecation on a path is kept.
-    fn enter_member(&mut self, body: &'a Body, name: &'a str, span: Span) -> StepOutcome {
+    fn enter_member(&mut self, body: &'a MemberBody, name: &'a str, span: Span) -> StepOutcome {
         let Some(member) = body.get(name) else {
             return self.reject_unknown_member(body, name, span);
         };
@@ -226,7 +230,7 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Rejects a `name` that an object lacks, or records it as unchecked if a newer version may have it.
-    fn reject_unknown_member(&mut self, body: &Body, name: &str, span: Span) -> StepOutcome {
+    fn reject_unknown_member(&mut self, body: &MemberBody, name: &str, span: Span) -> StepOutcome {
         let valid_names: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
         let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &valid_names);
 
@@ -240,14 +244,14 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Records the deprecation of the `member` at the end of the current path.
-    fn record_deprecation(&mut self, member: &Member, name: &str, span: Span) {
+    fn record_deprecation(&mut self, member: &SchemaMember, name: &str, span: Span) {
         if !self.schema_fit.deprecates(&self.path, member) {
             self.result.unchecked_deprecation = Some(self.address_of(&self.path));
             return;
         }
 
         let replacement = self.schema_fit.replacement(&self.path, Some(member));
-        let deprecation = self.schema_fit.deprecated(span, name, replacement.as_deref());
+        let deprecation = self.schema_fit.diagnose_deprecated(span, name, replacement.as_deref());
         self.result.deprecation = Some(self.with_subject(&self.path, deprecation));
     }
 
@@ -259,10 +263,12 @@ impl<'a> SchemaCursor<'a> {
     /// Follows `[key]`, which selects an element of a list or a map.
     fn follow_index(&mut self, span: Span, key_kind: KeyKind) -> StepOutcome {
         let mistake = match (self.layers.first(), &self.member.leaf) {
-            (None, Leaf::Object(_)) => return StepOutcome::Unknown,
-            (None, Leaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
-            (None, Leaf::Value(leaf)) => Some(invalid_index::not_indexable(span, leaf.noun())),
-            (Some(Collection::Set), _) => Some(invalid_index::of_set(span, self.span_so_far)),
+            (None, MemberLeaf::Object(_)) => return StepOutcome::Unknown,
+            (None, MemberLeaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
+            (None, MemberLeaf::Value(leaf)) => {
+                Some(invalid_index::not_indexable(span, leaf.noun()))
+            }
+            (Some(CollectionKind::Set), _) => Some(invalid_index::of_set(span, self.span_so_far)),
             (Some(_), _) => None,
         };
 

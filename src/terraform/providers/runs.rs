@@ -1,11 +1,13 @@
 //! The ways in which a root module is run, and the versions of providers that each of them selects.
 
-use super::{Lock, Locks};
+use super::{LockedProviders, ProviderLock};
 use crate::db::{Derived, Files};
-use crate::terraform::analyzer::Roots;
+use crate::terraform::analyzer::RootModules;
 use crate::terraform::deployment::{Deployment, orchestrator};
-use crate::terraform::model::{Module, ModuleFile, Requirements, callers, local_calls, reachable};
-use crate::version::{Constraint, Version};
+use crate::terraform::model::{
+    Module, ModuleFile, ModuleRequirements, callers, local_calls, reachable,
+};
+use crate::version::{Version, VersionConstraint};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -15,8 +17,8 @@ pub(super) struct RootRun {
     /// The directory of the root module, or of the Terragrunt unit that runs it.
     directory: PathBuf,
     /// The requirements of each module, starting with the root module.
-    modules: Vec<Arc<Requirements>>,
-    pub(super) locks: Arc<Locks>,
+    modules: Vec<Arc<ModuleRequirements>>,
+    pub(super) locks: Arc<LockedProviders>,
 }
 
 impl RootRun {
@@ -30,21 +32,21 @@ impl RootRun {
     }
 
     /// Returns the versions of a provider that all of its modules allow.
-    fn allowed(&self, address: &str) -> Constraint {
-        let mut allowed = Constraint::default();
+    fn allowed(&self, address: &str) -> VersionConstraint {
+        let mut allowed = VersionConstraint::default();
         for module in &self.modules {
             module.constrain(address, &mut allowed);
         }
         allowed
     }
 
-    fn locks_of(&self, address: &str) -> impl Iterator<Item = &Lock> {
+    fn locks_of(&self, address: &str) -> impl Iterator<Item = &ProviderLock> {
         self.locks.providers.iter().filter(move |lock| lock.address == address)
     }
 
     /// Adds the locked versions of a provider to the distinct `constraints`. If no locked version satisfies the
     /// constraints of the modules, also adds the constraints of the modules.
-    pub(super) fn add_versions(&self, address: &str, constraints: &mut Vec<Constraint>) {
+    pub(super) fn add_versions(&self, address: &str, constraints: &mut Vec<VersionConstraint>) {
         for lock in self.locks_of(address) {
             if !constraints.contains(&lock.exact) {
                 constraints.push(lock.exact.clone());
@@ -74,9 +76,9 @@ impl RootRun {
         added.extend(with_providers.map(|file| ModuleFile::generated(file, files)));
 
         let mut modules = self.modules.clone();
-        modules[0] = Arc::new(Requirements::new(root.files.iter().chain(&added)));
+        modules[0] = Arc::new(ModuleRequirements::new(root.files.iter().chain(&added)));
 
-        let unit_locks = files.get::<Locks>(&deployment.directory);
+        let unit_locks = files.get::<LockedProviders>(&deployment.directory);
         let locks =
             if unit_locks.providers.is_empty() { Arc::clone(&self.locks) } else { unit_locks };
         Self { directory: deployment.directory.clone(), modules, locks }
@@ -95,7 +97,7 @@ impl Derived for RootRuns {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let deployments = orchestrator(files).deployments_of(directory, files);
-        let locks = files.get::<Locks>(directory);
+        let locks = files.get::<LockedProviders>(directory);
 
         // A child module only counts as a root module if it is also deployed or has a lock file.
         if deployments.is_empty()
@@ -108,7 +110,7 @@ impl Derived for RootRuns {
         let modules = reachable(directory, |caller| local_calls(caller, files));
         let direct = RootRun {
             directory: directory.to_owned(),
-            modules: modules.map(|module| Requirements::of(&module, files)).collect(),
+            modules: modules.map(|module| ModuleRequirements::of(&module, files)).collect(),
             locks,
         };
         if deployments.is_empty() {
@@ -129,13 +131,13 @@ pub(crate) struct RootVersion {
     /// The version in the lock file.
     pub(crate) locked: Option<Version>,
     /// The versions that all modules of the run allow.
-    allowed: Constraint,
+    allowed: VersionConstraint,
 }
 
 impl RootVersion {
     /// Returns the versions in all roots that run the module in `directory`. Searches the repository.
-    pub(crate) fn all(directory: &Path, address: &str, files: Files<'_>) -> Vec<Self> {
-        let roots = Roots::in_directory(directory, files);
+    pub(crate) fn in_all_roots(directory: &Path, address: &str, files: Files<'_>) -> Vec<Self> {
+        let roots = RootModules::in_directory(directory, files);
         let module_and_callers = reachable(directory, |called| callers(called, files));
 
         let mut versions = Vec::new();
@@ -161,12 +163,13 @@ impl RootVersion {
 
     /// Checks whether nothing is locked, and a constraint starts before this major version.
     pub(crate) fn may_be_before(&self, major: u64) -> bool {
-        self.locked.is_none() && self.allowed.oldest().is_some_and(|oldest| oldest.major < major)
+        self.locked.is_none()
+            && self.allowed.lower_bound().is_some_and(|oldest| oldest.major < major)
     }
 
     /// Checks whether the constraints only allow later major versions than this one.
     pub(crate) fn is_after(&self, major: u64) -> bool {
-        self.allowed.oldest().is_some_and(|oldest| oldest.major > major)
+        self.allowed.lower_bound().is_some_and(|oldest| oldest.major > major)
     }
 
     /// Checks whether the next `init` without `-upgrade` selects a version before this one.

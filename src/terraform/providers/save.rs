@@ -4,7 +4,7 @@ use crate::db::{Files, parent};
 use crate::providers::saved::relative_path;
 use crate::providers::{CORE, is_built_in_release};
 use crate::source::temp_file::write_whole;
-use crate::terraform::providers::{LOCK_FILE, Locks};
+use crate::terraform::providers::{LOCK_FILE, LockedProviders};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
@@ -20,7 +20,7 @@ pub(crate) struct SchemaFile {
 impl SchemaFile {
     /// Returns the files for an `export` of the module in `directory`, or why none can be written. The export has
     /// the text for each provider by its address. A release that is built in needs no file.
-    pub(crate) fn all(
+    pub(crate) fn from_export(
         export: BTreeMap<String, String>,
         directory: &Path,
         files: Files<'_>,
@@ -28,7 +28,7 @@ impl SchemaFile {
         let lock_file = directory.join(LOCK_FILE);
         let lock_file = files.shown(&lock_file).display();
 
-        let locks = files.get::<Locks>(directory);
+        let locks = files.get::<LockedProviders>(directory);
         if locks.providers.is_empty() {
             return Err(format!(
                 "cannot read the versions in the lock file `{lock_file}`; run `terraform init`, or name the \

@@ -7,7 +7,9 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::unknown_attribute;
-use crate::providers::{CORE, Fit, Kind, Member, Provider, is_misspelled};
+use crate::providers::{
+    CORE, DefinitionKind, ProviderSchema, SchemaMember, VersionFit, is_misspelled,
+};
 use crate::text::on_one_line;
 use crate::version::Version;
 use smol_str::SmolStr;
@@ -19,8 +21,8 @@ const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
 /// The schema of a resource or a provider block, with what is known about the provider version in use.
 #[derive(Clone)]
 pub(crate) struct SchemaFit {
-    pub(crate) provider: Arc<Provider>,
-    pub(crate) kind: Kind,
+    pub(crate) provider: Arc<ProviderSchema>,
+    pub(crate) kind: DefinitionKind,
     /// The version that `--provider-version` names for the provider.
     pub(crate) upgrade: Option<Arc<Version>>,
     /// The address of the provider in the module. The schema can have another address: `google-beta` has the
@@ -32,18 +34,18 @@ impl SchemaFit {
     /// Checks whether the version in use can accept what the schema rejects. This is never so for Terraform's
     /// own provider, since Terraform promises to only add names to it.
     pub(crate) fn is_uncertain(&self) -> bool {
-        self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
+        self.provider.fit == VersionFit::Uncertain && self.provider.address() != CORE
     }
 
     /// Returns the major version that has removed the name at `path`, and the member that it had before.
-    pub(super) fn removed(&self, path: &[&str]) -> Option<(u64, Arc<Member>)> {
+    pub(super) fn removed(&self, path: &[&str]) -> Option<(u64, Arc<SchemaMember>)> {
         // An upgrade can skip major versions, so it looks further back. So does a new major version, whose users
         // may not have followed the previous upgrade guide.
         let is_only_new_major = || self.provider.is_new_major() && !self.provider.spans_majors();
         if self.upgrade.is_some() || is_only_new_major() {
             self.provider.removed_at_any_time(self.kind, path)
         } else {
-            self.provider.removed(self.kind, path)
+            self.provider.removed_member(self.kind, path)
         }
     }
 
@@ -88,7 +90,7 @@ impl SchemaFit {
     /// Checks whether the rules of the schema, such as conflicts between arguments, hold for the version in
     /// use. They do if they come from that version, or from both an earlier and a later release.
     pub(crate) fn has_certain_rules(&self) -> bool {
-        self.provider.fit_of_rules() <= Fit::Between
+        self.provider.fit_of_rules() <= VersionFit::Between
     }
 
     /// Like [`Self::adjust_error`], for a violated rule. It is a warning unless the rules are certain.
@@ -137,7 +139,7 @@ impl SchemaFit {
             return Some(self.adjust_error(removed));
         }
 
-        let may_be_newer_version = self.provider.fit == Fit::Uncertain;
+        let may_be_newer_version = self.provider.fit == VersionFit::Uncertain;
         if !may_be_newer_version || is_typo {
             return Some(self.adjust_error(diagnostic));
         }

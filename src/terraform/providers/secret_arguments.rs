@@ -2,13 +2,13 @@
 //!
 //! If an export of the provider has an argument, its flags decide. Otherwise the name of the argument decides.
 
-use super::{Bindings, Bound};
-use crate::providers::{Kind, Member, flag, in_any_release, is_misspelled};
+use super::{BoundMember, SchemaBinder};
+use crate::providers::{DefinitionKind, SchemaMember, flag, in_any_release, is_misspelled};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
 use crate::syntax::secret_names::is_named_like_secret;
-use crate::terraform::model::Definition;
-use crate::types::Collection;
+use crate::terraform::model::WrittenDefinition;
+use crate::types::CollectionKind;
 use std::sync::Arc;
 
 /// An attribute whose value is secret, or has secret parts.
@@ -22,7 +22,7 @@ pub(crate) struct SecretArgument<'m> {
 /// Returns the secret arguments at any depth of a top-level block, which may have a `definition`.
 pub(crate) fn secret_arguments<'m>(
     block: Node<'m>,
-    definition: Option<&Member>,
+    definition: Option<&SchemaMember>,
 ) -> Vec<SecretArgument<'m>> {
     let mut secrets = Vec::new();
     let mut pending = vec![(block, definition)];
@@ -47,12 +47,12 @@ pub(crate) fn secret_arguments<'m>(
     secrets
 }
 
-fn child_member<'a>(parent: Option<&'a Member>, name: &str) -> Option<&'a Member> {
+fn child_member<'a>(parent: Option<&'a SchemaMember>, name: &str) -> Option<&'a SchemaMember> {
     parent?.get(name).map(Arc::as_ref)
 }
 
 /// Checks whether an item may be an attribute in a body with the definition `parent`.
-fn may_be_attribute(item: Node<'_>, parent: Option<&Member>) -> bool {
+fn may_be_attribute(item: Node<'_>, parent: Option<&SchemaMember>) -> bool {
     if !item.is_block() {
         return true;
     }
@@ -69,19 +69,20 @@ pub(crate) enum SecretParts {
     /// Only the attribute with this name is secret.
     Only(String),
     /// The definition of the value says which attributes are secret.
-    InSchema(Arc<Member>),
+    InSchema(Arc<SchemaMember>),
     /// The attributes with names such as `password` are secret.
     ByName,
 }
 
 impl SecretParts {
     /// Returns the secret parts of an attribute in a body with the definition `parent`, if it has any.
-    pub(crate) fn of(attribute: Node<'_>, parent: Option<&Member>) -> Option<Self> {
+    pub(crate) fn of(attribute: Node<'_>, parent: Option<&SchemaMember>) -> Option<Self> {
         let name = attribute.name();
 
         if let Some(member) = parent.and_then(|parent| parent.get(&name)) {
             if member.contains(flag::SECRET) {
-                let is_whole = member.is(flag::SECRET) || member.layers.contains(&Collection::Map);
+                let is_whole =
+                    member.is(flag::SECRET) || member.layers.contains(&CollectionKind::Map);
                 return Some(if is_whole { Self::All } else { Self::InSchema(Arc::clone(member)) });
             }
 
@@ -119,12 +120,12 @@ impl SecretParts {
 }
 
 /// Checks whether a member that only bindings have is named like a secret.
-fn is_guessed_secret(member: &Member) -> bool {
+fn is_guessed_secret(member: &SchemaMember) -> bool {
     member.is(flag::NEW) && is_named_like_secret(&member.name)
 }
 
 /// Checks whether `name` is a misspelling of a secret member of `parent`.
-fn is_misspelled_secret(name: &str, parent: &Member) -> bool {
+fn is_misspelled_secret(name: &str, parent: &SchemaMember) -> bool {
     parent
         .members()
         .iter()
@@ -140,12 +141,12 @@ pub(super) enum BodyValidity {
     HasFaults,
 }
 
-impl<'m> Bindings<'m> {
+impl<'m> SchemaBinder<'m> {
     /// Finds the secret arguments of a resource or a `provider` block, after it is bound.
     pub(super) fn find_secrets(
         &mut self,
         block: Node<'m>,
-        definition: &Definition,
+        definition: &WrittenDefinition,
         validity: BodyValidity,
     ) {
         // Most providers do not mark their own credentials, since no plan shows them.
@@ -155,7 +156,7 @@ impl<'m> Bindings<'m> {
 
         let has_faults = validity == BodyValidity::HasFaults;
         let bound = self.matches.get(block.file, definition.name);
-        if let Some(Bound { schema_fit, member }) = bound {
+        if let Some(BoundMember { schema_fit, member }) = bound {
             if has_faults || member.contains(flag::SECRET | flag::NEW) || may_have_login(block) {
                 self.secrets.extend(secret_arguments(block, Some(member)));
             }
@@ -165,14 +166,15 @@ impl<'m> Bindings<'m> {
         }
 
         // The code may be written for another release than the release of its schema.
-        let Some(kind) = Kind::of_block(&block.name()) else { return };
+        let Some(kind) = DefinitionKind::of_block(&block.name()) else { return };
         let local_name = definition.provider_name().unwrap_or_default();
         let type_name = match definition.resource() {
             Some(_) => definition.symbol.type_name().unwrap_or_default(),
             None => "",
         };
 
-        let in_previous_major = bound.and_then(|bound| bound.schema_fit.former(&[type_name]));
+        let in_previous_major =
+            bound.and_then(|bound| bound.schema_fit.former_member(&[type_name]));
         let before_upgrade = self
             .providers
             .before_upgrade(local_name)

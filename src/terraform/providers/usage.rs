@@ -2,17 +2,17 @@
 
 use crate::db::Files;
 use crate::terraform::model::{
-    Declaration, Definition, Module, References, local_calls, reachable,
+    Declaration, Module, ModuleReferences, WrittenDefinition, local_calls, reachable,
 };
 
 /// Checks whether the `provider` block with this definition is known to be used.
-pub(crate) fn is_used(provider: &Definition, module: &Module, files: Files<'_>) -> bool {
+pub(crate) fn is_used(provider: &WrittenDefinition, module: &Module, files: Files<'_>) -> bool {
     let symbol = &provider.symbol;
 
     // A configuration with an alias is only used through a reference, such as `provider = aws.west`.
     let has_alias = symbol.type_name().is_some();
     if has_alias {
-        let references = References::of(module, files);
+        let references = ModuleReferences::of(module, files);
         return references.all().any(|(file, reference)| {
             reference.symbol == *symbol && module.files[file].role.is_configuration()
         });

@@ -4,22 +4,24 @@
 //! has a version for each root module and Terragrunt unit that reaches it.
 
 use super::runs::{RootRun, RootRuns};
-use super::{Locks, SchemaFit};
+use super::{LockedProviders, SchemaFit};
 use crate::config::FILE_NAME;
 use crate::db::Files;
-use crate::providers::{CORE, Catalog, Kind, NoSchema, Provider, Use};
-use crate::terraform::model::{Module, Requirements, callers, reachable};
-use crate::version::{Constraint, Operator, Version};
+use crate::providers::{
+    CORE, DefinitionKind, NoSchema, ProviderCatalog, ProviderSchema, UsedProvider,
+};
+use crate::terraform::model::{Module, ModuleRequirements, callers, reachable};
+use crate::version::{Version, VersionConstraint, VersionOperator};
 use foldhash::HashMap;
 use smol_str::SmolStr;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The providers of a module, by their local names.
-pub(crate) struct Providers<'m> {
+pub(crate) struct ModuleProviders<'m> {
     module: &'m Module,
     files: Files<'m>,
-    pub(super) catalog: Arc<Catalog>,
+    pub(super) catalog: Arc<ProviderCatalog>,
     /// The providers that have been looked up so far.
     resolved: HashMap<String, ResolvedProvider>,
     /// The one way of running the module that is checked, instead of all ways at once.
@@ -32,23 +34,23 @@ pub(crate) struct Providers<'m> {
 #[derive(Clone)]
 pub(crate) struct SingleVersion {
     address: String,
-    pub(crate) constraint: Constraint,
-    schema: Arc<Provider>,
+    pub(crate) constraint: VersionConstraint,
+    schema: Arc<ProviderSchema>,
 }
 
 /// The schema that is selected for a local name.
 struct ResolvedProvider {
-    schema: Result<Arc<Provider>, NoSchema>,
+    schema: Result<Arc<ProviderSchema>, NoSchema>,
     /// The schema of the version in use, if `--provider-version` replaces that version.
-    before_upgrade: Option<Arc<Provider>>,
+    before_upgrade: Option<Arc<ProviderSchema>>,
     /// The version that `--provider-version` names.
     upgrade: Option<Arc<Version>>,
     address: SmolStr,
 }
 
-impl<'m> Providers<'m> {
+impl<'m> ModuleProviders<'m> {
     pub(crate) fn new(module: &'m Module, files: Files<'m>) -> Self {
-        let catalog = Catalog::of(&module.directory.join(FILE_NAME), files);
+        let catalog = ProviderCatalog::for_file(&module.directory.join(FILE_NAME), files);
         Self {
             module,
             files,
@@ -65,12 +67,16 @@ impl<'m> Providers<'m> {
     }
 
     /// Returns the schema of the provider with a local name.
-    pub(crate) fn get(&mut self, name: &str) -> Option<Arc<Provider>> {
+    pub(crate) fn get(&mut self, name: &str) -> Option<Arc<ProviderSchema>> {
         self.resolve(name).schema.clone().ok()
     }
 
     /// Returns the schema for the definitions of a kind in the provider with a local name, or why there is none.
-    pub(crate) fn schema_fit(&mut self, name: &str, kind: Kind) -> Result<SchemaFit, NoSchema> {
+    pub(crate) fn schema_fit(
+        &mut self,
+        name: &str,
+        kind: DefinitionKind,
+    ) -> Result<SchemaFit, NoSchema> {
         let ResolvedProvider { schema, upgrade, address, .. } = self.resolve(name);
         Ok(SchemaFit {
             provider: schema.clone()?,
@@ -81,7 +87,7 @@ impl<'m> Providers<'m> {
     }
 
     /// Returns the schema that the provider with a local name has without `--provider-version`.
-    pub(super) fn before_upgrade(&mut self, name: &str) -> Option<Arc<Provider>> {
+    pub(super) fn before_upgrade(&mut self, name: &str) -> Option<Arc<ProviderSchema>> {
         self.resolve(name).before_upgrade.clone()
     }
 
@@ -118,7 +124,7 @@ impl<'m> Providers<'m> {
         &mut self,
         name: &str,
         address: &str,
-    ) -> Result<Arc<Provider>, NoSchema> {
+    ) -> Result<Arc<ProviderSchema>, NoSchema> {
         let mut constraints = Vec::new();
         let common = self.choose(address, || {
             constraints = self.find_constraints(name);
@@ -148,8 +154,8 @@ impl<'m> Providers<'m> {
     fn choose(
         &self,
         address: &str,
-        constraints: impl FnOnce() -> Vec<Constraint>,
-    ) -> Result<Arc<Provider>, NoSchema> {
+        constraints: impl FnOnce() -> Vec<VersionConstraint>,
+    ) -> Result<Arc<ProviderSchema>, NoSchema> {
         self.catalog.choose(address, &self.module.directory, self.files, constraints)
     }
 
@@ -162,12 +168,12 @@ impl<'m> Providers<'m> {
     }
 
     /// Returns the distinct constraints for a provider in all the ways in which the module is run.
-    fn find_constraints(&self, name: &str) -> Vec<Constraint> {
+    fn find_constraints(&self, name: &str) -> Vec<VersionConstraint> {
         let address = self.module.requirements.address(name);
 
         // Each tool can have a constraint of its own, and OpenTofu counts its releases differently.
         if address == CORE && self.module.has_tofu_files() {
-            return vec![Constraint::default()];
+            return vec![VersionConstraint::default()];
         }
 
         let standalone_run = RootRun::standalone(self.module, self.files);
@@ -181,7 +187,7 @@ impl<'m> Providers<'m> {
 
         let Some(in_runs) = self.constraints_in_runs(name, &address) else {
             // Nothing is known about the version.
-            return vec![Constraint::default()];
+            return vec![VersionConstraint::default()];
         };
         let constraints = if in_runs.is_empty() { module_constraints } else { in_runs };
 
@@ -194,9 +200,9 @@ impl<'m> Providers<'m> {
 
     /// Checks whether the module's own `constraints` for a provider select its version, whatever runs the
     /// module. `locks` is the lock file of the module.
-    fn is_pinned(&self, constraints: &[Constraint], locks: &Locks) -> bool {
-        let is_exact = |constraint: &Constraint| {
-            constraint.clauses.iter().any(|clause| clause.operator == Operator::Equal)
+    fn is_pinned(&self, constraints: &[VersionConstraint], locks: &LockedProviders) -> bool {
+        let is_exact = |constraint: &VersionConstraint| {
+            constraint.clauses.iter().any(|clause| clause.operator == VersionOperator::Equal)
         };
 
         // Callers ignore the lock file of a module, so it only decides if a backend shows that this is a root
@@ -210,7 +216,7 @@ impl<'m> Providers<'m> {
     ///
     /// Returns `None` if the module does not declare the local `name`, and a caller passes a different
     /// provider under it, as in `google = google-beta`.
-    fn constraints_in_runs(&self, name: &str, address: &str) -> Option<Vec<Constraint>> {
+    fn constraints_in_runs(&self, name: &str, address: &str) -> Option<Vec<VersionConstraint>> {
         let Self { module, files, .. } = *self;
         let is_declared = module.requirements.declared.contains_key(name);
 
@@ -225,8 +231,12 @@ impl<'m> Providers<'m> {
                 run.add_versions(address, &mut constraints);
             }
 
-            let passes_other_provider =
-                || Requirements::of(&root, files).replaced.iter().any(|replaced| replaced == name);
+            let passes_other_provider = || {
+                ModuleRequirements::of(&root, files)
+                    .replaced
+                    .iter()
+                    .any(|replaced| replaced == name)
+            };
             if !is_declared && root != module.directory && passes_other_provider() {
                 return None;
             }
@@ -237,7 +247,7 @@ impl<'m> Providers<'m> {
     /// Returns the constraints for an unconstrained module, if the nearest directory above it requires an unknown
     /// or outdated version. That directory may call the module from code that a program generates. Since this is
     /// a guess, it only turns checks off.
-    fn with_ancestor_constraint(&self, address: &str) -> Option<Vec<Constraint>> {
+    fn with_ancestor_constraint(&self, address: &str) -> Option<Vec<VersionConstraint>> {
         if self.module.has_backend() {
             return None;
         }
@@ -245,16 +255,16 @@ impl<'m> Providers<'m> {
         let nearest = self.nearest_ancestor_constraint(address)?;
         match self.choose(address, || vec![nearest.clone()]) {
             Err(NoSchema::Version { .. }) => Some(vec![nearest]),
-            Ok(schema) if schema.is_outdated() => Some(vec![nearest, Constraint::default()]),
+            Ok(schema) if schema.is_outdated() => Some(vec![nearest, VersionConstraint::default()]),
             _ => None,
         }
     }
 
     /// Returns the constraint for a provider in the nearest directory above the module that has such a constraint.
-    fn nearest_ancestor_constraint(&self, address: &str) -> Option<Constraint> {
+    fn nearest_ancestor_constraint(&self, address: &str) -> Option<VersionConstraint> {
         for ancestor in self.files.ancestors(&self.module.directory).skip(1) {
-            let mut constraint = Constraint::default();
-            Requirements::of(ancestor, self.files).constrain(address, &mut constraint);
+            let mut constraint = VersionConstraint::default();
+            ModuleRequirements::of(ancestor, self.files).constrain(address, &mut constraint);
             if !constraint.clauses.is_empty() {
                 return Some(constraint);
             }
@@ -264,8 +274,8 @@ impl<'m> Providers<'m> {
 }
 
 /// Returns the address, the versions and the schema of each provider of a module.
-pub(crate) fn usage(module: &Module, files: Files<'_>) -> Vec<Use> {
-    let providers = Providers::new(module, files);
+pub(crate) fn provider_usage(module: &Module, files: Files<'_>) -> Vec<UsedProvider> {
+    let providers = ModuleProviders::new(module, files);
 
     let mut used = Vec::new();
     for name in providers.names() {
@@ -274,7 +284,7 @@ pub(crate) fn usage(module: &Module, files: Files<'_>) -> Vec<Use> {
         let schema = providers.choose(&address, || versions.clone());
 
         let address = if address.is_empty() { name } else { address };
-        used.push(Use { address, versions, schema });
+        used.push(UsedProvider { address, versions, schema });
     }
     used
 }

@@ -27,7 +27,7 @@ const MAX_HEADING_WORDS: usize = 4;
 
 /// The examples of the module in a directory.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) struct Examples {
+pub(crate) struct ModuleExamples {
     /// The arguments of the calls, and the lines of the samples.
     assignments: Vec<ShownAssignment>,
     /// Whether a call in a README has a source that is not a local path.
@@ -36,7 +36,7 @@ pub(crate) struct Examples {
     pub(super) lists_inputs: bool,
 }
 
-impl Derived for Examples {
+impl Derived for ModuleExamples {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(module: &Path, files: Files<'_>) -> Self {
@@ -62,9 +62,9 @@ impl Derived for Examples {
     }
 }
 
-impl Examples {
+impl ModuleExamples {
     /// Checks whether any example sets a variable.
-    pub(crate) fn set(&self, variable: &str) -> bool {
+    pub(crate) fn sets_variable(&self, variable: &str) -> bool {
         self.assignments.iter().any(|assignment| assignment.name == variable)
     }
 
@@ -139,7 +139,7 @@ impl Examples {
     fn add_readme(&mut self, path: &Path, scope: &ExampleScope<'_>, files: Files<'_>) {
         let text = files.text_up_to(path, SMALL_FILE).unwrap_or_default();
 
-        for call in ShownCall::all(strip_bom(&text)) {
+        for call in ShownCall::find_all(strip_bom(&text)) {
             let source = call.source();
             if (scope.is_source)(source) {
                 self.has_remote_source |= source.contains('/') && !source.starts_with('.');

@@ -6,10 +6,12 @@ mod placeholders;
 mod shown_calls;
 mod values;
 
-pub(crate) use examples::Examples;
+pub(crate) use examples::ModuleExamples;
 pub(crate) use placeholders::{EmptyValues, is_placeholder, without_placeholders};
 pub(crate) use shown_calls::ShownCall;
-pub(crate) use values::{Purpose, Template, has_backend_settings, is_variables_file};
+pub(crate) use values::{
+    VariableFilePurpose, VariableFileTemplate, has_backend_settings, is_variables_file,
+};
 
 use super::model::{Module, Role, callers};
 use crate::db::Files;
@@ -50,7 +52,7 @@ pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
 
 /// Returns the evidence that a module is published, and so has callers in other repositories. Searches the repository.
 pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<PublicationSign> {
-    let examples = files.get::<Examples>(&module.directory);
+    let examples = files.get::<ModuleExamples>(&module.directory);
     let is_only_called_by_examples =
         || callers(&module.directory, files).iter().all(|caller| is_example(caller, files));
 

@@ -49,7 +49,7 @@ pub(crate) fn without_placeholders(value: Type, empty: EmptyValues) -> Type {
 
     let replace_in = |part: &Type| without_placeholders(part.clone(), empty);
     if let Some(fields @ [_, ..]) = value.fields() {
-        Type::object(fields.iter().map(|field| field.with(replace_in(&field.of))))
+        Type::object(fields.iter().map(|field| field.with_value(replace_in(&field.value))))
     } else if let Some(items @ [_, ..]) = value.items() {
         Type::tuple(items.iter().map(replace_in))
     } else {

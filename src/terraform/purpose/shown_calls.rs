@@ -15,7 +15,7 @@ pub(crate) struct ShownCall {
 
 impl ShownCall {
     /// Returns the `module` blocks in a text.
-    pub(crate) fn all(text: &str) -> Vec<Self> {
+    pub(crate) fn find_all(text: &str) -> Vec<Self> {
         let mut calls: Vec<Self> = Vec::new();
         let mut offset = 0;
 

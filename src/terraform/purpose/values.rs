@@ -26,7 +26,7 @@ const SAMPLE_WORDS: [&str; 11] = [
 
 /// The purpose of a `*.tfvars` file.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum VariableFilePurpose {
     /// The module is run with its values.
     Inputs,
     /// It shows which variables users have to set. Its values are blanks or examples.
@@ -35,7 +35,7 @@ pub(crate) enum Purpose {
     BackendSettings,
 }
 
-impl Purpose {
+impl VariableFilePurpose {
     /// Returns the purpose of the file at `path`, which is in or below the directory of `module` and sets
     /// these `names`.
     pub(crate) fn of(path: &Path, names: &[&str], module: &Module) -> Self {
@@ -64,7 +64,8 @@ pub(crate) fn has_backend_settings(path: &Path, files: Files<'_>) -> bool {
     };
 
     let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
-    Purpose::of(path, &names, &files.get(&directory)) == Purpose::BackendSettings
+    VariableFilePurpose::of(path, &names, &files.get(&directory))
+        == VariableFilePurpose::BackendSettings
 }
 
 /// Checks whether a file that sets `names` configures a backend: most names are backend settings, and nothing
@@ -108,14 +109,14 @@ pub(crate) fn is_sample_name(name: &str) -> bool {
 /// A variable file with a string such as `"${PROJECT}"`. Such a file cannot refer to anything, so a program has to
 /// replace the reference.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Template {
+pub(crate) enum VariableFileTemplate {
     /// The path of the file also says that it is a template.
     Certain,
     /// The reference may also be a mistake.
     Possible,
 }
 
-impl Template {
+impl VariableFileTemplate {
     /// Returns `None` if a file is not a variable file, or has no such string.
     pub(crate) fn of(path: &Path, file: &ParsedFile, files: Files<'_>) -> Option<Self> {
         if !is_variables_file(path) {

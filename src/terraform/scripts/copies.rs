@@ -1,8 +1,8 @@
 //! Finds the symbols that are defined or used in files that a script may copy into a module, as with
 //! `cp ../shared/*.tf .`.
 
-use super::path_pattern::PathPattern;
-use super::{PathInScript, Scripts};
+use super::path_pattern::ScriptPathPattern;
+use super::{PathInScript, RepositoryScripts};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::terraform::model::{FileDefinitions, FileReferences};
@@ -40,10 +40,10 @@ impl Derived for CopiedFiles {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let scripts = Scripts::around(root, files);
-        let mut sources: BTreeMap<PathPattern<'_>, Arc<Path>> = BTreeMap::new();
+        let scripts = RepositoryScripts::around(root, files);
+        let mut sources: BTreeMap<ScriptPathPattern<'_>, Arc<Path>> = BTreeMap::new();
         for PathInScript { script, path } in &scripts.copied {
-            let pattern = PathPattern::new(parent(script), path, files);
+            let pattern = ScriptPathPattern::new(parent(script), path, files);
             sources.entry(pattern).or_insert_with(|| script.as_path().into());
         }
         let may_copy_all = sources.len() > MAX_SOURCES;

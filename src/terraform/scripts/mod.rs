@@ -13,14 +13,14 @@ pub(crate) use copies::script_that_copies;
 pub(crate) use test_inputs::may_pass_to_tests;
 
 use crate::db::{Derived, Files};
-use crate::version::Release;
+use crate::version::MinorRelease;
 use script::{ScriptFacts, ScriptNames};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The names and paths in all scripts of a repository.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) struct Scripts {
+pub(crate) struct RepositoryScripts {
     names: ScriptNames,
     /// The names in the scripts that run tests.
     names_for_tests: ScriptNames,
@@ -29,7 +29,7 @@ pub(crate) struct Scripts {
     /// The paths that may be the sources of copies.
     copied: Vec<PathInScript>,
     /// The releases of Terraform or OpenTofu that scripts name, each with the path of its script.
-    pub(crate) releases: Vec<(Release, PathBuf)>,
+    pub(crate) releases: Vec<(MinorRelease, PathBuf)>,
 }
 
 /// A path as a script writes it. It can have wildcards and variables.
@@ -39,7 +39,7 @@ struct PathInScript {
     path: String,
 }
 
-impl Derived for Scripts {
+impl Derived for RepositoryScripts {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
@@ -52,7 +52,7 @@ impl Derived for Scripts {
     }
 }
 
-impl Scripts {
+impl RepositoryScripts {
     /// Searches the repository that contains `directory`.
     pub(crate) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.repository(directory))

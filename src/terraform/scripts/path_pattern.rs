@@ -10,7 +10,7 @@ const ANY: &str = crate::types::partial::UNKNOWN_TEXT;
 
 /// The files that a path in a script can stand for. The working directory of the script is not known.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct PathPattern<'a> {
+pub(super) struct ScriptPathPattern<'a> {
     /// The directory of the files, if it is known.
     directory: Option<&'a Path>,
     /// The last components of their paths in reverse order, with [`ANY`] for unknown parts. For
@@ -18,7 +18,7 @@ pub(super) struct PathPattern<'a> {
     names: Vec<String>,
 }
 
-impl<'a> PathPattern<'a> {
+impl<'a> ScriptPathPattern<'a> {
     pub(super) fn new(script_directory: &'a Path, path: &str, files: Files<'_>) -> Self {
         let components = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
         let mut names: Vec<String> =

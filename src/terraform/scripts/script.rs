@@ -3,7 +3,7 @@
 use super::copy_commands::copied_paths;
 use super::test_inputs::{runs_tests, variable_files};
 use crate::db::{Derived, Files};
-use crate::version::Release;
+use crate::version::MinorRelease;
 use foldhash::HashSet;
 use regex::Regex;
 use std::path::Path;
@@ -110,7 +110,7 @@ pub(super) struct ScriptFacts {
     /// The paths of the variable files that it may pass to tests, or `None` if it runs no tests.
     pub(super) files_for_tests: Option<Vec<String>>,
     /// The oldest release of Terraform or OpenTofu that it names.
-    pub(super) release: Option<Release>,
+    pub(super) release: Option<MinorRelease>,
 }
 
 impl Derived for ScriptFacts {
@@ -144,11 +144,11 @@ impl ScriptFacts {
 }
 
 /// Returns the oldest release of Terraform or OpenTofu that the `text` of a script names.
-fn oldest_release(text: &str) -> Option<Release> {
+fn oldest_release(text: &str) -> Option<MinorRelease> {
     let releases = RELEASE.captures_iter(text).filter_map(|captures| {
         let major = captures[1].parse().ok()?;
         let minor = captures[2].parse().ok()?;
-        Some(Release::new(major, minor))
+        Some(MinorRelease::new(major, minor))
     });
     releases.min()
 }

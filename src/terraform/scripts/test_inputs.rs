@@ -1,8 +1,8 @@
 //! Finds the variables that scripts may pass to `terraform test`.
 
-use super::path_pattern::PathPattern;
+use super::path_pattern::ScriptPathPattern;
 use super::script::{ascii_regex, join_continued_lines};
-use super::{PathInScript, Scripts};
+use super::{PathInScript, RepositoryScripts};
 use crate::db::{Derived, Files, parent};
 use crate::terraform::model::{FileDefinitions, Role};
 use foldhash::HashSet;
@@ -65,7 +65,7 @@ pub(super) fn variable_files(text: &str) -> Vec<String> {
 
 /// Checks whether a script in the repository of `directory` may pass a variable to `terraform test`.
 pub(crate) fn may_pass_to_tests(variable: &str, directory: &Path, files: Files<'_>) -> bool {
-    if Scripts::around(directory, files).names_for_tests.may_pass(variable) {
+    if RepositoryScripts::around(directory, files).names_for_tests.may_pass(variable) {
         return true;
     }
 
@@ -88,8 +88,9 @@ impl Derived for VariablesInFiles {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut names = HashSet::default();
-        for PathInScript { script, path } in &Scripts::around(root, files).files_for_tests {
-            let pattern = PathPattern::new(parent(script), path, files);
+        for PathInScript { script, path } in &RepositoryScripts::around(root, files).files_for_tests
+        {
+            let pattern = ScriptPathPattern::new(parent(script), path, files);
             let tree = files.tree(root);
             let matching = tree.files().filter(|entry| {
                 Role::of_file(&entry.path) == Role::Values && pattern.matches(&entry.path)

@@ -3,14 +3,14 @@
 pub(crate) mod features;
 mod opentofu;
 
-use super::analyzer::Roots;
-use super::model::{Module, Pins};
-use crate::config::terraform::{Pin, Tool};
+use super::analyzer::RootModules;
+use super::model::{Module, ToolPins};
+use crate::config::terraform::{TerraformTool, ToolPin};
 use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::providers::CORE;
-use crate::terraform::model::{Demand, Requirements, callers, reachable};
-use crate::version::{Constraint, Release};
+use crate::terraform::model::{ModuleRequirements, VersionDemand, callers, reachable};
+use crate::version::{MinorRelease, VersionConstraint};
 use opentofu::OpenTofuEvidence;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -18,17 +18,17 @@ use std::path::Path;
 
 /// The newest release that the tables of the language describe. It is a release of Terraform, which is ahead
 /// of OpenTofu.
-const NEWEST: Release = Release::new(1, 17);
+const NEWEST: MinorRelease = MinorRelease::new(1, 17);
 
 /// What the repository says about the tool of a module. Each answer may need a search of the repository.
 pub(crate) struct Toolchain<'a> {
     module: &'a Module,
     files: Files<'a>,
-    roots: Roots<'a>,
+    roots: RootModules<'a>,
     // The cached results of the methods with these names.
     is_opentofu: OnceCell<bool>,
-    selected: OnceCell<Option<Pin>>,
-    is_before: RefCell<BTreeMap<Release, bool>>,
+    selected: OnceCell<Option<ToolPin>>,
+    is_before: RefCell<BTreeMap<MinorRelease, bool>>,
 }
 
 impl<'a> Toolchain<'a> {
@@ -36,7 +36,7 @@ impl<'a> Toolchain<'a> {
         Self {
             module,
             files,
-            roots: Roots::of(module, files),
+            roots: RootModules::of(module, files),
             is_opentofu: OnceCell::new(),
             selected: OnceCell::new(),
             is_before: RefCell::default(),
@@ -44,16 +44,16 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Returns the choice of the tool, if the configuration makes it, or all roots agree on it.
-    pub(crate) fn selected(&self) -> Option<&Pin> {
+    pub(crate) fn selected(&self) -> Option<&ToolPin> {
         let selected = self.selected.get_or_init(|| {
-            let configured = self.files.get::<Pins>(&self.module.directory).configured.clone();
+            let configured = self.files.get::<ToolPins>(&self.module.directory).configured.clone();
             configured.or_else(|| self.selected_by_roots())
         });
         selected.as_ref()
     }
 
     /// Returns the pin of the first root, if all roots pin the same tool.
-    fn selected_by_roots(&self) -> Option<Pin> {
+    fn selected_by_roots(&self) -> Option<ToolPin> {
         let mut roots = self.roots.iter();
         let first = self.pin_of_root(&*roots.next()?)?;
         for root in roots {
@@ -63,7 +63,7 @@ impl<'a> Toolchain<'a> {
         }
 
         // A `.terraform-version` can be left over from before a move to OpenTofu.
-        if first.tool == Tool::Terraform
+        if first.tool == TerraformTool::Terraform
             && opentofu::has_evidence(self.module, OpenTofuEvidence::File, self.files)
         {
             return None;
@@ -72,8 +72,8 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Returns the pin in the configuration of a root, or else the pin in its only version file.
-    fn pin_of_root(&self, root: &Module) -> Option<Pin> {
-        let pins = self.files.get::<Pins>(&root.directory);
+    fn pin_of_root(&self, root: &Module) -> Option<ToolPin> {
+        let pins = self.files.get::<ToolPins>(&root.directory);
         if let Some(pin) = &pins.configured {
             return Some(pin.clone());
         }
@@ -88,7 +88,7 @@ impl<'a> Toolchain<'a> {
     /// Checks whether OpenTofu is selected, or there is evidence of it.
     pub(crate) fn is_opentofu(&self) -> bool {
         if let Some(pin) = self.selected() {
-            return pin.tool == Tool::OpenTofu;
+            return pin.tool == TerraformTool::OpenTofu;
         }
 
         let search = || opentofu::has_evidence(self.module, OpenTofuEvidence::Syntax, self.files);
@@ -96,15 +96,15 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Returns the tool whose releases the other methods are about.
-    pub(crate) fn tool(&self) -> Tool {
+    pub(crate) fn tool(&self) -> TerraformTool {
         match self.selected() {
             Some(pin) => pin.tool,
-            None => Tool::Terraform,
+            None => TerraformTool::Terraform,
         }
     }
 
     /// Checks whether only releases before `release` are allowed.
-    pub(crate) fn is_before(&self, release: Release) -> bool {
+    pub(crate) fn is_before(&self, release: MinorRelease) -> bool {
         let mut cache = self.is_before.borrow_mut();
         *cache
             .entry(release)
@@ -112,7 +112,7 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Returns the place that rules out `release`, if the tool [is before](Self::is_before) it.
-    pub(crate) fn limit(&self, release: Release) -> Option<Location> {
+    pub(crate) fn limit(&self, release: MinorRelease) -> Option<Location> {
         if let Some(pin) = self.configured_version(&self.module.directory) {
             return Some(pin.location);
         }
@@ -120,9 +120,11 @@ impl<'a> Toolchain<'a> {
         let files = self.files;
         let users = || reachable(&self.module.directory, |called| callers(called, files));
         for directory in users() {
-            let is_limit =
-                |demand: &&Demand| demand.address == CORE && demand.constraint.is_before(release);
-            if let Some(demand) = Requirements::of(&directory, files).demands.iter().find(is_limit)
+            let is_limit = |demand: &&VersionDemand| {
+                demand.address == CORE && demand.constraint.is_before(release)
+            };
+            if let Some(demand) =
+                ModuleRequirements::of(&directory, files).demands.iter().find(is_limit)
             {
                 return Some(Location { file: Some(files.get(&demand.path)), span: demand.span });
             }
@@ -130,11 +132,11 @@ impl<'a> Toolchain<'a> {
 
         // No constraint rules out the release, so the version file of a root does.
         let root = users().find(|directory| self.roots.root(directory.clone()).is_some())?;
-        Some(files.get::<Pins>(&root).of(self.tool())?.location.clone())
+        Some(files.get::<ToolPins>(&root).for_tool(self.tool())?.location.clone())
     }
 
     /// Checks whether only `release` and later ones are allowed.
-    pub(crate) fn is_at_least(&self, release: Release) -> bool {
+    pub(crate) fn is_at_least(&self, release: MinorRelease) -> bool {
         self.requires(|versions| versions.is_at_least(release))
     }
 
@@ -144,7 +146,7 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Checks whether the versions that the module allows pass the test, or the versions of each of its roots.
-    fn requires(&self, test: impl Fn(&Constraint) -> bool) -> bool {
+    fn requires(&self, test: impl Fn(&VersionConstraint) -> bool) -> bool {
         if self.configured_version(&self.module.directory).is_some() {
             return test(&self.versions_of(self.module));
         }
@@ -154,16 +156,16 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Returns the pin in the configuration for a directory, if it names a version.
-    pub(crate) fn configured_version(&self, directory: &Path) -> Option<Pin> {
-        self.files.get::<Pins>(directory).configured.clone().filter(|pin| pin.version.is_some())
+    pub(crate) fn configured_version(&self, directory: &Path) -> Option<ToolPin> {
+        self.files.get::<ToolPins>(directory).configured.clone().filter(|pin| pin.version.is_some())
     }
 
     /// Returns the versions that may run a root module: its configured version, or else the version in its version
     /// file, or else all versions that it allows.
-    fn versions_of(&self, root: &Module) -> Constraint {
+    fn versions_of(&self, root: &Module) -> VersionConstraint {
         let allowed = root.requirements.required_version();
-        let pins = self.files.get::<Pins>(&root.directory);
-        let Some(version) = pins.of(self.tool()).and_then(|pin| pin.version.clone()) else {
+        let pins = self.files.get::<ToolPins>(&root.directory);
+        let Some(version) = pins.for_tool(self.tool()).and_then(|pin| pin.version.clone()) else {
             return allowed;
         };
 
@@ -173,6 +175,6 @@ impl<'a> Toolchain<'a> {
         if is_in_doubt && self.configured_version(&root.directory).is_none() {
             return allowed;
         }
-        Constraint::exactly(&version)
+        VersionConstraint::exactly(&version)
     }
 }

@@ -1,6 +1,6 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
-use crate::config::terraform::Tool;
+use crate::config::terraform::TerraformTool;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::syntax::document::Node;
 use crate::terraform::deployment::orchestrator;
@@ -99,7 +99,7 @@ fn has_marker(directory: &Path, files: Files<'_>) -> bool {
     }
 
     let config = files.config_in(directory);
-    config.more.terraform.tool.as_ref().is_some_and(|pin| pin.tool == Tool::OpenTofu)
+    config.more.terraform.tool.as_ref().is_some_and(|pin| pin.tool == TerraformTool::OpenTofu)
 }
 
 /// Checks whether a file has one of the items that only OpenTofu has.

@@ -1,8 +1,8 @@
 //! Resolves references to resources and module calls, such as `aws_instance.web[0].id`, and checks their
 //! instance keys and attributes.
 
-use super::evaluator::Evaluator;
-use super::facts::Facts;
+use super::evaluator::BlockEvaluator;
+use super::facts::ModuleFacts;
 use super::references::report_invalid;
 use super::resources::{as_created, open_object};
 use crate::diagnostic::Diagnostic;
@@ -10,18 +10,20 @@ use crate::diagnostic::omission::OmissionKind;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::missing_instance;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
-use crate::terraform::providers::Bound;
-use crate::types::{Access, Certainty, Collection, Marks, Problem, Reference, Type};
+use crate::terraform::providers::BoundMember;
+use crate::types::{
+    Certainty, CollectionKind, Marks, StepAccess, Type, TypeProblem, ValueReference,
+};
 use hcl_edit::expr::Expression;
 
 /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
 /// a reference.
 pub(super) fn resolve_block(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     declaration: &Declaration,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
-    problems: &mut Vec<Problem>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Type {
     let is_call = declaration.call().is_some();
     let instance = if is_call {
@@ -33,10 +35,10 @@ pub(super) fn resolve_block(
     };
 
     // The instances of a resource or a call are only known in a scenario.
-    if let Some(planned) = &evaluator.values.of[declaration.id]
+    if let Some(planned) = &evaluator.values.by_declaration[declaration.id]
         && let Some(diagnostic) = index_beyond_count(declaration, planned, reference, address_steps)
     {
-        problems.push(Problem::failure(Certainty::Always, diagnostic));
+        problems.push(TypeProblem::failure(Certainty::Always, diagnostic));
         return Type::UNKNOWN;
     }
 
@@ -55,13 +57,13 @@ pub(super) fn resolve_block(
 
 /// Returns the value of a whole resource or call, given the type of one `instance`.
 fn value_of_block(
-    evaluator: &Evaluator<'_>,
+    evaluator: &BlockEvaluator<'_>,
     declaration: &Declaration,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
     instance: Type,
 ) -> Type {
-    let Some(planned) = &evaluator.values.of[declaration.id] else {
+    let Some(planned) = &evaluator.values.by_declaration[declaration.id] else {
         return match declaration.repetition {
             Some(repetition) => any_instances(repetition, instance),
             None => instance,
@@ -87,10 +89,10 @@ fn value_of_block(
 /// Checks whether the `planned` value of a resource has what a reference may select. Without a schema, the value only
 /// has the written arguments.
 fn has_selected_attribute(
-    evaluator: &Evaluator<'_>,
+    evaluator: &BlockEvaluator<'_>,
     resource: &Declaration,
     planned: &Type,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
 ) -> bool {
     let selected = (address_steps..reference.steps.len()).find_map(|step| reference.name(step));
@@ -106,14 +108,15 @@ fn has_selected_attribute(
 /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
 /// the first `address_steps`. For `self`, which is a single instance, `address_steps` is 0.
 pub(super) fn resolve_resource_instance(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     resource: &Declaration,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
-    problems: &mut Vec<Problem>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Type {
     let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
-    let Some(Bound { schema_fit, member }) = evaluator.facts.matches.of_resource(resource) else {
+    let Some(BoundMember { schema_fit, member }) = evaluator.facts.matches.of_resource(resource)
+    else {
         return open_object().marked(marks);
     };
 
@@ -127,7 +130,7 @@ pub(super) fn resolve_resource_instance(
     let is_exported_whole =
         instances.is_none() && steps.is_empty() && evaluator.context.output_value == Some(address);
     if is_exported_whole && outcome.deprecation.is_none() {
-        outcome.deprecation = schema_fit.exported(address, member);
+        outcome.deprecation = schema_fit.diagnose_output(address, member);
     }
 
     let instance = outcome.instance.or_else(|| evaluator.walk.guess_instance(member));
@@ -149,7 +152,7 @@ pub(super) fn resolve_resource_instance(
     // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
     match outcome.mistake {
         Some(diagnostic) if outcome.is_computed => {
-            problems.push(Problem::failure(Certainty::Possible, diagnostic));
+            problems.push(TypeProblem::failure(Certainty::Possible, diagnostic));
         }
         Some(diagnostic) => evaluator.report(diagnostic),
         None => {}
@@ -159,7 +162,7 @@ pub(super) fn resolve_resource_instance(
 }
 
 /// Returns the type of one instance of a call.
-pub(crate) fn call_instance(call: &Declaration, facts: &Facts<'_>) -> Type {
+pub(crate) fn call_instance(call: &Declaration, facts: &ModuleFacts<'_>) -> Type {
     match &facts.called[call.id] {
         Some(called) => called.instance(),
         None => open_object(),
@@ -167,25 +170,25 @@ pub(crate) fn call_instance(call: &Declaration, facts: &Facts<'_>) -> Type {
 }
 
 /// Returns the collection that holds the instances of a repeated resource.
-pub(super) const fn collection_of(repetition: Repetition) -> Collection {
+pub(super) const fn collection_of(repetition: Repetition) -> CollectionKind {
     match repetition {
-        Repetition::Count => Collection::List,
-        Repetition::ForEach => Collection::Map,
+        Repetition::Count => CollectionKind::List,
+        Repetition::ForEach => CollectionKind::Map,
     }
 }
 
 /// Returns the value of a repeated block whose keys are not known.
 pub(crate) fn any_instances(repetition: Repetition, instance: Type) -> Type {
     match repetition {
-        Repetition::Count => Type::collection(Collection::Sequence, instance),
-        Repetition::ForEach => Type::collection(Collection::Mapping, instance),
+        Repetition::Count => Type::collection(CollectionKind::Sequence, instance),
+        Repetition::ForEach => Type::collection(CollectionKind::Mapping, instance),
     }
 }
 
 /// Returns the tuple or the object `keys` with `instance` for each of its elements.
 fn with_instances(keys: &Type, instance: &Type) -> Type {
     let instances = match keys.fields() {
-        Some(fields) => Type::object(fields.iter().map(|field| field.with(instance.clone()))),
+        Some(fields) => Type::object(fields.iter().map(|field| field.with_value(instance.clone()))),
         None => Type::tuple(keys.parts().map(|_| instance.clone())),
     };
     instances.marked(keys.marks())
@@ -196,12 +199,12 @@ fn with_instances(keys: &Type, instance: &Type) -> Type {
 fn index_beyond_count(
     declaration: &Declaration,
     instances: &Type,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
 ) -> Option<Diagnostic> {
     let index = match reference.steps.get(address_steps)?.access {
-        Access::Index(Expression::Number(index)) => index.as_u64()?,
-        Access::LegacyIndex(index) => index,
+        StepAccess::Index(Expression::Number(index)) => index.as_u64()?,
+        StepAccess::LegacyIndex(index) => index,
         _ => return None,
     };
     let count = instances.items()?.len();
@@ -217,10 +220,10 @@ fn index_beyond_count(
 /// or that has a key although its declaration is not repeated.
 fn instance_key_problem(
     declaration: &Declaration,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
     instance: &Type,
-) -> Option<Problem> {
+) -> Option<TypeProblem> {
     let address = &declaration.symbol.address;
     let steps_after_address = &reference.steps[address_steps..];
     let access = steps_after_address.first()?.access;
@@ -229,7 +232,7 @@ fn instance_key_problem(
     // `aws_vpc.main[0]` without `count` or `for_each`
     let Some(repetition) = declaration.repetition else {
         let certainty = certainty_of_instance_key(access, declaration)?;
-        return Some(Problem::failure(
+        return Some(TypeProblem::failure(
             certainty,
             invalid_reference::unexpected_key(span(), address),
         ));
@@ -242,23 +245,23 @@ fn instance_key_problem(
 
     match access {
         // `aws_instance.web.id`
-        Access::Attribute(_) if !is_call || repetition == Repetition::Count => {
-            Some(Problem::failure(Certainty::Always, missing_key()))
+        StepAccess::Attribute(_) if !is_call || repetition == Repetition::Count => {
+            Some(TypeProblem::failure(Certainty::Always, missing_key()))
         }
         // On a call with `for_each`, the `id` in `module.db.id` can also be the key of an instance. It is
         // only suspicious if the module has an output with this name.
-        Access::Attribute(name)
+        StepAccess::Attribute(name)
             if steps_after_address.len() == 1 && instance.field(name).is_some() =>
         {
-            Some(Problem::failure(Certainty::Possible, missing_key()))
+            Some(TypeProblem::failure(Certainty::Possible, missing_key()))
         }
         // A splat such as `aws_instance.web[*].id` does not iterate over a map.
-        Access::Splat | Access::LegacySplat
+        StepAccess::Splat | StepAccess::LegacySplat
             if repetition == Repetition::ForEach && selects_attribute =>
         {
             let diagnostic =
                 invalid_reference::splat_of_map(span(), reference.span_to(address_steps));
-            Some(Problem::failure(Certainty::Possible, diagnostic))
+            Some(TypeProblem::failure(Certainty::Possible, diagnostic))
         }
         _ => None,
     }
@@ -266,14 +269,19 @@ fn instance_key_problem(
 
 /// Returns how certain it is that the step after an address is an instance key, such as `[0]` or
 /// `[count.index]`. Returns `None` if the step may select an attribute or an output.
-fn certainty_of_instance_key(access: Access<'_>, declaration: &Declaration) -> Option<Certainty> {
+fn certainty_of_instance_key(
+    access: StepAccess<'_>,
+    declaration: &Declaration,
+) -> Option<Certainty> {
     let is_call = declaration.call().is_some();
 
     // On a call, a string or `each.key` can be the name of an output: `module.db["id"]`.
     match access {
-        Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Some(Certainty::Always),
-        Access::Index(Expression::String(_)) if !is_call => Some(Certainty::Always),
-        Access::Index(Expression::Traversal(key)) => match key.expr.as_variable()?.as_str() {
+        StepAccess::LegacyIndex(_) | StepAccess::Index(Expression::Number(_)) => {
+            Some(Certainty::Always)
+        }
+        StepAccess::Index(Expression::String(_)) if !is_call => Some(Certainty::Always),
+        StepAccess::Index(Expression::Traversal(key)) => match key.expr.as_variable()?.as_str() {
             "count" => Some(Certainty::Possible),
             "each" if !is_call => Some(Certainty::Possible),
             _ => None,

@@ -2,24 +2,24 @@
 //! conflict, or need each other, and how often a block can be repeated.
 
 use super::context::Occasions;
-use super::evaluator::Evaluator;
+use super::evaluator::BlockEvaluator;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::OmissionKind;
 use crate::id::FileId;
 use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
-use crate::providers::{Kind, Member, Rules, flag};
+use crate::providers::{DefinitionKind, MemberRules, SchemaMember, flag};
 use crate::sort;
 use crate::span::Span;
-use crate::syntax::document::{Dynamic, Node};
+use crate::syntax::document::{DynamicNode, Node};
 use crate::terraform::model::Declaration;
 use crate::terraform::providers::{SchemaFit, meta_arguments};
 use crate::types::{Certainty, infer_constant};
 
 /// Checks the body of a resource, and the blocks in it.
 pub(crate) fn check_body_rules(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     resource: &Declaration,
     items: &[Node<'_>],
 ) {
@@ -89,8 +89,8 @@ struct SetMember {
 struct ProviderBody<'a, 'm> {
     items: &'a [Node<'m>],
     /// The `dynamic` blocks among the items.
-    dynamic: &'a [Dynamic<'m>],
-    schema: &'a Member,
+    dynamic: &'a [DynamicNode<'m>],
+    schema: &'a SchemaMember,
     schema_fit: &'a SchemaFit,
     file: FileId,
     header: Span,
@@ -135,12 +135,12 @@ impl<'m> ProviderBody<'_, 'm> {
 
         written_names.chain(generated_names).any(|name| {
             self.schema.get(&name).is_none_or(|member| member.is(flag::NEW))
-                && !meta_arguments(Kind::Resource).contains(&&*name)
+                && !meta_arguments(DefinitionKind::Resource).contains(&&*name)
         })
     }
 }
 
-fn check_body(evaluator: &mut Evaluator<'_>, body: &ProviderBody<'_, '_>) {
+fn check_body(evaluator: &mut BlockEvaluator<'_>, body: &ProviderBody<'_, '_>) {
     if let Some(rules) = body.schema.rules()
         && body.schema.is(flag::BODY_RULES)
     {
@@ -170,9 +170,9 @@ fn check_body(evaluator: &mut Evaluator<'_>, body: &ProviderBody<'_, '_>) {
 
 /// Checks the bodies of the nested blocks of one type, whether they are written or generated.
 fn check_nested_blocks(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
-    member: &Member,
+    member: &SchemaMember,
 ) {
     for block in body.written_blocks(&member.name) {
         if evaluator.needs(block) {
@@ -181,7 +181,7 @@ fn check_nested_blocks(
     }
 
     let dynamic_blocks = body.dynamic.iter().filter(|dynamic| *dynamic.label.text == *member.name);
-    for content in dynamic_blocks.flat_map(Dynamic::generated) {
+    for content in dynamic_blocks.flat_map(DynamicNode::generated) {
         if evaluator.needs(content) {
             evaluator.with_saved_context(|evaluator| {
                 evaluator.context.limit(Occasions::ForSomeInputs);
@@ -193,10 +193,10 @@ fn check_nested_blocks(
 }
 
 fn check_nested_block(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     parent: &ProviderBody<'_, '_>,
     block: Node<'_>,
-    schema: &Member,
+    schema: &SchemaMember,
 ) {
     let items: Vec<_> = block.items().iter().collect();
     let body = ProviderBody {
@@ -213,10 +213,10 @@ fn check_nested_block(
 
 /// Checks the rules of one argument or type of nested blocks.
 fn check_member(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
-    member: &Member,
-    rules: &Rules,
+    member: &SchemaMember,
+    rules: &MemberRules,
 ) {
     let name = &*member.name;
     let Some(item) = body.item(name) else {
@@ -231,10 +231,10 @@ fn check_member(
 
 /// Reports a member that is not written if only the rules require it, and the schema does not.
 fn check_missing_member(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
-    member: &Member,
-    rules: &Rules,
+    member: &SchemaMember,
+    rules: &MemberRules,
 ) {
     let name = &*member.name;
     let is_required_by_schema = member.is(flag::REQUIRED) || member.min != 0;
@@ -251,11 +251,11 @@ fn check_missing_member(
 
 /// Reports the members that are set although they conflict with `item`.
 fn check_conflicts(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
     item: Node<'_>,
     name: &str,
-    rules: &Rules,
+    rules: &MemberRules,
 ) {
     for other_item in rules.conflicts.iter().filter_map(|conflict| body.item(conflict)) {
         // If both members list the conflict, it is reported once, when the later member is checked.
@@ -278,11 +278,11 @@ fn check_conflicts(
 
 /// Reports the members that are missing although they have to be set together with `item`.
 fn check_companions(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
     item: Node<'_>,
     name: &str,
-    rules: &Rules,
+    rules: &MemberRules,
 ) {
     for companion in &rules.requires {
         if infer_presence(evaluator, body, companion) != MemberPresence::Absent {
@@ -306,10 +306,10 @@ fn check_companions(
 
 /// Reports the first block above the maximum of the rules, unless the schema has its own maximum.
 fn check_number_of_blocks(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
-    member: &Member,
-    rules: &Rules,
+    member: &SchemaMember,
+    rules: &MemberRules,
 ) {
     let Some(max) = rules.count.max else { return };
     if !member.is(flag::BLOCK) || member.max.is_some() {
@@ -333,7 +333,7 @@ fn check_number_of_blocks(
 
 /// Checks how many of the members in `group` are set.
 fn check_group(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
     group: &[String],
     rule: GroupRule,
@@ -378,7 +378,7 @@ fn check_group(
 
 /// Finds out whether the member `name` is set in a body. An argument that is `null` does not count as set.
 fn infer_presence(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
     name: &str,
 ) -> MemberPresence {
@@ -402,7 +402,7 @@ fn infer_presence(
     }
 
     let value = if body.is_generated {
-        infer_constant(item).of
+        infer_constant(item).value
     } else {
         evaluator.infer_without_reporting(item)
     };
@@ -424,7 +424,7 @@ fn infer_presence(
 }
 
 fn report_broken_rule(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
     certainty: Certainty,
     diagnostic: Diagnostic,
@@ -433,6 +433,6 @@ fn report_broken_rule(
     evaluator.fail(certainty, body.schema_fit.adjust_rule_violation(diagnostic));
 }
 
-fn dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<Dynamic<'m>> {
+fn dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<DynamicNode<'m>> {
     items.iter().flat_map(|item| item.dynamic_blocks()).collect()
 }

@@ -1,19 +1,22 @@
 //! Resolves the names that Terraform itself defines, such as `self`, `each.key` and `path.module`.
 
 use super::block_references::resolve_resource_instance;
-use super::context::{Context, Section};
+use super::context::{BlockSection, ValueContext};
 use super::directories::{module_path, root_path, working_directory};
-use super::evaluator::Evaluator;
+use super::evaluator::BlockEvaluator;
 use super::references::report_invalid;
-use super::walk::Note;
+use super::walk::WalkEvent;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
 use crate::span::Span;
-use crate::types::{Marks, Problem, Reference, Type};
+use crate::types::{Marks, Type, TypeProblem, ValueReference};
 
 /// Returns the value of an attribute of `each`, `count`, `path`, `terraform` or `tofu`.
-pub(super) fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) -> Type {
+pub(super) fn resolve_built_in(
+    evaluator: &mut BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+) -> Type {
     let root = reference.root;
     let span = reference.span_to(1);
     let Some(name) = reference.name(0) else {
@@ -22,7 +25,7 @@ pub(super) fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Refere
     };
 
     match (root, name) {
-        ("each", "value") if evaluator.context.section == Section::BeforeDestroy => {
+        ("each", "value") if evaluator.context.section == BlockSection::BeforeDestroy => {
             report_invalid(evaluator, invalid_reference::in_destroy_provisioner(span))
         }
         ("each", "key" | "value") => resolve_each(evaluator, name, span),
@@ -38,13 +41,13 @@ pub(super) fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Refere
 
 /// Returns the value of `self`, or reports that it is not available here.
 pub(super) fn resolve_self(
-    evaluator: &mut Evaluator<'_>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    evaluator: &mut BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Type {
     let has_self = matches!(
         evaluator.context.section,
-        Section::Postcondition | Section::AfterApply | Section::BeforeDestroy
+        BlockSection::Postcondition | BlockSection::AfterApply | BlockSection::BeforeDestroy
     );
 
     if has_self && let Some(resource) = evaluator.owner {
@@ -55,8 +58,8 @@ pub(super) fn resolve_self(
 }
 
 /// Returns the value of `each.key` or `each.value`, or reports that the block has no `for_each`.
-fn resolve_each(evaluator: &mut Evaluator<'_>, name: &str, span: Span) -> Type {
-    let Context { each, index, iterators, .. } = &evaluator.context;
+fn resolve_each(evaluator: &mut BlockEvaluator<'_>, name: &str, span: Span) -> Type {
+    let ValueContext { each, index, iterators, .. } = &evaluator.context;
     if let Some(each) = each
         && let Some(value) = each.field(name)
     {
@@ -73,7 +76,7 @@ fn resolve_each(evaluator: &mut Evaluator<'_>, name: &str, span: Span) -> Type {
 }
 
 /// Returns the value of `count.index`, or reports that the block has no `count`.
-fn resolve_count_index(evaluator: &mut Evaluator<'_>, span: Span) -> Type {
+fn resolve_count_index(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
     if let Some(index) = &evaluator.context.index {
         return index.clone();
     }
@@ -84,9 +87,9 @@ fn resolve_count_index(evaluator: &mut Evaluator<'_>, span: Span) -> Type {
 }
 
 /// Returns the value of `terraform.workspace`, and records its use.
-fn resolve_workspace(evaluator: &mut Evaluator<'_>, span: Span) -> Type {
+fn resolve_workspace(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
     if let Some(owner) = evaluator.owner {
-        evaluator.walk.note(Note::Workspace { owner: owner.id, file: evaluator.file, span });
+        evaluator.walk.note(WalkEvent::Workspace { owner: owner.id, file: evaluator.file, span });
     }
 
     let workspace = evaluator.values.workspace.clone().map_or(Type::STRING, Type::string);

@@ -2,14 +2,14 @@
 
 use super::bodies::add_dependencies;
 use super::context::Occasions;
-use super::cycles::Carrier;
-use super::evaluator::{Evaluator, find};
-use super::input::Forward;
-use super::inputs::{Given, Written};
-use super::interface::Interface;
+use super::cycles::ReferringPart;
+use super::evaluator::{BlockEvaluator, item_named};
+use super::input::ForwardTarget;
+use super::inputs::{GivenValue, WrittenValue};
+use super::interface::ModuleInterface;
 use super::repetition::check_repetition;
 use super::resources::check_lifecycle;
-use super::walk::Note;
+use super::walk::WalkEvent;
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedCall};
 use crate::id::DeclarationId;
@@ -28,7 +28,7 @@ pub(crate) const META_ARGUMENTS: [&str; 7] =
 pub(super) fn called_modules(
     module: &Module,
     files: Files<'_>,
-) -> (Vec<Option<Arc<Interface>>>, Omissions) {
+) -> (Vec<Option<Arc<ModuleInterface>>>, Omissions) {
     let mut called = vec![None; module.declarations.len()];
     let mut omissions = Omissions::default();
 
@@ -39,7 +39,7 @@ pub(super) fn called_modules(
 
         let reason = match module.target(call, files) {
             Ok(directory) if has_finite_calls(&directory, files) => {
-                called[call.id] = Some(Interface::of(&directory, files));
+                called[call.id] = Some(ModuleInterface::of(&directory, files));
                 continue;
             }
             Ok(_) => OmissionReason::Call(UncheckedCall::EndlessCalls),
@@ -51,11 +51,14 @@ pub(super) fn called_modules(
 }
 
 /// Checks a `module` block, and returns its arguments.
-pub(super) fn check_call(evaluator: &mut Evaluator<'_>, call: &Declaration) -> Vec<Given> {
+pub(super) fn check_call(
+    evaluator: &mut BlockEvaluator<'_>,
+    call: &Declaration,
+) -> Vec<GivenValue> {
     let items = &evaluator.facts.sources.items(call);
     check_repetition(evaluator, items);
     check_lifecycle(evaluator, items);
-    if let Some(depends_on) = find(items, "depends_on") {
+    if let Some(depends_on) = item_named(items, "depends_on") {
         add_dependencies(evaluator, depends_on);
     }
 
@@ -64,10 +67,10 @@ pub(super) fn check_call(evaluator: &mut Evaluator<'_>, call: &Declaration) -> V
 
 /// Checks the arguments among the items of a call, and returns the arguments for known variables.
 pub(crate) fn check_arguments(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     call: &Declaration,
     items: &[Node<'_>],
-) -> Vec<Given> {
+) -> Vec<GivenValue> {
     let called = &evaluator.facts.called[call.id];
     let mut arguments = Vec::new();
 
@@ -78,31 +81,31 @@ pub(crate) fn check_arguments(
         }
 
         let variable = called.as_ref().and_then(|called| called.find(SymbolKind::Variable, &name));
-        evaluator.context.carrier = Carrier::Argument { variable };
+        evaluator.context.carrier = ReferringPart::Argument { variable };
         if let Some(called) = called
             && let Some(variable) = variable
         {
             let value = check_argument(evaluator, item, called, variable);
-            arguments.push(Given::new(variable, item, value));
+            arguments.push(GivenValue::new(variable, item, value));
         } else {
             evaluator.infer_unless_literal(item);
             // A variable stays secret if its file has a syntax error, or if its name is misspelled.
             if called.as_ref().is_some_and(|called| called.may_mean_secret_variable(&name)) {
-                evaluator.walk.note(Note::Secret);
+                evaluator.walk.note(WalkEvent::Secret);
             }
         }
     }
 
-    evaluator.context.carrier = Carrier::Whole;
+    evaluator.context.carrier = ReferringPart::Whole;
     arguments
 }
 
 /// Checks an argument against a variable of the called module. Returns the converted value, which is
 /// unknown if it has a mistake.
 fn check_argument(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
-    called: &Arc<Interface>,
+    called: &Arc<ModuleInterface>,
     variable: DeclarationId,
 ) -> Type {
     let mut value = evaluator.infer(argument);
@@ -115,7 +118,7 @@ fn check_argument(
         value = Type::STRING;
     }
     if called.is_secret(variable) {
-        evaluator.walk.note(Note::Secret);
+        evaluator.walk.note(WalkEvent::Secret);
         value = value.hidden();
     }
 
@@ -126,7 +129,7 @@ fn check_argument(
         evaluator.fail(Certainty::of(&value), diagnostic);
     }
 
-    let written = Written::of(argument);
+    let written = WrittenValue::of(argument);
     let mut checked = input.check(&written, &value, &evaluator.values.budget);
     // A plan goes on into the called module, and meets the other variables there.
     if !evaluator.walk.has_inputs() {
@@ -136,8 +139,8 @@ fn check_argument(
     // With `name = var.name`, the values that callers give `var.name` also have to fit `input`.
     let is_valid = checked.problems.is_empty() && !is_exposed;
     if is_valid && evaluator.context.occasions == Occasions::Always {
-        let forward = Forward { module: Arc::clone(called), variable };
-        evaluator.walk.note(Note::Passed(argument, forward));
+        let forward = ForwardTarget { module: Arc::clone(called), variable };
+        evaluator.walk.note(WalkEvent::Passed(argument, forward));
     }
 
     for problem in checked.problems {

@@ -1,17 +1,17 @@
 //! The place of a value in a module, which decides what it can refer to and when it is evaluated.
 
-use super::cycles::Carrier;
+use super::cycles::ReferringPart;
 use crate::span::Span;
 use crate::types::Type;
 use std::rc::Rc;
 
 /// The surroundings of the value that is being checked.
 #[derive(Clone, Default)]
-pub(crate) struct Context {
+pub(crate) struct ValueContext {
     /// The part of the owner through which the value makes it depend on other declarations, such as one argument
     /// of a call.
-    pub(crate) carrier: Carrier,
-    pub(crate) section: Section,
+    pub(crate) carrier: ReferringPart,
+    pub(crate) section: BlockSection,
     pub(crate) occasions: Occasions,
     /// The type of `each`, if there is a `for_each`.
     pub(crate) each: Option<Type>,
@@ -31,10 +31,10 @@ pub(crate) struct Context {
     pub(crate) output_value: Option<Span>,
 }
 
-impl Context {
+impl ValueContext {
     /// Returns the keys of the current instance and of the elements of the `dynamic` blocks, as far as they are known.
     pub(crate) fn keys(&self) -> Vec<Type> {
-        let iterators = self.iterators.iter().map(|iterator| &iterator.of);
+        let iterators = self.iterators.iter().map(|iterator| &iterator.element);
         self.each
             .iter()
             .chain(iterators)
@@ -59,12 +59,12 @@ fn key_of_element(element: &Type) -> Option<Type> {
 #[derive(Clone)]
 pub(crate) struct BlockIterator {
     pub(crate) name: Rc<str>,
-    pub(crate) of: Type,
+    pub(crate) element: Type,
 }
 
 /// Part of a block with its own rules for references.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum Section {
+pub(crate) enum BlockSection {
     #[default]
     Arguments,
     /// A list of addresses, such as `depends_on`. They only add dependencies.

@@ -2,15 +2,15 @@
 
 use super::Typing;
 use crate::id::{FileId, Id};
-use crate::lint_files::custom::{BlockSchema, CustomCheck, KnownBlock};
+use crate::lint_files::custom::{BlockSchema, BlockWithSchema, CustomCheck};
 use crate::schema::built_in::BuiltIn;
 use crate::terraform::grammar;
-use crate::terraform::model::{Declaration, Role, Sources};
+use crate::terraform::model::{Declaration, ModuleSources, Role};
 use foldhash::HashMap;
 
 /// A top-level block that a custom lint may be about.
-pub(crate) struct Subject<'m> {
-    pub(crate) block: KnownBlock<'m>,
+pub(crate) struct CustomLintSubject<'m> {
+    pub(crate) block: BlockWithSchema<'m>,
     /// The declaration of the block. Blocks such as `moved` have none.
     pub(crate) declaration: Option<&'m Declaration>,
 }
@@ -21,8 +21,8 @@ impl Typing {
     pub(crate) fn subjects<'m>(
         &'m self,
         check: &CustomCheck<'_>,
-        sources: &'m Sources<'m>,
-    ) -> Vec<Subject<'m>> {
+        sources: &'m ModuleSources<'m>,
+    ) -> Vec<CustomLintSubject<'m>> {
         let module = sources.module;
         let by_header: HashMap<_, _> = module
             .declarations
@@ -46,7 +46,7 @@ impl Typing {
                         block.items = sources.items(declaration);
                     }
                 }
-                subjects.push(Subject { block, declaration });
+                subjects.push(CustomLintSubject { block, declaration });
             }
         }
         subjects

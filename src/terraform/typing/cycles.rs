@@ -10,36 +10,36 @@
 //! }
 //! ```
 
-use super::facts::Facts;
-use super::interface::Interface;
-use super::walk::Dependency;
+use super::facts::ModuleFacts;
+use super::interface::ModuleInterface;
+use super::walk::DeclarationUse;
 use crate::analysis::cycles::find_cycles;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::messages::reference_cycle;
 use crate::span::Span;
 use crate::terraform::model::{Module, SymbolKind};
-use crate::terraform::reporter::Finding;
+use crate::terraform::reporter::ValueFinding;
 use foldhash::HashSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 /// The dependencies between the declarations of a module.
-pub(crate) struct Graph {
+pub(crate) struct DeclarationGraph {
     /// By the ids of the declarations.
     nodes: Vec<DeclarationNode>,
-    /// See [`Facts::called`].
-    pub(crate) called: Vec<Option<Arc<Interface>>>,
+    /// See [`ModuleFacts::called`].
+    pub(crate) called: Vec<Option<Arc<ModuleInterface>>>,
     workspace_uses: WorkspaceUses,
     /// Whether the module, or a module that it calls, refers to `terraform.workspace`.
     pub(crate) needs_workspace: bool,
 }
 
-impl Graph {
+impl DeclarationGraph {
     /// Returns the graph with these references and called modules for each declaration.
     pub(super) fn new(
-        edges: &[Vec<Edge>],
+        edges: &[Vec<DependencyEdge>],
         workspace_uses: WorkspaceUses,
-        called: Vec<Option<Arc<Interface>>>,
+        called: Vec<Option<Arc<ModuleInterface>>>,
     ) -> Self {
         // The graph is kept for the whole run, so its lists are copied without their spare room.
         let nodes = edges
@@ -58,12 +58,12 @@ impl Graph {
     }
 
     /// Returns the references in a declaration.
-    pub(crate) fn references(&self, id: DeclarationId) -> &[Edge] {
+    pub(crate) fn references(&self, id: DeclarationId) -> &[DependencyEdge] {
         &self.nodes[id].edges
     }
 
     /// Returns the references that a vertex depends on.
-    fn edges_of(&self, vertex: PartVertex) -> impl Iterator<Item = &Edge> {
+    fn edges_of(&self, vertex: PartVertex) -> impl Iterator<Item = &DependencyEdge> {
         self.references(vertex.id).iter().filter(move |edge| self.depends_on(vertex, edge))
     }
 
@@ -83,9 +83,9 @@ impl Graph {
     }
 
     /// Checks whether a vertex depends on one of the references in its declaration.
-    fn depends_on(&self, vertex: PartVertex, edge: &Edge) -> bool {
+    fn depends_on(&self, vertex: PartVertex, edge: &DependencyEdge) -> bool {
         // A reference outside of the arguments of a call, such as in `count`, affects all parts.
-        let Carrier::Argument { variable } = edge.carrier else { return true };
+        let ReferringPart::Argument { variable } = edge.carrier else { return true };
 
         match vertex.part {
             SelectedPart::Whole => true,
@@ -135,7 +135,7 @@ impl Graph {
     }
 
     /// Reports cycles that have no declaration in common.
-    pub(super) fn cycle_findings(&self, module: &Module) -> Vec<Finding> {
+    pub(super) fn cycle_findings(&self, module: &Module) -> Vec<ValueFinding> {
         let edges_from = |vertex| self.edges_of(vertex).map(|edge| (edge.target, edge));
 
         let mut findings = Vec::new();
@@ -143,7 +143,7 @@ impl Graph {
             let addresses: Vec<String> =
                 cycle.vertices.iter().map(|vertex| self.address(*vertex, module)).collect();
             let diagnostic = reference_cycle::cycle(cycle.edge.span, &addresses);
-            findings.push(Finding::new(cycle.edge.file, diagnostic));
+            findings.push(ValueFinding::new(cycle.edge.file, diagnostic));
         }
         findings
     }
@@ -165,7 +165,7 @@ pub(super) type WorkspaceUses = BTreeMap<DeclarationId, Vec<(FileId, Span)>>;
 
 /// A declaration with its dependencies.
 struct DeclarationNode {
-    edges: Vec<Edge>,
+    edges: Vec<DependencyEdge>,
     /// For an output, the sorted ids of the variables that it depends on.
     variables: OnceLock<Box<[DeclarationId]>>,
 }
@@ -195,7 +195,7 @@ enum SelectedPart {
 
 /// The part of a declaration that contains a reference, and so depends on its target.
 #[derive(Clone, Copy, Default)]
-pub(crate) enum Carrier {
+pub(crate) enum ReferringPart {
     #[default]
     Whole,
     /// `count`, `for_each` or `enabled`.
@@ -208,16 +208,16 @@ pub(crate) enum Carrier {
 
 /// A reference from one declaration to another declaration.
 #[derive(Clone)]
-pub(crate) struct Edge {
+pub(crate) struct DependencyEdge {
     target: PartVertex,
-    carrier: Carrier,
+    carrier: ReferringPart,
     pub(crate) file: FileId,
     pub(crate) span: Span,
 }
 
-impl Edge {
-    pub(super) fn new(dependency: &Dependency<'_>, facts: &Facts<'_>) -> Self {
-        let Dependency { target, carrier, file, reference, address_steps, .. } = *dependency;
+impl DependencyEdge {
+    pub(super) fn new(dependency: &DeclarationUse<'_>, facts: &ModuleFacts<'_>) -> Self {
+        let DeclarationUse { target, carrier, file, reference, address_steps, .. } = *dependency;
         let target = PartVertex { id: target.id, part: selected_part(dependency, facts) };
         Self { target, carrier, file, span: reference.span_to(address_steps) }
     }
@@ -229,12 +229,12 @@ impl Edge {
 
     /// Checks whether it decides which instances its declaration has.
     pub(crate) const fn is_in_repetition(&self) -> bool {
-        matches!(self.carrier, Carrier::Repetition)
+        matches!(self.carrier, ReferringPart::Repetition)
     }
 
     /// Checks whether it is in an expression, and not in a list such as `depends_on`.
     pub(crate) const fn uses_value(&self) -> bool {
-        !matches!(self.carrier, Carrier::Addresses)
+        !matches!(self.carrier, ReferringPart::Addresses)
     }
 
     /// Returns the id of the output in the called module, if it refers to exactly one.
@@ -244,8 +244,8 @@ impl Edge {
 }
 
 /// Returns the part of its target that a reference selects, such as the output `id` in `module.db.id`.
-fn selected_part(dependency: &Dependency<'_>, facts: &Facts<'_>) -> SelectedPart {
-    let Dependency { target, reference, address_steps, .. } = *dependency;
+fn selected_part(dependency: &DeclarationUse<'_>, facts: &ModuleFacts<'_>) -> SelectedPart {
+    let DeclarationUse { target, reference, address_steps, .. } = *dependency;
     if target.symbol.kind != SymbolKind::Module || reference.steps.len() <= address_steps {
         return SelectedPart::Whole;
     }

@@ -3,7 +3,7 @@
 //! The text of `path.module` depends on how the module is run. So it is a [gap](Type::gap) in a partly known
 //! string, which is only resolved when a file is read.
 
-use super::evaluator::Evaluator;
+use super::evaluator::BlockEvaluator;
 use crate::path::{absolute, relative_path, with_slashes};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::callers;
@@ -28,7 +28,7 @@ pub(crate) fn into_caller(output: &Type, depth: usize) -> Type {
 /// Splits a path into the gap for the directory that it starts in, and the rest. A relative path starts in
 /// [`ROOT_GAP`]. Returns `None` if the path is not known or has a backslash, and for lints if it is absolute.
 pub(super) fn split_path<'p>(
-    evaluator: &Evaluator<'_>,
+    evaluator: &BlockEvaluator<'_>,
     path: &'p Type,
 ) -> Option<(char, &'p Path)> {
     let text = path.as_path()?;
@@ -54,7 +54,7 @@ pub(super) fn split_path<'p>(
 }
 
 /// Returns the directory that a gap stands for, if that is certain.
-pub(super) fn directory_of(evaluator: &mut Evaluator<'_>, gap: char) -> Option<PathBuf> {
+pub(super) fn directory_of(evaluator: &mut BlockEvaluator<'_>, gap: char) -> Option<PathBuf> {
     let module_directory = &evaluator.facts.module.directory;
     if gap == MODULE_GAP {
         return Some(module_directory.clone());
@@ -75,13 +75,13 @@ pub(super) fn directory_of(evaluator: &mut Evaluator<'_>, gap: char) -> Option<P
 }
 
 /// Returns the value of `path.module`.
-pub(super) fn module_path(evaluator: &mut Evaluator<'_>) -> Type {
+pub(super) fn module_path(evaluator: &mut BlockEvaluator<'_>) -> Type {
     let Some(root) = assumed_working_directory(evaluator) else { return Type::gap(MODULE_GAP) };
     Type::string(with_slashes(&relative_path(&root, &evaluator.facts.module.directory)))
 }
 
 /// Returns the value of `path.root`.
-pub(super) fn root_path(evaluator: &mut Evaluator<'_>) -> Type {
+pub(super) fn root_path(evaluator: &mut BlockEvaluator<'_>) -> Type {
     match assumed_working_directory(evaluator) {
         Some(_) => Type::string("."),
         None => Type::gap(ROOT_GAP),
@@ -89,13 +89,13 @@ pub(super) fn root_path(evaluator: &mut Evaluator<'_>) -> Type {
 }
 
 /// Returns the value of `path.cwd`.
-pub(super) fn working_directory(evaluator: &mut Evaluator<'_>) -> Type {
+pub(super) fn working_directory(evaluator: &mut BlockEvaluator<'_>) -> Type {
     let reason = || "`path.cwd` depends on where Terraform runs".to_owned();
     absolute_path(evaluator, ".").unwrap_or_else(|| evaluator.explain(Type::STRING, &reason))
 }
 
 /// Applies `abspath`, for the answer to the question of a user.
-pub(super) fn absolute_path(evaluator: &mut Evaluator<'_>, path: &str) -> Option<Type> {
+pub(super) fn absolute_path(evaluator: &mut BlockEvaluator<'_>, path: &str) -> Option<Type> {
     let files = evaluator.facts.files;
     let root = assumed_working_directory(evaluator)?;
 
@@ -108,6 +108,6 @@ pub(super) fn absolute_path(evaluator: &mut Evaluator<'_>, path: &str) -> Option
 
 /// Returns the directory in which Terraform runs. The answer to the question of a user assumes that this is the
 /// root module. Lints assume nothing.
-fn assumed_working_directory(evaluator: &mut Evaluator<'_>) -> Option<PathBuf> {
+fn assumed_working_directory(evaluator: &mut BlockEvaluator<'_>) -> Option<PathBuf> {
     if evaluator.values.is_answering() { directory_of(evaluator, ROOT_GAP) } else { None }
 }

@@ -1,8 +1,8 @@
-//! The evaluation of one declaration. The checks of each kind of block are functions that drive an [`Evaluator`].
+//! The evaluation of one declaration. The checks of each kind of block are functions that drive an [`BlockEvaluator`].
 
-use super::context::{Context, Section};
-use super::facts::{Facts, Values};
-use super::walk::{Note, Walk};
+use super::context::{BlockSection, ValueContext};
+use super::facts::{ModuleFacts, ModuleValues};
+use super::walk::{ModuleWalk, WalkEvent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, UncheckedValues};
@@ -10,31 +10,31 @@ use crate::id::FileId;
 use crate::messages::wrong_type;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::reporter::Finding;
-use crate::types::{Certainty, Inferred, Problem, Type, convert, infer_attribute};
+use crate::terraform::reporter::ValueFinding;
+use crate::types::{Certainty, InferredValue, Type, TypeProblem, convert, infer_attribute};
 
 /// The evaluation of one declaration, or of one other top-level block.
-pub(crate) struct Evaluator<'a> {
-    pub(super) facts: &'a Facts<'a>,
-    pub(super) values: &'a Values,
-    pub(super) walk: &'a mut dyn Walk,
+pub(crate) struct BlockEvaluator<'a> {
+    pub(super) facts: &'a ModuleFacts<'a>,
+    pub(super) values: &'a ModuleValues,
+    pub(super) walk: &'a mut dyn ModuleWalk,
     /// The declaration that is evaluated.
     pub(super) owner: Option<&'a Declaration>,
     /// The file of the current value.
     pub(super) file: FileId,
-    pub(crate) context: Context,
+    pub(crate) context: ValueContext,
     pub(super) reference_counts: ReferenceCounts,
-    problems: Problems,
+    problems: EvaluationProblems,
 }
 
 /// The mistakes that evaluations have found, and what they could not check.
 #[derive(Default)]
-pub(crate) struct Problems {
-    pub(crate) findings: Vec<Finding>,
+pub(crate) struct EvaluationProblems {
+    pub(crate) findings: Vec<ValueFinding>,
     pub(crate) omissions: Omissions,
 }
 
-impl Problems {
+impl EvaluationProblems {
     pub(crate) fn extend(&mut self, others: Self) {
         self.findings.extend(others.findings);
         self.omissions.extend(&others.omissions);
@@ -49,24 +49,24 @@ pub(super) struct ReferenceCounts {
     pub(super) to_owner: usize,
 }
 
-impl<'a> Evaluator<'a> {
+impl<'a> BlockEvaluator<'a> {
     /// Runs `check` on a new evaluator, and returns its result with the problems.
     pub(crate) fn run<T>(
-        facts: &'a Facts<'a>,
-        values: &'a Values,
-        walk: &'a mut dyn Walk,
+        facts: &'a ModuleFacts<'a>,
+        values: &'a ModuleValues,
+        walk: &'a mut dyn ModuleWalk,
         owner: Option<&'a Declaration>,
         check: impl FnOnce(&mut Self) -> T,
-    ) -> (T, Problems) {
+    ) -> (T, EvaluationProblems) {
         let mut evaluator = Self {
             facts,
             values,
             walk,
             owner,
             file: owner.map_or(FileId::FIRST, |owner| owner.file),
-            context: Context::default(),
+            context: ValueContext::default(),
             reference_counts: ReferenceCounts::default(),
-            problems: Problems::default(),
+            problems: EvaluationProblems::default(),
         };
 
         let result = check(&mut evaluator);
@@ -74,17 +74,18 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Evaluates code whose mistakes are reported by another check, and only returns its value.
-    pub(super) fn peek<T>(&mut self, check: impl FnOnce(&mut Evaluator<'_>) -> T) -> T {
-        let (value, _) = Evaluator::run(self.facts, self.values, self.walk, self.owner, |inner| {
-            inner.file = self.file;
-            inner.context = self.context.clone();
-            check(inner)
-        });
+    pub(super) fn peek<T>(&mut self, check: impl FnOnce(&mut BlockEvaluator<'_>) -> T) -> T {
+        let (value, _) =
+            BlockEvaluator::run(self.facts, self.values, self.walk, self.owner, |inner| {
+                inner.file = self.file;
+                inner.context = self.context.clone();
+                check(inner)
+            });
         value
     }
 
     /// Runs a check, and returns the number of its mistakes without reporting them.
-    pub(super) fn count_mistakes(&mut self, check: impl FnOnce(&mut Evaluator<'_>)) -> usize {
+    pub(super) fn count_mistakes(&mut self, check: impl FnOnce(&mut BlockEvaluator<'_>)) -> usize {
         self.peek(|inner| {
             check(inner);
             inner.problems.findings.len()
@@ -106,7 +107,7 @@ impl<'a> Evaluator<'a> {
         self.owner.is_some_and(|owner| owner.id == declaration.id)
     }
 
-    /// See [`Walk::needs`].
+    /// See [`ModuleWalk::needs`].
     pub(crate) fn needs(&self, item: Node<'_>) -> bool {
         self.walk.needs(item, &self.context)
     }
@@ -133,10 +134,10 @@ impl<'a> Evaluator<'a> {
         for problem in inferred.problems {
             self.report_problem(problem);
         }
-        inferred.of
+        inferred.value
     }
 
-    /// Like [`Self::try_infer`], but skips a value that the walk [does not need](Walk::needs_value).
+    /// Like [`Self::try_infer`], but skips a value that the walk [does not need](ModuleWalk::needs_value).
     pub(super) fn infer_unless_literal(&mut self, attribute: Node<'_>) -> Option<Type> {
         if self.walk.needs_value(attribute) { self.try_infer(attribute) } else { None }
     }
@@ -144,23 +145,35 @@ impl<'a> Evaluator<'a> {
     /// Like [`Self::infer`], but returns `None` if the value has no tree.
     pub(crate) fn try_infer(&mut self, attribute: Node<'_>) -> Option<Type> {
         self.file = attribute.file;
-        self.walk.note(Note::Attribute { attribute, owner: self.owner, context: &self.context });
+        self.walk.note(WalkEvent::Attribute {
+            attribute,
+            owner: self.owner,
+            context: &self.context,
+        });
 
         let inferred = infer_attribute(self, attribute)?;
         if attribute.is_json() {
             // Inference only observes the expressions inside of its strings.
-            self.walk.observe(attribute.file, attribute.value_span(), &inferred.of);
+            self.walk.observe(attribute.file, attribute.value_span(), &inferred.value);
         }
         Some(self.finish_inference(attribute, inferred))
     }
 
     /// Reports the problems in the value of an attribute, and returns its type.
-    pub(super) fn finish_inference(&mut self, attribute: Node<'_>, inferred: Inferred) -> Type {
+    pub(super) fn finish_inference(
+        &mut self,
+        attribute: Node<'_>,
+        inferred: InferredValue,
+    ) -> Type {
         self.file = attribute.file;
         for problem in inferred.problems {
             self.report_problem(problem);
         }
-        if self.facts.is_confidential[attribute.file] { inferred.of.hidden() } else { inferred.of }
+        if self.facts.is_confidential[attribute.file] {
+            inferred.value.hidden()
+        } else {
+            inferred.value
+        }
     }
 
     /// Reports the `value` of an attribute if it is `null`, or cannot be converted to the primitive type
@@ -180,7 +193,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Runs `visit` in a section, and restores the context afterwards.
-    pub(super) fn in_section(&mut self, section: Section, visit: impl FnOnce(&mut Self)) {
+    pub(super) fn in_section(&mut self, section: BlockSection, visit: impl FnOnce(&mut Self)) {
         self.with_saved_context(|evaluator| {
             evaluator.context.section = section;
             visit(evaluator);
@@ -196,23 +209,23 @@ impl<'a> Evaluator<'a> {
 
     /// Reports that the current value fails when it is evaluated.
     pub(crate) fn fail(&mut self, certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) {
-        self.report_problem(Problem::failure(certainty, diagnostic));
+        self.report_problem(TypeProblem::failure(certainty, diagnostic));
     }
 
     /// Reports a mistake that Terraform finds without evaluating the current value.
     pub(super) fn report(&mut self, diagnostic: impl Into<FullDiagnostic>) {
-        self.report_problem(Problem::mistake(diagnostic));
+        self.report_problem(TypeProblem::mistake(diagnostic));
     }
 
     /// Reports a mistake that only a root module can make.
     pub(super) fn report_in_root(&mut self, file: FileId, diagnostic: Diagnostic) {
-        let finding = Finding { only_in_root: true, ..Finding::new(file, diagnostic) };
+        let finding = ValueFinding { only_in_root: true, ..ValueFinding::new(file, diagnostic) };
         self.problems.findings.push(finding);
     }
 
     /// Reports a problem in an argument whose value was checked with its marks. The argument is the subject, unless
     /// the problem is only about a part of its value.
-    pub(super) fn report_in_argument(&mut self, argument: Node<'_>, mut problem: Problem) {
+    pub(super) fn report_in_argument(&mut self, argument: Node<'_>, mut problem: TypeProblem) {
         problem.diagnostic.text_mut().mark_as_quoting_no_secret();
 
         let is_about_whole =
@@ -241,17 +254,17 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Reports a problem in the current value.
-    pub(super) fn report_problem(&mut self, problem: Problem) {
+    pub(super) fn report_problem(&mut self, problem: TypeProblem) {
         // Lists such as `depends_on` are only inferred to record dependencies.
-        if self.context.section == Section::Addresses {
+        if self.context.section == BlockSection::Addresses {
             return;
         }
 
         let occasions = self.context.occasions;
         if self.walk.keeps(&problem, occasions)
-            && let Some(finding) = Finding::of(self.file, problem, occasions)
+            && let Some(finding) = ValueFinding::for_problem(self.file, problem, occasions)
         {
-            self.problems.findings.push(Finding { keys: self.context.keys(), ..finding });
+            self.problems.findings.push(ValueFinding { keys: self.context.keys(), ..finding });
         }
     }
 
@@ -287,6 +300,6 @@ impl<'a> Evaluator<'a> {
 }
 
 /// Returns the item with a name.
-pub(crate) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
+pub(crate) fn item_named<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
     items.iter().find(|item| item.is(name)).copied()
 }

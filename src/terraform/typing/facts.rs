@@ -1,13 +1,15 @@
-//! What an evaluation reads: the [`Facts`] of a module, and the [`Values`] of one scenario.
+//! What an evaluation reads: the [`ModuleFacts`] of a module, and the [`ModuleValues`] of one scenario.
 
-use super::Interface;
+use super::ModuleInterface;
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::fingerprint::Fingerprint;
-use crate::terraform::evaluation::request::Request;
-use crate::terraform::model::{Declaration, Flavor, Module, Sources, SymbolKind, callers};
-use crate::terraform::providers::Matches;
-use crate::types::{Causes, Certainty, Collection, StepBudget, Type};
+use crate::terraform::evaluation::request::EvalRequest;
+use crate::terraform::model::{
+    Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, callers,
+};
+use crate::terraform::providers::SchemaBindings;
+use crate::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type};
 use foldhash::{HashMap, HashSet};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -15,24 +17,24 @@ use std::sync::Arc;
 
 /// The facts about a module that depend on no value, and do not change while it is evaluated.
 #[derive(Clone, Copy)]
-pub(crate) struct Facts<'m> {
+pub(crate) struct ModuleFacts<'m> {
     pub(crate) module: &'m Module,
-    pub(crate) sources: &'m Sources<'m>,
+    pub(crate) sources: &'m ModuleSources<'m>,
     pub(crate) files: Files<'m>,
     /// The schemas of the resources and their arguments.
-    pub(super) matches: &'m Matches,
+    pub(super) matches: &'m SchemaBindings,
     /// For each declaration of a call, the interface of the called module if that is known.
-    pub(crate) called: &'m [Option<Arc<Interface>>],
+    pub(crate) called: &'m [Option<Arc<ModuleInterface>>],
     /// For each file, whether all its values are secret.
     pub(super) is_confidential: &'m [bool],
     /// The variables and local values that are secret.
     pub(super) secrets: &'m HashSet<DeclarationId>,
 }
 
-impl<'m> Facts<'m> {
+impl<'m> ModuleFacts<'m> {
     /// Returns the address of a declaration for a note of `rf eval`.
     pub(crate) fn name_of(&self, declaration: &Declaration) -> String {
-        Request::qualified(&declaration.symbol.address, &self.module.directory, self.files)
+        EvalRequest::qualified(&declaration.symbol.address, &self.module.directory, self.files)
     }
 
     /// Checks whether another module calls this module. Searches the repository.
@@ -48,17 +50,17 @@ impl<'m> Facts<'m> {
         names: &[&str],
     ) -> Option<&'m Declaration> {
         let first = self.module.named(kind, names)?;
-        self.module.resolve(first, Flavor::of(&self.module.files[file]))
+        self.module.resolve(first, ToolFlavor::of(&self.module.files[file]))
     }
 }
 
 /// The values of a module in one scenario, or for all inputs.
-pub(crate) struct Values {
+pub(crate) struct ModuleValues {
     /// For each declaration, its value once it is evaluated.
-    pub(crate) of: Vec<Option<Type>>,
+    pub(crate) by_declaration: Vec<Option<Type>>,
     /// The reasons why values are unknown. They are only collected if a user asks for a value, as with `rf eval`.
     /// The value of a resource then has its written arguments, and not only its instance keys.
-    pub(crate) causes: Option<Arc<Causes>>,
+    pub(crate) causes: Option<Arc<CauseTable>>,
     /// Values by their addresses. For the question of a user, they take precedence over the values of the module.
     pub(crate) in_question: HashMap<String, Type>,
     /// See [`crate::types::Scope::witness`].
@@ -71,10 +73,10 @@ pub(crate) struct Values {
     pub(super) has_guess: Cell<bool>,
 }
 
-impl Values {
+impl ModuleValues {
     pub(crate) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
         Self {
-            of,
+            by_declaration: of,
             causes: None,
             witness: None,
             in_question: HashMap::default(),
@@ -96,7 +98,7 @@ impl Values {
         // value is known, or it is a collection that is not certainly a list, a set or a map.
         let is_guess = self.has_guess.get()
             && !value.is_present()
-            && value.kind().is_none_or(Collection::is_exact);
+            && value.kind().is_none_or(CollectionKind::is_exact);
         if is_guess { Certainty::of(value) } else { Certainty::Always }
     }
 }

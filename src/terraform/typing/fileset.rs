@@ -1,11 +1,11 @@
 //! The result of `fileset`: the files in a directory that match a pattern.
 
-use super::context::Section;
+use super::context::BlockSection;
 use super::directories::{directory_of, split_path};
-use super::evaluator::Evaluator;
+use super::evaluator::BlockEvaluator;
 use crate::db::{AllEntries, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::types::{Collection, Marks, Type, convert};
+use crate::types::{CollectionKind, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::Path;
 
@@ -21,13 +21,13 @@ const DOUBTFUL_SYNTAX: [&str; 6] = ["[!", "[^", "\\", "{,", ",,", ",}"];
 
 /// Returns the names of the matching files. Lints get `None` if there are none, since a build probably creates them.
 pub(super) fn evaluate_fileset(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     directory: &Type,
     pattern: &Type,
 ) -> Option<Type> {
     let marks = directory.marks() | pattern.marks();
     if marks.has(Marks::CONFIDENTIAL)
-        || evaluator.context.section == Section::Test
+        || evaluator.context.section == BlockSection::Test
         || evaluator.values.budget.is_exhausted()
     {
         return None;
@@ -45,13 +45,13 @@ pub(super) fn evaluate_fileset(
 
     // The result is deferred, since a build can add files.
     let names = Type::tuple(names.into_iter().map(Type::string));
-    let set = convert(&names, &Type::collection(Collection::Set, Type::STRING)).ok()?;
+    let set = convert(&names, &Type::collection(CollectionKind::Set, Type::STRING)).ok()?;
     Some(set.marked(Marks::DEFERRED | (marks & Marks::ORIGIN)))
 }
 
 /// Returns the relative paths of the files in `directory` that match a pattern, and charges the budget for them.
 fn matching_files(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     directory: &Path,
     pattern: &FilePattern<'_>,
 ) -> Option<Vec<String>> {

@@ -1,6 +1,6 @@
 //! Boolean arguments such as `sensitive = true`, which are read without evaluating the module.
 
-use super::evaluator::find;
+use super::evaluator::item_named;
 use crate::syntax::document::Node;
 use crate::types::constant_bool;
 
@@ -17,7 +17,7 @@ pub(super) enum FlagValue {
 impl FlagValue {
     /// Reads the argument `name` among the items of a block.
     pub(super) fn read(items: &[Node<'_>], name: &str) -> Self {
-        let Some(attribute) = find(items, name) else { return Self::Unset };
+        let Some(attribute) = item_named(items, name) else { return Self::Unset };
 
         match constant_bool(attribute) {
             Some(true) => Self::True,

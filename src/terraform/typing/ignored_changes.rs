@@ -1,16 +1,18 @@
 //! Checks that the paths in `ignore_changes` exist in the schema of their resource.
 
-use super::evaluator::Evaluator;
+use super::evaluator::BlockEvaluator;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::invalid_address;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
-use crate::terraform::providers::Bound;
-use crate::types::{Access, Problem, Reference, Scope, Step, Type, infer_tree};
+use crate::terraform::providers::BoundMember;
+use crate::types::{
+    InferenceScope, StepAccess, TraversalStep, Type, TypeProblem, ValueReference, infer_tree,
+};
 
 /// Checks the paths in `ignore_changes`, which can be quoted: `[tags["owner"], "ami"]`.
-pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
+pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {
     evaluator.file = list.file;
     let paths = list.elements().unwrap_or_default();
     let resource = evaluator.owner.and_then(|owner| evaluator.facts.matches.of_resource(owner));
@@ -49,17 +51,22 @@ pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_
 /// A scope in which the names are the attributes of a resource.
 struct ResourceScope<'a> {
     declaration: &'a Declaration,
-    resource: Bound<'a>,
+    resource: BoundMember<'a>,
     diagnostics: Vec<FullDiagnostic>,
 }
 
-impl Scope for ResourceScope<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for ResourceScope<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         // The root of the reference is the first attribute of the resource.
-        let first = Step { access: Access::Attribute(reference.root), span: reference.span };
+        let first =
+            TraversalStep { access: StepAccess::Attribute(reference.root), span: reference.span };
         let steps = [&[first], reference.steps].concat();
 
-        let Bound { schema_fit, member } = self.resource;
+        let BoundMember { schema_fit, member } = self.resource;
         let outcome = schema_fit.follow(self.declaration, member, None, None, &steps);
         self.diagnostics.extend(outcome.mistake);
         (Type::UNKNOWN, reference.steps.len())

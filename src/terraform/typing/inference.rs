@@ -1,22 +1,22 @@
 //! Infers the [`Typing`] of a module: matches its blocks with schemas, validates it, and builds its interface.
 
 use super::calls::called_modules;
-use super::cycles::Graph;
-use super::facts::Facts;
+use super::cycles::DeclarationGraph;
+use super::facts::ModuleFacts;
 use super::inputs::check_own_files;
 use super::recorder::validate_and_record;
 use super::secrets::{ModuleSecrets, confidential_files};
-use super::validation::Validated;
-use super::{Interface, Typing};
+use super::validation::ValidatedModule;
+use super::{ModuleInterface, Typing};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit, UncheckedValues};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::span::{Areas, Span};
-use crate::terraform::model::{Module, Sources};
-use crate::terraform::providers::{Bindings, Providers, SingleVersion};
-use crate::terraform::reporter::Finding;
+use crate::terraform::model::{Module, ModuleSources};
+use crate::terraform::providers::{ModuleProviders, SchemaBinder, SingleVersion};
+use crate::terraform::reporter::ValueFinding;
 use foldhash::HashSet;
 use std::mem;
 use std::sync::Arc;
@@ -48,13 +48,13 @@ fn infer_for(
     module: &Arc<Module>,
     files: Files<'_>,
 ) -> (Typing, Vec<SingleVersion>) {
-    let sources = &Sources::new(module, files);
-    let providers = Providers::new(module, files).with_only(version);
-    let mut bindings = Bindings::new(sources, providers, files);
+    let sources = &ModuleSources::new(module, files);
+    let providers = ModuleProviders::new(module, files).with_only(version);
+    let mut bindings = SchemaBinder::new(sources, providers, files);
     let (called, mut omissions) = called_modules(module, files);
     let is_confidential = confidential_files(module, files);
     let secrets = ModuleSecrets::find(mem::take(&mut bindings.secrets), &called, sources);
-    let facts = Facts {
+    let facts = ModuleFacts {
         module,
         sources,
         files,
@@ -65,20 +65,21 @@ fn infer_for(
     };
 
     let (validated, records) = validate_and_record(&facts);
-    let Validated { values, problems, inputs, mut given, unmarked_sensitive_outputs } = validated;
-    let interface = Interface::new(
+    let ValidatedModule { values, problems, inputs, mut given, unmarked_sensitive_outputs } =
+        validated;
+    let interface = ModuleInterface::new(
         Arc::clone(module),
         inputs,
-        &values.of,
+        &values.by_declaration,
         unmarked_sensitive_outputs,
-        Graph::new(&records.edges, records.workspace_uses, called.clone()),
+        DeclarationGraph::new(&records.edges, records.workspace_uses, called.clone()),
         secrets.declarations.clone(),
     );
 
     let mut findings = problems.findings;
     given.files = check_own_files(&facts, &interface, &values.budget, &mut findings);
     bindings.review_suggestions(sources, &records.types);
-    add_schema_errors(&mut findings, bindings.found, records.guarded);
+    add_schema_errors(&mut findings, bindings.diagnostics, records.guarded);
     findings.extend(interface.graph.cycle_findings(module));
 
     omissions.extend(&problems.omissions);
@@ -96,13 +97,13 @@ fn infer_for(
         omissions,
         findings,
         optional: records.optional.into_iter().map(Areas::of).collect(),
-        declaration_values: values.of,
+        declaration_values: values.by_declaration,
         given,
         with_known_instances: records.with_known_instances,
         known_elements: records.known_elements,
         matches: bindings.matches,
         is_confidential,
-        steps_left: values.budget.left(),
+        steps_left: values.budget.remaining_steps(),
     };
     (typing, bindings.providers.stricter)
 }
@@ -110,7 +111,7 @@ fn infer_for(
 /// Adds the diagnostics for blocks that do not fit their schemas. They are only warnings in the `guarded` spans of
 /// each file, which are the contents of `dynamic` blocks that may never produce a block.
 fn add_schema_errors(
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<ValueFinding>,
     errors: Vec<UnitDiagnostic>,
     guarded: Vec<Vec<Span>>,
 ) {
@@ -118,14 +119,15 @@ fn add_schema_errors(
 
     for UnitDiagnostic { file, diagnostic } in errors {
         let is_guarded = guarded[file].around(diagnostic.span).is_some();
-        findings.push(Finding::new(file, diagnostic.at_most(Severity::warning_if(is_guarded))));
+        findings
+            .push(ValueFinding::new(file, diagnostic.at_most(Severity::warning_if(is_guarded))));
     }
 }
 
 /// Adds the mistakes that one version of a provider finds in places that have no mistake yet.
 fn add_mistakes_for_version(
-    findings: &mut Vec<Finding>,
-    candidates: Vec<Finding>,
+    findings: &mut Vec<ValueFinding>,
+    candidates: Vec<ValueFinding>,
     version: &SingleVersion,
 ) {
     // Deprecations are left out on both sides: what one version has deprecated, another may have removed.
@@ -143,12 +145,12 @@ fn add_mistakes_for_version(
     }
 }
 
-fn is_deprecation(finding: &Finding) -> bool {
+fn is_deprecation(finding: &ValueFinding) -> bool {
     [deprecated_attribute::NAME, deprecated_block::NAME].contains(&finding.diagnostic.lint)
 }
 
 /// Turns a mistake for one version into a warning without a fix, since the other versions need the code as it is.
-fn into_version_warning(mut finding: Finding, version: &SingleVersion) -> Finding {
+fn into_version_warning(mut finding: ValueFinding, version: &SingleVersion) -> ValueFinding {
     finding.diagnostic.remove_subject();
 
     let diagnostic = finding.diagnostic.text_mut();

@@ -1,7 +1,7 @@
 //! The requirements of a variable for its value: a type, and validations.
 
-use super::inputs::{Checked, Written, first_failure};
-use super::{FUNCTIONS, Interface};
+use super::inputs::{CheckedValue, WrittenValue, first_failure};
+use super::{FUNCTIONS, ModuleInterface};
 use crate::db::ParsedFile;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
@@ -10,7 +10,7 @@ use crate::span::Span;
 use crate::syntax::document::{Node, NodeId};
 use crate::text::shorten;
 use crate::types::{
-    Certainty, Functions, Inferred, Marks, Problem, StepBudget, Type, ValidationScope,
+    Certainty, FunctionTable, InferredValue, Marks, StepBudget, Type, TypeProblem, ValidationScope,
     infer_attribute, infer_constant,
 };
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use std::sync::Arc;
 /// The requirements of a variable for its value.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
-pub(crate) struct Input {
+pub(crate) struct VariableInput {
     pub(crate) name: Box<str>,
     /// The file and the span of the name in the `variable` block.
     pub(super) declared_at: (FileId, Span),
@@ -33,12 +33,12 @@ pub(crate) struct Input {
     pub(crate) has_default: bool,
     /// Whether it may have `ephemeral = true`, and so may accept an ephemeral value.
     pub(super) may_be_ephemeral: bool,
-    pub(crate) validations: Vec<Validation>,
+    pub(crate) validations: Vec<ValidationBlock>,
     /// The variables of called modules to which the value is passed on unchanged.
-    pub(super) forwards: Vec<Forward>,
+    pub(super) forwards: Vec<ForwardTarget>,
 }
 
-impl Input {
+impl VariableInput {
     /// Returns a value with the marks that it gets from the variable.
     pub(super) fn marked(&self, value: &Type) -> Type {
         let value = if self.is_secret { value.hidden() } else { value.clone() };
@@ -57,15 +57,15 @@ impl Input {
     }
 
     /// Checks a value against the type of the variable.
-    pub(crate) fn check_type(&self, written: &Written<'_>, value: &Type) -> Checked {
+    pub(crate) fn check_type(&self, written: &WrittenValue<'_>, value: &Type) -> CheckedValue {
         let mut checked = if !self.selects_default(value) {
             written.convert(&self.marked(value), &self.constraint)
         } else if self.has_default {
-            Checked { value: Some(Type::NULL), ..Checked::default() }
+            CheckedValue { value: Some(Type::NULL), ..CheckedValue::default() }
         } else {
             let diagnostic = wrong_type::not_nullable(written.span, &self.name);
-            let problems = vec![Problem::failure(Certainty::of(value), diagnostic)];
-            Checked { problems, ..Checked::default() }
+            let problems = vec![TypeProblem::failure(Certainty::of(value), diagnostic)];
+            CheckedValue { problems, ..CheckedValue::default() }
         };
 
         self.reject_if_failed(&mut checked);
@@ -73,7 +73,7 @@ impl Input {
     }
 
     /// Repeats the first failure of a value at the variable, unless the value has a rejection already.
-    pub(super) fn reject_if_failed(&self, checked: &mut Checked) {
+    pub(super) fn reject_if_failed(&self, checked: &mut CheckedValue) {
         if checked.rejection.is_none()
             && let Some(failure) = first_failure(&checked.problems)
         {
@@ -92,10 +92,10 @@ impl Input {
     /// Checks a value against the type and the validations of the variable.
     pub(crate) fn check(
         &self,
-        written: &Written<'_>,
+        written: &WrittenValue<'_>,
         value: &Type,
         budget: &Rc<StepBudget>,
-    ) -> Checked {
+    ) -> CheckedValue {
         let mut checked = self.check_type(written, value);
         let Some(value) = checked.value.take().map(Type::bounded) else { return checked };
 
@@ -112,7 +112,7 @@ impl Input {
         let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
         let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
         let diagnostic = failed_validation::failed(written.span, &written.name, &rejection.message);
-        let mut problem = Problem::failure(certainty, diagnostic);
+        let mut problem = TypeProblem::failure(certainty, diagnostic);
         // The message is about the condition, and not about the value.
         problem.diagnostic.text_mut().mark_as_quoting_no_secret();
 
@@ -123,9 +123,9 @@ impl Input {
 
     /// Checks whether the conditions of all validations are certainly true for a value of the right type.
     pub(crate) fn is_certainly_valid(&self, value: &Type, budget: &Rc<StepBudget>) -> bool {
-        let result_of = |validation: &Validation| {
+        let result_of = |validation: &ValidationBlock| {
             let condition = validation.block()?.attribute("condition")?;
-            self.evaluate(condition, value, &FUNCTIONS, budget)?.of.as_bool()
+            self.evaluate(condition, value, &FUNCTIONS, budget)?.value.as_bool()
         };
         self.validations.iter().all(|validation| result_of(validation) == Some(true))
     }
@@ -134,7 +134,7 @@ impl Input {
     pub(super) fn find_rejection(
         &self,
         value: &Type,
-        functions: &'static Functions,
+        functions: &'static FunctionTable,
         budget: &Rc<StepBudget>,
     ) -> Option<ValidationRejection> {
         let is_known = value.is_present() || value.is_null();
@@ -152,9 +152,9 @@ impl Input {
         &self,
         condition: Node<'_>,
         value: &Type,
-        functions: &'static Functions,
+        functions: &'static FunctionTable,
         budget: &Rc<StepBudget>,
-    ) -> Option<Inferred> {
+    ) -> Option<InferredValue> {
         let mut scope =
             ValidationScope { root: Some("var"), name: &self.name, value, functions, budget };
         infer_attribute(&mut scope, condition)
@@ -163,9 +163,9 @@ impl Input {
     /// Returns the reason why one validation rejects a value, if it does.
     fn validate(
         &self,
-        validation: &Validation,
+        validation: &ValidationBlock,
         value: &Type,
-        functions: &'static Functions,
+        functions: &'static FunctionTable,
         budget: &Rc<StepBudget>,
     ) -> Option<ValidationRejection> {
         let block = validation.block()?;
@@ -186,12 +186,12 @@ impl Input {
             return Some(ValidationRejection { message, is_failure: true, at_condition });
         }
 
-        if result.of.as_bool() != Some(false) {
+        if result.value.as_bool() != Some(false) {
             return None;
         }
 
         let message_value =
-            block.attribute("error_message").map(|attribute| infer_constant(attribute).of);
+            block.attribute("error_message").map(|attribute| infer_constant(attribute).value);
         let error_message = message_value.as_ref().and_then(Type::as_str);
         let diagnostic =
             failed_validation::unmet(condition.value_span(), "validation", error_message);
@@ -210,13 +210,13 @@ impl Input {
 
 /// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
 #[derive(Clone)]
-pub(crate) struct Validation {
+pub(crate) struct ValidationBlock {
     pub(super) file: FileId,
     pub(super) parsed: Arc<ParsedFile>,
     pub(super) block: NodeId,
 }
 
-impl Validation {
+impl ValidationBlock {
     fn block(&self) -> Option<Node<'_>> {
         self.parsed.document()?.node(self.file, self.block)
     }
@@ -224,13 +224,13 @@ impl Validation {
 
 /// A variable of a called module, to which a value is passed on unchanged, as with `name = var.name`.
 #[derive(Clone)]
-pub(crate) struct Forward {
-    pub(super) module: Arc<Interface>,
+pub(crate) struct ForwardTarget {
+    pub(super) module: Arc<ModuleInterface>,
     pub(super) variable: DeclarationId,
 }
 
-impl Forward {
-    pub(super) fn input(&self) -> Option<&Input> {
+impl ForwardTarget {
+    pub(super) fn input(&self) -> Option<&VariableInput> {
         self.module.input(self.variable)
     }
 }

@@ -2,25 +2,25 @@
 //! checked against it, so it stays in the cache when the other types of the module are freed.
 
 use super::Typing;
-use super::cycles::Graph;
-use super::input::Input;
+use super::cycles::DeclarationGraph;
+use super::input::VariableInput;
 use super::resources::open_object;
 use crate::db::{Derived, Files};
 use crate::id::{DeclarationId, FileId};
 use crate::providers::is_misspelled;
 use crate::span::Span;
-use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
-use crate::types::{Field, Marks, Type};
+use crate::terraform::model::{Declaration, Module, SymbolKind, ToolFlavor};
+use crate::types::{Marks, ObjectField, Type};
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
 /// The variables and outputs of a module, with their types.
-pub(crate) struct Interface {
+pub(crate) struct ModuleInterface {
     pub(crate) module: Arc<Module>,
-    pub(crate) graph: Graph,
+    pub(crate) graph: DeclarationGraph,
     /// By the id of the declaration of a variable.
-    pub(super) inputs: Vec<Option<Box<Input>>>,
+    pub(super) inputs: Vec<Option<Box<VariableInput>>>,
     /// By the id of the declaration of an output.
     pub(crate) outputs: Vec<Option<Type>>,
     /// The ids of the outputs that have a sensitive value, but no `sensitive = true`. Callers only see them
@@ -33,7 +33,7 @@ pub(crate) struct Interface {
 }
 
 /// The cache entry for the interface of a module, which outlives its temporary [`Typing`].
-struct CachedInterface(Arc<Interface>);
+struct CachedInterface(Arc<ModuleInterface>);
 
 impl Derived for CachedInterface {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
@@ -47,7 +47,7 @@ impl Derived for CachedInterface {
     }
 }
 
-impl Interface {
+impl ModuleInterface {
     /// Returns the interface of the module in `directory`, whose calls have to be finite.
     pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
         Arc::clone(&files.get::<CachedInterface>(directory).0)
@@ -55,10 +55,10 @@ impl Interface {
 
     pub(super) fn new(
         module: Arc<Module>,
-        inputs: Vec<Option<Box<Input>>>,
+        inputs: Vec<Option<Box<VariableInput>>>,
         values: &[Option<Type>],
         unmarked_sensitive_outputs: Vec<DeclarationId>,
-        graph: Graph,
+        graph: DeclarationGraph,
         secrets: HashSet<DeclarationId>,
     ) -> Self {
         let mut outputs = Vec::with_capacity(values.len());
@@ -81,12 +81,12 @@ impl Interface {
     /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
     pub(crate) fn find(&self, kind: SymbolKind, name: &str) -> Option<DeclarationId> {
         let first = self.module.named(kind, &[name])?;
-        let for_tofu = self.module.resolve(first, Flavor::OpenTofu)?;
+        let for_tofu = self.module.resolve(first, ToolFlavor::OpenTofu)?;
         if !self.module.is_reliable(for_tofu) {
             return None;
         }
 
-        if let Some(for_terraform) = self.module.resolve(first, Flavor::Terraform)
+        if let Some(for_terraform) = self.module.resolve(first, ToolFlavor::Terraform)
             && for_terraform.id != for_tofu.id
             && self.type_by_id(for_terraform.id) != self.type_by_id(for_tofu.id)
         {
@@ -107,7 +107,7 @@ impl Interface {
         &self.module.directory
     }
 
-    pub(crate) fn input(&self, id: DeclarationId) -> Option<&Input> {
+    pub(crate) fn input(&self, id: DeclarationId) -> Option<&VariableInput> {
         self.inputs[id].as_deref()
     }
 
@@ -134,7 +134,7 @@ impl Interface {
     }
 
     /// Returns the requirements of the variable with a name.
-    pub(crate) fn variable(&self, name: &str) -> Option<&Input> {
+    pub(crate) fn variable(&self, name: &str) -> Option<&VariableInput> {
         self.input(self.find(SymbolKind::Variable, name)?)
     }
 
@@ -255,7 +255,7 @@ impl Interface {
             let fields = self.module.symbols(SymbolKind::Output).map(|output| {
                 let name = output.symbol.name();
                 // Terraform only learns the type of an output in a plan, so mistakes with it are warnings.
-                Field::new(name, self.output_type_for_callers(name).marked(Marks::DEFERRED))
+                ObjectField::new(name, self.output_type_for_callers(name).marked(Marks::DEFERRED))
             });
 
             // OpenTofu can disable a call, whose value is then `null`.

@@ -1,7 +1,7 @@
 //! Types of the values of a module, and the rules of the language that depend on values or scopes.
 //!
 //! As in `terraform validate`, a module is analyzed once, whoever calls it: its variables are
-//! unknown values of their types. Callers only read its [`Interface`]. After that, it is evaluated
+//! unknown values of their types. Callers only read its [`ModuleInterface`]. After that, it is evaluated
 //! with its inputs, by [`super::evaluation`].
 
 pub(super) mod block_references;
@@ -42,42 +42,43 @@ pub(super) mod variables;
 pub(super) mod walk;
 
 pub(crate) use crate::types::STANDARD_FUNCTIONS as FUNCTIONS;
-pub(crate) use inputs::Written;
-pub(crate) use interface::Interface;
-pub(crate) use query::{Position, type_at, type_of};
+pub(crate) use inputs::WrittenValue;
+pub(crate) use interface::ModuleInterface;
+pub(crate) use query::{ModulePosition, type_at, type_of};
 pub(crate) use value_rules::broken_rules;
 
-use super::model::{Declaration, Module, ModuleFile, Sources};
-use super::providers::Matches;
-use super::reporter::Finding;
+use super::model::{Declaration, Module, ModuleFile, ModuleSources};
+use super::providers::SchemaBindings;
+use super::reporter::ValueFinding;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::Omissions;
 use crate::id::{DeclarationId, FileId};
 use crate::messages::invalid_reference;
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
-use crate::terraform::providers::{Bound, SchemaFit};
-use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable, infer_constant};
-use facts::Facts;
+use crate::terraform::providers::{BoundMember, SchemaFit};
+use crate::types::{FunctionTable, STANDARD_TABLE, Type, TypeTable, infer_constant};
+use facts::ModuleFacts;
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 use validation::GivenValues;
 
 /// The [`FUNCTIONS`] with a `contains` that rejects `null`, as before Terraform 1.16 and OpenTofu 1.13.
-pub(crate) static OLDER_FUNCTIONS: LazyLock<Functions> =
-    LazyLock::new(|| Functions::new(&[STANDARD_TABLE, "contains(list: any, value: any) -> bool"]));
+pub(crate) static OLDER_FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
+    FunctionTable::new(&[STANDARD_TABLE, "contains(list: any, value: any) -> bool"])
+});
 
 /// The [`FUNCTIONS`] with `defaults`, which an experiment added until Terraform 1.3.
-static EXPERIMENTAL_FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
-    Functions::new(&[STANDARD_TABLE, "defaults(value: any?, defaults: any) -> any"])
+static EXPERIMENTAL_FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
+    FunctionTable::new(&[STANDARD_TABLE, "defaults(value: any?, defaults: any) -> any"])
 });
 
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {
-    pub(crate) interface: Arc<Interface>,
+    pub(crate) interface: Arc<ModuleInterface>,
     /// The type of each expression.
     pub(crate) types: TypeTable,
     /// For each file, the spans of the secret values.
@@ -87,7 +88,7 @@ pub(crate) struct Typing {
     /// The data files and templates that were read, each with the id of the declaration that reads it.
     pub(crate) read_files: Vec<(DeclarationId, PathBuf)>,
     pub(crate) omissions: Omissions,
-    pub(crate) findings: Vec<Finding>,
+    pub(crate) findings: Vec<ValueFinding>,
     /// For each file, the values that Terraform may never look at. They are in `dynamic` blocks that may
     /// have no elements, or in unused providers.
     optional: Vec<Areas>,
@@ -101,7 +102,7 @@ pub(crate) struct Typing {
     /// For each declaration, the `for_each` values of its `dynamic` blocks that are the same for all inputs.
     pub(crate) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
     /// The schemas of the resources and their arguments.
-    matches: Matches,
+    matches: SchemaBindings,
     /// For each file, whether all its values are secret.
     is_confidential: Vec<bool>,
     /// The part of the step budget that inference has not spent.
@@ -134,8 +135,12 @@ impl Typing {
     }
 
     /// Returns the facts that a further evaluation of the module needs.
-    pub(crate) fn facts<'m>(&'m self, sources: &'m Sources<'m>, files: Files<'m>) -> Facts<'m> {
-        Facts {
+    pub(crate) fn facts<'m>(
+        &'m self,
+        sources: &'m ModuleSources<'m>,
+        files: Files<'m>,
+    ) -> ModuleFacts<'m> {
+        ModuleFacts {
             module: sources.module,
             sources,
             files,
@@ -150,7 +155,7 @@ impl Typing {
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
         // Inference skips literals that are certainly valid.
         let inferred = self.types.get(attribute.file, attribute.value_span());
-        inferred.unwrap_or_else(|| infer_constant(attribute).of)
+        inferred.unwrap_or_else(|| infer_constant(attribute).value)
     }
 
     /// Hides the `value` of an attribute if the attribute is secret.
@@ -180,17 +185,17 @@ impl Typing {
     }
 
     /// Returns the definition of an argument in the schema of its provider, if the schema is known.
-    pub(crate) fn argument(&self, argument: Node<'_>) -> Option<&Member> {
+    pub(crate) fn argument(&self, argument: Node<'_>) -> Option<&SchemaMember> {
         Some(self.matches.of_argument(argument)?.member)
     }
 
     /// Returns the schema of a resource, if its provider is known.
-    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&Member> {
+    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&SchemaMember> {
         Some(self.matches.of_resource(resource)?.member)
     }
 
     /// Returns the definition of a resource or a `provider` block, with its schema.
-    pub(crate) fn definition(&self, declaration: &Declaration) -> Option<Bound<'_>> {
+    pub(crate) fn definition(&self, declaration: &Declaration) -> Option<BoundMember<'_>> {
         self.matches.of_declaration(declaration)
     }
 
@@ -200,7 +205,7 @@ impl Typing {
     }
 
     /// Returns the identity of the type of a resource, if its provider defines one.
-    pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<Member>> {
+    pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<SchemaMember>> {
         let bound = self.matches.of_resource(resource)?;
         bound.schema_fit.provider.identity_in_any_version(&bound.member.name)
     }

@@ -3,18 +3,18 @@
 
 use super::block_references::collection_of;
 use super::bodies::add_dependencies;
-use super::evaluator::Evaluator;
+use super::evaluator::BlockEvaluator;
 use crate::messages::unknown_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
-use crate::types::{Certainty, Problem, Reference, Scope, Type, infer_tree};
+use crate::types::{Certainty, InferenceScope, Type, TypeProblem, ValueReference, infer_tree};
 
 /// Returns the problem of a reference that selects an attribute that its resource does not have, such as
 /// `aws_instance.web.nmae`.
 pub(super) fn unknown_attribute_in(
-    evaluator: &Evaluator<'_>,
-    reference: &Reference<'_>,
-) -> Option<Problem> {
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+) -> Option<TypeProblem> {
     let first = reference.name(0)?;
     let (resource, address_steps) = match reference.root {
         "data" => (evaluator.declaration(SymbolKind::Data, &[first, reference.name(1)?])?, 2),
@@ -30,11 +30,11 @@ pub(super) fn unknown_attribute_in(
         return None;
     }
 
-    Some(Problem::failure(Certainty::Possible, diagnostic))
+    Some(TypeProblem::failure(Certainty::Possible, diagnostic))
 }
 
 /// Checks the attributes in `replace_triggered_by`. Only recent versions of OpenTofu reject unknown attributes.
-pub(super) fn check_triggers(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
+pub(super) fn check_triggers(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {
     add_dependencies(evaluator, list);
 
     for address in list.elements().unwrap_or_default() {
@@ -46,10 +46,14 @@ pub(super) fn check_triggers(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
 }
 
 /// The scope for `replace_triggered_by`, which only checks the attributes of resources.
-struct TriggerScope<'a, 'm>(&'a Evaluator<'m>);
+struct TriggerScope<'a, 'm>(&'a BlockEvaluator<'m>);
 
-impl Scope for TriggerScope<'_, '_> {
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for TriggerScope<'_, '_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         problems.extend(unknown_attribute_in(self.0, reference));
         (Type::UNKNOWN, 0)
     }

@@ -1,22 +1,22 @@
 //! Checks the arguments of resources against the schemas of their providers.
 
-use super::evaluator::Evaluator;
-use super::inputs::Written;
+use super::evaluator::BlockEvaluator;
+use super::inputs::WrittenValue;
 use super::value_rules::broken_rules;
-use super::walk::Note;
+use super::walk::WalkEvent;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{exposed_value, invalid_value, missing_attribute, unknown_attribute};
-use crate::providers::{Kind, Leaf, Member, flag};
+use crate::providers::{DefinitionKind, MemberLeaf, SchemaMember, flag};
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
-use crate::terraform::providers::{Bound, SchemaFit};
-use crate::types::{Certainty, Collection, Marks, Problem, Type};
+use crate::terraform::providers::{BoundMember, SchemaFit};
+use crate::types::{Certainty, CollectionKind, Marks, Type, TypeProblem};
 use std::mem;
 
 /// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no
 /// schema defines it.
 pub(super) fn check_against_provider_schema(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
 ) -> bool {
     let Some(bound) = evaluator.facts.matches.of_argument(argument) else { return false };
@@ -29,7 +29,7 @@ pub(super) fn check_against_provider_schema(
         evaluator.try_infer(argument)
     };
     if is_sensitive {
-        evaluator.walk.note(Note::Secret);
+        evaluator.walk.note(WalkEvent::Secret);
     }
 
     if let Some(value) = value {
@@ -41,12 +41,12 @@ pub(super) fn check_against_provider_schema(
 
 /// Reports the problems in the inferred value of an argument, and the use of a deprecated argument.
 fn check_argument_value(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
-    bound: Bound<'_>,
+    bound: BoundMember<'_>,
 ) {
-    let Bound { schema_fit, member } = bound;
+    let BoundMember { schema_fit, member } = bound;
     if is_plainly_valid(member, value) {
         return;
     }
@@ -61,19 +61,20 @@ fn check_argument_value(
 
     if member.is(flag::DEPRECATED) && !value.is_null() {
         let replacement = member.replacement.as_deref();
-        let deprecation = schema_fit.deprecated(argument.name_span(), &member.name, replacement);
-        evaluator.report_in_argument(argument, Problem::mistake(deprecation));
+        let deprecation =
+            schema_fit.diagnose_deprecated(argument.name_span(), &member.name, replacement);
+        evaluator.report_in_argument(argument, TypeProblem::mistake(deprecation));
     }
 }
 
 /// Returns the rules of the provider that a value of the right type breaks. Records an omission if the value breaks a
 /// rule that the version in use may not have.
 fn rule_problems(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
-    Bound { schema_fit, member }: Bound<'_>,
-) -> Vec<Problem> {
+    BoundMember { schema_fit, member }: BoundMember<'_>,
+) -> Vec<TypeProblem> {
     let path = || schema_path(evaluator, argument, schema_fit.kind);
     let broken = broken_rules(argument, value, member, schema_fit, &path);
 
@@ -94,9 +95,14 @@ fn rule_problems(
 }
 
 /// Returns the name of the definition that has an argument, and the names that lead from there to the argument.
-fn schema_path(evaluator: &Evaluator<'_>, argument: Node<'_>, kind: Kind) -> Option<Vec<String>> {
+fn schema_path(
+    evaluator: &BlockEvaluator<'_>,
+    argument: Node<'_>,
+    kind: DefinitionKind,
+) -> Option<Vec<String>> {
     let (block, mut path) = evaluator.path_to(argument)?;
-    let definition = if kind == Kind::Configuration { "".into() } else { block.label()?.text };
+    let definition =
+        if kind == DefinitionKind::Configuration { "".into() } else { block.label()?.text };
     path.insert(0, definition.into_owned());
     Some(path)
 }
@@ -104,12 +110,12 @@ fn schema_path(evaluator: &Evaluator<'_>, argument: Node<'_>, kind: Kind) -> Opt
 /// Returns the [`value_problems`] of an argument, adjusted to how certain it is that the schema
 /// matches the provider version in use.
 fn adjusted_value_problems(
-    evaluator: &Evaluator<'_>,
+    evaluator: &BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
-    bound: Bound<'_>,
-) -> Vec<Problem> {
-    let Bound { schema_fit, member } = bound;
+    bound: BoundMember<'_>,
+) -> Vec<TypeProblem> {
+    let BoundMember { schema_fit, member } = bound;
 
     // The argument may be settable in the version in use. A module that supports several versions can
     // pass it a variable that is `null` by default.
@@ -128,22 +134,26 @@ fn adjusted_value_problems(
         if has_wrong_shape { SchemaFit::adjust_shape_error } else { SchemaFit::adjust_error };
     problems
         .into_iter()
-        .map(|problem| Problem { diagnostic: adjust(schema_fit, problem.diagnostic), ..problem })
+        .map(|problem| TypeProblem {
+            diagnostic: adjust(schema_fit, problem.diagnostic),
+            ..problem
+        })
         .collect()
 }
 
 /// Returns the problems in the value of an argument: a required argument is `null`, a read-only argument
 /// is set, an ephemeral value would be stored, or the type is wrong.
 fn value_problems(
-    evaluator: &Evaluator<'_>,
+    evaluator: &BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
-    member: &Member,
-) -> Vec<Problem> {
+    member: &SchemaMember,
+) -> Vec<TypeProblem> {
     // Providers only look into nested blocks once all their values are known.
     let limit = if evaluator.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
     let certainty = Certainty::of(value).min(limit);
-    let failure = |certainty, diagnostic: Diagnostic| vec![Problem::failure(certainty, diagnostic)];
+    let failure =
+        |certainty, diagnostic: Diagnostic| vec![TypeProblem::failure(certainty, diagnostic)];
     let owner_kind = evaluator.owner.map(|owner| owner.symbol.kind);
 
     if value.is_null() {
@@ -188,11 +198,11 @@ fn value_problems(
 
     let marked_value =
         value.clone().marked(Marks::SENSITIVE.when(member.contains(flag::SENSITIVE)));
-    Written::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
+    WrittenValue::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
 }
 
 /// Checks for a resource of the older SDK, which rejects `null` in any list. That SDK exports `id` as optional.
-fn rejects_null_elements(evaluator: &Evaluator<'_>) -> bool {
+fn rejects_null_elements(evaluator: &BlockEvaluator<'_>) -> bool {
     let Some(owner) = evaluator.owner else { return false };
     let Some(resource) = evaluator.facts.matches.of_resource(owner) else { return false };
     let Some(id) = resource.member.get("id") else { return false };
@@ -201,13 +211,13 @@ fn rejects_null_elements(evaluator: &Evaluator<'_>) -> bool {
 }
 
 /// Checks whether an argument needs more checks than the check of its type.
-fn needs_more_checks(member: &Member) -> bool {
+fn needs_more_checks(member: &SchemaMember) -> bool {
     member.is(flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES) || member.newest.is_some()
 }
 
 /// Checks whether the value of an argument is certainly valid if it only consists of literals.
-fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
-    let holds_strings = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
+fn accepts_literal(member: &SchemaMember, argument: Node<'_>) -> bool {
+    let holds_strings = matches!(&member.leaf, MemberLeaf::Value(of) if *of == Type::STRING);
     if !holds_strings || needs_more_checks(member) {
         return false;
     }
@@ -216,7 +226,7 @@ fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
     let is_list = || argument.text(argument.value_span()).starts_with('[');
     match *member.layers {
         [] => !is_list(),
-        [Collection::List | Collection::Set] => is_list(),
+        [CollectionKind::List | CollectionKind::Set] => is_list(),
         _ => false,
     }
 }
@@ -236,8 +246,8 @@ fn differs_in_shape(value: &Type, target: &Type) -> bool {
 }
 
 /// Checks quickly for the most common case: a primitive value of exactly the right type.
-fn is_plainly_valid(member: &Member, value: &Type) -> bool {
-    let Leaf::Value(expected) = &member.leaf else { return false };
+fn is_plainly_valid(member: &SchemaMember, value: &Type) -> bool {
+    let MemberLeaf::Value(expected) = &member.leaf else { return false };
 
     member.layers.is_empty()
         && mem::discriminant(expected.shape()) == mem::discriminant(value.shape())

@@ -1,24 +1,24 @@
 //! Types at a position in a module, for editors. They also work in files with syntax errors.
 
 use super::calls::called_modules;
-use super::context::Context;
-use super::evaluator::Evaluator;
-use super::facts::Facts;
+use super::context::ValueContext;
+use super::evaluator::BlockEvaluator;
+use super::facts::ModuleFacts;
 use super::secrets::{ModuleSecrets, confidential_files};
-use super::validation::{Validated, validate};
-use super::walk::{Note, Walk};
+use super::validation::{ValidatedModule, validate};
+use super::walk::{ModuleWalk, WalkEvent};
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use crate::terraform::model::{Declaration, Module, Sources};
-use crate::terraform::providers::{Bindings, Providers};
+use crate::terraform::model::{Declaration, Module, ModuleSources};
+use crate::terraform::providers::{ModuleProviders, SchemaBinder};
 use crate::types::{Type, TypeTable, infer_tree};
 
 /// A position in a module.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Position {
+pub(crate) struct ModulePosition {
     pub(crate) file: FileId,
     pub(crate) offset: usize,
 }
@@ -28,7 +28,7 @@ pub(crate) struct Position {
 pub(crate) fn type_at(
     module: &Module,
     files: Files<'_>,
-    position: Position,
+    position: ModulePosition,
 ) -> Option<(Span, Type)> {
     let (validated, walk) =
         validate_for_editor(module, files, position, |_, validated, walk| (validated, walk));
@@ -39,7 +39,7 @@ pub(crate) fn type_at(
     if let Some(declaration) = declaration_at_position {
         let symbol_type = match &validated.inputs[declaration.id] {
             Some(variable) => &variable.constraint,
-            None => validated.values.of[declaration.id].as_ref()?,
+            None => validated.values.by_declaration[declaration.id].as_ref()?,
         };
         return Some((declaration.name, symbol_type.clone()));
     }
@@ -52,18 +52,19 @@ pub(crate) fn type_at(
 pub(crate) fn type_of(
     module: &Module,
     files: Files<'_>,
-    position: Position,
+    position: ModulePosition,
     source: &str,
 ) -> Option<Type> {
     let tree = ValueTree::of_text(source)?;
     validate_for_editor(module, files, position, |facts, validated, mut walk| {
         let owner = walk.owner.map(|id| &module.declarations[id]);
         let context = walk.context.clone();
-        let (value, _) = Evaluator::run(facts, &validated.values, &mut walk, owner, |evaluator| {
-            evaluator.file = position.file;
-            evaluator.context = context;
-            infer_tree(evaluator, &tree).of
-        });
+        let (value, _) =
+            BlockEvaluator::run(facts, &validated.values, &mut walk, owner, |evaluator| {
+                evaluator.file = position.file;
+                evaluator.context = context;
+                infer_tree(evaluator, &tree).value
+            });
         Some(value)
     })
 }
@@ -72,41 +73,41 @@ pub(crate) fn type_of(
 fn validate_for_editor<T>(
     module: &Module,
     files: Files<'_>,
-    position: Position,
-    answer: impl FnOnce(&Facts<'_>, Validated, PositionWalk) -> T,
+    position: ModulePosition,
+    answer: impl FnOnce(&ModuleFacts<'_>, ValidatedModule, PositionWalk) -> T,
 ) -> T {
-    let sources = &Sources::new(module, files);
-    let bindings = Bindings::new(sources, Providers::new(module, files), files);
+    let sources = &ModuleSources::new(module, files);
+    let bindings = SchemaBinder::new(sources, ModuleProviders::new(module, files), files);
     let matches = &bindings.matches;
     let (called, _) = &called_modules(module, files);
     let is_confidential = &confidential_files(module, files);
     let secrets = &ModuleSecrets::find(bindings.secrets, called, sources).declarations;
-    let facts = Facts { module, sources, files, matches, called, is_confidential, secrets };
+    let facts = ModuleFacts { module, sources, files, matches, called, is_confidential, secrets };
 
     let mut walk = PositionWalk { position, ..PositionWalk::default() };
     let validated = validate(&facts, &mut walk);
     answer(&facts, validated, walk)
 }
 
-/// The walk that finds the types and the [`Context`] at a position.
+/// The walk that finds the types and the [`ValueContext`] at a position.
 #[derive(Default)]
 struct PositionWalk {
-    position: Position,
+    position: ModulePosition,
     types: TypeTable,
     /// The start of the last attribute that starts before the position, with its owner and its context.
     start: usize,
     owner: Option<DeclarationId>,
-    context: Context,
+    context: ValueContext,
 }
 
-impl Walk for PositionWalk {
+impl ModuleWalk for PositionWalk {
     fn observe(&mut self, file: FileId, span: Span, value: &Type) {
         self.types.record(file, span, value);
     }
 
-    fn note(&mut self, note: Note<'_>) {
-        let Note::Attribute { attribute, owner, context } = note else { return };
-        let Position { file, offset } = self.position;
+    fn note(&mut self, note: WalkEvent<'_>) {
+        let WalkEvent::Attribute { attribute, owner, context } = note else { return };
+        let ModulePosition { file, offset } = self.position;
         let start = attribute.name_span().start as usize;
         if attribute.file == file && (self.start..=offset).contains(&start) {
             self.start = start;
@@ -124,7 +125,7 @@ impl Walk for PositionWalk {
         !module.lacks_base(declaration)
     }
 
-    fn guess_instance(&self, schema: &Member) -> Option<Type> {
+    fn guess_instance(&self, schema: &SchemaMember) -> Option<Type> {
         Some(schema.value())
     }
 }

@@ -1,17 +1,17 @@
 //! Finds the files that functions such as `file` and `templatefile` read, and decides whether a file that
 //! does not exist is reported as missing.
 
-use super::context::Section;
+use super::context::BlockSection;
 use super::directories::{directory_of, split_path};
-use super::evaluator::Evaluator;
-use super::facts::Facts;
-use super::walk::Note;
+use super::evaluator::BlockEvaluator;
+use super::facts::ModuleFacts;
+use super::walk::WalkEvent;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::terraform::evaluation::request::Request;
+use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::model::{Module, SymbolKind, callers, reachable};
 use crate::types::partial::ROOT_GAP;
-use crate::types::{File, FileRequest, Marks, Type};
+use crate::types::{FileLookup, FileRequest, Marks, Type};
 use serde::de::IgnoredAny;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -22,12 +22,12 @@ const MAX_PASSED_SIZE: usize = 64 << 10;
 /// Returns the file that a function such as `file` or `templatefile` reads from `path`, or `None` if
 /// nothing is known about it.
 pub(super) fn find_file(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     path: &Type,
     request: FileRequest,
-) -> Option<File> {
+) -> Option<FileLookup> {
     let (gap, relative) = split_path(evaluator, path)?;
-    if evaluator.context.section == Section::Test {
+    if evaluator.context.section == BlockSection::Test {
         return None;
     }
 
@@ -38,7 +38,7 @@ pub(super) fn find_file(
         let is_missing = gap == ROOT_GAP
             && !evaluator.walk.has_inputs()
             && is_missing_in_all_roots(evaluator, relative);
-        return if is_missing { Some(File::Missing) } else { None };
+        return if is_missing { Some(FileLookup::Missing) } else { None };
     };
 
     let files = evaluator.facts.files;
@@ -53,24 +53,24 @@ pub(super) fn find_file(
         && request != FileRequest::Existence
         && !is_name_secret
     {
-        evaluator.walk.note(Note::ReadFile(owner.id, &file));
+        evaluator.walk.note(WalkEvent::ReadFile(owner.id, &file));
     }
 
-    let marks = Request::marks_of_file(&file, files);
+    let marks = EvalRequest::marks_of_file(&file, files);
     match request {
-        FileRequest::Text => Some(File::Text(read_text(evaluator, &file)?, marks)),
-        FileRequest::Template => Some(File::Template(files.get(&file), marks)),
+        FileRequest::Text => Some(FileLookup::Text(read_text(evaluator, &file)?, marks)),
+        FileRequest::Template => Some(FileLookup::Template(files.get(&file), marks)),
         FileRequest::Existence => None,
     }
 }
 
-/// Returns [`File::Missing`] for a file that does not exist, unless the file may exist when Terraform runs.
+/// Returns [`FileLookup::Missing`] for a file that does not exist, unless the file may exist when Terraform runs.
 fn missing_file(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     directory: &Path,
     relative: &Path,
     request: FileRequest,
-) -> Option<File> {
+) -> Option<FileLookup> {
     let files = evaluator.facts.files;
 
     // A scenario only reports a missing file if its directory exists. Otherwise a build may create
@@ -93,13 +93,14 @@ fn missing_file(
         }
         return None;
     }
-    Some(File::Missing)
+    Some(FileLookup::Missing)
 }
 
 /// Reads a data file. Records an omission if its content cannot be checked.
-fn read_text(evaluator: &mut Evaluator<'_>, path: &Path) -> Option<Arc<str>> {
+fn read_text(evaluator: &mut BlockEvaluator<'_>, path: &Path) -> Option<Arc<str>> {
     let files = evaluator.facts.files;
-    let max_size = if is_only_passed_on(evaluator) { MAX_PASSED_SIZE } else { File::MAX_TEXT_SIZE };
+    let max_size =
+        if is_only_passed_on(evaluator) { MAX_PASSED_SIZE } else { FileLookup::MAX_TEXT_SIZE };
 
     let Some(text) = files.text_up_to(path, max_size) else {
         evaluator.omit(UncheckedValues::UnreadableDataFile);
@@ -113,7 +114,7 @@ fn read_text(evaluator: &mut Evaluator<'_>, path: &Path) -> Option<Arc<str>> {
 
 /// Checks whether the current block passes on the files that it reads without decoding them, as in
 /// `body = file("api.json")`. Such files are only read up to [`MAX_PASSED_SIZE`].
-fn is_only_passed_on(evaluator: &Evaluator<'_>) -> bool {
+fn is_only_passed_on(evaluator: &BlockEvaluator<'_>) -> bool {
     let Some(owner) = evaluator.owner else { return false };
 
     // A user may ask for the text, and a local value may be decoded elsewhere.
@@ -127,8 +128,8 @@ fn is_only_passed_on(evaluator: &Evaluator<'_>) -> bool {
 }
 
 /// Checks whether a file is missing in every root module that runs this module.
-fn is_missing_in_all_roots(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
-    let Facts { module, files, .. } = *evaluator.facts;
+fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> bool {
+    let ModuleFacts { module, files, .. } = *evaluator.facts;
 
     let is_root = |directory: &PathBuf| {
         callers(directory, files).is_empty()
@@ -158,7 +159,7 @@ impl Derived for IsBrokenJson {
             return Self(false);
         }
 
-        let text = files.text_up_to(path, File::MAX_TEXT_SIZE);
+        let text = files.text_up_to(path, FileLookup::MAX_TEXT_SIZE);
         Self(text.is_some_and(|text| serde_json::from_str::<IgnoredAny>(&text).is_err()))
     }
 }

@@ -1,10 +1,10 @@
 //! The walk that validates a module, and records what its [`Typing`](super::Typing) needs.
 
-use super::cycles::{Edge, WorkspaceUses};
-use super::facts::Facts;
-use super::input::Forward;
-use super::validation::{Validated, validate};
-use super::walk::{Note, Walk};
+use super::cycles::{DependencyEdge, WorkspaceUses};
+use super::facts::ModuleFacts;
+use super::input::ForwardTarget;
+use super::validation::{ValidatedModule, validate};
+use super::walk::{ModuleWalk, WalkEvent};
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -15,7 +15,7 @@ use foldhash::{HashMap, HashSet};
 use std::path::PathBuf;
 
 /// Validates a module, and completes its variables with the variables that they are passed on to.
-pub(super) fn validate_and_record(facts: &Facts<'_>) -> (Validated, ValidationRecords) {
+pub(super) fn validate_and_record(facts: &ModuleFacts<'_>) -> (ValidatedModule, ValidationRecords) {
     let module = facts.module;
     let records = ValidationRecords {
         edges: vec![Vec::new(); module.declarations.len()],
@@ -35,12 +35,12 @@ pub(super) fn validate_and_record(facts: &Facts<'_>) -> (Validated, ValidationRe
     (validated, walk.records)
 }
 
-/// The types and the [events](Note) that a validation has produced.
+/// The types and the [events](WalkEvent) that a validation has produced.
 #[derive(Default)]
 pub(super) struct ValidationRecords {
     pub(super) types: TypeTable,
     /// For each declaration, the references in it.
-    pub(super) edges: Vec<Vec<Edge>>,
+    pub(super) edges: Vec<Vec<DependencyEdge>>,
     pub(super) workspace_uses: WorkspaceUses,
     /// The data files and templates, each with the declaration that reads it.
     pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
@@ -56,38 +56,38 @@ pub(super) struct ValidationRecords {
 
 /// The walk that fills the [`ValidationRecords`].
 struct RecordingWalk<'m> {
-    facts: &'m Facts<'m>,
+    facts: &'m ModuleFacts<'m>,
     records: ValidationRecords,
     /// The variables that are passed on unchanged, each with the variable that receives it.
-    forwards: Vec<(DeclarationId, Forward)>,
+    forwards: Vec<(DeclarationId, ForwardTarget)>,
 }
 
-impl Walk for RecordingWalk<'_> {
+impl ModuleWalk for RecordingWalk<'_> {
     fn observe(&mut self, file: FileId, span: Span, value: &Type) {
         self.records.types.record(file, span, value);
     }
 
-    fn note(&mut self, note: Note<'_>) {
+    fn note(&mut self, note: WalkEvent<'_>) {
         let Self { facts, records, forwards } = self;
         match note {
-            Note::Attribute { .. } | Note::Secret => {}
-            Note::Dependency(dependency) => {
-                records.edges[dependency.owner].push(Edge::new(dependency, facts));
+            WalkEvent::Attribute { .. } | WalkEvent::Secret => {}
+            WalkEvent::Dependency(dependency) => {
+                records.edges[dependency.owner].push(DependencyEdge::new(dependency, facts));
             }
-            Note::Workspace { owner, file, span } => {
+            WalkEvent::Workspace { owner, file, span } => {
                 records.workspace_uses.entry(owner).or_default().push((file, span));
             }
-            Note::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
-            Note::Optional(item) => records.optional[item.file].push(item.value_span()),
-            Note::Guarded(content) => records.guarded[content.file].push(content.extent()),
-            Note::KnownInstances(block) => {
+            WalkEvent::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
+            WalkEvent::Optional(item) => records.optional[item.file].push(item.value_span()),
+            WalkEvent::Guarded(content) => records.guarded[content.file].push(content.extent()),
+            WalkEvent::KnownInstances(block) => {
                 records.with_known_instances.insert(block);
             }
-            Note::KnownElements(block, for_each) => {
+            WalkEvent::KnownElements(block, for_each) => {
                 let place = (for_each.file, for_each.value_span());
                 records.known_elements.entry(block).or_default().push(place);
             }
-            Note::Passed(argument, forward) => {
+            WalkEvent::Passed(argument, forward) => {
                 if let Some(variable) = passed_variable(argument, facts) {
                     forwards.push((variable, forward));
                 }
@@ -97,7 +97,7 @@ impl Walk for RecordingWalk<'_> {
 }
 
 /// Returns the variable that an argument passes on unchanged, as in `name = var.name`.
-fn passed_variable(argument: Node<'_>, facts: &Facts<'_>) -> Option<DeclarationId> {
+fn passed_variable(argument: Node<'_>, facts: &ModuleFacts<'_>) -> Option<DeclarationId> {
     // Avoid parsing the many arguments that do not refer to a variable.
     if !argument.has_name_in_code("var") {
         return None;

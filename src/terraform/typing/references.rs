@@ -2,12 +2,12 @@
 
 use super::block_references::resolve_block;
 use super::built_in_names::{resolve_built_in, resolve_self};
-use super::context::Section;
-use super::cycles::Carrier;
-use super::evaluator::Evaluator;
-use super::facts::Facts;
+use super::context::BlockSection;
+use super::cycles::ReferringPart;
+use super::evaluator::BlockEvaluator;
+use super::facts::ModuleFacts;
 use super::test_files::problem_in_test;
-use super::walk::{Dependency, Note};
+use super::walk::{DeclarationUse, WalkEvent};
 use crate::diagnostic::Diagnostic;
 use crate::lints::invalid_reference::messages::terraform::IntendedCode;
 use crate::messages::invalid_reference::terraform as invalid_reference;
@@ -15,24 +15,24 @@ use crate::messages::reference_cycle;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::types::{Certainty, Problem, Reference, Type};
+use crate::types::{Certainty, Type, TypeProblem, ValueReference};
 
 /// Returns the value that a reference starts with, and the number of steps that lead to this value. See
 /// [`Scope::resolve`](crate::types::Scope::resolve).
 pub(super) fn resolve_reference(
-    evaluator: &mut Evaluator<'_>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    evaluator: &mut BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) -> (Type, usize) {
     let root = reference.root;
 
     // The iterator of the innermost `dynamic` block shadows all other names.
     let iterators = &evaluator.context.iterators;
     if let Some(iterator) = iterators.iter().rfind(|iterator| *iterator.name == *root) {
-        return (iterator.of.clone(), 0);
+        return (iterator.element.clone(), 0);
     }
 
-    if evaluator.context.section == Section::Test {
+    if evaluator.context.section == BlockSection::Test {
         problems.extend(problem_in_test(evaluator, reference));
         return (Type::UNKNOWN, 0);
     }
@@ -80,19 +80,19 @@ pub(super) fn resolve_reference(
 }
 
 /// Reports an invalid reference, and returns its type.
-pub(super) fn report_invalid(evaluator: &mut Evaluator<'_>, diagnostic: Diagnostic) -> Type {
+pub(super) fn report_invalid(evaluator: &mut BlockEvaluator<'_>, diagnostic: Diagnostic) -> Type {
     evaluator.report(diagnostic);
     Type::UNKNOWN
 }
 
 /// Checks whether a reference such as `provider.aws` names a `provider` block of the module.
-fn names_provider_block(evaluator: &Evaluator<'_>, reference: &Reference<'_>) -> bool {
+fn names_provider_block(evaluator: &BlockEvaluator<'_>, reference: &ValueReference<'_>) -> bool {
     let Some(name) = reference.name(0) else { return false };
     evaluator.declaration(SymbolKind::Provider, &[name]).is_some()
 }
 
 /// Returns the root of a reference with the names in its first `address_steps` steps, such as `data.aws_ami.main`.
-fn address_text(reference: &Reference<'_>, address_steps: usize) -> String {
+fn address_text(reference: &ValueReference<'_>, address_steps: usize) -> String {
     let mut address = reference.root.to_owned();
     for name in (0..address_steps).filter_map(|step| reference.name(step)) {
         address.push('.');
@@ -103,14 +103,14 @@ fn address_text(reference: &Reference<'_>, address_steps: usize) -> String {
 
 /// Returns the value of the symbol whose address ends after `address_steps` steps of a reference.
 fn resolve_symbol(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     kind: SymbolKind,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
-    problems: &mut Vec<Problem>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Option<Type> {
     let declaration = referenced_declaration(evaluator, kind, reference, address_steps)?;
-    if evaluator.context.section == Section::BeforeDestroy {
+    if evaluator.context.section == BlockSection::BeforeDestroy {
         let address = reference.span_to(address_steps);
         evaluator.report(invalid_reference::in_destroy_provisioner(address));
         return None;
@@ -123,7 +123,7 @@ fn resolve_symbol(
 
     let value = if matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
         // In a cycle, a local value is not inferred yet.
-        evaluator.values.of[declaration.id].clone().unwrap_or(Type::UNKNOWN)
+        evaluator.values.by_declaration[declaration.id].clone().unwrap_or(Type::UNKNOWN)
     } else {
         resolve_block(evaluator, declaration, reference, address_steps, problems)
     };
@@ -131,7 +131,7 @@ fn resolve_symbol(
 }
 
 /// Describes why parts of the value of a declaration are unknown, for the parts that have no reason yet.
-fn why_unknown(kind: SymbolKind, declaration: &Declaration, facts: &Facts<'_>) -> String {
+fn why_unknown(kind: SymbolKind, declaration: &Declaration, facts: &ModuleFacts<'_>) -> String {
     let name = facts.name_of(declaration);
     match kind {
         SymbolKind::Variable | SymbolKind::Local => format!("{name} refers to itself"),
@@ -147,9 +147,9 @@ fn why_unknown(kind: SymbolKind, declaration: &Declaration, facts: &Facts<'_>) -
 
 /// Records a reference to `target`, whose address ends after `address_steps` steps.
 fn record_dependency(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     target: &Declaration,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
 ) {
     let Some(owner) = evaluator.owner else { return };
@@ -164,7 +164,10 @@ fn record_dependency(
     // A resource that refers to itself is reported here, and needs no edge. Provisioners and lists of addresses
     // are exempt.
     if is_self_reference && target.resource().is_some() {
-        if matches!(section, Section::Arguments | Section::Condition | Section::Postcondition) {
+        if matches!(
+            section,
+            BlockSection::Arguments | BlockSection::Condition | BlockSection::Postcondition
+        ) {
             let span = reference.span_to(address_steps);
             let diagnostic = reference_cycle::cycle(span, &[target.symbol.address.to_string()]);
             evaluator.fail(Certainty::Evaluated, diagnostic);
@@ -172,9 +175,12 @@ fn record_dependency(
         return;
     }
 
-    let carrier =
-        if section == Section::Addresses { Carrier::Addresses } else { evaluator.context.carrier };
-    evaluator.walk.note(Note::Dependency(&Dependency {
+    let carrier = if section == BlockSection::Addresses {
+        ReferringPart::Addresses
+    } else {
+        evaluator.context.carrier
+    };
+    evaluator.walk.note(WalkEvent::Dependency(&DeclarationUse {
         owner: owner.id,
         carrier,
         target,
@@ -186,9 +192,9 @@ fn record_dependency(
 
 /// Returns the declaration that a reference names. Reports an incomplete address, such as `var` alone.
 fn referenced_declaration<'a>(
-    evaluator: &mut Evaluator<'a>,
+    evaluator: &mut BlockEvaluator<'a>,
     kind: SymbolKind,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     address_steps: usize,
 ) -> Option<&'a Declaration> {
     let root = reference.root;
@@ -216,8 +222,11 @@ fn referenced_declaration<'a>(
 
 /// Returns the diagnostic for a single name that is not defined. For `region`, it suggests a
 /// declaration such as `var.region`, or else a similar name that is in scope.
-fn bare_name_diagnostic(evaluator: &Evaluator<'_>, reference: &Reference<'_>) -> Diagnostic {
-    let Reference { root, span, .. } = *reference;
+fn bare_name_diagnostic(
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+) -> Diagnostic {
+    let ValueReference { root, span, .. } = *reference;
 
     let namesake = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module]
         .into_iter()
@@ -237,14 +246,17 @@ fn bare_name_diagnostic(evaluator: &Evaluator<'_>, reference: &Reference<'_>) ->
 }
 
 /// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.
-fn starts_interpolation(evaluator: &Evaluator<'_>, span: Span) -> bool {
+fn starts_interpolation(evaluator: &BlockEvaluator<'_>, span: Span) -> bool {
     let text = evaluator.facts.sources.text(evaluator.file);
     text.get(..span.start as usize).is_some_and(|before| before.trim_end().ends_with("${"))
 }
 
 /// Returns the names that are valid without any step: loop variables, iterators and keywords.
-fn names_in_scope<'a>(evaluator: &'a Evaluator<'_>, reference: &Reference<'a>) -> Vec<&'a str> {
-    let loop_variables = reference.bound.iter().map(|(name, _)| *name);
+fn names_in_scope<'a>(
+    evaluator: &'a BlockEvaluator<'_>,
+    reference: &ValueReference<'a>,
+) -> Vec<&'a str> {
+    let loop_variables = reference.loop_variables.iter().map(|(name, _)| *name);
     let iterators = evaluator.context.iterators.iter().map(|iterator| &*iterator.name);
     loop_variables.chain(iterators).chain(["true", "false", "null"]).collect()
 }

@@ -7,8 +7,8 @@
 //! }
 //! ```
 
-use super::evaluator::{Evaluator, find};
-use crate::messages::invalid_value::{self, Accepted};
+use super::evaluator::{BlockEvaluator, item_named};
+use crate::messages::invalid_value::{self, AcceptedWords};
 use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::Item;
 use crate::suggest::similar_name;
@@ -17,7 +17,7 @@ use crate::terraform::grammar;
 use crate::types::{Certainty, Marks};
 
 /// Checks the name of the backend and the names of its settings. Does nothing for the items of any other block.
-pub(crate) fn check_remote_state(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+pub(crate) fn check_remote_state(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) {
     let Some(owner) = evaluator.owner else { return };
     if owner.symbol.type_name() != Some("terraform_remote_state") {
         return;
@@ -30,12 +30,12 @@ pub(crate) fn check_remote_state(evaluator: &mut Evaluator<'_>, items: &[Node<'_
         }
     }
 
-    if let Some(backend) = find(items, "backend") {
-        check_backend(evaluator, backend, find(items, "config"));
+    if let Some(backend) = item_named(items, "backend") {
+        check_backend(evaluator, backend, item_named(items, "config"));
     }
 }
 
-fn expect_object(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) {
+fn expect_object(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) {
     let value = evaluator.infer_without_reporting(attribute);
     if !value.is_present() || value.is_keyed() {
         return;
@@ -48,7 +48,7 @@ fn expect_object(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) {
 }
 
 /// Reports a backend or a setting that no known release has. These are warnings, since a later release may add them.
-fn check_backend(evaluator: &mut Evaluator<'_>, backend: Node<'_>, config: Option<Node<'_>>) {
+fn check_backend(evaluator: &mut BlockEvaluator<'_>, backend: Node<'_>, config: Option<Node<'_>>) {
     let Some(backends) = grammar::by_label("backend") else { return };
 
     let value = evaluator.infer_without_reporting(backend);
@@ -60,8 +60,12 @@ fn check_backend(evaluator: &mut Evaluator<'_>, backend: Node<'_>, config: Optio
     let Some((schema, body)) = backends.named(name) else {
         if let Some(suggestion) = similar_name(name, &backends.names()) {
             let span = backend.value_span();
-            let diagnostic =
-                invalid_value::unknown_word(span, "backend", name, Accepted::Words(&[suggestion]));
+            let diagnostic = invalid_value::unknown_word(
+                span,
+                "backend",
+                name,
+                AcceptedWords::Words(&[suggestion]),
+            );
             evaluator.file = backend.file;
             evaluator.fail(Certainty::of(&value), diagnostic.warning());
         }
@@ -79,7 +83,12 @@ fn check_backend(evaluator: &mut Evaluator<'_>, backend: Node<'_>, config: Optio
 }
 
 /// Reports the keys in `config` that are not among the `settings` of the backend.
-fn check_config(evaluator: &mut Evaluator<'_>, config: Node<'_>, backend: &str, settings: &[&str]) {
+fn check_config(
+    evaluator: &mut BlockEvaluator<'_>,
+    config: Node<'_>,
+    backend: &str,
+    settings: &[&str],
+) {
     let value = evaluator.infer_without_reporting(config);
     let Some(fields) = value.fields() else { return };
     if value.marks().has(Marks::CONFIDENTIAL) {

@@ -2,9 +2,9 @@
 //! blocks their types.
 
 use super::context::Occasions;
-use super::cycles::Carrier;
-use super::evaluator::{Evaluator, find};
-use super::walk::Note;
+use super::cycles::ReferringPart;
+use super::evaluator::{BlockEvaluator, item_named};
+use super::walk::WalkEvent;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::eval::Number;
@@ -12,21 +12,24 @@ use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::TokenKind;
-use crate::types::{Certainty, Collection, Field, Marks, Problem, Shape, Type, convert};
+use crate::types::{
+    Certainty, CollectionKind, Marks, ObjectField, Type, TypeProblem, TypeShape, convert,
+};
 
 /// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
 /// it defines `count.index` and `each`, and limits when they are evaluated.
-pub(super) fn check_repetition(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
-    evaluator.context.carrier = Carrier::Repetition;
-    let count = find(items, "count").map(|count| check_count(evaluator, count));
-    let collection = find(items, "for_each").map(|for_each| check_for_each(evaluator, for_each));
-    evaluator.context.carrier = Carrier::Whole;
+pub(super) fn check_repetition(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) {
+    evaluator.context.carrier = ReferringPart::Repetition;
+    let count = item_named(items, "count").map(|count| check_count(evaluator, count));
+    let collection =
+        item_named(items, "for_each").map(|for_each| check_for_each(evaluator, for_each));
+    evaluator.context.carrier = ReferringPart::Whole;
 
     for value in count.iter().chain(&collection) {
         if value.is_present()
             && let Some(owner) = evaluator.owner
         {
-            evaluator.walk.note(Note::KnownInstances(owner.id));
+            evaluator.walk.note(WalkEvent::KnownInstances(owner.id));
         }
 
         // The block may have no instances, and then a plan does not evaluate its body.
@@ -41,7 +44,7 @@ pub(super) fn check_repetition(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]
 }
 
 /// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
-pub(crate) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+pub(crate) fn check_count(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Type {
     let value = evaluator.infer(attribute);
     let span = attribute.value_span();
     let is_invalid =
@@ -49,7 +52,7 @@ pub(crate) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) ->
 
     let diagnostic = match convert(&value, &Type::NUMBER) {
         _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
-        Err(_) if matches!(value.shape(), Shape::Bool(_)) => boolean_count(attribute),
+        Err(_) if matches!(value.shape(), TypeShape::Bool(_)) => boolean_count(attribute),
         Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
         Ok(count) if is_invalid(&count) => {
             invalid_repetition::count(span, "expected a whole number of at least 0")
@@ -78,7 +81,7 @@ fn boolean_count(attribute: Node<'_>) -> Diagnostic {
 
 /// Checks that a `for_each` is a map or a set of strings, and returns its value. It is unknown if it
 /// is invalid.
-pub(crate) fn check_for_each(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+pub(crate) fn check_for_each(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Type {
     let value = evaluator.infer(attribute);
     let Some(problem) = for_each_problem(evaluator, attribute, &value) else { return value };
 
@@ -88,17 +91,18 @@ pub(crate) fn check_for_each(evaluator: &mut Evaluator<'_>, attribute: Node<'_>)
 
 /// Returns the reason why `value` cannot be the `for_each` of a resource or a call.
 fn for_each_problem(
-    evaluator: &Evaluator<'_>,
+    evaluator: &BlockEvaluator<'_>,
     attribute: Node<'_>,
     value: &Type,
-) -> Option<Problem> {
+) -> Option<TypeProblem> {
     let span = attribute.value_span();
-    let is_set = value.kind() == Some(Collection::Set);
-    let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
+    let is_set = value.kind() == Some(CollectionKind::Set);
+    let has_strings =
+        || matches!(value.element().shape(), TypeShape::String(_) | TypeShape::Unknown);
     let wrong_value = |description: &str| invalid_repetition::for_each(span, description);
 
     if value.is_null() {
-        return Some(Problem::failure(Certainty::Always, wrong_value("`null`")));
+        return Some(TypeProblem::failure(Certainty::Always, wrong_value("`null`")));
     }
 
     // `for_each = ["a", "b"]` needs `toset`.
@@ -107,39 +111,39 @@ fn for_each_problem(
         if value.is_sequence() && has_strings() && can_be_wrapped(attribute) {
             diagnostic = diagnostic.fix(Fix::call(span, "toset"));
         }
-        return Some(Problem::failure(Certainty::Always, diagnostic));
+        return Some(TypeProblem::failure(Certainty::Always, diagnostic));
     }
 
     // An empty set is valid whatever its type is, and a set that is not known may be empty.
     if is_set && !has_strings() && value.length() != Some(0) {
         let certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
         let diagnostic = wrong_value(&format!("a set with {}", value.element().noun()));
-        return Some(Problem::failure(certainty, diagnostic));
+        return Some(TypeProblem::failure(certainty, diagnostic));
     }
     if is_set && value.parts().any(Type::is_null) {
-        return Some(Problem::failure(Certainty::Always, wrong_value("a set with `null`")));
+        return Some(TypeProblem::failure(Certainty::Always, wrong_value("a set with `null`")));
     }
 
     if value.marks().has(Marks::SENSITIVE) {
         let certainty =
             if evaluator.walk.has_inputs() { Certainty::Always } else { Certainty::of(value) };
-        return Some(Problem::failure(certainty, exposed_value::sensitive_keys(span)));
+        return Some(TypeProblem::failure(certainty, exposed_value::sensitive_keys(span)));
     }
     if value.marks().has(Marks::EPHEMERAL) {
         let diagnostic = exposed_value::ephemeral(span, "`for_each`");
-        return Some(Problem::failure(Certainty::Always, diagnostic));
+        return Some(TypeProblem::failure(Certainty::Always, diagnostic));
     }
 
     // The elements of a set are its keys, so they have to be known in the plan too.
     let key_marks = if is_set { value.all_marks() } else { value.marks() };
     if key_marks.has(Marks::LATE) {
-        return Some(Problem::failure(Certainty::Always, late_repetition::keys(span)));
+        return Some(TypeProblem::failure(Certainty::Always, late_repetition::keys(span)));
     }
     None
 }
 
 /// Checks a `for_each` that accepts any collection, and returns its value.
-pub(crate) fn check_collection(evaluator: &mut Evaluator<'_>, for_each: Node<'_>) -> Type {
+pub(crate) fn check_collection(evaluator: &mut BlockEvaluator<'_>, for_each: Node<'_>) -> Type {
     let value = evaluator.infer(for_each);
     if value.is_null() || value.is_primitive() {
         let reason = value.instead_of("a collection");
@@ -151,7 +155,7 @@ pub(crate) fn check_collection(evaluator: &mut Evaluator<'_>, for_each: Node<'_>
 
 /// Checks the `for_each` of a `dynamic` or `import` block, and returns the type of its iterator.
 /// Records in the context when the content of the block is evaluated.
-pub(super) fn check_iteration(evaluator: &mut Evaluator<'_>, for_each: Node<'_>) -> Type {
+pub(super) fn check_iteration(evaluator: &mut BlockEvaluator<'_>, for_each: Node<'_>) -> Type {
     let value = check_collection(evaluator, for_each);
 
     let occasions = if is_guard(&value) {
@@ -166,7 +170,7 @@ pub(super) fn check_iteration(evaluator: &mut Evaluator<'_>, for_each: Node<'_>)
         if let Some(owner) = evaluator.owner
             && value.length().is_some_and(|length| length > 0)
         {
-            evaluator.walk.note(Note::KnownElements(owner.id, for_each));
+            evaluator.walk.note(WalkEvent::KnownElements(owner.id, for_each));
         }
         Occasions::InSomePlans
     } else {
@@ -180,7 +184,7 @@ pub(super) fn check_iteration(evaluator: &mut Evaluator<'_>, for_each: Node<'_>)
 /// Returns the object with the `key` and the `value` of an element of `collection`.
 fn iterator_type(key: Type, collection: &Type) -> Type {
     let value = collection.element().marked(Marks::DEFERRED);
-    Type::object([Field::new("key", key), Field::new("value", value)])
+    Type::object([ObjectField::new("key", key), ObjectField::new("value", value)])
         .marked(collection.marks() & Marks::ORIGIN)
 }
 

@@ -2,9 +2,9 @@
 
 use super::bodies::{add_dependencies, check_conditions, check_item, check_items_except};
 use super::body_rules::check_body_rules;
-use super::context::{Occasions, Section};
-use super::cycles::Carrier;
-use super::evaluator::{Evaluator, find};
+use super::context::{BlockSection, Occasions};
+use super::cycles::ReferringPart;
+use super::evaluator::{BlockEvaluator, item_named};
 use super::ignored_changes::check_ignored_changes;
 use super::named_attributes::check_triggers;
 use super::remote_state::check_remote_state;
@@ -13,10 +13,10 @@ use super::template_source::check_template_source;
 use crate::messages::exposed_value;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::types::{Certainty, Collection, Field, Marks, Reference, Type};
+use crate::types::{Certainty, CollectionKind, Marks, ObjectField, Type, ValueReference};
 
 /// Checks the arguments and nested blocks of a resource.
-pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declaration) {
+pub(super) fn check_resource(evaluator: &mut BlockEvaluator<'_>, resource: &Declaration) {
     let items = &evaluator.facts.sources.items(resource);
     check_repetition(evaluator, items);
     check_lifecycle(evaluator, items);
@@ -24,7 +24,7 @@ pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declarati
     check_remote_state(evaluator, items);
 
     let mut connection = None;
-    let mut connection_section = Section::AfterApply;
+    let mut connection_section = BlockSection::AfterApply;
     for &item in items {
         match &*item.name() {
             "count" | "for_each" | "provider" | "lifecycle" => {}
@@ -36,7 +36,7 @@ pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declarati
 
                     // All provisioners use the connection of the resource, so the rules for `when = destroy`
                     // also apply to the connection.
-                    if section == Section::BeforeDestroy {
+                    if section == BlockSection::BeforeDestroy {
                         connection_section = section;
                     }
                 }
@@ -54,11 +54,11 @@ pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declarati
 
 /// Checks an argument that no schema defines, such as an argument of a provisioner or of an unknown provider.
 /// Reports an ephemeral value that Terraform would store.
-pub(super) fn check_unknown_argument(evaluator: &mut Evaluator<'_>, argument: Node<'_>) {
+pub(super) fn check_unknown_argument(evaluator: &mut BlockEvaluator<'_>, argument: Node<'_>) {
     let Some(value) = evaluator.infer_unless_literal(argument) else { return };
     let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
 
-    let is_stored = evaluator.context.section == Section::Arguments
+    let is_stored = evaluator.context.section == BlockSection::Arguments
         && !matches!(owner.kind, SymbolKind::Ephemeral | SymbolKind::Provider);
     if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
         return;
@@ -86,18 +86,18 @@ fn has_write_only_name(argument: Node<'_>) -> bool {
 }
 
 /// Checks the `lifecycle` block among the items of a block.
-pub(super) fn check_lifecycle(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
-    let Some(lifecycle) = find(items, "lifecycle") else { return };
+pub(super) fn check_lifecycle(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) {
+    let Some(lifecycle) = item_named(items, "lifecycle") else { return };
     for item in lifecycle.items().iter() {
         match &*item.name() {
-            "precondition" => check_conditions(evaluator, item, Section::Condition),
-            "postcondition" => check_conditions(evaluator, item, Section::Postcondition),
+            "precondition" => check_conditions(evaluator, item, BlockSection::Condition),
+            "postcondition" => check_conditions(evaluator, item, BlockSection::Postcondition),
             "ignore_changes" => check_ignored_changes(evaluator, item),
             "replace_triggered_by" => check_triggers(evaluator, item),
             "enabled" => {
-                evaluator.context.carrier = Carrier::Repetition;
+                evaluator.context.carrier = ReferringPart::Repetition;
                 let value = evaluator.infer(item);
-                evaluator.context.carrier = Carrier::Whole;
+                evaluator.context.carrier = ReferringPart::Whole;
 
                 evaluator.expect_type(item, &value, &Type::BOOL);
                 // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
@@ -108,15 +108,15 @@ pub(super) fn check_lifecycle(evaluator: &mut Evaluator<'_>, items: &[Node<'_>])
     }
 }
 
-fn section_of_provisioner(provisioner: Node<'_>) -> Section {
+fn section_of_provisioner(provisioner: Node<'_>) -> BlockSection {
     match provisioner.attribute("when") {
-        Some(when) if when.word() == "destroy" => Section::BeforeDestroy,
-        _ => Section::AfterApply,
+        Some(when) if when.word() == "destroy" => BlockSection::BeforeDestroy,
+        _ => BlockSection::AfterApply,
     }
 }
 
 /// Checks a `provisioner` or a `connection` block.
-fn check_provisioner(evaluator: &mut Evaluator<'_>, block: Node<'_>, section: Section) {
+fn check_provisioner(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>, section: BlockSection) {
     evaluator.in_section(section, |evaluator| {
         evaluator.context.limit(Occasions::InSomePlans);
         check_items_except(evaluator, block.items().iter(), &["when", "on_failure"]);
@@ -125,7 +125,7 @@ fn check_provisioner(evaluator: &mut Evaluator<'_>, block: Node<'_>, section: Se
 
 thread_local! {
     /// Object with unknown attributes. Each thread has its own copy, since every use changes its reference count.
-    static OBJECT: Type = Type::collection(Collection::Mapping, Type::UNKNOWN).unmarked(Marks::DEFERRED);
+    static OBJECT: Type = Type::collection(CollectionKind::Mapping, Type::UNKNOWN).unmarked(Marks::DEFERRED);
 }
 
 /// Returns the type of an object with unknown attributes.
@@ -140,7 +140,7 @@ const RANDOM_RESULTS: [&str; 5] = ["result", "hex", "dec", "b64_std", "b64_url"]
 pub(super) fn as_created(
     instance: Type,
     resource: &Declaration,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
 ) -> Type {
     if resource.symbol.kind != SymbolKind::Resource {
         return instance;
@@ -153,7 +153,7 @@ pub(super) fn as_created(
         && let Some(fields) = instance.fields()
     {
         // Unlike providers, Terraform knows that the `id` will not be `null`.
-        let id = Field::new("id", Type::some_string());
+        let id = ObjectField::new("id", Type::some_string());
         Type::object(fields.iter().cloned().chain([id]))
             .or_null()
             .marked(instance.marks() | Marks::CREATED)
@@ -163,7 +163,7 @@ pub(super) fn as_created(
 }
 
 /// Checks whether the last name in a reference is one of [`RANDOM_RESULTS`], as in `random_id.a.hex`.
-fn selects_random_result(reference: &Reference<'_>) -> bool {
+fn selects_random_result(reference: &ValueReference<'_>) -> bool {
     let mut names = (1..reference.steps.len()).filter_map(|step| reference.name(step));
     names.next_back().is_some_and(|name| RANDOM_RESULTS.contains(&name))
 }

@@ -1,8 +1,8 @@
 //! The scope in which the expressions of a module are inferred. It supplies names, functions and files.
 
-use super::context::Section;
+use super::context::BlockSection;
 use super::directories::absolute_path;
-use super::evaluator::Evaluator;
+use super::evaluator::BlockEvaluator;
 use super::fileset::evaluate_fileset;
 use super::read_files::find_file;
 use super::references::resolve_reference;
@@ -10,18 +10,23 @@ use super::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::terraform::providers::Providers;
+use crate::terraform::providers::ModuleProviders;
 use crate::terraform::tool::Toolchain;
 use crate::terraform::tool::features::{MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS};
 use crate::terraform::{identifiers, providers};
 use crate::types::{
-    Answering, File, FileRequest, Functions, Problem, Reference, Scope, Step, StepBudget, Type,
+    AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, StepBudget,
+    TraversalStep, Type, TypeProblem, ValueReference,
 };
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
 
-impl Scope for Evaluator<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for BlockEvaluator<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         self.reference_counts.total += 1;
         resolve_reference(self, reference, problems)
     }
@@ -30,7 +35,7 @@ impl Scope for Evaluator<'_> {
         Some(Rc::clone(&self.values.budget))
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(if self.facts.sources.has_experiments() {
             &EXPERIMENTAL_FUNCTIONS
         } else {
@@ -43,9 +48,9 @@ impl Scope for Evaluator<'_> {
         call: &FuncCall,
         name: Span,
         arguments: &[(Type, Span)],
-        problems: &mut Vec<Problem>,
+        problems: &mut Vec<TypeProblem>,
     ) -> Option<Type> {
-        let mut providers = Providers::new(self.facts.module, self.facts.files);
+        let mut providers = ModuleProviders::new(self.facts.module, self.facts.files);
         providers::check_call(&mut providers, call, name, arguments, problems, self.omissions())
     }
 
@@ -57,9 +62,9 @@ impl Scope for Evaluator<'_> {
         }
     }
 
-    fn file(&mut self, path: &Type, request: FileRequest) -> File {
-        let file = find_file(self, path, request).unwrap_or(File::Unknown);
-        if matches!(&file, File::Template(template, _) if template.is_unread()) {
+    fn file(&mut self, path: &Type, request: FileRequest) -> FileLookup {
+        let file = find_file(self, path, request).unwrap_or(FileLookup::Unknown);
+        if matches!(&file, FileLookup::Template(template, _) if template.is_unread()) {
             self.omit(UncheckedValues::UnreadableTemplate);
         }
         file
@@ -69,12 +74,12 @@ impl Scope for Evaluator<'_> {
         self.omit(reason);
     }
 
-    fn is_never_empty(&self, root: &str, steps: &[Step<'_>]) -> bool {
+    fn is_never_empty(&self, root: &str, steps: &[TraversalStep<'_>]) -> bool {
         identifiers::is_always_set(root, steps)
     }
 
     fn known_string_pattern(&self, expression: &Expression) -> Option<&'static str> {
-        identifiers::form_of(expression)
+        identifiers::arn_form(expression)
     }
 
     fn marks_conditionals(&self, is_condition_known: bool) -> bool {
@@ -95,10 +100,10 @@ impl Scope for Evaluator<'_> {
         self.values.is_answering() || self.values.witness.is_some()
     }
 
-    fn answering(&self) -> Option<Answering> {
+    fn answering(&self) -> Option<AnswerSettings> {
         let causes = self.values.causes.clone()?;
         let Some(owner) = self.owner else {
-            return Some(Answering {
+            return Some(AnswerSettings {
                 causes,
                 place: "the expression".to_owned(),
                 is_secret: false,
@@ -108,11 +113,11 @@ impl Scope for Evaluator<'_> {
         let is_secret = self.facts.is_confidential[owner.file]
             || self.facts.secrets.contains(&owner.id)
             || self.walk.is_at_secret();
-        Some(Answering { causes, place: self.facts.name_of(owner), is_secret })
+        Some(AnswerSettings { causes, place: self.facts.name_of(owner), is_secret })
     }
 
     fn observe(&mut self, span: Span, value: &Type) {
-        if self.context.section != Section::Addresses {
+        if self.context.section != BlockSection::Addresses {
             self.walk.observe(self.file, span, value);
         }
     }

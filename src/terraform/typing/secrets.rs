@@ -4,7 +4,7 @@
 //! They are found before anything is evaluated. Their spans are masked in excerpts and diffs, and their values get
 //! [`Marks::HIDDEN`](crate::types::Marks::HIDDEN), so all commands hide the same values.
 
-use super::Interface;
+use super::ModuleInterface;
 use crate::db::{EntryKind, Files};
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
@@ -12,11 +12,11 @@ use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{
-    Declaration, FileOrigin, Module, ModuleFile, Role, Sources, SymbolKind,
+    Declaration, FileOrigin, Module, ModuleFile, ModuleSources, Role, SymbolKind,
 };
 use crate::terraform::providers::{SecretArgument, SecretParts, secret_arguments};
 use crate::terraform::test_run::TestRun;
-use crate::types::{Passed, constant_bool, passed_references};
+use crate::types::{PassedReference, constant_bool, passed_references};
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 use std::sync::Arc;
@@ -41,8 +41,8 @@ impl ModuleSecrets {
     /// Finds the secrets, starting with the `arguments` for providers. `called` has the module of each call.
     pub(super) fn find<'m>(
         mut arguments: Vec<SecretArgument<'m>>,
-        called: &[Option<Arc<Interface>>],
-        sources: &'m Sources<'m>,
+        called: &[Option<Arc<ModuleInterface>>],
+        sources: &'m ModuleSources<'m>,
     ) -> Self {
         let module = sources.module;
         let mut secrets = Self {
@@ -90,7 +90,7 @@ impl ModuleSecrets {
     fn add_with_sources<'m>(
         &mut self,
         mut pending: Vec<SecretArgument<'m>>,
-        sources: &'m Sources<'m>,
+        sources: &'m ModuleSources<'m>,
     ) {
         let mut followed = HashSet::default();
 
@@ -130,7 +130,7 @@ impl ModuleSecrets {
     }
 
     /// Adds the values that the `variables` blocks of tests give to secret variables.
-    fn add_inputs_of_tests(&mut self, sources: &Sources<'_>) {
+    fn add_inputs_of_tests(&mut self, sources: &ModuleSources<'_>) {
         let runs = TestRun::all(sources);
         let own_values = runs.iter().flat_map(|run| run.own_values());
         // All runs of a file share the values at its top level.
@@ -155,7 +155,10 @@ pub(crate) fn has_secret_flag(block: Node<'_>) -> bool {
 }
 
 /// Adds the credentials in `terraform` blocks, such as the settings of backends and of encryption.
-fn add_terraform_settings<'m>(arguments: &mut Vec<SecretArgument<'m>>, sources: &'m Sources<'m>) {
+fn add_terraform_settings<'m>(
+    arguments: &mut Vec<SecretArgument<'m>>,
+    sources: &'m ModuleSources<'m>,
+) {
     for terraform in sources.blocks("terraform", |_| true) {
         // In `required_providers`, a name such as `onepassword` is the name of a provider.
         for item in terraform.items().iter().filter(|item| !item.is("required_providers")) {
@@ -167,7 +170,10 @@ fn add_terraform_settings<'m>(arguments: &mut Vec<SecretArgument<'m>>, sources: 
 }
 
 /// Returns the arguments of a `module` block that are for secret variables.
-fn secrets_in_call<'m>(block: Node<'m>, called: Option<&Interface>) -> Vec<SecretArgument<'m>> {
+fn secrets_in_call<'m>(
+    block: Node<'m>,
+    called: Option<&ModuleInterface>,
+) -> Vec<SecretArgument<'m>> {
     let Some(called) = called else { return secret_arguments(block, None) };
 
     block
@@ -181,7 +187,7 @@ fn secrets_in_call<'m>(block: Node<'m>, called: Option<&Interface>) -> Vec<Secre
 /// Returns the arguments of a `terraform_remote_state` that have credentials.
 fn secrets_in_remote_state<'m>(
     block: Node<'m>,
-    sources: &'m Sources<'m>,
+    sources: &'m ModuleSources<'m>,
 ) -> Vec<SecretArgument<'m>> {
     let mut arguments = secret_arguments(block, None);
     let Some(config) = block.attribute("config") else { return arguments };
@@ -202,7 +208,7 @@ fn secrets_in_remote_state<'m>(
 }
 
 /// Returns the references that an expression passes to its secret `parts`.
-fn secret_references<'e>(expr: &'e Expression, parts: &SecretParts) -> Vec<Passed<'e>> {
+fn secret_references<'e>(expr: &'e Expression, parts: &SecretParts) -> Vec<PassedReference<'e>> {
     match unwrapped(expr) {
         // In `jsonencode({ host = var.host, password = var.key })`, no schema tells the two apart.
         Expression::FuncCall(call) if ENCODERS.contains(&call.name.name.as_str()) => call
@@ -231,7 +237,7 @@ fn trees_of(attribute: Node<'_>) -> Vec<ValueTree<'_>> {
 }
 
 /// Returns the variable or the local value that a reference names.
-fn declaration_of<'m>(passed: &Passed<'_>, module: &'m Module) -> Option<&'m Declaration> {
+fn declaration_of<'m>(passed: &PassedReference<'_>, module: &'m Module) -> Option<&'m Declaration> {
     match passed.root {
         "var" => module.named(SymbolKind::Variable, &[passed.name?]),
         "local" => module.named(SymbolKind::Local, &[passed.name?]),
@@ -260,7 +266,7 @@ fn collection_of<'m>(iterator: &str, attribute: Node<'_>, mut block: Node<'m>) -
 fn written_values<'m>(
     declaration: &Declaration,
     selected: Option<&str>,
-    sources: &'m Sources<'_>,
+    sources: &'m ModuleSources<'_>,
 ) -> Vec<SecretArgument<'m>> {
     let is_local = declaration.symbol.kind == SymbolKind::Local;
     let value_of = |block: Node<'m>| {

@@ -1,23 +1,23 @@
 //! Checks the data source `template_file`, which renders a file as the function `templatefile` does.
 
-use super::evaluator::{Evaluator, find};
+use super::evaluator::{BlockEvaluator, item_named};
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::SymbolKind;
-use crate::types::{Marks, Problem, TemplateSpans, Type, check_template_file, infer};
+use crate::types::{Marks, TemplateSpans, Type, TypeProblem, check_template_file, infer};
 
 /// Checks the template of a `template_file` with `template = file(…)` against its `vars`. Does nothing for
 /// the items of any other block.
-pub(crate) fn check_template_source(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+pub(crate) fn check_template_source(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) {
     let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
     if owner.kind != SymbolKind::Data || owner.type_name() != Some("template_file") {
         return;
     }
 
-    let Some(template) = find(items, "template") else { return };
+    let Some(template) = item_named(items, "template") else { return };
     let Some(path) = path_of_read_file(evaluator, template) else { return };
 
-    let variables = find(items, "vars");
+    let variables = item_named(items, "vars");
     let values = match variables {
         // A mistake is reported in one file, but an override can be in another.
         Some(variables) if variables.file != template.file => return,
@@ -32,12 +32,13 @@ pub(crate) fn check_template_source(evaluator: &mut Evaluator<'_>, items: &[Node
     };
     // The provider renders the template, and old versions of it have a different syntax.
     for problem in check_template_file(evaluator, &path, &values, spans) {
-        evaluator.report_problem(Problem { diagnostic: problem.diagnostic.warning(), ..problem });
+        evaluator
+            .report_problem(TypeProblem { diagnostic: problem.diagnostic.warning(), ..problem });
     }
 }
 
 /// Returns the path in a value that is a call of `file`.
-fn path_of_read_file(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Option<Type> {
+fn path_of_read_file(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Option<Type> {
     let tree = attribute.document().template_tree(attribute.value()?)?;
     let call = unwrapped(tree.expression()).as_func_call()?;
     if call.name.name.as_str() != "file" || call.name.is_namespaced() {
@@ -47,14 +48,17 @@ fn path_of_read_file(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Opti
     // The mistakes in the path are reported when the attribute itself is checked.
     evaluator.file = attribute.file;
     let path = call.args.get(0)?;
-    Some(evaluator.peek(|inner| infer(inner, path, tree.source(), &|span| tree.place(span)).of))
+    Some(
+        evaluator
+            .peek(|inner| infer(inner, path, tree.source(), &|span| tree.span_in_file(span)).value),
+    )
 }
 
 /// Returns `vars` as the provider receives it: with a string for each name.
 fn as_strings(variables: &Type) -> Type {
     match variables.fields() {
         Some(fields) if variables.is_present() => {
-            let strings = Type::object(fields.iter().map(|field| field.with(Type::STRING)));
+            let strings = Type::object(fields.iter().map(|field| field.with_value(Type::STRING)));
             strings.marked(variables.marks() & Marks::INHERITED)
         }
         _ => Type::UNKNOWN,

@@ -2,22 +2,22 @@
 //! in them have unknown types.
 
 use super::bodies::check_item;
-use super::context::{Occasions, Section};
-use super::evaluator::Evaluator;
+use super::context::{BlockSection, Occasions};
+use super::evaluator::BlockEvaluator;
 use super::named_attributes::unknown_attribute_in;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::messages::{reference_cycle, unknown_symbol};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::document::Items;
+use crate::syntax::document::BodyItems;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::test_run::is_of_own_module;
-use crate::types::{Certainty, Problem, Reference};
+use crate::types::{Certainty, TypeProblem, ValueReference};
 
 /// Checks the calls and operators in a test, and the attributes of the resources of this module.
-pub(super) fn check_test_file(evaluator: &mut Evaluator<'_>, file: FileId) {
-    evaluator.context.section = Section::Test;
+pub(super) fn check_test_file(evaluator: &mut BlockEvaluator<'_>, file: FileId) {
+    evaluator.context.section = BlockSection::Test;
     evaluator.context.limit(Occasions::ForSomeInputs);
 
     for item in evaluator.facts.sources.top_level(file).filter(|item| !item.is("variable")) {
@@ -29,9 +29,9 @@ pub(super) fn check_test_file(evaluator: &mut Evaluator<'_>, file: FileId) {
 /// Returns the problem of a reference in a test: a `run` block that is unknown or comes later, or an
 /// unknown output or attribute.
 pub(super) fn problem_in_test(
-    evaluator: &Evaluator<'_>,
-    reference: &Reference<'_>,
-) -> Option<Problem> {
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+) -> Option<TypeProblem> {
     let diagnostic = match reference.root {
         "run" => check_run_reference(evaluator, reference)?,
         // A `run` block with a `module` block refers to the objects of that module.
@@ -39,11 +39,14 @@ pub(super) fn problem_in_test(
         "output" => check_output_name(evaluator, reference, 0)?,
         _ => return unknown_attribute_in(evaluator, reference),
     };
-    Some(Problem::failure(Certainty::Possible, diagnostic))
+    Some(TypeProblem::failure(Certainty::Possible, diagnostic))
 }
 
 /// Checks a reference such as `run.setup.id`.
-fn check_run_reference(evaluator: &Evaluator<'_>, reference: &Reference<'_>) -> Option<Diagnostic> {
+fn check_run_reference(
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
+) -> Option<Diagnostic> {
     let name = reference.name(0)?;
     let top_level = evaluator.facts.sources.valid_document(evaluator.file)?.top_level();
     let runs = || top_level.blocks("run", 1);
@@ -68,8 +71,8 @@ fn check_run_reference(evaluator: &Evaluator<'_>, reference: &Reference<'_>) -> 
 
 /// Checks that a step of a reference is the name of an output of this module.
 fn check_output_name(
-    evaluator: &Evaluator<'_>,
-    reference: &Reference<'_>,
+    evaluator: &BlockEvaluator<'_>,
+    reference: &ValueReference<'_>,
     step: usize,
 ) -> Option<Diagnostic> {
     let name = reference.name(step)?;
@@ -89,6 +92,6 @@ fn unknown_name(span: Span, noun: &str, name: &str, candidates: &[&str]) -> Diag
 }
 
 /// Checks whether a test file sets `parallel`. Its runs are then ordered by their references.
-fn may_be_parallel(top_level: Items<'_>) -> bool {
+fn may_be_parallel(top_level: BodyItems<'_>) -> bool {
     top_level.iter().any(|block| block.attribute("parallel").is_some())
 }

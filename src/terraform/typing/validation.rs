@@ -2,30 +2,30 @@
 
 use super::bodies::{OutputValue, check_other_blocks, check_output};
 use super::calls::check_call;
-use super::evaluator::{Evaluator, Problems};
-use super::facts::{Facts, Values};
-use super::input::Input;
-use super::inputs::Given;
+use super::evaluator::{BlockEvaluator, EvaluationProblems};
+use super::facts::{ModuleFacts, ModuleValues};
+use super::input::VariableInput;
+use super::inputs::GivenValue;
 use super::resources::check_resource;
 use super::test_files::check_test_file;
 use super::variables::{DefaultValue, check_validations, declare_variable};
-use super::walk::Walk;
+use super::walk::ModuleWalk;
 use crate::analysis::cycles::dependencies_first;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::sort;
 use crate::span::Span;
-use crate::terraform::model::{Declaration, Reference, References, Role, SymbolKind};
+use crate::terraform::model::{Declaration, ModuleReferences, Reference, Role, SymbolKind};
 use crate::types::StepBudget;
 use foldhash::HashMap;
 use std::cell::LazyCell;
 use std::rc::Rc;
 
 /// The result of validating a module.
-pub(super) struct Validated {
-    pub(super) values: Values,
-    pub(super) problems: Problems,
+pub(super) struct ValidatedModule {
+    pub(super) values: ModuleValues,
+    pub(super) problems: EvaluationProblems,
     /// For each declaration of a variable, the requirements for its value.
-    pub(super) inputs: Vec<Option<Box<Input>>>,
+    pub(super) inputs: Vec<Option<Box<VariableInput>>>,
     pub(super) given: GivenValues,
     /// The outputs that have a sensitive value, but no `sensitive = true`.
     pub(super) unmarked_sensitive_outputs: Vec<DeclarationId>,
@@ -37,19 +37,19 @@ pub(crate) struct GivenValues {
     /// By the id of the variable.
     pub(crate) defaults: HashMap<DeclarationId, DefaultValue>,
     /// By the id of the call.
-    pub(crate) arguments: HashMap<DeclarationId, Vec<Given>>,
+    pub(crate) arguments: HashMap<DeclarationId, Vec<GivenValue>>,
     /// By the id of the `*.tfvars` file.
-    pub(crate) files: HashMap<FileId, Vec<Given>>,
+    pub(crate) files: HashMap<FileId, Vec<GivenValue>>,
 }
 
 /// Evaluates all code of a module.
-pub(super) fn validate(facts: &Facts<'_>, walk: &mut dyn Walk) -> Validated {
+pub(super) fn validate(facts: &ModuleFacts<'_>, walk: &mut dyn ModuleWalk) -> ValidatedModule {
     let module = facts.module;
     let count = module.declarations.len();
     let budget = Rc::new(StepBudget::for_size(facts.sources.size()));
-    let result = Validated {
-        values: Values::new(vec![None; count], budget),
-        problems: Problems::default(),
+    let result = ValidatedModule {
+        values: ModuleValues::new(vec![None; count], budget),
+        problems: EvaluationProblems::default(),
         inputs: vec![None; count],
         given: GivenValues::default(),
         unmarked_sensitive_outputs: Vec::new(),
@@ -83,9 +83,9 @@ pub(super) fn validate(facts: &Facts<'_>, walk: &mut dyn Walk) -> Validated {
 
 /// The state of [`validate`].
 struct ModuleValidator<'a> {
-    facts: &'a Facts<'a>,
-    walk: &'a mut dyn Walk,
-    result: Validated,
+    facts: &'a ModuleFacts<'a>,
+    walk: &'a mut dyn ModuleWalk,
+    result: ValidatedModule,
 }
 
 impl ModuleValidator<'_> {
@@ -93,10 +93,10 @@ impl ModuleValidator<'_> {
     fn evaluate<T>(
         &mut self,
         owner: Option<&Declaration>,
-        check: impl FnOnce(&mut Evaluator<'_>) -> T,
+        check: impl FnOnce(&mut BlockEvaluator<'_>) -> T,
     ) -> T {
         let (value, problems) =
-            Evaluator::run(self.facts, &self.result.values, self.walk, owner, check);
+            BlockEvaluator::run(self.facts, &self.result.values, self.walk, owner, check);
         self.result.problems.extend(problems);
         value
     }
@@ -104,7 +104,7 @@ impl ModuleValidator<'_> {
     fn declare(&mut self, variable: &Declaration) {
         let (input, default) =
             self.evaluate(None, |evaluator| declare_variable(evaluator, variable));
-        self.result.values.of[variable.id] = Some(input.any_value());
+        self.result.values.by_declaration[variable.id] = Some(input.any_value());
         self.result.inputs[variable.id] = Some(Box::new(input));
         if let Some(default) = default {
             self.result.given.defaults.insert(variable.id, default);
@@ -115,7 +115,7 @@ impl ModuleValidator<'_> {
         let Some(attribute) = self.facts.sources.nodes(local).last() else { return };
         let value = self.evaluate(Some(local), |evaluator| evaluator.infer(attribute));
         let is_secret = self.facts.secrets.contains(&local.first);
-        self.result.values.of[local.id] =
+        self.result.values.by_declaration[local.id] =
             Some(if is_secret { value.hidden_except_names() } else { value });
     }
 
@@ -135,7 +135,7 @@ impl ModuleValidator<'_> {
             SymbolKind::Output => {
                 let output = self.evaluate(owner, |evaluator| check_output(evaluator, declaration));
                 if let Some(OutputValue { value, is_unmarked }) = output {
-                    self.result.values.of[id] = Some(value);
+                    self.result.values.by_declaration[id] = Some(value);
                     if is_unmarked {
                         self.result.unmarked_sensitive_outputs.push(id);
                     }
@@ -155,11 +155,11 @@ impl ModuleValidator<'_> {
 }
 
 /// Returns the local values, each after the local values that it refers to.
-fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaration> {
+fn locals_in_order<'m>(facts: &ModuleFacts<'m>) -> impl Iterator<Item = &'m Declaration> {
     let module = facts.module;
 
     // A module without local values does not need its references.
-    let references = LazyCell::new(|| References::of(module, facts.files));
+    let references = LazyCell::new(|| ModuleReferences::of(module, facts.files));
     let local_references = LazyCell::new(|| LocalReferences::new(&references));
 
     let dependencies_of = |id: DeclarationId| {
@@ -186,7 +186,7 @@ fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaratio
 struct LocalReferences<'a>(Vec<(FileId, &'a Reference)>);
 
 impl<'a> LocalReferences<'a> {
-    fn new(references: &'a References) -> Self {
+    fn new(references: &'a ModuleReferences) -> Self {
         let mut to_locals: Vec<_> = references
             .all()
             .filter(|(_, reference)| reference.symbol.kind == SymbolKind::Local)

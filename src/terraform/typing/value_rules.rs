@@ -5,9 +5,9 @@
 //! `Span::default()`, and [`RuleChecker::report`] sets the real span.
 
 use crate::diagnostic::Diagnostic;
-use crate::messages::value_not_permitted::{self, Accepted};
+use crate::messages::value_not_permitted::{self, AcceptedValues};
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
-use crate::providers::{Changeable, Fit, Member, Rules, flag};
+use crate::providers::{ChangeableRule, MemberRules, SchemaMember, VersionFit, flag};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
@@ -19,7 +19,9 @@ use crate::syntax::token::TokenKind;
 use crate::terraform::policies::USER_DATA;
 use crate::terraform::providers::SchemaFit;
 use crate::text::spelled;
-use crate::types::{Certainty, Key, Marks, Problem, Shape, Type, convert, known_parts, may_equal};
+use crate::types::{
+    Certainty, Marks, PathKey, Type, TypeProblem, TypeShape, convert, known_parts, may_equal,
+};
 use smol_str::SmolStr;
 
 /// Maximum number of allowed values that are listed.
@@ -28,7 +30,7 @@ const MAX_LISTED: usize = 12;
 /// The parts of a value that break rules.
 #[derive(Default)]
 pub(crate) struct BrokenRules {
-    pub(crate) problems: Vec<Problem>,
+    pub(crate) problems: Vec<TypeProblem>,
     /// Whether one of the rules is not reported, because the version in use may not have it.
     pub(crate) has_doubt: bool,
 }
@@ -40,7 +42,7 @@ type SchemaPath<'a> = &'a dyn Fn() -> Option<Vec<String>>;
 pub(crate) fn broken_rules(
     argument: Node<'_>,
     value: &Type,
-    member: &Member,
+    member: &SchemaMember,
     schema_fit: &SchemaFit,
     schema_path: SchemaPath<'_>,
 ) -> BrokenRules {
@@ -62,7 +64,7 @@ struct RuleChecker<'a> {
     schema_fit: &'a SchemaFit,
     schema_path: SchemaPath<'a>,
     /// The keys that lead from the value of the argument to the current part.
-    path: Vec<Key>,
+    path: Vec<PathKey>,
     /// The keys in `path` that name members in the schema.
     fields: Vec<SmolStr>,
     broken: BrokenRules,
@@ -71,7 +73,7 @@ struct RuleChecker<'a> {
 impl RuleChecker<'_> {
     /// Checks a value and its parts. `depth` is the number of collections of `member` around the value:
     /// for a `list(string)`, it is 0 for the list and 1 for its strings.
-    fn visit(&mut self, value: &Type, member: &Member, depth: usize) {
+    fn visit(&mut self, value: &Type, member: &SchemaMember, depth: usize) {
         if !value.is_present() || !member.contains(flag::VALUE_RULES) {
             return;
         }
@@ -97,8 +99,8 @@ impl RuleChecker<'_> {
         for (index, part) in value.parts().enumerate() {
             let name = value.fields().map(|fields| &fields[index].name);
             let key = match name {
-                Some(name) => Key::Name(name.clone()),
-                None => Key::Index(index),
+                Some(name) => PathKey::Name(name.clone()),
+                None => PathKey::Index(index),
             };
             let part = part.clone().marked(value.marks());
 
@@ -135,18 +137,18 @@ impl RuleChecker<'_> {
             certainty = Certainty::Evaluated;
         }
 
-        self.broken.problems.push(Problem::failure(certainty, diagnostic));
+        self.broken.problems.push(TypeProblem::failure(certainty, diagnostic));
     }
 
     /// Checks whether a rule that the current part breaks can be expected in the version in use, which differs
     /// from the version of the schema. Records a doubt if it cannot.
-    fn is_expected_in_other_versions(&mut self, rule: Changeable) -> bool {
+    fn is_expected_in_other_versions(&mut self, rule: ChangeableRule) -> bool {
         let is_stable = self.is_stable(rule);
         self.broken.has_doubt |= !is_stable;
         is_stable
     }
 
-    fn is_stable(&self, rule: Changeable) -> bool {
+    fn is_stable(&self, rule: ChangeableRule) -> bool {
         let Some(argument_path) = (self.schema_path)() else { return false };
 
         let field_names = self.fields.iter().map(|name| &**name);
@@ -158,8 +160,8 @@ impl RuleChecker<'_> {
     fn check_primitive(
         &mut self,
         value: &Type,
-        member: &Member,
-        rules: &Rules,
+        member: &SchemaMember,
+        rules: &MemberRules,
     ) -> Option<Diagnostic> {
         let is_number = member.is_number();
         let target = if is_number { Type::NUMBER } else { Type::STRING };
@@ -181,7 +183,7 @@ impl RuleChecker<'_> {
         if !rules.values.is_empty() {
             return self.check_allowed(&primitive);
         }
-        if matches!(converted.shape(), Shape::Number(_)) {
+        if matches!(converted.shape(), TypeShape::Number(_)) {
             return primitive.check_range();
         }
 
@@ -196,7 +198,7 @@ impl RuleChecker<'_> {
         // Patterns change between versions more often than the other rules.
         let mismatch = primitive.check_pattern()?;
         let applies = self.schema_fit.has_certain_rules()
-            || self.is_expected_in_other_versions(Changeable::Pattern);
+            || self.is_expected_in_other_versions(ChangeableRule::Pattern);
         if applies { Some(mismatch) } else { None }
     }
 
@@ -208,16 +210,16 @@ impl RuleChecker<'_> {
         if primitive.is_constant && rules.values.iter().any(|value| value == text) {
             return None;
         }
-        let allowed = rules.allowed();
+        let allowed = rules.allowed_texts();
         if allowed.iter().any(|value| primitive.may_be(value)) {
             return None;
         }
 
         // If the version in use may be newer than the schema, it may allow more values.
         let is_near_miss = primitive.is_constant && rules.is_near_miss(text);
-        if self.schema_fit.provider.fit_of_rules() == Fit::Uncertain
+        if self.schema_fit.provider.fit_of_rules() == VersionFit::Uncertain
             && !is_near_miss
-            && !self.is_expected_in_other_versions(Changeable::Values)
+            && !self.is_expected_in_other_versions(ChangeableRule::Values)
         {
             return None;
         }
@@ -228,9 +230,9 @@ impl RuleChecker<'_> {
         let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
         let respelled = rules.respelled(text);
         let accepted = match respelled.as_deref().or_else(|| similar_name(text, &words)) {
-            Some(suggestion) => Accepted::Similar(suggestion, self.inside_quotes(text)),
-            None if allowed.len() > MAX_LISTED => Accepted::Many,
-            None => Accepted::Values(allowed.clone()),
+            Some(suggestion) => AcceptedValues::Similar(suggestion, self.inside_quotes(text)),
+            None if allowed.len() > MAX_LISTED => AcceptedValues::Many,
+            None => AcceptedValues::Values(allowed.clone()),
         };
         Some(value_not_permitted::invalid(Span::default(), name, &shown_text, accepted))
     }
@@ -248,7 +250,11 @@ impl RuleChecker<'_> {
 }
 
 /// Checks the number of elements of a collection.
-fn check_element_count(value: &Type, member: &Member, rules: &Rules) -> Option<Diagnostic> {
+fn check_element_count(
+    value: &Type,
+    member: &SchemaMember,
+    rules: &MemberRules,
+) -> Option<Diagnostic> {
     // The conversion to a set removes duplicates.
     let length = convert(value, &member.constraint()).ok()?.length()?;
     let limit = rules.count.broken_by(as_float(length))?;
@@ -265,7 +271,7 @@ fn check_element_count(value: &Type, member: &Member, rules: &Rules) -> Option<D
 struct PrimitivePart<'a> {
     /// The name of the argument or attribute that contains it.
     name: &'a str,
-    rules: &'a Rules,
+    rules: &'a MemberRules,
     /// Its text. Unless it is constant, a marker replaces each unknown part, such as `${var.env}` in
     /// `"app-${var.env}"`. [`known_parts`] splits the text at these markers.
     text: &'a str,

@@ -1,16 +1,16 @@
 //! Reads and checks `variable` blocks: their types, defaults and validations.
 
 use super::bodies::check_conditions;
-use super::context::Section;
-use super::evaluator::{Evaluator, find};
+use super::context::BlockSection;
+use super::evaluator::{BlockEvaluator, item_named};
 use super::flags::FlagValue;
-use super::input::{Input, Validation, ValidationRejection};
+use super::input::{ValidationBlock, ValidationRejection, VariableInput};
 use super::{FUNCTIONS, OLDER_FUNCTIONS};
 use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
-use crate::types::{Collection, Marks, Type, declared_type, infer_constant};
-use crate::version::Release;
+use crate::types::{CollectionKind, Marks, Type, declared_type, infer_constant};
+use crate::version::MinorRelease;
 use std::sync::Arc;
 
 /// The valid default of a variable, converted to its type.
@@ -22,19 +22,23 @@ pub(crate) struct DefaultValue {
 
 /// Reads a `variable` block. Returns its requirements, and its default if the default is valid.
 pub(super) fn declare_variable(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     variable: &Declaration,
-) -> (Input, Option<DefaultValue>) {
+) -> (VariableInput, Option<DefaultValue>) {
     let items = evaluator.facts.sources.items(variable);
     let input = read_input(evaluator, variable, &items);
     let default =
-        find(&items, "default").and_then(|default| check_default(evaluator, default, &input));
+        item_named(&items, "default").and_then(|default| check_default(evaluator, default, &input));
     (input, default)
 }
 
 /// Returns what the items of a `variable` block require of its value. Reports an invalid `type`.
-fn read_input(evaluator: &mut Evaluator<'_>, variable: &Declaration, items: &[Node<'_>]) -> Input {
-    let constraint = match find(items, "type") {
+fn read_input(
+    evaluator: &mut BlockEvaluator<'_>,
+    variable: &Declaration,
+    items: &[Node<'_>],
+) -> VariableInput {
+    let constraint = match item_named(items, "type") {
         Some(declared) => read_constraint(evaluator, declared),
         None => Type::UNKNOWN,
     };
@@ -47,21 +51,21 @@ fn read_input(evaluator: &mut Evaluator<'_>, variable: &Declaration, items: &[No
         .iter()
         .filter(|item| item.is("validation"))
         .flat_map(|item| item.blocks(0))
-        .map(|block| Validation {
+        .map(|block| ValidationBlock {
             file: block.file,
             parsed: Arc::clone(evaluator.facts.sources.parsed(block.file)),
             block: block.id(),
         })
         .collect();
 
-    Input {
+    VariableInput {
         name: variable.symbol.name().into(),
         declared_at: (variable.file, variable.name),
         constraint,
         marks: Marks::SENSITIVE.when(is_sensitive) | Marks::EPHEMERAL.when(ephemeral.is_true()),
         is_secret: is_sensitive || ephemeral.is_true(),
         is_nullable: nullable != FlagValue::False,
-        has_default: find(items, "default").is_some(),
+        has_default: item_named(items, "default").is_some(),
         may_be_ephemeral: ephemeral.may_be_true(),
         validations,
         forwards: Vec::new(),
@@ -69,7 +73,7 @@ fn read_input(evaluator: &mut Evaluator<'_>, variable: &Declaration, items: &[No
 }
 
 /// Reads the `type` of a variable or an output.
-pub(super) fn read_constraint(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+pub(super) fn read_constraint(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Type {
     evaluator.file = attribute.file;
     let source = if attribute.is_json() {
         attribute.word().trim()
@@ -100,17 +104,17 @@ pub(super) fn read_constraint(evaluator: &mut Evaluator<'_>, attribute: Node<'_>
 /// Returns the type for a single word such as `string`. Most types have this form, and need no parsing.
 fn shorthand(word: &str) -> Option<Type> {
     match word {
-        "list" => Some(Type::collection(Collection::List, Type::UNKNOWN)),
-        "map" => Some(Type::collection(Collection::Map, Type::UNKNOWN)),
+        "list" => Some(Type::collection(CollectionKind::List, Type::UNKNOWN)),
+        "map" => Some(Type::collection(CollectionKind::Map, Type::UNKNOWN)),
         word => Type::named(word),
     }
 }
 
 /// Checks a default against the type and the validations of its variable, and returns it if it is valid.
 fn check_default(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     default: Node<'_>,
-    input: &Input,
+    input: &VariableInput,
 ) -> Option<DefaultValue> {
     let given = input.marked(&evaluator.finish_inference(default, infer_constant(default)));
     if given.is_null() && !input.is_nullable {
@@ -122,7 +126,12 @@ fn check_default(
 
     // Since Terraform 1.16, `contains` accepts `null`. The version only matters if there is a validation.
     let contains_accepts_null = !input.validations.is_empty()
-        && evaluator.facts.module.requirements.required_version().is_at_least(Release::new(1, 16));
+        && evaluator
+            .facts
+            .module
+            .requirements
+            .required_version()
+            .is_at_least(MinorRelease::new(1, 16));
     let functions = if contains_accepts_null { &FUNCTIONS } else { &OLDER_FUNCTIONS };
 
     // An empty default that a validation rejects is a way to require a value. So it is only reported if
@@ -141,10 +150,10 @@ fn check_default(
 }
 
 /// Checks the conditions and messages in the `validation` blocks of a variable.
-pub(super) fn check_validations(evaluator: &mut Evaluator<'_>, variable: &Declaration) {
+pub(super) fn check_validations(evaluator: &mut BlockEvaluator<'_>, variable: &Declaration) {
     for item in evaluator.facts.sources.items(variable) {
         if item.is("validation") {
-            check_conditions(evaluator, item, Section::Condition);
+            check_conditions(evaluator, item, BlockSection::Condition);
         }
     }
 }

@@ -2,28 +2,28 @@
 //! plan of a scenario, and the query of an editor. They evaluate code in the same way, but need different
 //! parts of it, and keep different things.
 
-use super::context::{Context, Occasions};
-use super::cycles::Carrier;
-use super::input::Forward;
+use super::context::{Occasions, ValueContext};
+use super::cycles::ReferringPart;
+use super::input::ForwardTarget;
 use crate::id::{DeclarationId, FileId};
-use crate::providers::Member;
+use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Declaration, Module};
-use crate::types::{Problem, Reference, Type};
+use crate::types::{Type, TypeProblem, ValueReference};
 use std::path::{Path, PathBuf};
 
 /// What a walk needs from an evaluation. The default methods behave as a validation needs.
-pub(crate) trait Walk {
+pub(crate) trait ModuleWalk {
     /// Receives the value of each expression.
     fn observe(&mut self, file: FileId, span: Span, value: &Type);
 
     /// Receives all other events of the evaluation.
-    fn note(&mut self, note: Note<'_>);
+    fn note(&mut self, note: WalkEvent<'_>);
 
     /// Checks whether an argument or a nested block has to be evaluated.
-    fn needs(&self, _item: Node<'_>, _context: &Context) -> bool {
+    fn needs(&self, _item: Node<'_>, _context: &ValueContext) -> bool {
         true
     }
 
@@ -34,7 +34,7 @@ pub(crate) trait Walk {
     }
 
     /// Checks whether a problem is of interest, in a value that is evaluated on these occasions.
-    fn keeps(&self, _problem: &Problem, _occasions: Occasions) -> bool {
+    fn keeps(&self, _problem: &TypeProblem, _occasions: Occasions) -> bool {
         true
     }
 
@@ -44,7 +44,7 @@ pub(crate) trait Walk {
     }
 
     /// Returns the value of a resource whose schema may not match the version in use.
-    fn guess_instance(&self, _schema: &Member) -> Option<Type> {
+    fn guess_instance(&self, _schema: &SchemaMember) -> Option<Type> {
         None
     }
 
@@ -65,14 +65,14 @@ pub(crate) trait Walk {
 }
 
 /// An event in an evaluation, other than a value or a problem.
-pub(crate) enum Note<'a> {
+pub(crate) enum WalkEvent<'a> {
     /// An attribute is about to be inferred.
     Attribute {
         attribute: Node<'a>,
         owner: Option<&'a Declaration>,
-        context: &'a Context,
+        context: &'a ValueContext,
     },
-    Dependency(&'a Dependency<'a>),
+    Dependency(&'a DeclarationUse<'a>),
     /// A declaration refers to `terraform.workspace`.
     Workspace {
         owner: DeclarationId,
@@ -92,16 +92,16 @@ pub(crate) enum Note<'a> {
     /// The `for_each` of a `dynamic` block in a declaration is known.
     KnownElements(DeclarationId, Node<'a>),
     /// An argument of a call always goes to this variable.
-    Passed(Node<'a>, Forward),
+    Passed(Node<'a>, ForwardTarget),
 }
 
 /// A reference from the `owner` of a value to another declaration.
-pub(crate) struct Dependency<'a> {
+pub(crate) struct DeclarationUse<'a> {
     pub(super) owner: DeclarationId,
-    pub(super) carrier: Carrier,
+    pub(super) carrier: ReferringPart,
     pub(super) target: &'a Declaration,
     pub(super) file: FileId,
-    pub(super) reference: &'a Reference<'a>,
+    pub(super) reference: &'a ValueReference<'a>,
     /// The number of steps of the reference that belong to the address of the target.
     pub(super) address_steps: usize,
 }

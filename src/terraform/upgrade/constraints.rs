@@ -7,20 +7,23 @@ use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::refusal::{Refusal, UpgradeRefusal};
 use crate::id::FileId;
 use crate::messages::invalid_version;
-use crate::providers::Upgrade;
-use crate::terraform::model::Demand;
+use crate::providers::ProviderUpgrade;
+use crate::terraform::model::VersionDemand;
 use crate::terraform::pass::ModuleContext;
-use crate::version::{Clause, Constraint, Operator, Version};
+use crate::version::{Version, VersionClause, VersionConstraint, VersionOperator};
 use std::path::Path;
 
 /// Checks whether a constraint only allows versions before the new version of an upgrade.
-pub(crate) fn excludes(constraint: &Constraint, upgrade: &Upgrade) -> bool {
+pub(crate) fn excludes_new_version(
+    constraint: &VersionConstraint,
+    upgrade: &ProviderUpgrade,
+) -> bool {
     constraint.lowest_from(&upgrade.first).is_none() && !constraint.is_contradictory()
 }
 
 /// Reports the constraints that exclude the new version, or that allow a release before the `needed` release.
 pub(super) fn check(
-    upgrade: &Upgrade,
+    upgrade: &ProviderUpgrade,
     needed: Option<&Version>,
     run: &UpgradeRun,
     context: &ModuleContext<'_>,
@@ -34,23 +37,23 @@ pub(super) fn check(
 
 /// Returns the diagnostic for one constraint, with a fix that raises it or the reason why there is none.
 fn check_demand(
-    demand: &Demand,
-    upgrade: &Upgrade,
+    demand: &VersionDemand,
+    upgrade: &ProviderUpgrade,
     needed: Option<&Version>,
     run: &UpgradeRun,
     context: &ModuleContext<'_>,
 ) -> Option<UnitDiagnostic> {
-    let Demand { constraint, span, path, .. } = demand;
+    let VersionDemand { constraint, span, path, .. } = demand;
     let module = context.module;
     let file = module
         .file_ids()
         .find(|&file| module.files[file].is_own() && module.files[file].path == *path)?;
 
-    let is_excluding = excludes(constraint, upgrade);
+    let is_excluding = excludes_new_version(constraint, upgrade);
     let diagnostic = if is_excluding {
         invalid_version::excludes_upgrade(*span, constraint, &upgrade.address, &upgrade.first)
     } else if let Some(needed) = needed
-        && constraint.oldest().is_some_and(|oldest| oldest < needed)
+        && constraint.lower_bound().is_some_and(|oldest| oldest < needed)
     {
         invalid_version::allows_too_old(*span, constraint, &upgrade.address, needed)
     } else {
@@ -67,8 +70,10 @@ fn check_demand(
     {
         let fix = Fix::risky(format!("write `{text}`"), [Edit::replace(*span, text)]);
         diagnostic.set_migration(fix, Vec::new());
-        diagnostic
-            .set_fix_needs(&upgrade.address, constraint.oldest().unwrap_or(&Version::default()));
+        diagnostic.set_fix_needs(
+            &upgrade.address,
+            constraint.lower_bound().unwrap_or(&Version::default()),
+        );
         return Some(UnitDiagnostic { file, diagnostic });
     }
 
@@ -106,19 +111,19 @@ fn why_not_rewritable(
 /// A constraint that allows the new version.
 struct RaisedConstraint {
     text: String,
-    constraint: Constraint,
+    constraint: VersionConstraint,
 }
 
 /// Raises the `constraint` that is written as `source`. Only its numbers change: `>= 4.0, < 6.0` becomes
 /// `>= 4.0, < 7.0`.
 fn raise(
     source: &str,
-    constraint: &Constraint,
-    upgrade: &Upgrade,
+    constraint: &VersionConstraint,
+    upgrade: &ProviderUpgrade,
     needed: Option<&Version>,
 ) -> Option<RaisedConstraint> {
     // Only a source that spells out the constraint can be edited clause by clause.
-    if Constraint::parse(source).ok()? != *constraint {
+    if VersionConstraint::parse(source).ok()? != *constraint {
         return None;
     }
 
@@ -132,7 +137,7 @@ fn raise(
     }
 
     let text = clause_texts.join(",");
-    let raised = Constraint::parse(&text).ok()?;
+    let raised = VersionConstraint::parse(&text).ok()?;
     let allows_new_version = raised.lowest_from(&upgrade.first).is_some();
     if raised == *constraint || !allows_new_version {
         return None;
@@ -141,32 +146,39 @@ fn raise(
 }
 
 /// Returns the text of the new version in a clause, or `None` if the clause can stay.
-fn raised_bound(clause: &Clause, upgrade: &Upgrade, needed: Option<&Version>) -> Option<String> {
+fn raised_bound(
+    clause: &VersionClause,
+    upgrade: &ProviderUpgrade,
+    needed: Option<&Version>,
+) -> Option<String> {
     let newest = &*upgrade.version;
     let first = match needed {
         Some(needed) => needed.max(&upgrade.first),
         None => &upgrade.first,
     };
-    let excludes_new = Constraint { clauses: vec![clause.clone()] }.lowest_from(first).is_none();
+    let excludes_new =
+        VersionConstraint { clauses: vec![clause.clone()] }.lowest_from(first).is_none();
     let allows_too_old = needed.is_some_and(|needed| clause.version < *needed);
 
     match clause.operator {
         // `< 6.0` becomes `< 7.0`.
-        Operator::Less if excludes_new => {
+        VersionOperator::Less if excludes_new => {
             Some(write_version(&Version::start_of(newest.major + 1), clause.precision))
         }
-        Operator::Equal | Operator::LessOrEqual if excludes_new => Some(newest.with_numbers(3)),
-        // `~> 5.100.0` pins a minor version, so it gets the newest version.
-        Operator::Pessimistic if excludes_new && clause.precision > 2 => {
+        VersionOperator::Equal | VersionOperator::LessOrEqual if excludes_new => {
             Some(newest.with_numbers(3))
         }
-        Operator::Pessimistic if excludes_new || allows_too_old => {
+        // `~> 5.100.0` pins a minor version, so it gets the newest version.
+        VersionOperator::Pessimistic if excludes_new && clause.precision > 2 => {
+            Some(newest.with_numbers(3))
+        }
+        VersionOperator::Pessimistic if excludes_new || allows_too_old => {
             // A third number would turn `~> 6.0` into a pin.
             let precision =
                 if first.minor > 0 { clause.precision.max(2) } else { clause.precision };
             Some(first.with_numbers(precision))
         }
-        Operator::GreaterOrEqual | Operator::Greater if allows_too_old => {
+        VersionOperator::GreaterOrEqual | VersionOperator::Greater if allows_too_old => {
             Some(write_version(needed?, clause.precision))
         }
         _ => None,
@@ -191,7 +203,7 @@ mod tests {
 
     #[test]
     fn constraints_keep_their_style() {
-        let mut upgrade = Upgrade::parse("aws=6").unwrap();
+        let mut upgrade = ProviderUpgrade::parse("aws=6").unwrap();
         upgrade.version = Version::parse("6.46.0").unwrap().into();
 
         for (old, needed, new) in [
@@ -206,7 +218,7 @@ mod tests {
             ("= 6.2.0", "6.12.0", "= 6.46.0"),
             (">= 3.0, != 4.1.0, <= 5.9", "3.0.0", ">= 3.0, != 4.1.0, <= 6.46.0"),
         ] {
-            let constraint = Constraint::parse(old).unwrap();
+            let constraint = VersionConstraint::parse(old).unwrap();
             let needed = Version::parse(needed);
             let raised = raise(old, &constraint, &upgrade, needed.as_ref()).unwrap();
             assert_eq!(raised.text, new);

@@ -4,16 +4,16 @@
 mod constraints;
 mod protection;
 
-pub(crate) use constraints::excludes;
+pub(crate) use constraints::excludes_new_version;
 
-use super::deployment::Generated;
-use super::model::{Module, ModuleFile, Sources};
+use super::deployment::GeneratedSource;
+use super::model::{Module, ModuleFile, ModuleSources};
 use super::pass::ModuleContext;
-use super::providers::{Bindings, Providers, RootVersion};
+use super::providers::{ModuleProviders, RootVersion, SchemaBinder};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, ProviderRelease, UnitDiagnostic};
 use crate::diagnostic::refusal::WaitReason;
-use crate::providers::{Options, Upgrade};
+use crate::providers::{CatalogOptions, ProviderUpgrade};
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};
 use protection::{RootProtection, UpgradeFix};
@@ -43,7 +43,7 @@ impl UpgradeRun {
     /// Returns the requested roots that use the provider of an upgrade. A root can occur several times.
     pub(crate) fn requested_roots<'a>(
         &'a self,
-        upgrade: &'a Upgrade,
+        upgrade: &'a ProviderUpgrade,
     ) -> impl Iterator<Item = &'a RootVersion> {
         self.roots_before
             .iter()
@@ -63,10 +63,10 @@ impl UpgradeRun {
 }
 
 /// Checks whether an upgrade is known to take the objects of a root into a `major` version.
-pub(crate) fn crosses(
+pub(crate) fn crosses_major(
     root: &RootVersion,
     major: u64,
-    upgrade: &Upgrade,
+    upgrade: &ProviderUpgrade,
     run: Option<&UpgradeRun>,
 ) -> bool {
     let Some(old) = upgrade.old_major else { return root.is_before(major) };
@@ -78,8 +78,8 @@ pub(crate) fn crosses(
 }
 
 /// Returns the new versions of providers that the run checks against.
-pub(crate) fn upgrades(files: Files<'_>) -> &[Upgrade] {
-    match files.option::<Options>() {
+pub(crate) fn upgrades(files: Files<'_>) -> &[ProviderUpgrade] {
+    match files.option::<CatalogOptions>() {
         Some(options) => &options.upgrades,
         None => &[],
     }
@@ -94,7 +94,7 @@ pub(crate) fn is_about_upgrade(diagnostic: &FullDiagnostic, files: Files<'_>) ->
 pub(crate) fn roots_before(directory: &Path, address: &str, files: Files<'_>) -> Vec<RootVersion> {
     let key = (directory.to_owned(), address.to_owned());
     let recorded = files.option::<UpgradeRun>().and_then(|run| run.roots_before.get(&key));
-    recorded.cloned().unwrap_or_else(|| RootVersion::all(directory, address, files))
+    recorded.cloned().unwrap_or_else(|| RootVersion::in_all_roots(directory, address, files))
 }
 
 /// Adds the diagnostics for constraints to the `diagnostics` of a module, and withholds the fixes that would break a
@@ -120,7 +120,7 @@ pub(super) fn complete(
 /// Returns the first release that a requested module works with after the fixes of this and of all earlier rounds.
 fn needed_release<'a>(
     directory: &Path,
-    upgrade: &Upgrade,
+    upgrade: &ProviderUpgrade,
     run: &'a UpgradeRun,
     diagnostics: &'a [UnitDiagnostic],
 ) -> Option<&'a Version> {
@@ -131,15 +131,15 @@ fn needed_release<'a>(
     let recorded = run.needed.get(&(directory.to_owned(), upgrade.address.clone()));
     diagnostics
         .iter()
-        .filter_map(|UnitDiagnostic { diagnostic, .. }| need_of(diagnostic, upgrade))
+        .filter_map(|UnitDiagnostic { diagnostic, .. }| release_needed_by_fix(diagnostic, upgrade))
         .chain(recorded)
         .max()
 }
 
 /// Returns the first release of the provider of an upgrade that the fix of a diagnostic works with.
-pub(crate) fn need_of<'d>(
+pub(crate) fn release_needed_by_fix<'d>(
     diagnostic: &'d FullDiagnostic,
-    upgrade: &Upgrade,
+    upgrade: &ProviderUpgrade,
 ) -> Option<&'d Version> {
     let ProviderRelease { address, version } = diagnostic.fix_needs()?;
     if !diagnostic.has_migration() || *address != upgrade.address {
@@ -150,16 +150,16 @@ pub(crate) fn need_of<'d>(
 
 /// Returns the diagnostics of the new versions in a file that Terragrunt generates in a directory.
 pub(crate) fn check_generated(
-    generated: &Generated,
+    generated: &GeneratedSource,
     directory: &Path,
     files: Files<'_>,
 ) -> (Module, Vec<FullDiagnostic>) {
     let file = ModuleFile::generated(generated, files);
     let module = Module::new(directory.to_owned(), vec![file], Vec::new());
-    let sources = Sources::new(&module, files);
+    let sources = ModuleSources::new(&module, files);
 
-    let diagnostics = Bindings::new(&sources, Providers::new(&module, files), files)
-        .found
+    let diagnostics = SchemaBinder::new(&sources, ModuleProviders::new(&module, files), files)
+        .diagnostics
         .into_iter()
         .map(|mistake| mistake.diagnostic)
         .filter(|diagnostic| is_about_upgrade(diagnostic, files))

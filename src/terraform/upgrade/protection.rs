@@ -1,10 +1,10 @@
 //! Withholds the fixes in a shared module that would harm a root which is not upgraded.
 
-use super::{UpgradeRun, excludes, need_of, roots_before};
+use super::{UpgradeRun, excludes_new_version, release_needed_by_fix, roots_before};
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
-use crate::providers::Upgrade;
+use crate::providers::ProviderUpgrade;
 use crate::terraform::model::Module;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::RootVersion;
@@ -22,14 +22,14 @@ pub(super) enum UpgradeFix {
 /// The roots that run a module, but stay behind in the upgrade of one provider.
 pub(super) struct RootProtection<'a> {
     roots_behind: Vec<RootVersion>,
-    upgrade: &'a Upgrade,
+    upgrade: &'a ProviderUpgrade,
     run: &'a UpgradeRun,
     files: Files<'a>,
 }
 
 impl<'a> RootProtection<'a> {
     pub(super) fn new(
-        upgrade: &'a Upgrade,
+        upgrade: &'a ProviderUpgrade,
         run: &'a UpgradeRun,
         context: &ModuleContext<'a>,
     ) -> Self {
@@ -51,7 +51,7 @@ impl<'a> RootProtection<'a> {
         diagnostics: &mut [UnitDiagnostic],
     ) {
         for UnitDiagnostic { diagnostic, .. } in diagnostics {
-            let Some(needed) = need_of(diagnostic, self.upgrade) else { continue };
+            let Some(needed) = release_needed_by_fix(diagnostic, self.upgrade) else { continue };
 
             // A root outside of the run is preferred, since it is the cause that users can remove.
             let harmed = self.roots_behind.iter().filter(|root| self.is_harmed(root, fix, needed));
@@ -81,7 +81,7 @@ impl<'a> RootProtection<'a> {
         let upgrade = self.upgrade;
         let module = self.files.get::<Module>(&root.directory);
         let has_own_bound = module.requirements.demands.iter().any(|demand| {
-            demand.address == upgrade.address && excludes(&demand.constraint, upgrade)
+            demand.address == upgrade.address && excludes_new_version(&demand.constraint, upgrade)
         });
         root.locked.is_none() && root.is_before(upgrade.first.major) && !has_own_bound
     }

@@ -1,12 +1,12 @@
 //! Reports cycles of dependencies between units.
 
 use super::{CHECKED_FILE, UnitDependencies};
-use crate::analysis::cycles::{Cycle, TooManyVertices, components, shortest_cycle};
+use crate::analysis::cycles::{GraphCycle, TooManyVertices, components, shortest_cycle};
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::messages::reference_cycle;
 use crate::path::{relative_path, with_slashes};
-use crate::table_checker::Checker;
+use crate::table_checker::TableChecker;
 use crate::terragrunt::placement::runs_in_place;
 use crate::terragrunt::{TerragruntUnit, UnitIndex};
 use foldhash::HashMap;
@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 const MAX_VISITED: usize = 32;
 
 /// Reports a cycle that starts at a block of the unit's own configuration.
-pub(super) fn check(checker: &mut Checker<'_>, unit: &TerragruntUnit) {
+pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     if let Some(cycle) = find_cycle(unit, files)
         && runs_in_place(&checker.unit.paths[CHECKED_FILE], files)
@@ -41,7 +41,7 @@ fn find_cycle(unit: &TerragruntUnit, files: Files<'_>) -> Option<Diagnostic> {
     };
 
     match shortest_cycle(&unit.directory, edges_from, MAX_VISITED) {
-        Ok(Some(Cycle { vertices, edge: header })) => {
+        Ok(Some(GraphCycle { vertices, edge: header })) => {
             let names: Vec<String> =
                 vertices.iter().map(|directory| unit_name(&root, directory)).collect();
             Some(reference_cycle::cycle(header?, &names))

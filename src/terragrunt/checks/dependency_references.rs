@@ -8,12 +8,12 @@ use super::references::{ResolvedStart, fitting_names};
 use super::unit_module::as_stored;
 use crate::diagnostic::Severity;
 use crate::messages::{unknown_attribute, unknown_symbol};
-use crate::table_checker::{Checker, Item, NamedStep, failure, named_step, unknown_name};
+use crate::table_checker::{NamedStep, TableChecker, TableItem, failure, named_step, unknown_name};
 use crate::terragrunt::placement::runs_in_place;
 use crate::terragrunt::settings::may_merge_deeply;
 use crate::terragrunt::unit::own_unit;
-use crate::types::{Marks, Problem, Reference, Type};
-use crate::version::Release;
+use crate::types::{Marks, Type, TypeProblem, ValueReference};
+use crate::version::MinorRelease;
 
 /// The number of steps in `dependency.vpc.outputs.id`.
 const OUTPUT_STEPS: usize = 3;
@@ -21,16 +21,17 @@ const OUTPUT_STEPS: usize = 3;
 /// Checks a reference such as `dependency.vpc.outputs.id`. Returns the type of the output if that is known,
 /// and the number of steps up to it.
 pub(super) fn check<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Option<ResolvedStart> {
     checker.resolve(&DEPENDENCY, attribute, reference, problems);
 
     let label = named_step(reference, 0)?;
     let section = named_step(reference, 1)?;
-    let block = checker.defining(checker.definition(&DEPENDENCY, label.name, attribute.file)?);
+    let block =
+        checker.defining_item(checker.definition(&DEPENDENCY, label.name, attribute.file)?);
 
     let diagnostic = match (section.name, named_step(reference, 2)) {
         ("outputs", Some(output)) => {
@@ -41,7 +42,7 @@ pub(super) fn check<'a>(
         ("inputs", _) => {
             let help = "Terragrunt 1.0 cannot read the inputs of a dependency; use an output";
             let version = required_version(attribute.path(), checker.files);
-            let severity = Severity::error_if(version.is_at_least(Release::new(1, 0)));
+            let severity = Severity::error_if(version.is_at_least(MinorRelease::new(1, 0)));
             unknown_symbol::unavailable(section.span, "inputs", help).at_most(severity)
         }
         // An `expansion` repeats the block, so this step can be the key of an instance.
@@ -55,12 +56,12 @@ pub(super) fn check<'a>(
 /// Checks the name of an output of the dependency that `block` defines, and returns its type. Returns
 /// `None` if the type is not known, or after reporting that there is no such output.
 fn check_output<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    block: Item<'a>,
-    reference: &Reference<'_>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    block: TableItem<'a>,
+    reference: &ValueReference<'_>,
     output: NamedStep<'_>,
-    problems: &mut Vec<Problem>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Option<Type> {
     let path = attribute.path();
     let mocks = MockOutputs::of(checker, block);
@@ -94,7 +95,7 @@ fn check_output<'a>(
     }
 
     let candidates = fitting_names(&outputs, reference, OUTPUT_STEPS);
-    let suggestion = checker.searches.similar_name(output.name, candidates);
+    let suggestion = checker.similar_name_budget.similar_name(output.name, candidates);
 
     // The state can still have an output that the module no longer has. So an unknown name is only an error
     // if the state is never read, or if the name looks like a typo and no mock provides it.

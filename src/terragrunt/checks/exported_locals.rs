@@ -3,7 +3,7 @@
 use crate::db::{Derived, Files};
 use crate::terragrunt::reads::names_read_from;
 use crate::terragrunt::unit::own_unit;
-use crate::terragrunt::{Readers, STACK_FILE};
+use crate::terragrunt::{ConfigReaders, STACK_FILE};
 use foldhash::HashSet;
 use std::path::Path;
 
@@ -15,7 +15,7 @@ pub(super) enum ExportedLocals {
 
 impl Derived for ExportedLocals {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let readers = Readers::around(path, files);
+        let readers = ConfigReaders::around(path, files);
         if may_have_unknown_readers(path, &readers, files) {
             return Self::All;
         }
@@ -40,7 +40,7 @@ impl ExportedLocals {
 }
 
 /// Checks whether files that `readers` does not list may read the file at `path`.
-fn may_have_unknown_readers(path: &Path, readers: &Readers, files: Files<'_>) -> bool {
+fn may_have_unknown_readers(path: &Path, readers: &ConfigReaders, files: Files<'_>) -> bool {
     // A shared file only exists to be read or included.
     let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
     if is_shared && !readers.is_used(path) {

@@ -5,7 +5,7 @@ use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
-use crate::table_checker::Call;
+use crate::table_checker::AttributeCall;
 use crate::terragrunt::UNIT_FILE;
 use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::placement::runs_in_place;
@@ -36,7 +36,7 @@ impl FileFunction {
 }
 
 /// Checks a call that fails without a file, in the own configuration of a unit.
-pub(super) fn check(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
+pub(super) fn check(call: AttributeCall<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
     let function = FileFunction::named(call.function())?;
     let path = call.attribute.path();
     let unit = &own_unit(path, files)?.directory;
@@ -55,7 +55,7 @@ pub(super) fn check(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnostic> 
 
 /// Returns the path of the file that a call needs, or `None` if it is not certain or there is a fallback.
 fn required_file(
-    call: Call<'_, '_>,
+    call: AttributeCall<'_, '_>,
     function: FileFunction,
     unit: &Path,
     files: Files<'_>,
@@ -77,7 +77,7 @@ fn required_file(
 
 /// Checks that the file exists whose text a function such as `file` reads.
 fn check_read_text(
-    call: Call<'_, '_>,
+    call: AttributeCall<'_, '_>,
     unit: &Path,
     wanted: &CertainText,
     files: Files<'_>,
@@ -93,7 +93,7 @@ fn check_read_text(
 
 /// Checks that the configuration exists that `read_terragrunt_config` reads.
 fn check_read_config(
-    call: Call<'_, '_>,
+    call: AttributeCall<'_, '_>,
     unit: &Path,
     wanted: &CertainText,
     files: Files<'_>,
@@ -108,7 +108,7 @@ fn check_read_config(
 
 /// Checks that the wanted file is in a directory above `unit`.
 fn check_find_in_parents(
-    call: Call<'_, '_>,
+    call: AttributeCall<'_, '_>,
     unit: &Path,
     wanted: &CertainText,
     files: Files<'_>,

@@ -6,8 +6,8 @@ use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::table_checker::Item;
-use crate::terragrunt::Readers;
+use crate::table_checker::TableItem;
+use crate::terragrunt::ConfigReaders;
 use crate::terragrunt::evaluation::takes_include_label;
 use crate::terragrunt::settings::may_merge_deeply;
 use crate::types::constant_bool;
@@ -24,7 +24,7 @@ pub(super) const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state"
 const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
 
 /// Returns the fix that replaces the [`MERGE_SWITCH`] by a strategy.
-pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> {
+pub(super) fn merge_strategy(switch: TableItem<'_>, files: Files<'_>) -> Option<Fix> {
     let strategy = if constant_bool(switch.node)? { "\"shallow\"" } else { "\"no_merge\"" };
 
     // A strategy takes precedence over the switch. If there already is one, the switch may have no effect.
@@ -41,7 +41,7 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
 
 /// Checks whether a unit may deeply merge the file at `path` with another file that sets [`MERGE_STRATEGY`].
 fn may_merge_with_strategy(path: &Path, files: Files<'_>) -> bool {
-    for unit in Readers::around(path, files).units_using(path, files) {
+    for unit in ConfigReaders::around(path, files).units_using(path, files) {
         let Some(own_config) = unit.configs.first() else { continue };
         let mut others = unit.configs.iter().filter(|config| *config != path);
         if may_merge_deeply(own_config, files)
@@ -64,7 +64,7 @@ fn sets_merge_strategy(path: &Path, files: Files<'_>) -> bool {
 
 /// Returns the fix that adds a label to an `include` and to the references to it: `include {` becomes
 /// `include "root" {`, and `include.locals` becomes `include.root.locals`.
-pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
+pub(super) fn include_label(include: TableItem<'_>) -> Option<Fix> {
     let document = include.node.document();
     let labels: Vec<_> = document.top_level().blocks("include", 1).map(Node::label).collect();
 
@@ -102,7 +102,7 @@ fn reference_edits(
 
         is_unfixable |= uses.is_unfixable;
         for span in uses.label_spans {
-            edits.push(Edit::replace(tree.place(span), format!(".{label}")));
+            edits.push(Edit::replace(tree.span_in_file(span), format!(".{label}")));
         }
     });
 

@@ -7,28 +7,30 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_symbol;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
-use crate::table_checker::{Checker, Item, LOCAL, Mention, failure, named_step, unknown_name};
+use crate::table_checker::{
+    LOCAL, NameMention, TableChecker, TableItem, failure, named_step, unknown_name,
+};
 use crate::terragrunt::VALUES_FILE;
 use crate::terragrunt::evaluation::{CertainText, local_attributes, tree_of};
 use crate::terragrunt::placement::runs_in_place;
 use crate::terragrunt::reads::{READ_CONFIG, config_at, read_config_path};
 use crate::terragrunt::unit::own_unit;
-use crate::types::{Field, Marks, Problem, Reference, Type, infer_constant};
+use crate::types::{Marks, ObjectField, Type, TypeProblem, ValueReference, infer_constant};
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
 /// Checks a reference that starts with `include`. Its block has to exist, and to be exposed.
 pub(super) fn check_include<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Option<ResolvedStart> {
     checker.resolve(&INCLUDE, attribute, reference, problems);
 
     let label = named_step(reference, 0)?;
-    let block = checker.defining(checker.definition(&INCLUDE, label.name, attribute.file)?);
+    let block = checker.defining_item(checker.definition(&INCLUDE, label.name, attribute.file)?);
     if let Some(expose) = block.attribute("expose")
         && checker.type_of(expose).as_bool() != Some(false)
     {
@@ -44,10 +46,10 @@ pub(super) fn check_include<'a>(
 /// Checks a reference such as `include.root.locals.x`, and records it as a use of the local value `x` in the
 /// other file. Returns the type of `x` if that is known, and the number of steps up to it.
 pub(super) fn check_imported_local<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Option<ResolvedStart> {
     /// The number of steps in `include.root.locals.x`.
     const STEPS: usize = 3;
@@ -59,7 +61,7 @@ pub(super) fn check_imported_local<'a>(
     let local = named_step(reference, 2)?;
 
     let imported = resolve_import(attribute.path(), reference.root, import.name, checker.files)?;
-    let mention = Mention::new(&LOCAL, local.name, attribute, local.span);
+    let mention = NameMention::new(&LOCAL, local.name, attribute, local.span);
     checker.names.add_imported(mention, imported.path.clone());
 
     // `runs_in_place` searches the repository, so it is skipped if there is no type to return.
@@ -72,7 +74,7 @@ pub(super) fn check_imported_local<'a>(
     }
 
     let candidates = fitting_names(&imported.locals, reference, STEPS);
-    let suggestion = checker.searches.similar_name(local.name, candidates);
+    let suggestion = checker.similar_name_budget.similar_name(local.name, candidates);
 
     let label = format!("not defined in `{}`", checker.files.shown(&imported.path).display());
     let unknown = unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion);
@@ -159,7 +161,10 @@ impl Derived for LocalOutlines {
         let Some(document) = file.valid_document() else { return Self { object: None } };
 
         let fields = local_attributes(document).map(|local| {
-            Field::new(local.name(), infer_constant(local).of.outline().marked(Marks::DEFERRED))
+            ObjectField::new(
+                local.name(),
+                infer_constant(local).value.outline().marked(Marks::DEFERRED),
+            )
         });
         Self { object: Some(Type::object(fields)) }
     }
@@ -176,5 +181,7 @@ pub(super) fn read_values_file(path: &Path, files: Files<'_>) -> Option<Type> {
     }
 
     let attributes = document.top_level().iter().filter(|item| !item.is_block());
-    Some(Type::object(attributes.map(|attribute| Field::new(attribute.name(), Type::UNKNOWN))))
+    Some(Type::object(
+        attributes.map(|attribute| ObjectField::new(attribute.name(), Type::UNKNOWN)),
+    ))
 }

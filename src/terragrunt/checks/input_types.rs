@@ -6,25 +6,25 @@
 use super::unit_module::UnitModule;
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::table_checker::{Checker, Item};
+use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::model::module_paths;
-use crate::terraform::typing::{Interface, Written};
+use crate::terraform::typing::{ModuleInterface, WrittenValue};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::arguments::may_pass_variable;
-use crate::types::{Shape, Type, convert, may_equal};
+use crate::types::{Type, TypeShape, convert, may_equal};
 use foldhash::HashMap;
 use std::borrow::Cow;
 use std::path::Path;
 
 /// Returns the diagnostics for the inputs that do not fit the variables of the module in `source`.
 pub(super) fn check<'a>(
-    checker: &mut Checker<'a>,
-    inputs: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    inputs: TableItem<'a>,
     unit: &TerragruntUnit,
     source: &Path,
 ) -> Vec<Diagnostic> {
     let files = checker.files;
-    let interface = Interface::of(source, files);
+    let interface = ModuleInterface::of(source, files);
     let inputs_type = checker.type_of(inputs);
 
     let Some(whole_value) = inputs.value() else { return Vec::new() };
@@ -36,13 +36,13 @@ pub(super) fn check<'a>(
     for field in inputs_type.fields().unwrap_or_default() {
         let name = &*field.name;
         let Some(variable_type) = interface.variable_type(name) else { continue };
-        let Some(received) = as_received(&field.of, variable_type) else { continue };
+        let Some(received) = as_received(&field.value, variable_type) else { continue };
         let received =
             if interface.is_secret_variable(name) { received.hidden() } else { received };
 
         let value = values_by_key.get(name).copied().unwrap_or(whole_value);
         let syntax = Some((inputs.node.document().text(), value));
-        let place = Written { name: Cow::Borrowed(name), span: value.span(), syntax };
+        let place = WrittenValue { name: Cow::Borrowed(name), span: value.span(), syntax };
 
         for problem in place.convert(&received, variable_type).problems {
             // A wrong type is only a warning if the input may never meet this variable.
@@ -69,7 +69,7 @@ fn may_be_replaced(name: &str, unit: &TerragruntUnit, source: &Path, files: File
 /// Returns the value that Terraform converts to `variable_type` for an input, if that value is known.
 pub(super) fn as_received(input: &Type, variable_type: &Type) -> Option<Type> {
     let text = convert(input, &Type::STRING).ok();
-    if matches!(variable_type.shape(), Shape::String(_)) {
+    if matches!(variable_type.shape(), TypeShape::String(_)) {
         return text;
     }
 

@@ -9,20 +9,20 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedCall;
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
-use crate::table_checker::{Checker, Item};
-use crate::terraform::scripts::Scripts;
+use crate::table_checker::{TableChecker, TableItem};
+use crate::terraform::scripts::RepositoryScripts;
 use crate::terragrunt::arguments::may_pass_variable;
 use crate::terragrunt::known_inputs::UnitInputs;
 use crate::terragrunt::placement::{is_template, runs_in_place};
 use crate::terragrunt::reads::names_read_from;
 use crate::terragrunt::settings::may_merge_deeply;
 use crate::terragrunt::symbols::ModuleNames;
-use crate::terragrunt::{Readers, TerragruntUnit};
+use crate::terragrunt::{ConfigReaders, TerragruntUnit};
 use foldhash::HashSet;
 use std::path::Path;
 
 /// Checks the inputs in the own configuration of a unit.
-pub(super) fn check(checker: &mut Checker<'_>, unit: &TerragruntUnit) {
+pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
 
@@ -53,11 +53,11 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &TerragruntUnit) {
 
 /// Returns the diagnostics for inputs without a variable, and for required variables without an input.
 fn check_names<'a>(
-    checker: &mut Checker<'a>,
+    checker: &mut TableChecker<'a>,
     unit: &TerragruntUnit,
     module: &UnitModule,
     document: Document<'_>,
-    inputs: Option<Item<'a>>,
+    inputs: Option<TableItem<'a>>,
 ) -> Vec<Diagnostic> {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
@@ -70,8 +70,9 @@ fn check_names<'a>(
             continue;
         }
 
-        let suggestion =
-            checker.searches.similar_name(name, module.variables.iter().map(String::as_str));
+        let suggestion = checker
+            .similar_name_budget
+            .similar_name(name, module.variables.iter().map(String::as_str));
         diagnostics.push(unknown_argument::ignored(input.name, name, suggestion));
 
         // A misspelled input is reported in place of the variable that it leaves without a value.
@@ -116,13 +117,13 @@ pub(super) fn missing_variables<'m>(
 
     // These searches come last, since they take longer and are rarely needed.
     missing.retain(|name| !may_pass_variable(unit, name, files));
-    missing.retain(|name| !Scripts::around(&unit.directory, files).may_pass(name));
+    missing.retain(|name| !RepositoryScripts::around(&unit.directory, files).may_pass(name));
     missing
 }
 
 /// Checks whether another configuration may read the input `name` of the configuration at `path`.
 fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
-    for reader in Readers::around(path, files).readers_of(path) {
+    for reader in ConfigReaders::around(path, files).readers_of(path) {
         let Some(read_names) = names_read_from("inputs", reader, files) else { return true };
         if read_names.iter().any(|read_name| read_name == name) {
             return true;
@@ -147,5 +148,5 @@ pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Opti
     };
 
     // A file that other files include is not a unit.
-    if Readers::around(path, files).is_included(path) { None } else { Some(reason) }
+    if ConfigReaders::around(path, files).is_included(path) { None } else { Some(reason) }
 }

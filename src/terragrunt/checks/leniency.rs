@@ -10,17 +10,17 @@ use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
     value_not_permitted,
 };
-use crate::table_checker::Item;
-use crate::terragrunt::Readers;
+use crate::table_checker::TableItem;
+use crate::terragrunt::ConfigReaders;
 use crate::terragrunt::settings::may_merge_deeply;
 use crate::terragrunt::unit::own_unit;
-use crate::version::{Constraint, Release};
+use crate::version::{MinorRelease, VersionConstraint};
 use std::path::Path;
 
 /// Returns a diagnostic in `item` with the severity and the fix that apply in Terragrunt, or `None` to drop
 /// it.
 pub(super) fn adjust_diagnostic(
-    item: Item<'_>,
+    item: TableItem<'_>,
     diagnostic: Diagnostic,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
@@ -50,7 +50,7 @@ pub(super) fn adjust_diagnostic(
         deprecated_attribute::NAME
             if is_top_level
                 && is_about_name
-                && required_version(item.path(), files).is_at_least(Release::new(0, 93)) =>
+                && required_version(item.path(), files).is_at_least(MinorRelease::new(0, 93)) =>
         {
             let removed = unknown_attribute::not_allowed(item.key(), "the required version");
             Some(removed.help(diagnostic.message))
@@ -65,13 +65,13 @@ pub(super) fn adjust_diagnostic(
 }
 
 /// Checks whether an item is directly in a `unit` or `stack` block at the top level.
-fn is_directly_in_component(item: Item<'_>) -> bool {
+fn is_directly_in_component(item: TableItem<'_>) -> bool {
     let Some(block) = item.parent() else { return false };
     block.parent().is_none() && matches!(block.name(), "unit" | "stack")
 }
 
 /// Checks whether a `dependency` without a path may have one on the other side of a deep merge.
-fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'_>) -> bool {
+fn may_get_path_from_merge(block: TableItem<'_>, missing: &Diagnostic, files: Files<'_>) -> bool {
     let path = block.path();
     let lacks_path = block.name() == "dependency"
         && block.span() == missing.span
@@ -80,7 +80,7 @@ fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'
         return false;
     }
 
-    let units = Readers::around(path, files).units_using(path, files);
+    let units = ConfigReaders::around(path, files).units_using(path, files);
     units
         .iter()
         .filter_map(|unit| unit.configs.first())
@@ -88,7 +88,7 @@ fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'
 }
 
 /// Returns the `terragrunt_version_constraint` that applies to the configuration at `path`.
-pub(super) fn required_version(path: &Path, files: Files<'_>) -> Constraint {
+pub(super) fn required_version(path: &Path, files: Files<'_>) -> VersionConstraint {
     let configs = match own_unit(path, files) {
         Some(unit) => unit.configs.clone(),
         None => vec![path.to_owned()],
@@ -98,7 +98,7 @@ pub(super) fn required_version(path: &Path, files: Files<'_>) -> Constraint {
     configs.iter().find_map(|config| version_constraint(&files.get(config))).unwrap_or_default()
 }
 
-fn version_constraint(file: &ParsedFile) -> Option<Constraint> {
+fn version_constraint(file: &ParsedFile) -> Option<VersionConstraint> {
     let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
-    Constraint::parse(&attribute.literal()?.text).ok()
+    VersionConstraint::parse(&attribute.literal()?.text).ok()
 }

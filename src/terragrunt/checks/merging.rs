@@ -5,7 +5,7 @@ use crate::diagnostic::{Location, RelatedFile};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::table_checker::{Checker, Item};
+use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::UnitEvaluator;
 use crate::terragrunt::settings::MergeStrategy;
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 
 /// Reports the `generate` blocks with a name that an included file has too, unless one block replaces the
 /// other.
-pub(super) fn check(checker: &mut Checker<'_>, unit: &TerragruntUnit) {
+pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     let includes = checker.unit.select("include");
     let own_blocks = checker.unit.select("generate");
@@ -45,8 +45,8 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &TerragruntUnit) {
 
 /// Returns the file of an `include` block, if it is merged in the default way.
 fn shallowly_merged_file<'a>(
-    checker: &mut Checker<'a>,
-    include: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    include: TableItem<'a>,
     unit: &TerragruntUnit,
 ) -> Option<PathBuf> {
     if let Some(strategy) = include.attribute("merge_strategy")

@@ -9,7 +9,7 @@
 //! }
 //! ```
 
-use crate::table_checker::{Checker, Item};
+use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::settings::MergeStrategy;
 use crate::types::Type;
 
@@ -23,7 +23,7 @@ pub(super) struct MockOutputs {
 }
 
 impl MockOutputs {
-    pub(super) fn of<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> Self {
+    pub(super) fn of<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) -> Self {
         let outputs = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
 
         let may_apply_with_state = block.children().any(|item| may_keep_mocks(checker, item))
@@ -45,7 +45,7 @@ impl MockOutputs {
 
 /// Checks whether an item of a `dependency` block may keep its mocks in use once there is a state, as
 /// `skip_outputs = true` and `mock_outputs_merge_strategy_with_state = "shallow"` do.
-fn may_keep_mocks<'a>(checker: &mut Checker<'a>, item: Item<'a>) -> bool {
+fn may_keep_mocks<'a>(checker: &mut TableChecker<'a>, item: TableItem<'a>) -> bool {
     if item.name() != "skip_outputs" && !item.name().ends_with("with_state") {
         return false;
     }
@@ -58,8 +58,8 @@ fn may_keep_mocks<'a>(checker: &mut Checker<'a>, item: Item<'a>) -> bool {
 /// Checks whether a `dependency` block allows a command of Terraform to use its mocks. Returns `None` if that
 /// is not known.
 pub(super) fn allows_mocks<'a>(
-    checker: &mut Checker<'a>,
-    block: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    block: TableItem<'a>,
     command: &str,
 ) -> Option<bool> {
     let Some(attribute) = block.attribute("mock_outputs_allowed_terraform_commands") else {

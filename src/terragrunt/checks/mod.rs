@@ -29,7 +29,7 @@ pub(super) use inputs::reason_for_unchecked_inputs;
 use super::evaluation::tree_of;
 use super::placement::is_template;
 use super::unit::own_unit;
-use super::{Readers, STACK_FILE, TerragruntUnit, VALUES_FILE};
+use super::{ConfigReaders, STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, ParsedFile};
 use crate::id::FileId;
 use crate::languages::Family;
@@ -37,41 +37,46 @@ use crate::messages::{invalid_label, unknown_block};
 use crate::schema::built_in::BuiltIn;
 use crate::syntax::parse::calls_any;
 use crate::table_checker::{
-    Call, Checker, Definer, DiagnosticFilter, Item, Kind, LOCAL, Rules, Tool, failure, functions,
+    AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,
+    ToolNameKind, ToolRules, failure, functions,
 };
-use crate::types::{Problem, Reference, Type};
-use crate::version::Release;
+use crate::types::{Type, TypeProblem, ValueReference};
+use crate::version::MinorRelease;
 use exported_locals::ExportedLocals;
 use references::ResolvedStart;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 /// The tables and rules for all configurations except stacks.
-pub(crate) static TERRAGRUNT: Tool = tool(
+pub(crate) static TERRAGRUNT: ToolLanguage = tool(
     "terragrunt",
     include_str!("terragrunt.schema.hcl"),
     &[&LOCAL, &DEPENDENCY, &INCLUDE, &FEATURE],
 );
 
 /// The tables and rules for `terragrunt.stack.hcl`.
-pub(crate) static STACK: Tool =
+pub(crate) static STACK: ToolLanguage =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
 
 /// The release that the tables describe.
-const NEWEST: Release = Release::new(1, 2);
+const NEWEST: MinorRelease = MinorRelease::new(1, 2);
 
-const DEPENDENCY: Kind =
-    Kind { is_public: false, ..Kind::block("dependency", &[Definer::label("dependency")]) };
-
-pub(super) const INCLUDE: Kind =
-    Kind { is_public: false, ..Kind::block("include", &[Definer::label("include")]) };
-
-const FEATURE: Kind = Kind {
-    fixed: Some("the command line sets it by its name"),
-    ..Kind::block("feature", &[Definer::label("feature")])
+const DEPENDENCY: ToolNameKind = ToolNameKind {
+    is_public: false,
+    ..ToolNameKind::block("dependency", &[NameDefiner::label("dependency")])
 };
 
-/// The index of the configuration among the files of a [`Checker`]. It is the only file, since each
+pub(super) const INCLUDE: ToolNameKind = ToolNameKind {
+    is_public: false,
+    ..ToolNameKind::block("include", &[NameDefiner::label("include")])
+};
+
+const FEATURE: ToolNameKind = ToolNameKind {
+    rename_refusal: Some("the command line sets it by its name"),
+    ..ToolNameKind::block("feature", &[NameDefiner::label("feature")])
+};
+
+/// The index of the configuration among the files of a [`TableChecker`]. It is the only file, since each
 /// configuration is checked on its own.
 const CHECKED_FILE: FileId = FileId::FIRST;
 
@@ -81,9 +86,9 @@ const FUNCTIONS_WITH_EFFECTS: [&str; 3] = ["run_cmd", "mark_as_read", "mark_glob
 const fn tool(
     language: &'static str,
     schema: &'static str,
-    kinds: &'static [&'static Kind],
-) -> Tool {
-    Tool {
+    kinds: &'static [&'static ToolNameKind],
+) -> ToolLanguage {
+    ToolLanguage {
         language,
         family: Family::Terragrunt,
         schema: BuiltIn::new(schema),
@@ -96,14 +101,14 @@ const fn tool(
 }
 
 /// Returns the tables and rules for the file at `path`.
-pub(crate) fn tool_of(path: &Path) -> &'static Tool {
+pub(crate) fn tool_of(path: &Path) -> &'static ToolLanguage {
     if path.ends_with(STACK_FILE) { &STACK } else { &TERRAGRUNT }
 }
 
 /// The rules of both [`TERRAGRUNT`] and [`STACK`].
 struct TerragruntRules;
 
-impl Rules for TerragruntRules {
+impl ToolRules for TerragruntRules {
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
         let is_other_json = file.file_type.is_json && !path.ends_with("terragrunt.hcl.json");
         !is_other_json && !path.ends_with(VALUES_FILE)
@@ -111,19 +116,19 @@ impl Rules for TerragruntRules {
 
     fn resolve<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        attribute: Item<'a>,
-        reference: &Reference<'_>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        attribute: TableItem<'a>,
+        reference: &ValueReference<'_>,
+        problems: &mut Vec<TypeProblem>,
     ) -> Option<ResolvedStart> {
         references::resolve(checker, attribute, reference, problems)
     }
 
-    fn call<'a>(
+    fn check_function_call<'a>(
         &self,
-        checker: &mut Checker<'a>,
-        call: Call<'_, 'a>,
-        problems: &mut Vec<Problem>,
+        checker: &mut TableChecker<'a>,
+        call: AttributeCall<'_, 'a>,
+        problems: &mut Vec<TypeProblem>,
     ) -> bool {
         if let Some(diagnostic) = file_calls::check(call, checker.files) {
             problems.push(failure(diagnostic));
@@ -137,8 +142,8 @@ impl Rules for TerragruntRules {
     /// values.
     fn is_defined_elsewhere(
         &self,
-        item: Item<'_>,
-        kind: &Kind,
+        item: TableItem<'_>,
+        kind: &ToolNameKind,
         name: &str,
         files: Files<'_>,
     ) -> bool {
@@ -146,11 +151,11 @@ impl Rules for TerragruntRules {
             return false;
         }
 
-        let units = Readers::around(item.path(), files).units_using(item.path(), files);
+        let units = ConfigReaders::around(item.path(), files).units_using(item.path(), files);
         units.is_empty() || units.iter().any(|unit| may_define(unit, kind.noun, name, files))
     }
 
-    fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
+    fn is_used_elsewhere(&self, item: TableItem<'_>, name: &str, files: Files<'_>) -> bool {
         let Some(tree) = tree_of(item.node) else { return true };
 
         // A local value may only exist to run a program.
@@ -165,7 +170,7 @@ impl Rules for TerragruntRules {
         leniency::required_version(&paths[CHECKED_FILE], files).is_at_least(NEWEST.next())
     }
 
-    fn check(&self, checker: &mut Checker<'_>) {
+    fn check(&self, checker: &mut TableChecker<'_>) {
         let files = checker.files;
         let path = &checker.unit.paths[CHECKED_FILE];
         let unit = own_unit(path, files);
@@ -187,7 +192,7 @@ impl Rules for TerragruntRules {
         }
     }
 
-    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
+    fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
         let files = checker.files;
         let is_json = checker.unit.parsed[CHECKED_FILE].file_type.is_json;
 
@@ -215,7 +220,7 @@ pub(super) fn may_be_read_by_atlantis(name: &str) -> bool {
 
 /// Checks the values of the items at the top level, and reports nested includes. `unit` is set if the file
 /// is the own configuration of a unit.
-fn check_top_level_items(checker: &mut Checker<'_>, unit: Option<&TerragruntUnit>) {
+fn check_top_level_items(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit>) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
 
@@ -227,7 +232,7 @@ fn check_top_level_items(checker: &mut Checker<'_>, unit: Option<&TerragruntUnit
             "terraform_version_constraint" | "terragrunt_version_constraint" => {
                 checker.expect_versions(item);
             }
-            "include" if unit.is_none() && Readers::around(path, files).is_included(path) => {
+            "include" if unit.is_none() && ConfigReaders::around(path, files).is_included(path) => {
                 // Terragrunt allows only one level of includes.
                 let nested = unknown_block::not_allowed(item.key(), "an included file");
                 checker.report(item, nested);

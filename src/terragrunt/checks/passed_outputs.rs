@@ -10,12 +10,12 @@ use crate::messages::wrong_type;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::{calls_any, keys};
-use crate::table_checker::{Checker, Item};
+use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::identifiers::plain_reference;
-use crate::terraform::model::{Module, References, Sources, SymbolKind};
-use crate::terraform::typing::{Interface, Written};
+use crate::terraform::model::{Module, ModuleReferences, ModuleSources, SymbolKind};
+use crate::terraform::typing::{ModuleInterface, WrittenValue};
 use crate::terragrunt::evaluation::tree_of;
-use crate::types::{Shape, StepBudget, Type};
+use crate::types::{StepBudget, Type, TypeShape};
 use std::path::Path;
 use std::rc::Rc;
 
@@ -24,13 +24,13 @@ const DECODING_FUNCTIONS: [&str; 3] = ["jsondecode", "yamldecode", "templatefile
 
 /// Returns the diagnostics for outputs and mocks that do not fit the variables of the module in `source`.
 pub(super) fn check<'a>(
-    checker: &mut Checker<'a>,
-    inputs: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    inputs: TableItem<'a>,
     source: &Path,
 ) -> Vec<Diagnostic> {
     let Some(tree) = tree_of(inputs.node) else { return Vec::new() };
     let files = checker.files;
-    let interface = Interface::of(source, files);
+    let interface = ModuleInterface::of(source, files);
     let inputs_type = checker.type_of(inputs);
     let budget = Rc::new(StepBudget::for_size(0));
 
@@ -41,7 +41,7 @@ pub(super) fn check<'a>(
         let Some(variable_type) = interface.variable_type(input.name) else { continue };
 
         // A string variable gets a list as JSON text.
-        if matches!(variable_type.shape(), Shape::String(_))
+        if matches!(variable_type.shape(), TypeShape::String(_))
             && inputs_type.field(input.name).is_some_and(is_plain_list)
             && !may_decode(input.name, source, files)
         {
@@ -73,9 +73,9 @@ fn is_plain_list(value: &Type) -> bool {
 /// Checks whether the module in `directory` may decode a variable, itself or in a place that is not followed.
 fn may_decode(variable: &str, directory: &Path, files: Files<'_>) -> bool {
     let module = files.get::<Module>(directory);
-    let sources = Sources::new(&module, files);
+    let sources = ModuleSources::new(&module, files);
 
-    References::of(&module, files).all().any(|(file, reference)| {
+    ModuleReferences::of(&module, files).all().any(|(file, reference)| {
         reference.symbol.kind == SymbolKind::Variable
             && reference.symbol.name() == variable
             && (is_passed_on(&module, file, reference.span)
@@ -92,7 +92,7 @@ fn is_passed_on(module: &Module, file: FileId, span: Span) -> bool {
 }
 
 /// Checks whether the attribute with the reference at `span` may call one of the [`DECODING_FUNCTIONS`].
-fn may_be_decoded(sources: &Sources<'_>, file: FileId, span: Span) -> bool {
+fn may_be_decoded(sources: &ModuleSources<'_>, file: FileId, span: Span) -> bool {
     let attribute = sources.valid_document(file).and_then(|document| document.attribute_at(span));
     let Some(tree) = attribute.and_then(Node::tree) else { return true };
     calls_any(tree.expression(), &|name| DECODING_FUNCTIONS.contains(&name))
@@ -105,8 +105,8 @@ struct MockValue {
 }
 
 /// Returns the mock for an output of a dependency, if `plan` is certainly allowed to use it.
-fn mock_in_plan(checker: &mut Checker<'_>, label: &str, output: &str) -> Option<MockValue> {
-    let block = checker.defining(checker.definition(&DEPENDENCY, label, CHECKED_FILE)?);
+fn mock_in_plan(checker: &mut TableChecker<'_>, label: &str, output: &str) -> Option<MockValue> {
+    let block = checker.defining_item(checker.definition(&DEPENDENCY, label, CHECKED_FILE)?);
     let mocks = block.attribute("mock_outputs")?;
     if allows_mocks(checker, block, "plan") != Some(true) {
         return None;
@@ -121,7 +121,7 @@ fn mock_in_plan(checker: &mut Checker<'_>, label: &str, output: &str) -> Option<
 fn check_mock(
     mock: &MockValue,
     name: &str,
-    interface: &Interface,
+    interface: &ModuleInterface,
     budget: &Rc<StepBudget>,
 ) -> Option<Diagnostic> {
     let received = as_received(&mock.value, interface.variable_type(name)?)?;
@@ -129,7 +129,7 @@ fn check_mock(
         return None;
     }
 
-    let place = Written { name: name.into(), span: mock.span, syntax: None };
+    let place = WrittenValue { name: name.into(), span: mock.span, syntax: None };
     let problems = interface.variable(name)?.check(&place, &received, budget).problems;
     let problem = problems.into_iter().find(|problem| !problem.is_reported_in_try)?;
 

@@ -6,11 +6,11 @@ use crate::messages::invalid_source;
 use crate::source::absolute;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
-use crate::table_checker::{Checker, Item};
+use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::placement::is_template;
 use crate::terragrunt::unit::own_unit;
-use crate::terragrunt::{Readers, StackIndex, TerragruntUnit};
+use crate::terragrunt::{ConfigReaders, StackIndex, TerragruntUnit};
 use crate::types::constant_bool;
 use hcl_edit::expr::Expression;
 use std::path::Path;
@@ -20,7 +20,7 @@ const PATH_ATTRIBUTES: [&str; 4] =
     ["include.path", "dependencies.paths", "dependency.config_path", "terraform.source"];
 
 /// Checks the attributes that are paths.
-pub(super) fn check(checker: &mut Checker<'_>) {
+pub(super) fn check(checker: &mut TableChecker<'_>) {
     for attribute in PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path)) {
         // The path of a block that may be disabled need not exist.
         let enabled = attribute.top().attribute("enabled");
@@ -42,7 +42,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 }
 
 /// Returns the severity for a missing path in one of the [`PATH_ATTRIBUTES`].
-fn severity_of_missing_path(attribute: Item<'_>, files: Files<'_>) -> Severity {
+fn severity_of_missing_path(attribute: TableItem<'_>, files: Files<'_>) -> Severity {
     let file = attribute.path();
 
     // The paths in a shared file start at the units that include it, and not all of them may be known.
@@ -59,7 +59,7 @@ fn severity_of_missing_path(attribute: Item<'_>, files: Files<'_>) -> Severity {
 
 /// Returns the text of a path if it does not exist. In an included file, it has to be missing for all units.
 fn find_missing_path(
-    attribute: Item<'_>,
+    attribute: TableItem<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
     files: Files<'_>,
@@ -81,7 +81,7 @@ fn find_missing_path(
     }
 
     let mut missing = None;
-    for unit in Readers::around(file, files).units_using(file, files) {
+    for unit in ConfigReaders::around(file, files).units_using(file, files) {
         missing = Some(missing_for(&unit)?);
 
         // The path may exist where the template is copied to.

@@ -12,19 +12,19 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_argument;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::table_checker::Checker;
+use crate::table_checker::TableChecker;
 use crate::terragrunt::known_inputs::UnitInputs;
 use crate::terragrunt::placement::runs_in_place;
-use crate::terragrunt::{Readers, TerragruntUnit};
+use crate::terragrunt::{ConfigReaders, TerragruntUnit};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 /// Checks a file that is not the configuration of a unit.
-pub(super) fn check(checker: &mut Checker<'_>) {
+pub(super) fn check(checker: &mut TableChecker<'_>) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
 
-    let readers = Readers::around(path, files);
+    let readers = ConfigReaders::around(path, files);
     let reading_units =
         readers.readers_of(path).into_iter().flat_map(|reader| readers.units_using(reader, files));
 

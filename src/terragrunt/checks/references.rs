@@ -4,9 +4,9 @@
 use super::{DEPENDENCY, FEATURE, dependency_references, imports};
 use crate::diagnostic::Severity;
 use crate::messages::unknown_symbol;
-use crate::table_checker::{Checker, Item, LOCAL, failure, fits_step, object};
-use crate::terragrunt::{Readers, STACK_FILE};
-use crate::types::{Problem, Reference, Type};
+use crate::table_checker::{LOCAL, TableChecker, TableItem, failure, fits_step, uniform_object};
+use crate::terragrunt::{ConfigReaders, STACK_FILE};
+use crate::types::{Type, TypeProblem, ValueReference};
 
 /// The type of the start of a reference, and the number of steps that this start has after the first name.
 pub(super) type ResolvedStart = (Type, usize);
@@ -19,10 +19,10 @@ const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
 
 /// Resolves a reference in `attribute`. Returns `None` to leave it to the table checker.
 pub(super) fn resolve<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Option<ResolvedStart> {
     let is_in_stack = attribute.path().ends_with(STACK_FILE);
 
@@ -56,7 +56,7 @@ pub(super) fn resolve<'a>(
 }
 
 /// Accepts a name other than `local` in a stack, or returns `None` if it is not defined there.
-fn resolve_in_stack(attribute: Item<'_>, root: &str) -> Option<ResolvedStart> {
+fn resolve_in_stack(attribute: TableItem<'_>, root: &str) -> Option<ResolvedStart> {
     // An `autoinclude` block is merged into the generated unit, so it can use a unit's names.
     let is_generated = attribute.ancestors().any(|block| block.name() == "autoinclude");
     if is_generated || STACK_ROOTS.contains(&root) { Some(UNKNOWN_REFERENCE) } else { None }
@@ -64,24 +64,24 @@ fn resolve_in_stack(attribute: Item<'_>, root: &str) -> Option<ResolvedStart> {
 
 /// Returns the type of `feature.NAME`, if there is such a block.
 fn resolve_feature<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) -> Option<ResolvedStart> {
     let (_, resolved_steps) = checker.resolve(&FEATURE, attribute, reference, problems);
     if resolved_steps != 1 {
         return None;
     }
-    Some((object(&["name", "value"], &Type::UNKNOWN), resolved_steps))
+    Some((uniform_object(&["name", "value"], &Type::UNKNOWN), resolved_steps))
 }
 
 /// Reports `local.NAME` in an `include` block. It still counts as a use of the local value.
 fn reject_local_in_include<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) {
     checker.resolve(&LOCAL, attribute, reference, &mut Vec::new());
 
@@ -91,16 +91,16 @@ fn reject_local_in_include<'a>(
 
 /// Reports `dependency.NAME` in a `locals` block. It still counts as a use of the dependency.
 fn reject_dependency_in_locals<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
 ) {
     checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
 
     // A file that reads or includes this one may have evaluated its own dependencies already.
     let path = attribute.path();
-    let severity = Severity::warning_if(Readers::around(path, checker.files).is_used(path));
+    let severity = Severity::warning_if(ConfigReaders::around(path, checker.files).is_used(path));
 
     let reason = "local values are evaluated before dependencies";
     let unavailable = unknown_symbol::unavailable(reference.span, "dependency", reason);
@@ -111,13 +111,13 @@ fn reject_dependency_in_locals<'a>(
 /// `reference` after that name, which has the index `next_step`.
 pub(super) fn fitting_names<'t>(
     object: &'t Type,
-    reference: &Reference<'_>,
+    reference: &ValueReference<'_>,
     next_step: usize,
 ) -> impl Iterator<Item = &'t str> {
     object
         .fields()
         .unwrap_or_default()
         .iter()
-        .filter(move |field| fits_step(&field.of, reference, next_step))
+        .filter(move |field| fits_step(&field.value, reference, next_step))
         .map(|field| &*field.name)
 }

@@ -8,7 +8,7 @@ use crate::messages::{
 };
 use crate::source::absolute;
 use crate::span::Span;
-use crate::table_checker::{Checker, Item};
+use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::VALUES_FILE;
 use crate::terragrunt::components::{ReadValues, StackComponent};
 use crate::terragrunt::evaluation::last_name;
@@ -22,7 +22,7 @@ use std::path::Path;
 type ComponentPaths<'a> = HashMap<(&'a str, String), Span>;
 
 /// Checks each `unit` and `stack` block at the top level of a stack.
-pub(super) fn check(checker: &mut Checker<'_>) {
+pub(super) fn check(checker: &mut TableChecker<'_>) {
     let mut paths = ComponentPaths::default();
     for block in checker.unit.top_level() {
         if !block.is_block || !matches!(block.name(), "unit" | "stack") {
@@ -48,7 +48,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 
 /// Checks whether a block certainly generates one copy. With `enabled` or `expansion`, there may be none or
 /// several.
-fn is_generated_once<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> bool {
+fn is_generated_once<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) -> bool {
     if let Some(enabled) = block.attribute("enabled")
         && checker.type_of(enabled).as_bool() != Some(true)
     {
@@ -59,8 +59,8 @@ fn is_generated_once<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> bool {
 
 /// Checks that the `path` of a block stays below the stack, and differs from the `earlier` paths.
 fn check_path<'a>(
-    checker: &mut Checker<'a>,
-    block: Item<'a>,
+    checker: &mut TableChecker<'a>,
+    block: TableItem<'a>,
     component: StackComponent<'_>,
     earlier: &mut ComponentPaths<'a>,
 ) {
@@ -86,7 +86,11 @@ fn check_path<'a>(
 }
 
 /// Checks that the `source` of a block is not empty, and that a local source has a configuration.
-fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: StackComponent<'_>) {
+fn check_source<'a>(
+    checker: &mut TableChecker<'a>,
+    block: TableItem<'a>,
+    component: StackComponent<'_>,
+) {
     let files = checker.files;
     let Some(attribute) = block.attribute("source") else { return };
     if checker.type_of(attribute).as_str() == Some("") {
@@ -118,12 +122,12 @@ fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Stack
 }
 
 /// Checks whether a block has a setting with which Terragrunt accepts a source without a configuration.
-fn may_skip_validation(block: Item<'_>) -> bool {
+fn may_skip_validation(block: TableItem<'_>) -> bool {
     may_be_on(block.node, "no_validation") || may_be_on(block.node, "no_dot_terragrunt_stack")
 }
 
 /// Compares the values of a block with the names that the `copied` configuration reads.
-fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
+fn check_values<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>, copied: &Path) {
     let attribute = block.attribute("values");
     let given = match attribute {
         Some(attribute) => checker.type_of(attribute),
@@ -156,7 +160,8 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
 
         // Other files can read values too, so an unknown name is only reported if it looks like a typo.
         let unset_names = read_values.names.iter().map(String::as_str).filter(is_unset);
-        let Some(intended) = checker.searches.similar_name(&key.text, unset_names) else {
+        let Some(intended) = checker.similar_name_budget.similar_name(&key.text, unset_names)
+        else {
             continue;
         };
 

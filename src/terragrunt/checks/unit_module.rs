@@ -3,13 +3,13 @@
 
 use crate::db::{Derived, Files};
 use crate::syntax::comments::without_comments;
-use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
+use crate::terraform::deployment::{GeneratedSource, UNKNOWN_NAME};
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{FileDefinitions, Module, ModuleFile, SymbolKind};
-use crate::terraform::typing::Interface;
+use crate::terraform::typing::ModuleInterface;
 use crate::terragrunt::TerragruntUnit;
 use crate::text::find_word;
-use crate::types::{Field, Type, UNKNOWN_GAP};
+use crate::types::{ObjectField, Type, UNKNOWN_GAP};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -50,7 +50,7 @@ impl Derived for UnitModule {
             // A file that the unit adds can replace an output, so only the names are known.
             Some(outputs_as_object(module, None))
         } else {
-            Some(outputs_as_object(module, Some(&Interface::of(&source.directory, files))))
+            Some(outputs_as_object(module, Some(&ModuleInterface::of(&source.directory, files))))
         };
 
         let mut variables = BTreeSet::new();
@@ -94,7 +94,7 @@ fn affects_interface(file: &FileDefinitions) -> bool {
 }
 
 /// Like [`affects_interface`], without parsing the file. Most generated files only configure providers.
-fn may_affect_interface(file: &Generated) -> bool {
+fn may_affect_interface(file: &GeneratedSource) -> bool {
     let has_keyword =
         |text: &str| ["variable", "output"].iter().any(|word| find_word(text, word).is_some());
 
@@ -123,12 +123,12 @@ fn has_known_interface(module: &Module) -> bool {
 }
 
 /// Returns an object with a field for each output. Without an `interface`, their types are unknown.
-fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
+fn outputs_as_object(module: &Module, interface: Option<&ModuleInterface>) -> Type {
     Type::object(module.symbols(SymbolKind::Output).map(|output| {
         let name = output.symbol.name();
         match interface.and_then(|interface| interface.output_type(name)) {
-            Some(output_type) => Field::new(name, as_stored(output_type)),
-            None => Field::new(name, Type::UNKNOWN),
+            Some(output_type) => ObjectField::new(name, as_stored(output_type)),
+            None => ObjectField::new(name, Type::UNKNOWN),
         }
     }))
 }

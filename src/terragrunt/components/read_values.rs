@@ -5,7 +5,7 @@ use super::StackComponent;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, step_name, unwrapped};
-use crate::syntax::reach::{Reach, visit_parts};
+use crate::syntax::reach::{ExpressionReach, visit_parts};
 use crate::terragrunt::evaluation::tree_of;
 use crate::terragrunt::objects::{has_only_literal_keys, merged_parts};
 use foldhash::HashSet;
@@ -88,7 +88,7 @@ impl ReadValues {
         self.names.extend(forwarded.names);
     }
 
-    fn add_use(&mut self, part: &Expression, reach: Reach<'_>) {
+    fn add_use(&mut self, part: &Expression, reach: ExpressionReach<'_>) {
         // `values.region`
         if let Expression::Traversal(traversal) = part
             && is_all_values(&traversal.expr)

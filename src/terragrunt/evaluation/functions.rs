@@ -7,11 +7,12 @@ use crate::path::{relative_path, with_slashes};
 use crate::source::absolute;
 use crate::syntax::parse::expression;
 use crate::syntax::template::JsonTemplate;
-use crate::terraform::evaluation::request::Request;
+use crate::terraform::evaluation::request::EvalRequest;
 use crate::terragrunt::UNIT_FILE;
 use crate::terragrunt::reads::{READ_CONFIG, config_at};
 use crate::types::{
-    Field, File, FileRequest, Marks, Scope, Type, decode_yaml, encode_json, infer_constant,
+    FileLookup, FileRequest, InferenceScope, Marks, ObjectField, Type, decode_yaml, encode_json,
+    infer_constant,
 };
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
@@ -26,7 +27,7 @@ struct DecodedYaml(Type);
 
 impl Derived for DecodedYaml {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let text = files.text_up_to(path, File::MAX_TEXT_SIZE);
+        let text = files.text_up_to(path, FileLookup::MAX_TEXT_SIZE);
         Self(text.as_deref().and_then(decode_yaml).unwrap_or(Type::UNKNOWN))
     }
 }
@@ -36,7 +37,7 @@ impl ConfigScope<'_, '_> {
     pub(super) fn call_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         let result = match (call.name.name.as_str(), arguments) {
             (READ_CONFIG, [path, default])
-                if matches!(self.file(path, FileRequest::Existence), File::Missing) =>
+                if matches!(self.file(path, FileRequest::Existence), FileLookup::Missing) =>
             {
                 default.clone()
             }
@@ -141,8 +142,8 @@ impl ConfigScope<'_, '_> {
     fn read_text(&self, path: &str) -> Option<(Arc<str>, Marks)> {
         let UnitConfig { evaluator, files, .. } = self.config;
         let path = self.find_file(path)?;
-        let text = files.text_up_to(&path, File::MAX_TEXT_SIZE)?;
-        let marks = Request::marks_of_file(&path, files) & Marks::ORIGIN;
+        let text = files.text_up_to(&path, FileLookup::MAX_TEXT_SIZE)?;
+        let marks = EvalRequest::marks_of_file(&path, files) & Marks::ORIGIN;
         evaluator.text_files.borrow_mut().push(path);
         Some((text, marks))
     }
@@ -157,7 +158,7 @@ impl ConfigScope<'_, '_> {
         let fields = document
             .top_level()
             .iter()
-            .map(|item| Field::new(item.name(), infer_constant(item).of));
+            .map(|item| ObjectField::new(item.name(), infer_constant(item).value));
         let json = encode_json(&Type::object(fields))?;
         Some(Type::string(json).marked(Marks::ORIGIN))
     }

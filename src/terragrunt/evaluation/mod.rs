@@ -9,11 +9,11 @@ mod scope;
 
 pub(super) use functions::takes_include_label;
 
-use crate::analysis::{Edge, PathCollector};
+use crate::analysis::{PathCollector, UnitEdge};
 use crate::db::Files;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::table_checker::has_placeholder;
-use crate::types::{Causes, Field, Marks, StepBudget, Type, convert};
+use crate::types::{CauseTable, Marks, ObjectField, StepBudget, Type, convert};
 use choices::BranchChoices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
@@ -64,7 +64,7 @@ pub(super) enum EnvVariables {
 pub(super) struct UnitEvaluator<'a> {
     pub(super) files: Files<'a>,
     /// The reasons why values are unknown. They are only recorded if a user asks for the values.
-    causes: Option<Arc<Causes>>,
+    causes: Option<Arc<CauseTable>>,
     env_variables: EnvVariables,
     budget: Rc<StepBudget>,
     /// The files that were read with `file` or `templatefile`.
@@ -143,7 +143,7 @@ impl UnitConfig<'_> {
     }
 
     /// Returns the local values of the file.
-    pub(super) fn locals(self) -> Vec<Field> {
+    pub(super) fn locals(self) -> Vec<ObjectField> {
         let mut state = EvaluationState::default();
         let object = ConfigScope::new(self, &mut state).evaluate_all_locals(self.file);
         object.as_ref().and_then(Type::fields).unwrap_or_default().to_vec()
@@ -202,7 +202,7 @@ impl UnitConfig<'_> {
     }
 
     /// Returns the paths that a top-level item may read, with and without environment variables.
-    pub(super) fn paths_in(self, item: Node<'_>) -> IndexSet<Edge> {
+    pub(super) fn paths_in(self, item: Node<'_>) -> IndexSet<UnitEdge> {
         let mut edges = Vec::new();
         for env_variables in [EnvVariables::Unknown, EnvVariables::Unset] {
             let mut state = EvaluationState { env_variables, ..EvaluationState::default() };

@@ -11,8 +11,8 @@ use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::TERRAGRUNT;
 use crate::terragrunt::secrets::secret_spans;
 use crate::types::{
-    Answering, Certainty, Field, File, FileRequest, Functions, Problem, Reference, Scope,
-    StepBudget, Type, infer,
+    AnswerSettings, Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, ObjectField,
+    StepBudget, Type, TypeProblem, ValueReference, infer,
 };
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
@@ -63,7 +63,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 
         self.source = source;
         self.state.depth += 1;
-        let value = infer(&mut self, expression, source, &|span| span).of;
+        let value = infer(&mut self, expression, source, &|span| span).value;
         self.state.depth -= 1;
         value
     }
@@ -108,7 +108,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 
         let mut fields = Vec::new();
         for local in local_attributes(parsed.valid_document()?) {
-            fields.push(Field::new(local.name(), self.evaluate_local(file, &local.name())?));
+            fields.push(ObjectField::new(local.name(), self.evaluate_local(file, &local.name())?));
         }
         Some(Type::object(fields))
     }
@@ -143,7 +143,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 
     /// Resolves a reference such as `include.root.locals.name`. Returns a value, and the number of steps up
     /// to that value.
-    fn resolve_include(&mut self, reference: &Reference<'_>) -> Option<(Type, usize)> {
+    fn resolve_include(&mut self, reference: &ValueReference<'_>) -> Option<(Type, usize)> {
         // The only `include` of a file needs no label, as in `include.locals.name`.
         let label = step_name(reference, 0).filter(|name| !matches!(*name, "locals" | "inputs"));
         let file = self.included_file(label)?;
@@ -178,13 +178,14 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let mut scope = ConfigScope::new(evaluator.config(file, parent(file)), &mut state);
 
         // Only `locals` and `inputs` are evaluated. The other items are unknown.
-        let mut fields: Vec<Field> = document
+        let mut fields: Vec<ObjectField> = document
             .top_level()
             .iter()
-            .map(|item| Field::new(item.name(), Type::UNKNOWN))
+            .map(|item| ObjectField::new(item.name(), Type::UNKNOWN))
             .collect();
-        fields.push(Field::new("locals", scope.evaluate_all_locals(file)?));
-        fields.push(Field::new("inputs", scope.evaluate_inputs(file).unwrap_or(Type::UNKNOWN)));
+        fields.push(ObjectField::new("locals", scope.evaluate_all_locals(file)?));
+        fields
+            .push(ObjectField::new("inputs", scope.evaluate_inputs(file).unwrap_or(Type::UNKNOWN)));
 
         let config = Type::object(fields);
         evaluator.config_cache.borrow_mut().insert(file.to_owned(), config.clone());
@@ -192,7 +193,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     }
 
     /// Returns the value of a reference that cannot be resolved. In an answer, it says why it is unknown.
-    fn unknown_value(&self, reference: &Reference<'_>) -> Type {
+    fn unknown_value(&self, reference: &ValueReference<'_>) -> Type {
         let UnitConfig { evaluator, files, file, .. } = self.config;
         let Some(causes) = &evaluator.causes else { return Type::UNKNOWN };
 
@@ -218,12 +219,16 @@ fn must_hide(attribute: Node<'_>, config: UnitConfig<'_>) -> bool {
 }
 
 /// Returns the name in a step such as `.name` or `["name"]`.
-fn step_name<'a>(reference: &Reference<'a>, step: usize) -> Option<&'a str> {
+fn step_name<'a>(reference: &ValueReference<'a>, step: usize) -> Option<&'a str> {
     Some(named_step(reference, step)?.name)
 }
 
-impl Scope for ConfigScope<'_, '_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for ConfigScope<'_, '_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         if let Some(variables) = self.template_variables {
             return (variables.field(reference.root).cloned().unwrap_or(Type::UNKNOWN), 0);
         }
@@ -237,9 +242,9 @@ impl Scope for ConfigScope<'_, '_> {
         resolved.unwrap_or_else(|| (self.unknown_value(reference), 0))
     }
 
-    fn answering(&self) -> Option<Answering> {
+    fn answering(&self) -> Option<AnswerSettings> {
         let UnitConfig { evaluator, files, file, .. } = self.config;
-        Some(Answering {
+        Some(AnswerSettings {
             causes: evaluator.causes.clone()?,
             place: format!("`{}`", files.shown_name(file)),
             is_secret: self.template_variables.is_some()
@@ -250,7 +255,7 @@ impl Scope for ConfigScope<'_, '_> {
 
     /// Only says which files are missing, for `try` and `fileexists` in an answer. The files that exist are
     /// read by [`Self::call_function`].
-    fn file(&mut self, path: &Type, _: FileRequest) -> File {
+    fn file(&mut self, path: &Type, _: FileRequest) -> FileLookup {
         let UnitConfig { evaluator, files, unit, file } = self.config;
 
         if evaluator.is_answering()
@@ -259,22 +264,27 @@ impl Scope for ConfigScope<'_, '_> {
             && is_certainly_absent(parent(file), path, files)
             && is_certainly_absent(unit, path, files)
         {
-            return File::Missing;
+            return FileLookup::Missing;
         }
-        File::Unknown
+        FileLookup::Unknown
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {
         Some(Rc::clone(&self.config.evaluator.budget))
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         Some(&TERRAGRUNT.functions)
     }
 
     /// In an answer, lets `find_in_parent_folders("NAME")` fail if there is no such file, so that `try` can
     /// catch the failure.
-    fn intercept_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
+    fn intercept_call(
+        &mut self,
+        call: &FuncCall,
+        span: Span,
+        problems: &mut Vec<TypeProblem>,
+    ) -> bool {
         let UnitConfig { evaluator, files, unit, .. } = self.config;
         if !evaluator.is_answering() {
             return false;
@@ -296,7 +306,7 @@ impl Scope for ConfigScope<'_, '_> {
         if !orchestrator(files).plans(unit, files) {
             return false;
         }
-        problems.push(Problem::failure(Certainty::Always, missing_file::missing(span, name)));
+        problems.push(TypeProblem::failure(Certainty::Always, missing_file::missing(span, name)));
         true
     }
 

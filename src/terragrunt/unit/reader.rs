@@ -15,9 +15,9 @@ use super::source::{ModulePattern, SourcePath, evaluate_source};
 use super::{TerragruntUnit, config_in};
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
-use crate::syntax::document::{Document, Items, Node};
+use crate::syntax::document::{BodyItems, Document, Node};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::terraform::deployment::{Deployment, Generated, UNKNOWN_NAME};
+use crate::terraform::deployment::{Deployment, GeneratedSource, UNKNOWN_NAME};
 use crate::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, UnitEvaluator, texts_of_values, tree_of,
 };
@@ -148,7 +148,7 @@ impl UnitReader<'_> {
         }
     }
 
-    fn add_generate_blocks(&mut self, items: Items<'_>, config: UnitConfig<'_>) {
+    fn add_generate_blocks(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
         for block in items.blocks("generate", 1) {
             if is_disabled(block, config) {
                 continue;
@@ -164,7 +164,7 @@ impl UnitReader<'_> {
     }
 
     /// Adds the files of `generate = { provider = { path = …, contents = … } }`.
-    fn add_generate_attribute(&mut self, items: Items<'_>, config: UnitConfig<'_>) {
+    fn add_generate_attribute(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
         let Some(tree) = items.attribute("generate").and_then(tree_of) else { return };
         let object = unwrapped(tree.expression());
         self.deployment.is_partial |= !has_only_literal_keys(object);
@@ -172,7 +172,7 @@ impl UnitReader<'_> {
         for key in keys(object) {
             let alternatives = config.alternatives(&tree, key.value);
             let generator = FileGenerator {
-                header: tree.place(key.span),
+                header: tree.span_in_file(key.span),
                 paths: texts_of_field(&alternatives, "path"),
                 contents: texts_of_field(&alternatives, "contents"),
             };
@@ -190,7 +190,7 @@ impl UnitReader<'_> {
             }
 
             for text in &generator.contents {
-                self.deployment.generated.push(Generated {
+                self.deployment.generated.push(GeneratedSource {
                     origin: origin.to_owned(),
                     header: generator.header,
                     name: path.into(),

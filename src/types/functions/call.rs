@@ -1,6 +1,6 @@
 //! Inference of calls: the name of the function, and the number and types of the arguments.
 
-use super::{Functions, Signature};
+use super::{FunctionSignature, FunctionTable};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::span::Span;
@@ -9,7 +9,7 @@ use crate::types::constraint::read_constraint;
 use crate::types::infer::{Inference, Reachability};
 use crate::types::marks::Marks;
 use crate::types::scope::Certainty;
-use crate::types::value::{Collection, Type};
+use crate::types::value::{CollectionKind, Type};
 use hcl_edit::expr::{Expression, FuncCall};
 
 impl<'a> Inference<'a> {
@@ -59,7 +59,7 @@ impl<'a> Inference<'a> {
     /// Infers the arguments of a call, expands `...`, checks their number, and applies the function.
     fn infer_call_with_values(
         &mut self,
-        signature: &Signature,
+        signature: &FunctionSignature,
         call: &'a FuncCall,
         span: Span,
     ) -> Type {
@@ -110,7 +110,11 @@ impl<'a> Inference<'a> {
     }
 
     /// Returns the signature of the called function, and reports an unknown name.
-    fn resolve_signature(&mut self, call: &FuncCall, span: Span) -> Option<&'static Signature> {
+    fn resolve_signature(
+        &mut self,
+        call: &FuncCall,
+        span: Span,
+    ) -> Option<&'static FunctionSignature> {
         let functions = self.scope.functions()?;
 
         let name = call.name.name.as_str();
@@ -131,13 +135,18 @@ impl<'a> Inference<'a> {
     }
 
     /// Reports a name that is not in `functions`, and suggests the function that is probably meant.
-    fn report_unknown_function(&mut self, functions: &'static Functions, name: &str, span: Span) {
+    fn report_unknown_function(
+        &mut self,
+        functions: &'static FunctionTable,
+        name: &str,
+        span: Span,
+    ) {
         if let Some(example) = functions.removed.get(name) {
             self.report(Certainty::Always, unknown_function::removed(span, name, example));
             return;
         }
 
-        let names: Vec<&str> = functions.all().map(|signature| signature.name).collect();
+        let names: Vec<&str> = functions.signatures().map(|signature| signature.name).collect();
         let replacement = functions.replacements.get(name).copied();
         let suggestion = replacement.or_else(|| similar_name(name, &names));
 
@@ -161,15 +170,18 @@ impl<'a> Inference<'a> {
     /// Converts the arguments to the types of the parameters, and applies the rule of the function.
     fn convert_and_evaluate(
         &mut self,
-        signature: &Signature,
+        signature: &FunctionSignature,
         call: &FuncCall,
         mut arguments: Vec<Type>,
     ) -> Type {
         let start = self.problems.len();
         for (index, value) in arguments.iter_mut().enumerate() {
             let Some(parameter) = signature.parameter(index) else { continue };
-            let is_accepted =
-                if value.is_null() { parameter.is_nullable } else { parameter.of.is_unknown() };
+            let is_accepted = if value.is_null() {
+                parameter.is_nullable
+            } else {
+                parameter.value_type.is_unknown()
+            };
             if is_accepted {
                 continue;
             }
@@ -177,13 +189,15 @@ impl<'a> Inference<'a> {
             // A build can replace a data file, and a test may allow for another structure in it.
             let span = self.argument_span(call, index);
             let is_collection = value.is_sequence() || value.is_keyed();
-            if is_collection && parameter.of.is_primitive() && !value.marks().has(Marks::FROM_FILE)
+            if is_collection
+                && parameter.value_type.is_primitive()
+                && !value.marks().has(Marks::FROM_FILE)
             {
                 self.misplaced_collections.push(span);
             }
 
             let subject = format_args!("argument `{}` of `{}`", parameter.name, signature.name);
-            *value = self.require(value, span, &parameter.of, &subject, Certainty::Always);
+            *value = self.require(value, span, &parameter.value_type, &subject, Certainty::Always);
             if self.problems.len() > start {
                 return Type::UNKNOWN;
             }
@@ -209,7 +223,11 @@ impl<'a> Inference<'a> {
 }
 
 /// Returns a diagnostic if the function does not take `count` arguments.
-fn check_argument_count(signature: &Signature, count: usize, span: Span) -> Option<Diagnostic> {
+fn check_argument_count(
+    signature: &FunctionSignature,
+    count: usize,
+    span: Span,
+) -> Option<Diagnostic> {
     let minimum = signature.min_arguments;
     let maximum = signature.max_arguments();
     if count >= minimum && maximum.is_none_or(|maximum| count <= maximum) {
@@ -221,10 +239,10 @@ fn check_argument_count(signature: &Signature, count: usize, span: Span) -> Opti
 }
 
 /// Returns the result of a call such as `merge(var.maps...)`, whose number of arguments is unknown.
-fn result_for_unknown_arguments(signature: &Signature) -> Type {
+fn result_for_unknown_arguments(signature: &FunctionSignature) -> Type {
     // The signature of `merge` only says `any`, but its result is always a map or an object.
     if signature.rule == "merge" {
-        return Type::collection(Collection::Mapping, Type::UNKNOWN).not_null();
+        return Type::collection(CollectionKind::Mapping, Type::UNKNOWN).not_null();
     }
     signature.result.clone().marked(Marks::DEFERRED)
 }

@@ -3,7 +3,7 @@
 use super::patterns::CachedPattern;
 use super::regexes::pattern_to_match;
 use super::rule::{self, CallFailure, CallFailureKind};
-use super::{Property, Signature};
+use super::{FunctionProperty, FunctionSignature};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_call, wrong_type};
 use crate::types::convert::convert;
@@ -11,14 +11,14 @@ use crate::types::infer::Inference;
 use crate::types::marks::Marks;
 use crate::types::operators::derived;
 use crate::types::scope::Certainty;
-use crate::types::value::{Collection, Type};
+use crate::types::value::{CollectionKind, Type};
 use hcl_edit::expr::FuncCall;
 
 impl Inference<'_> {
     /// Returns the result of a call whose arguments match the signature, and reports a failure of its rule.
     pub(super) fn evaluate_call(
         &mut self,
-        signature: &Signature,
+        signature: &FunctionSignature,
         call: &FuncCall,
         arguments: &[Type],
     ) -> Type {
@@ -62,7 +62,7 @@ impl Inference<'_> {
     }
 
     /// Tells the scope if a function has not decoded a file, because `rf` only knows a part of its format.
-    fn record_undecoded_file(&mut self, signature: &Signature, arguments: &[Type]) {
+    fn record_undecoded_file(&mut self, signature: &FunctionSignature, arguments: &[Type]) {
         let reason = match signature.rule {
             "csvdecode" => UncheckedValues::UnsupportedCsv,
             "yamldecode" => UncheckedValues::UnsupportedYaml,
@@ -78,7 +78,7 @@ impl Inference<'_> {
     /// Reports the failure of a rule at the argument that causes it.
     fn fail_call(
         &mut self,
-        signature: &Signature,
+        signature: &FunctionSignature,
         call: &FuncCall,
         arguments: &[Type],
         failure: &CallFailure,
@@ -119,7 +119,7 @@ fn look_up_after_apply(map: &Type, key: &Type, default: Option<&Type>) -> Option
 /// Returns the condition under which the failure of a rule makes the tool fail.
 fn certainty_of_failure(
     failure: &CallFailure,
-    signature: &Signature,
+    signature: &FunctionSignature,
     arguments: &[Type],
 ) -> Certainty {
     if marks_from_arguments(signature, arguments).has(Marks::DEFERRED) {
@@ -141,7 +141,7 @@ fn certainty_of_failure(
 /// Checks whether a call fails whatever its deferred arguments turn out to be.
 fn is_independent_of_deferred_arguments(
     failure: &CallFailure,
-    signature: &Signature,
+    signature: &FunctionSignature,
     arguments: &[Type],
 ) -> bool {
     // An invalid value cannot be due to arguments whose values are unknown.
@@ -149,7 +149,7 @@ fn is_independent_of_deferred_arguments(
         |value: &Type| value.is_present() && value.all_marks().has(Marks::DEFERRED);
     let is_invalid_by_itself = failure.kind == CallFailureKind::InvalidValue
         && !arguments.iter().any(is_known_and_deferred);
-    if !is_invalid_by_itself && !signature.is(Property::Independent) {
+    if !is_invalid_by_itself && !signature.is(FunctionProperty::Independent) {
         return false;
     }
 
@@ -162,12 +162,12 @@ fn is_skipped_by_tool(arguments: &[Type]) -> bool {
 }
 
 /// Records that an unknown result is not `null` or not empty, if the function guarantees that for all arguments.
-fn with_guarantee(result: Type, signature: &Signature) -> Type {
+fn with_guarantee(result: Type, signature: &FunctionSignature) -> Type {
     if result.is_present() {
         result
-    } else if signature.is(Property::NotEmpty) {
+    } else if signature.is(FunctionProperty::NotEmpty) {
         result.not_empty()
-    } else if signature.is(Property::NotNull) {
+    } else if signature.is(FunctionProperty::NotNull) {
         result.not_null()
     } else {
         result
@@ -175,7 +175,7 @@ fn with_guarantee(result: Type, signature: &Signature) -> Type {
 }
 
 /// Adds the marks that the result of a call gets from its arguments.
-fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type {
+fn mark_result(result: Type, signature: &FunctionSignature, arguments: &[Type]) -> Type {
     let are_constant = arguments.iter().all(Type::is_constant);
 
     // The tool computes a result for all constant arguments, even where `rf` does not, so that result may
@@ -190,12 +190,12 @@ fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type 
     let result = result.marked(Marks::DEFERRED.when(is_unchecked));
 
     // If no parameter has `any` in its type, the type of the result does not depend on the arguments.
-    let is_generic = signature.parameters.iter().any(|parameter| parameter.of.is_open());
+    let is_generic = signature.parameters.iter().any(|parameter| parameter.value_type.is_open());
     if is_generic { result.marked(marks) } else { derived(result, marks) }
 }
 
 /// Returns the marks that the result of a call certainly gets from its arguments.
-fn marks_from_arguments(signature: &Signature, arguments: &[Type]) -> Marks {
+fn marks_from_arguments(signature: &FunctionSignature, arguments: &[Type]) -> Marks {
     // The deep marks include the marks of the parts of the arguments.
     let mut shallow_marks = Marks::NONE;
     let mut deep_marks = Marks::NONE;
@@ -209,20 +209,20 @@ fn marks_from_arguments(signature: &Signature, arguments: &[Type]) -> Marks {
     let secret_sources = match signature.rule {
         "nonsensitive" => shallow_marks.without(Marks::SENSITIVE),
         "ephemeralasnull" => shallow_marks.without(Marks::EPHEMERAL),
-        _ if signature.is(Property::NotSecret) => Marks::NONE,
+        _ if signature.is(FunctionProperty::NotSecret) => Marks::NONE,
         "lookup" => first_marks(),
-        _ if signature.is(Property::Shallow) => shallow_marks,
+        _ if signature.is(FunctionProperty::Shallow) => shallow_marks,
         _ => deep_marks,
     };
 
     // The marks that can make the result unknown until the apply.
-    let has_set = || arguments.iter().any(|value| value.kind() == Some(Collection::Set));
-    let late_sources = if signature.is(Property::Lazy) {
+    let has_set = || arguments.iter().any(|value| value.kind() == Some(CollectionKind::Set));
+    let late_sources = if signature.is(FunctionProperty::Lazy) {
         first_marks()
     } else if signature.rule == "length" && has_set() {
         // The tool knows that a set with an unknown element is not empty.
         Marks::NONE
-    } else if signature.is(Property::Deep) {
+    } else if signature.is(FunctionProperty::Deep) {
         deep_marks
     } else {
         shallow_marks

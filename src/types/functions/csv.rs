@@ -1,7 +1,7 @@
 //! Decoding of CSV for `csvdecode`.
 
 use super::rule::{RuleResult, invalid_value, list_of};
-use crate::types::value::{Field, Type};
+use crate::types::value::{ObjectField, Type};
 use csv::{ReaderBuilder, StringRecord};
 
 /// Returns a list with one object for each line after the header.
@@ -21,7 +21,8 @@ pub(super) fn decode(text: &str) -> RuleResult {
         return invalid_value(0, "expected a header line");
     };
 
-    let columns: Vec<Field> = header.iter().map(|name| Field::new(name, Type::STRING)).collect();
+    let columns: Vec<ObjectField> =
+        header.iter().map(|name| ObjectField::new(name, Type::STRING)).collect();
     let row_type = Type::object(columns.clone()).erased();
     if row_type.length() != Some(columns.len()) {
         return invalid_value(0, "the header repeats a name");
@@ -31,9 +32,9 @@ pub(super) fn decode(text: &str) -> RuleResult {
     Ok(Some(list_of(row_type, objects)))
 }
 
-fn object_of_row(columns: &[Field], row: &StringRecord) -> Type {
+fn object_of_row(columns: &[ObjectField], row: &StringRecord) -> Type {
     let cells = columns.iter().zip(row);
-    Type::object(cells.map(|(column, text)| column.with(Type::string(text))))
+    Type::object(cells.map(|(column, text)| column.with_value(Type::string(text))))
 }
 
 /// Checks whether a quote is not closed, or does not enclose a whole field, as in `a"b"` or `"a"b`.

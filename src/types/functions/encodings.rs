@@ -3,7 +3,7 @@
 use super::rule::{CallFailure, RuleResult, invalid_value};
 use super::{csv, encode_json, yaml, yaml_writer};
 use crate::syntax::json;
-use crate::syntax::recent::Recent;
+use crate::syntax::recent::RecentCache;
 use crate::types::json::infer_json;
 use crate::types::value::Type;
 use base64::Engine;
@@ -57,14 +57,14 @@ fn decode_json(text: &str) -> RuleResult {
     }
 
     match json::parse(text) {
-        Ok(document) => Ok(Some(infer_json(None, text, &document.value).of)),
+        Ok(document) => Ok(Some(infer_json(None, text, &document.value).value)),
         Err(_) => invalid_value(0, "expected valid JSON"),
     }
 }
 
 fn decode_yaml(text: &str) -> RuleResult {
     // Many modules and scenarios decode the same file.
-    static DECODED: Recent<Type> = Recent::new();
+    static DECODED: RecentCache<Type> = RecentCache::new();
 
     if let Some(value) = DECODED.get(text, yaml::decode) {
         return Ok(Some(value));

@@ -2,13 +2,13 @@
 //!
 //! The content of a file never appears in a message.
 
-use super::Signature;
+use super::FunctionSignature;
 use super::hashes::digest;
 use super::templates::TemplateSpans;
 use crate::messages::missing_file;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
-use crate::types::scope::{Certainty, File, FileRequest};
+use crate::types::scope::{Certainty, FileLookup, FileRequest};
 use crate::types::template_file::TemplateFile;
 use crate::types::value::Type;
 use hcl_edit::expr::FuncCall;
@@ -23,7 +23,7 @@ impl Inference<'_> {
     /// Checks the file that a call reads. Returns the result if more than its type is known.
     pub(super) fn read_file(
         &mut self,
-        signature: &Signature,
+        signature: &FunctionSignature,
         call: &FuncCall,
         arguments: &[Type],
     ) -> Option<Type> {
@@ -54,8 +54,8 @@ impl Inference<'_> {
         }
 
         match self.scope.file(path, FileRequest::Text) {
-            File::Text(..) => Type::bool(true).marked(Marks::DEFERRED),
-            File::Missing if is_for_user => Type::bool(false),
+            FileLookup::Text(..) => Type::bool(true).marked(Marks::DEFERRED),
+            FileLookup::Missing if is_for_user => Type::bool(false),
             _ => unknown,
         }
     }
@@ -82,14 +82,14 @@ impl Inference<'_> {
         };
 
         match self.scope.file(path, request) {
-            File::Unknown => None,
-            File::Missing => {
+            FileLookup::Unknown => None,
+            FileLookup::Missing => {
                 let certainty = self.certainty_of_missing_file(function, name);
                 let span = self.argument_span(call, 0);
                 self.fail(certainty, missing_file::missing(span, display_name(path)));
                 None
             }
-            File::Text(text, marks) => {
+            FileLookup::Text(text, marks) => {
                 if let Some(budget) = &self.budget {
                     budget.allow_for_file(path.text().unwrap_or(name), text.len());
                 }
@@ -101,7 +101,7 @@ impl Inference<'_> {
                 };
                 Some(result.marked(marks))
             }
-            File::Template(template, marks) => {
+            FileLookup::Template(template, marks) => {
                 let spans = self.template_spans(call);
                 let result = self.check_template(path, &template, variables?, spans)?;
 

@@ -5,7 +5,7 @@ use super::sequences::lengths_differ;
 use crate::types::convert::convert;
 use crate::types::marks::Marks;
 use crate::types::unify::{common, is_same};
-use crate::types::value::{Collection, Field, Type};
+use crate::types::value::{CollectionKind, ObjectField, Type};
 use std::collections::BTreeMap;
 
 const EXPECTED_MAP: &str = "a map or an object";
@@ -15,12 +15,12 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
     match (rule, arguments) {
         ("keys", [map]) => {
             expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
-            let name = |field: &Field| Type::string(field.name.clone());
+            let name = |field: &ObjectField| Type::string(field.name.clone());
             Ok(Some(list_entries(map, || Type::STRING, name)))
         }
         ("values", [map]) => {
             expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
-            Ok(Some(list_entries(map, || map.element(), |field| field.of.clone())))
+            Ok(Some(list_entries(map, || map.element(), |field| field.value.clone())))
         }
         ("lookup", [map, key, default @ ..]) => apply_lookup(map, key, default.first()),
         ("merge", _) => apply_merge(arguments),
@@ -38,13 +38,15 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> RuleResult {
 fn list_entries(
     map: &Type,
     item_type: impl Fn() -> Type,
-    to_item: impl Fn(&Field) -> Type,
+    to_item: impl Fn(&ObjectField) -> Type,
 ) -> Type {
     match (map.kind(), map.fields()) {
-        (Some(Collection::Map), Some(fields)) => list_of(item_type(), fields.iter().map(to_item)),
-        (Some(Collection::Map), None) => Type::collection(Collection::List, item_type()),
+        (Some(CollectionKind::Map), Some(fields)) => {
+            list_of(item_type(), fields.iter().map(to_item))
+        }
+        (Some(CollectionKind::Map), None) => Type::collection(CollectionKind::List, item_type()),
         (_, Some(fields)) => Type::tuple(fields.iter().map(to_item)),
-        (_, None) => Type::collection(Collection::Sequence, item_type()),
+        (_, None) => Type::collection(CollectionKind::Sequence, item_type()),
     }
 }
 
@@ -52,7 +54,7 @@ fn apply_lookup(map: &Type, key: &Type, default: Option<&Type>) -> RuleResult {
     expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
 
     // For a map, but not for an object, the default is converted to the type of the elements.
-    let is_map = map.kind() == Some(Collection::Map);
+    let is_map = map.kind() == Some(CollectionKind::Map);
     let default = match default {
         Some(default) if is_map => {
             let element = map.element();
@@ -93,7 +95,8 @@ fn apply_merge(arguments: &[Type]) -> RuleResult {
 
         // After an argument without a type, such as a literal `null`, the tool accepts sets and empty lists.
         // A list of unknown length can be empty too.
-        let is_tolerated = map.kind() == Some(Collection::Set) || map.length().unwrap_or(0) == 0;
+        let is_tolerated =
+            map.kind() == Some(CollectionKind::Set) || map.length().unwrap_or(0) == 0;
         if map.is_sequence() && is_tolerated && arguments[..index].iter().any(Type::is_unknown) {
             return Ok(None);
         }
@@ -112,7 +115,7 @@ fn merged(arguments: &[Type]) -> Option<Type> {
     let maps = arguments.iter().filter(|map| !map.is_null());
 
     // The result is only known to be a map if all arguments are maps of the same type.
-    let has_only_maps = arguments.iter().all(|map| map.kind() == Some(Collection::Map));
+    let has_only_maps = arguments.iter().all(|map| map.kind() == Some(CollectionKind::Map));
     let has_type_of_first =
         |map: &Type| is_same(first, map) && (!map.is_open() || map.is_constant());
     let is_map = has_only_maps && arguments.iter().all(has_type_of_first);
@@ -130,7 +133,7 @@ fn merged(arguments: &[Type]) -> Option<Type> {
             return Some(object.erased());
         }
         if is_map {
-            return Some(Type::filled(Collection::Map, first.element(), object));
+            return Some(Type::filled(CollectionKind::Map, first.element(), object));
         }
         return Some(object);
     }
@@ -140,14 +143,14 @@ fn merged(arguments: &[Type]) -> Option<Type> {
     }
     let elements: Vec<Type> =
         maps.filter(|map| map.length() != Some(0)).map(Type::element).collect();
-    Some(Type::collection(Collection::Mapping, common(&elements)))
+    Some(Type::collection(CollectionKind::Mapping, common(&elements)))
 }
 
 /// Returns the result of `transpose`, which turns `{ a = ["x"], b = ["x"] }` into `{ x = ["a", "b"] }`.
 fn apply_transpose(map: &Type) -> Option<Type> {
     let mut keys_by_value: BTreeMap<&str, Vec<Type>> = BTreeMap::new();
     for field in map.fields()? {
-        for value in field.of.items()? {
+        for value in field.value.items()? {
             let keys = keys_by_value.entry(value.as_str()?).or_default();
             keys.push(Type::string(field.name.clone()));
         }
@@ -155,8 +158,8 @@ fn apply_transpose(map: &Type) -> Option<Type> {
 
     let fields = keys_by_value
         .into_iter()
-        .map(|(value, keys)| Field::new(value, list_of(Type::STRING, keys)));
-    Some(Type::filled(Collection::Map, map.element(), Type::object(fields)))
+        .map(|(value, keys)| ObjectField::new(value, list_of(Type::STRING, keys)));
+    Some(Type::filled(CollectionKind::Map, map.element(), Type::object(fields)))
 }
 
 fn apply_zipmap(keys: &Type, values: &Type) -> RuleResult {
@@ -169,12 +172,12 @@ fn apply_zipmap(keys: &Type, values: &Type) -> RuleResult {
     let object = if are_entries_known { zip_to_object(keys, values) } else { None };
 
     // A list of values results in a map, and a tuple in an object.
-    let is_map = values.kind() == Some(Collection::List);
+    let is_map = values.kind() == Some(CollectionKind::List);
     let result = match object {
-        Some(object) if is_map => Type::filled(Collection::Map, values.element(), object),
+        Some(object) if is_map => Type::filled(CollectionKind::Map, values.element(), object),
         Some(object) => object,
-        None if is_map => Type::collection(Collection::Map, values.element()),
-        None => Type::collection(Collection::Mapping, values.element()),
+        None if is_map => Type::collection(CollectionKind::Map, values.element()),
+        None => Type::collection(CollectionKind::Mapping, values.element()),
     };
     Ok(Some(result.marked(keys.all_marks().when(are_entries_known))))
 }
@@ -183,7 +186,7 @@ fn apply_zipmap(keys: &Type, values: &Type) -> RuleResult {
 fn zip_to_object(keys: &Type, values: &Type) -> Option<Type> {
     let mut fields = Vec::new();
     for (key, value) in keys.parts().zip(values.parts()) {
-        fields.push(Field::new(key.as_str()?, value.clone()));
+        fields.push(ObjectField::new(key.as_str()?, value.clone()));
     }
     Some(Type::object(fields))
 }

@@ -8,7 +8,7 @@
 //! | `name(a: string, [b]: any) -> any` | `b` is optional |
 //! | `name(a: string, b...: any) -> any` | `b` can be repeated or left out |
 //! | `name(a: any) -> any = other` | the rule of `other` applies; `= none` for no rule |
-//! | `name(a: any) -> any \| total not-null` | it has each [`Property`] after the bar |
+//! | `name(a: any) -> any \| total not-null` | it has each [`FunctionProperty`] after the bar |
 //! | `name => other` | `name` does not exist, and `other` is probably meant |
 //! | `removed name: other(a)` | `name` was removed, and this call replaces it |
 //! | `name::` | the functions are also in this namespace |
@@ -43,9 +43,9 @@ mod yaml;
 mod yaml_writer;
 
 pub(crate) use json_writer::encode_json;
-pub(crate) use network::Network;
-pub(crate) use property::Property;
-pub(crate) use signature::Signature;
+pub(crate) use network::IpNetwork;
+pub(crate) use property::FunctionProperty;
+pub(crate) use signature::FunctionSignature;
 pub(crate) use templates::{TemplateSpans, check_template_file};
 pub(crate) use yaml::decode as decode_yaml;
 
@@ -56,13 +56,13 @@ use std::sync::LazyLock;
 pub(crate) const STANDARD_TABLE: &str = include_str!("standard.txt");
 
 /// The parsed [`STANDARD_TABLE`].
-pub(crate) static STANDARD_FUNCTIONS: LazyLock<Functions> =
-    LazyLock::new(|| Functions::new(&[STANDARD_TABLE]));
+pub(crate) static STANDARD_FUNCTIONS: LazyLock<FunctionTable> =
+    LazyLock::new(|| FunctionTable::new(&[STANDARD_TABLE]));
 
 /// Functions of a language.
 #[derive(Default)]
-pub(crate) struct Functions {
-    signatures: HashMap<&'static str, Signature>,
+pub(crate) struct FunctionTable {
+    signatures: HashMap<&'static str, FunctionSignature>,
     /// For a name that does not exist, the function that is probably meant.
     replacements: HashMap<&'static str, &'static str>,
     /// For a function that was removed, an example of the call that replaces it.
@@ -71,7 +71,7 @@ pub(crate) struct Functions {
     namespace: Option<&'static str>,
 }
 
-impl Functions {
+impl FunctionTable {
     /// Reads tables that are part of the program. A later entry replaces an earlier entry with the same name.
     ///
     /// # Panics
@@ -89,24 +89,24 @@ impl Functions {
             } else if let Some(namespace) = line.strip_suffix("::") {
                 functions.namespace = Some(namespace);
             } else {
-                let signature = Signature::parse(line).expect(line);
+                let signature = FunctionSignature::parse(line).expect(line);
                 functions.signatures.insert(signature.name, signature);
             }
         }
         functions
     }
 
-    pub(crate) fn get(&self, name: &str) -> Option<&Signature> {
+    pub(crate) fn get(&self, name: &str) -> Option<&FunctionSignature> {
         self.signatures.get(name)
     }
 
     /// Checks whether a function exists, and has a property.
-    pub(crate) fn is(&self, name: &str, property: Property) -> bool {
+    pub(crate) fn is(&self, name: &str, property: FunctionProperty) -> bool {
         self.get(name).is_some_and(|signature| signature.is(property))
     }
 
     /// Returns all signatures, in no particular order.
-    pub(crate) fn all(&self) -> impl Iterator<Item = &Signature> {
+    pub(crate) fn signatures(&self) -> impl Iterator<Item = &FunctionSignature> {
         self.signatures.values()
     }
 }

@@ -109,7 +109,7 @@ fn apply_contains(prefix: &Type, inner: &Type) -> RuleResult {
     let Some(outer) = expect_network(prefix)? else { return Ok(None) };
     let Some(text) = inner.as_str() else { return Ok(None) };
 
-    match Network::parse(text).or_else(|| Network::of_address(text)) {
+    match IpNetwork::parse(text).or_else(|| IpNetwork::of_address(text)) {
         Some(inner) if inner.is_ipv4() == outer.is_ipv4() => {
             Ok(Some(Type::bool(outer.contains(inner))))
         }
@@ -118,7 +118,7 @@ fn apply_contains(prefix: &Type, inner: &Type) -> RuleResult {
 }
 
 /// Returns the network in the first argument of a call, if it is known. Fails if it is invalid.
-fn expect_network(prefix: &Type) -> Result<Option<Network>, CallFailure> {
+fn expect_network(prefix: &Type) -> Result<Option<IpNetwork>, CallFailure> {
     let Some(text) = prefix.as_str() else { return Ok(None) };
 
     // IPv6 addresses with an IPv4 part follow other rules.
@@ -126,7 +126,7 @@ fn expect_network(prefix: &Type) -> Result<Option<Network>, CallFailure> {
         return Ok(None);
     }
 
-    match Network::parse(text) {
+    match IpNetwork::parse(text) {
         Some(network) => Ok(Some(network)),
         None => invalid_value(0, "expected a network such as `10.0.0.0/16`"),
     }
@@ -134,7 +134,7 @@ fn expect_network(prefix: &Type) -> Result<Option<Network>, CallFailure> {
 
 /// A block in CIDR notation, such as `10.0.0.0/16`.
 #[derive(Clone, Copy)]
-pub(crate) struct Network {
+pub(crate) struct IpNetwork {
     /// The address as it is written, which need not be the first address of the block.
     address: u128,
     /// Number of bits of an address: 32 or 128.
@@ -143,7 +143,7 @@ pub(crate) struct Network {
     host_bits: u32,
 }
 
-impl Network {
+impl IpNetwork {
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let (address, prefix_length) = text.split_once('/')?;
         let host = Self::of_address(address)?;

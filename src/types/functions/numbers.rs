@@ -7,7 +7,7 @@ use crate::eval::Number;
 use crate::types::constant::compare;
 use crate::types::convert::convert;
 use crate::types::unify::is_same;
-use crate::types::value::{Collection, Type};
+use crate::types::value::{CollectionKind, Type};
 
 /// Maximum length of the result of `range` in HCL.
 const MAX_RANGE: usize = 1024;
@@ -75,7 +75,7 @@ fn truncate(number: &Number) -> Option<Number> {
 
 /// Applies `sum`, which needs a list with at least one number.
 fn apply_sum(items: &Type) -> RuleResult {
-    let numbers = match convert(items, &Type::collection(Collection::List, Type::NUMBER)) {
+    let numbers = match convert(items, &Type::collection(CollectionKind::List, Type::NUMBER)) {
         Ok(numbers) => numbers,
         Err(mismatches) => return invalid_value(0, &mismatches[0].reason),
     };

@@ -1,6 +1,6 @@
 //! Regular expressions in calls. Each is parsed and compiled once, and only if it is needed.
 
-use crate::syntax::pattern::{self, Groups, PatternError};
+use crate::syntax::pattern::{self, CaptureGroups, PatternError};
 use foldhash::HashMap;
 use regex::Regex;
 use std::cell::{OnceCell, RefCell};
@@ -23,8 +23,8 @@ pub(super) struct GroupNames {
     pub(super) unnamed: usize,
 }
 
-impl From<Groups<'_>> for GroupNames {
-    fn from(groups: Groups<'_>) -> Self {
+impl From<CaptureGroups<'_>> for GroupNames {
+    fn from(groups: CaptureGroups<'_>) -> Self {
         let named = groups.named.into_iter().map(str::to_owned).collect();
         Self { named, unnamed: groups.unnamed }
     }

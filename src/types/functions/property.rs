@@ -2,7 +2,7 @@
 
 /// A fact about a function that its parameters and its result type do not express.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Property {
+pub(crate) enum FunctionProperty {
     /// Constant arguments give a constant, in all but unusual cases.
     Evaluated,
     /// It cannot fail if its arguments have the right types.
@@ -31,7 +31,7 @@ pub(crate) enum Property {
     Independent,
 }
 
-impl Property {
+impl FunctionProperty {
     /// Returns the property with this name in a table.
     pub(super) fn named(name: &str) -> Option<Self> {
         Some(match name {

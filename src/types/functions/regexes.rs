@@ -3,7 +3,7 @@
 use super::patterns::{CachedPattern, GroupNames};
 use super::rule::{CallFailure, RuleResult, invalid_argument, invalid_value, list_of};
 use crate::types::partial::MAX_LENGTH;
-use crate::types::value::{Collection, Field, Type};
+use crate::types::value::{CollectionKind, ObjectField, Type};
 use regex::Captures;
 
 /// Maximum length in bytes of a text that is matched with a pattern.
@@ -34,7 +34,7 @@ pub(super) fn apply_regex_all(pattern: &Type, text: &Type) -> RuleResult {
         let matches = regex.captures_iter(text).map(|captures| value_of_match(groups, &captures));
         return Ok(Some(list_of(type_of_match(groups), matches)));
     }
-    Ok(Some(Type::collection(Collection::List, type_of_match(groups))))
+    Ok(Some(Type::collection(CollectionKind::List, type_of_match(groups))))
 }
 
 /// Applies `replace` with a regular expression, as in `replace(var.name, "/[^a-z]/", "-")`.
@@ -115,6 +115,6 @@ fn build_match(groups: &GroupNames, group_value: &dyn Fn(usize) -> Type) -> Type
 
     let numbered_names = groups.named.iter().zip(1..);
     Type::object(
-        numbered_names.map(|(name, number)| Field::new(name.as_str(), group_value(number))),
+        numbered_names.map(|(name, number)| ObjectField::new(name.as_str(), group_value(number))),
     )
 }

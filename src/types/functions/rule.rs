@@ -8,9 +8,9 @@
 
 use super::{dates, encodings, format, hashes, maps, network, numbers, sequences, sets, strings};
 use crate::eval::Number;
-use crate::types::convert::{Mismatch, convert};
+use crate::types::convert::{TypeMismatch, convert};
 use crate::types::marks::Marks;
-use crate::types::value::{Collection, Type};
+use crate::types::value::{CollectionKind, Type};
 use smallvec::SmallVec;
 
 /// Result of a call, or `None` if only the type in the signature is known.
@@ -102,7 +102,7 @@ impl CallFailure {
     }
 
     /// Returns the failure for the first of the `mismatches` of a conversion.
-    pub(super) fn mismatch(argument: usize, mut mismatches: Vec<Mismatch>) -> Self {
+    pub(super) fn mismatch(argument: usize, mut mismatches: Vec<TypeMismatch>) -> Self {
         Self::wrong_type(argument, mismatches.swap_remove(0).reason)
     }
 }
@@ -160,5 +160,5 @@ pub(super) fn integer_constant(value: i64) -> Type {
 
 /// Returns a list of `items`, which have the type `element_type`.
 pub(super) fn list_of(element_type: Type, items: impl IntoIterator<Item = Type>) -> Type {
-    Type::filled(Collection::List, element_type, Type::tuple(items))
+    Type::filled(CollectionKind::List, element_type, Type::tuple(items))
 }

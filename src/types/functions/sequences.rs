@@ -11,7 +11,7 @@ use crate::types::convert::convert;
 use crate::types::marks::Marks;
 use crate::types::partial::known_parts;
 use crate::types::unify::{common, is_same, unify};
-use crate::types::value::{Collection, Type};
+use crate::types::value::{CollectionKind, Type};
 
 pub(super) const EXPECTED_SEQUENCE: &str = "a list or a set";
 
@@ -73,7 +73,7 @@ fn apply_one(items: &Type) -> RuleResult {
         Some([only]) => only.clone(),
         Some([_, _, ..]) => return invalid_value(0, "expected at most one element"),
         // A sequence can turn out to be an empty tuple, which results in `null` without a type.
-        _ if items.kind() == Some(Collection::Sequence) => Type::UNKNOWN,
+        _ if items.kind() == Some(CollectionKind::Sequence) => Type::UNKNOWN,
         _ => items.element(),
     };
     Ok(Some(element))
@@ -101,7 +101,7 @@ fn apply_chunk_list(items: &Type, size: &Type) -> RuleResult {
     let size = match expect_integer(1, size)? {
         Some(..0) => return invalid_value(1, "expected a size of at least 0"),
         Some(size) if items.is_present() => size.unsigned_abs() as usize,
-        _ => return Ok(Some(Type::collection(Collection::List, items.erased()))),
+        _ => return Ok(Some(Type::collection(CollectionKind::List, items.erased()))),
     };
 
     // The size 0 puts all elements into one chunk.
@@ -228,7 +228,7 @@ fn apply_concat(lists: &[Type]) -> RuleResult {
 
     // The result is a list if all arguments are lists with a common type, and otherwise a tuple.
     let joined = join_items(lists);
-    let are_lists = lists.iter().all(|items| items.kind() == Some(Collection::List));
+    let are_lists = lists.iter().all(|items| items.kind() == Some(CollectionKind::List));
     let list_type = if are_lists { unify(&lists.iter().collect::<Vec<_>>()) } else { None };
     match list_type {
         Some(list_type) if !list_type.is_open() => {
@@ -243,7 +243,7 @@ fn apply_concat(lists: &[Type]) -> RuleResult {
     // An empty tuple has no element type.
     let is_typed = |items: &&Type| items.length() != Some(0) || items.kind().is_some();
     let elements: Vec<Type> = lists.iter().filter(is_typed).map(Type::element).collect();
-    Ok(Some(Type::collection(Collection::Sequence, common(&elements))))
+    Ok(Some(Type::collection(CollectionKind::Sequence, common(&elements))))
 }
 
 /// Returns a tuple of the elements of all `lists`, if their number is known.
@@ -300,7 +300,7 @@ fn apply_flatten(items: &Type) -> RuleResult {
     if are_known {
         return Ok(Some(Type::tuple(leaves)));
     }
-    Ok(Some(Type::collection(Collection::Sequence, common(&leaves))))
+    Ok(Some(Type::collection(CollectionKind::Sequence, common(&leaves))))
 }
 
 /// Collects the values in nested sequences, and returns whether all of them are known. `outer_marks` are
@@ -326,10 +326,10 @@ fn collect_leaves(value: &Type, outer_marks: Marks, leaves: &mut Vec<Type>) -> b
 /// Returns the result of a function that selects or reorders the elements of `source`: a list for a
 /// list or a set, and a tuple for a tuple. `items` are the resulting elements, if they are known.
 fn with_selected_items(source: &Type, items: Option<Vec<Type>>) -> Type {
-    let is_list_or_set = source.kind().is_some_and(Collection::is_exact);
+    let is_list_or_set = source.kind().is_some_and(CollectionKind::is_exact);
 
     let Some(items) = items else {
-        let kind = if is_list_or_set { Collection::List } else { Collection::Sequence };
+        let kind = if is_list_or_set { CollectionKind::List } else { CollectionKind::Sequence };
         return Type::collection(kind, source.element());
     };
     if is_list_or_set {

@@ -4,7 +4,7 @@ use super::rule::{RuleResult, expect_type, list_of};
 use super::search::SortedConstants;
 use super::sequences::{EXPECTED_SEQUENCE, unify_arguments};
 use crate::types::convert::convert;
-use crate::types::value::{Collection, Type};
+use crate::types::value::{CollectionKind, Type};
 
 #[derive(Clone, Copy)]
 enum SetOperation {
@@ -68,7 +68,7 @@ fn apply_set_product(sets: &[Type]) -> RuleResult {
     }
 
     let has_only_lists = sets.iter().all(Type::is_list_or_tuple);
-    let kind = if has_only_lists { Collection::List } else { Collection::Set };
+    let kind = if has_only_lists { CollectionKind::List } else { CollectionKind::Set };
     if let Some(product) = known_product(sets, kind) {
         return Ok(Some(product));
     }
@@ -82,13 +82,13 @@ fn element_type_in_product(set: &Type) -> Type {
     let element = set.element();
 
     // The elements of a tuple can differ in their types, so a partly unknown common type is not used.
-    let is_exact = set.kind().is_some_and(Collection::is_exact);
+    let is_exact = set.kind().is_some_and(CollectionKind::is_exact);
     if is_exact || !element.is_open() { element } else { Type::UNKNOWN }
 }
 
 /// Returns all combinations of the elements of `sets`, if the elements are known.
-fn known_product(sets: &[Type], kind: Collection) -> Option<Type> {
-    let any_list = Type::collection(Collection::List, Type::UNKNOWN);
+fn known_product(sets: &[Type], kind: CollectionKind) -> Option<Type> {
+    let any_list = Type::collection(CollectionKind::List, Type::UNKNOWN);
     let to_list = |set| convert(set, &any_list).ok().filter(Type::is_present);
     let lists: Vec<Type> = sets.iter().map(to_list).collect::<Option<_>>()?;
 

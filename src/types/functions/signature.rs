@@ -1,27 +1,27 @@
 //! The signature of a function, as an entry of a [table](super) describes it.
 
-use super::Property;
+use super::FunctionProperty;
 use crate::syntax::parse::expression;
 use crate::types::constraint::read_constraint;
 use crate::types::value::Type;
 use smallvec::SmallVec;
 
 /// Signature of a function.
-pub(crate) struct Signature {
+pub(crate) struct FunctionSignature {
     pub(crate) name: &'static str,
     /// The signature as it is written in the table.
     pub(crate) label: &'static str,
-    pub(crate) parameters: Vec<Parameter>,
+    pub(crate) parameters: Vec<FunctionParameter>,
     pub(super) result: Type,
     /// Name of the rule that checks and evaluates calls.
     pub(super) rule: &'static str,
     pub(super) min_arguments: usize,
     /// Whether the last parameter can be repeated.
     is_variadic: bool,
-    properties: SmallVec<[Property; 8]>,
+    properties: SmallVec<[FunctionProperty; 8]>,
 }
 
-impl Signature {
+impl FunctionSignature {
     /// Parses an entry such as `name(a: string, [b]: any) -> any = other | total`.
     pub(super) fn parse(line: &'static str) -> Option<Self> {
         let (declaration, properties) = line.split_once(" | ").unwrap_or((line, ""));
@@ -29,8 +29,10 @@ impl Signature {
         let (label, rule) = declaration.split_once(" = ").unwrap_or((declaration, name));
         let (parameters, result) = label[name.len() + 1..].split_once(") -> ")?;
 
-        let parameters: Vec<Parameter> =
-            parameters.split_terminator(", ").map(Parameter::parse).collect::<Option<_>>()?;
+        let parameters: Vec<FunctionParameter> = parameters
+            .split_terminator(", ")
+            .map(FunctionParameter::parse)
+            .collect::<Option<_>>()?;
         let required =
             parameters.iter().filter(|parameter| parameter.arity == ParameterArity::Required);
         let is_variadic =
@@ -45,7 +47,7 @@ impl Signature {
             is_variadic,
             properties: properties
                 .split_ascii_whitespace()
-                .map(Property::named)
+                .map(FunctionProperty::named)
                 .collect::<Option<_>>()?,
             parameters,
         })
@@ -53,15 +55,15 @@ impl Signature {
 
     /// Checks whether the result of a call can be known.
     pub(crate) fn is_evaluated(&self) -> bool {
-        self.is(Property::Evaluated)
+        self.is(FunctionProperty::Evaluated)
     }
 
-    pub(crate) fn is(&self, property: Property) -> bool {
+    pub(crate) fn is(&self, property: FunctionProperty) -> bool {
         self.properties.contains(&property)
     }
 
     /// Returns the parameter that takes the argument with this `index`.
-    pub(crate) fn parameter(&self, index: usize) -> Option<&Parameter> {
+    pub(crate) fn parameter(&self, index: usize) -> Option<&FunctionParameter> {
         match self.parameters.get(index) {
             None if self.is_variadic => self.parameters.last(),
             parameter => parameter,
@@ -75,12 +77,12 @@ impl Signature {
 }
 
 /// Parameter of a function.
-pub(crate) struct Parameter {
+pub(crate) struct FunctionParameter {
     pub(crate) name: &'static str,
     /// The parameter as it is written in the table, such as `[b]: any`.
     pub(crate) label: &'static str,
     /// The type to which an argument is converted.
-    pub(crate) of: Type,
+    pub(crate) value_type: Type,
     pub(super) is_nullable: bool,
     arity: ParameterArity,
 }
@@ -96,7 +98,7 @@ enum ParameterArity {
     Repeated,
 }
 
-impl Parameter {
+impl FunctionParameter {
     /// Parses a parameter such as `[default]: any?`.
     fn parse(label: &'static str) -> Option<Self> {
         let (marked_name, type_text) = label.split_once(": ")?;
@@ -111,7 +113,7 @@ impl Parameter {
         };
 
         let value_type = parse_type(type_text.trim_end_matches('?'))?;
-        Some(Self { name, label, of: value_type, is_nullable: type_text.ends_with('?'), arity })
+        Some(Self { name, label, value_type, is_nullable: type_text.ends_with('?'), arity })
     }
 }
 

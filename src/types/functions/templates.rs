@@ -2,16 +2,18 @@
 //!
 //! The mistakes in a template are reported at the call, with their position but without the text of the template.
 
-use super::Functions;
+use super::FunctionTable;
 use super::files::{display_name, file_name};
 use crate::messages::invalid_template;
 use crate::span::Span;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
-use crate::types::scope::{Certainty, File, FileRequest, Problem, Reference, Scope};
+use crate::types::scope::{
+    Certainty, FileLookup, FileRequest, InferenceScope, TypeProblem, ValueReference,
+};
 use crate::types::template_file::TemplateFile;
 use crate::types::value::Type;
-use crate::types::{Answering, StepBudget};
+use crate::types::{AnswerSettings, StepBudget};
 use std::rc::Rc;
 
 /// Maximum number of problems of each kind that are reported for a template.
@@ -29,14 +31,14 @@ pub(crate) struct TemplateSpans {
 /// Returns the problems in the template at `path`, which something other than `templatefile` renders with
 /// `variables`. A missing file is not reported.
 pub(crate) fn check_template_file(
-    scope: &mut dyn Scope,
+    scope: &mut dyn InferenceScope,
     path: &Type,
     variables: &Type,
     spans: TemplateSpans,
-) -> Vec<Problem> {
+) -> Vec<TypeProblem> {
     let mut inference = Inference::new(scope, "", &|span| span);
     if file_name(path).is_some()
-        && let File::Template(template, _) = inference.scope.file(path, FileRequest::Template)
+        && let FileLookup::Template(template, _) = inference.scope.file(path, FileRequest::Template)
     {
         inference.check_template(path, &template, variables, spans);
     }
@@ -71,7 +73,10 @@ impl Inference<'_> {
             functions: self.scope.functions(),
             budget: self.budget.clone(),
             is_planning: self.is_planning,
-            answering: self.answering.clone().map(|outer| Answering { is_secret: true, ..outer }),
+            answering: self
+                .answering
+                .clone()
+                .map(|outer| AnswerSettings { is_secret: true, ..outer }),
             missing: Vec::new(),
         };
         let inferred = template.render(tree, &mut scope);
@@ -84,7 +89,7 @@ impl Inference<'_> {
         }
 
         let is_secret = (variables.all_marks() | path.marks()).has(Marks::SECRET);
-        Some(if is_secret { inferred.of.hidden() } else { inferred.of })
+        Some(if is_secret { inferred.value.hidden() } else { inferred.value })
     }
 
     fn report_missing_variables(&mut self, call: &TemplateCall<'_>, missing: &[(String, Span)]) {
@@ -98,7 +103,7 @@ impl Inference<'_> {
 
     /// Reports the `problems` that make the template fail. Only the lint and the position are passed on, since a
     /// message can quote the file.
-    fn report_template_failures(&mut self, call: &TemplateCall<'_>, problems: &[Problem]) {
+    fn report_template_failures(&mut self, call: &TemplateCall<'_>, problems: &[TypeProblem]) {
         let failures = problems.iter().filter(|problem| problem.certainty > Certainty::Possible);
 
         for failure in failures.take(MAX_PROBLEMS) {
@@ -135,16 +140,16 @@ fn certainty_of_rendering(variables: &Type) -> Certainty {
 /// Scope of a template: the attributes of an object.
 struct TemplateScope<'a> {
     variables: &'a Type,
-    functions: Option<&'static Functions>,
+    functions: Option<&'static FunctionTable>,
     budget: Option<Rc<StepBudget>>,
     is_planning: bool,
-    answering: Option<Answering>,
+    answering: Option<AnswerSettings>,
     /// First use of each name that is not defined.
     missing: Vec<(String, Span)>,
 }
 
 impl TemplateScope<'_> {
-    fn record_missing(&mut self, reference: &Reference<'_>) {
+    fn record_missing(&mut self, reference: &ValueReference<'_>) {
         // If the names of the variables are unknown, any name can be among them.
         if self.variables.fields().is_none() {
             return;
@@ -157,8 +162,12 @@ impl TemplateScope<'_> {
     }
 }
 
-impl Scope for TemplateScope<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+impl InferenceScope for TemplateScope<'_> {
+    fn resolve(
+        &mut self,
+        reference: &ValueReference<'_>,
+        _: &mut Vec<TypeProblem>,
+    ) -> (Type, usize) {
         let value = if let Some(value) = self.variables.field(reference.root) {
             value.clone()
         } else {
@@ -172,7 +181,7 @@ impl Scope for TemplateScope<'_> {
         self.budget.clone()
     }
 
-    fn functions(&self) -> Option<&'static Functions> {
+    fn functions(&self) -> Option<&'static FunctionTable> {
         self.functions
     }
 
@@ -180,7 +189,7 @@ impl Scope for TemplateScope<'_> {
         self.is_planning
     }
 
-    fn answering(&self) -> Option<Answering> {
+    fn answering(&self) -> Option<AnswerSettings> {
         self.answering.clone()
     }
 }

@@ -6,7 +6,7 @@
 use super::dates::{parse_time, timestamp};
 use crate::eval::Number;
 use crate::types::convert;
-use crate::types::value::{Collection, Field, Type};
+use crate::types::value::{CollectionKind, ObjectField, Type};
 use foldhash::HashMap;
 use saphyr_parser::{Event, Parser, ScalarStyle, Span};
 
@@ -180,7 +180,7 @@ impl<'t> YamlDecoder<'t> {
         self.remaining_entries -= entry_count;
 
         let value = object_of_mapping(&mapping.parts)
-            .unwrap_or_else(|| Type::collection(Collection::Mapping, Type::UNKNOWN));
+            .unwrap_or_else(|| Type::collection(CollectionKind::Mapping, Type::UNKNOWN));
         self.add_node(mapping.anchor, value)
     }
 
@@ -225,7 +225,7 @@ fn object_of_mapping(parts: &[Type]) -> Option<Type> {
         match key.as_str()? {
             // <<: *defaults
             MERGE_KEY => fields.extend_from_slice(value.fields()?),
-            name => fields.push(Field::new(name, value.clone())),
+            name => fields.push(ObjectField::new(name, value.clone())),
         }
     }
 

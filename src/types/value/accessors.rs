@@ -1,6 +1,6 @@
 //! Read access to a [`Type`]: its kind, its known value, and its elements or attributes.
 
-use super::{Collection, Field, Knowledge, Shape, Type};
+use super::{CollectionKind, Knowledge, ObjectField, Type, TypeShape};
 use crate::eval::Number;
 use crate::text::compare_names;
 use crate::types::known_parts;
@@ -13,7 +13,7 @@ const NUMBER_CHARACTERS: &str = "0123456789+-.eEpPIinf";
 impl Type {
     /// Checks whether the type is not known at all. This includes a literal `null`.
     pub(crate) const fn is_unknown(&self) -> bool {
-        matches!(self.shape, Shape::Unknown)
+        matches!(self.shape, TypeShape::Unknown)
     }
 
     /// Checks whether the type of any part is not known.
@@ -22,7 +22,7 @@ impl Type {
     }
 
     pub(crate) const fn is_primitive(&self) -> bool {
-        matches!(self.shape, Shape::Bool(_) | Shape::Number(_) | Shape::String(_))
+        matches!(self.shape, TypeShape::Bool(_) | TypeShape::Number(_) | TypeShape::String(_))
     }
 
     /// Checks whether the value is known to be `null`.
@@ -65,27 +65,29 @@ impl Type {
 
     /// Checks whether this is an object or a map.
     pub(crate) fn is_keyed(&self) -> bool {
-        matches!(self.shape, Shape::Object(_)) || self.kind().is_some_and(Collection::is_keyed)
+        matches!(self.shape, TypeShape::Object(_))
+            || self.kind().is_some_and(CollectionKind::is_keyed)
     }
 
     /// Checks whether this is a tuple, a list or a set.
     pub(crate) fn is_sequence(&self) -> bool {
-        matches!(self.shape, Shape::Tuple(_)) || self.kind().is_some_and(|kind| !kind.is_keyed())
+        matches!(self.shape, TypeShape::Tuple(_))
+            || self.kind().is_some_and(|kind| !kind.is_keyed())
     }
 
     /// Checks whether this is a tuple or a list, whose elements have indexes.
     pub(in crate::types) fn is_list_or_tuple(&self) -> bool {
-        self.is_sequence() && self.kind() != Some(Collection::Set)
+        self.is_sequence() && self.kind() != Some(CollectionKind::Set)
     }
 
     /// Returns the kind of a collection, or `None` for any other type, including tuples and
     /// objects.
-    pub(crate) const fn kind(&self) -> Option<Collection> {
-        if let Shape::Collection(kind, _) = self.shape { Some(kind) } else { None }
+    pub(crate) const fn kind(&self) -> Option<CollectionKind> {
+        if let TypeShape::Collection(kind, _) = self.shape { Some(kind) } else { None }
     }
 
     pub(crate) const fn as_bool(&self) -> Option<bool> {
-        if let Shape::Bool(value) = self.shape { value } else { None }
+        if let TypeShape::Bool(value) = self.shape { value } else { None }
     }
 
     /// Returns the value of a constant number.
@@ -104,7 +106,7 @@ impl Type {
 
     /// Returns the lower bound of a number, which for a constant is its value.
     pub(in crate::types) fn lower_bound(&self) -> Option<&Number> {
-        if let Shape::Number(value) = &self.shape { value.as_deref() } else { None }
+        if let TypeShape::Number(value) = &self.shape { value.as_deref() } else { None }
     }
 
     /// Returns the text of a constant string.
@@ -114,23 +116,23 @@ impl Type {
 
     /// Returns the text of a constant string, or of a [partly known](Self::partial) string with its gaps.
     pub(crate) fn text(&self) -> Option<&str> {
-        if let Shape::String(value) = &self.shape { value.as_deref() } else { None }
+        if let TypeShape::String(value) = &self.shape { value.as_deref() } else { None }
     }
 
     /// Returns the elements of a tuple, a list or a set, if their number is known.
     pub(crate) fn items(&self) -> Option<&[Self]> {
         match &self.shape {
-            Shape::Tuple(items) => Some(items),
-            Shape::Collection(_, elements) => elements.content.as_ref()?.items(),
+            TypeShape::Tuple(items) => Some(items),
+            TypeShape::Collection(_, elements) => elements.content.as_ref()?.items(),
             _ => None,
         }
     }
 
     /// Returns the attributes of an object or the elements of a map, if their names are known.
-    pub(crate) fn fields(&self) -> Option<&[Field]> {
+    pub(crate) fn fields(&self) -> Option<&[ObjectField]> {
         match &self.shape {
-            Shape::Object(fields) => Some(fields),
-            Shape::Collection(_, elements) => elements.content.as_ref()?.fields(),
+            TypeShape::Object(fields) => Some(fields),
+            TypeShape::Collection(_, elements) => elements.content.as_ref()?.fields(),
             _ => None,
         }
     }
@@ -139,7 +141,7 @@ impl Type {
     pub(crate) fn field(&self, name: &str) -> Option<&Self> {
         let fields = self.fields()?;
         let index = fields.binary_search_by(|field| compare_names(&field.name, name)).ok()?;
-        Some(&fields[index].of)
+        Some(&fields[index].value)
     }
 
     /// Returns the names of [`Self::fields`].
@@ -149,20 +151,20 @@ impl Type {
 
     /// Returns the number of elements or attributes, if it is known.
     pub(crate) fn length(&self) -> Option<usize> {
-        self.items().map(<[Self]>::len).or_else(|| self.fields().map(<[Field]>::len))
+        self.items().map(<[Self]>::len).or_else(|| self.fields().map(<[ObjectField]>::len))
     }
 
     /// Returns the known elements or attributes.
     pub(crate) fn parts(&self) -> impl Iterator<Item = &Self> + Clone {
-        let fields = self.fields().unwrap_or_default().iter().map(|field| &field.of);
+        let fields = self.fields().unwrap_or_default().iter().map(|field| &field.value);
         self.items().unwrap_or_default().iter().chain(fields)
     }
 
     /// Returns the type of an arbitrary element or attribute.
     pub(crate) fn element(&self) -> Self {
         match &self.shape {
-            Shape::Collection(kind, elements) => {
-                elements.of.clone().marked(Marks::DEFERRED.when(!kind.is_exact()))
+            TypeShape::Collection(kind, elements) => {
+                elements.element_type.clone().marked(Marks::DEFERRED.when(!kind.is_exact()))
             }
             _ => common(self.parts()),
         }
@@ -170,7 +172,7 @@ impl Type {
 
     /// Returns the type of the keys in an iteration over the value.
     pub(crate) fn key(&self) -> Self {
-        if self.kind() == Some(Collection::Set) {
+        if self.kind() == Some(CollectionKind::Set) {
             self.element()
         } else if self.is_keyed() {
             Self::STRING

@@ -1,6 +1,6 @@
 //! How much of a value is known, and the methods that add or remove such knowledge.
 
-use super::{Collection, Field, Shape, Type};
+use super::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::types::Marks;
 use crate::types::causes::CauseId;
 
@@ -30,7 +30,9 @@ impl Type {
     /// known of its parts; any other type is [erased](Self::erased).
     pub(crate) fn or_null(self) -> Self {
         match self.shape {
-            Shape::Tuple(_) | Shape::Object(_) => Self { knowledge: Knowledge::None, ..self },
+            TypeShape::Tuple(_) | TypeShape::Object(_) => {
+                Self { knowledge: Knowledge::None, ..self }
+            }
             _ => self.erased(),
         }
     }
@@ -53,7 +55,7 @@ impl Type {
 
     /// Returns an unknown string that does not convert to a number.
     pub(in crate::types) const fn word() -> Self {
-        Self::leaf(Shape::String(None), Knowledge::Word)
+        Self::leaf(TypeShape::String(None), Knowledge::Word)
     }
 
     /// Marks the value as not `null`, or as not empty, if all of `sources` are. The caller knows that the
@@ -76,19 +78,21 @@ impl Type {
     /// Returns the type without its value: `tuple([string])` for `["a"]`.
     pub(crate) fn erased(&self) -> Self {
         let bare = match &self.shape {
-            Shape::Unknown => Self::UNKNOWN,
-            Shape::Bool(_) => Self::BOOL,
-            Shape::Number(_) => Self::NUMBER,
-            Shape::String(_) => Self::STRING,
+            TypeShape::Unknown => Self::UNKNOWN,
+            TypeShape::Bool(_) => Self::BOOL,
+            TypeShape::Number(_) => Self::NUMBER,
+            TypeShape::String(_) => Self::STRING,
             // Nothing has to be removed, so the parts can be shared.
             _ if self.knowledge == Knowledge::None && self.inner_marks == Marks::NONE => {
                 self.clone()
             }
-            Shape::Tuple(items) => Self::tuple(items.iter().map(Self::erased)),
-            Shape::Object(fields) => {
-                Self::object(fields.iter().map(|field| field.with(field.of.erased())))
+            TypeShape::Tuple(items) => Self::tuple(items.iter().map(Self::erased)),
+            TypeShape::Object(fields) => {
+                Self::object(fields.iter().map(|field| field.with_value(field.value.erased())))
             }
-            Shape::Collection(kind, elements) => Self::collection(*kind, elements.of.erased()),
+            TypeShape::Collection(kind, elements) => {
+                Self::collection(*kind, elements.element_type.erased())
+            }
         };
 
         Self {
@@ -105,9 +109,9 @@ impl Type {
         if self.is_primitive() {
             self.erased()
         } else if self.is_keyed() {
-            Self::collection(Collection::Mapping, Self::UNKNOWN)
+            Self::collection(CollectionKind::Mapping, Self::UNKNOWN)
         } else if self.is_sequence() {
-            Self::collection(Collection::Sequence, Self::UNKNOWN)
+            Self::collection(CollectionKind::Sequence, Self::UNKNOWN)
         } else {
             Self::UNKNOWN
         }
@@ -116,14 +120,17 @@ impl Type {
     /// Returns the type of the values that a type constraint accepts, after their conversion.
     pub(crate) fn without_defaults(&self) -> Self {
         match &self.shape {
-            Shape::Tuple(items) => Self::tuple(items.iter().map(Self::without_defaults)).or_null(),
-            Shape::Object(fields) => {
-                let to_required = |field: &Field| field.with(field.of.without_defaults());
+            TypeShape::Tuple(items) => {
+                Self::tuple(items.iter().map(Self::without_defaults)).or_null()
+            }
+            TypeShape::Object(fields) => {
+                let to_required =
+                    |field: &ObjectField| field.with_value(field.value.without_defaults());
                 Self::object(fields.iter().map(to_required)).or_null()
             }
             // Primitive elements have no attributes with defaults.
-            Shape::Collection(kind, elements) if self.depth > 1 => {
-                Self::collection(*kind, elements.of.without_defaults())
+            TypeShape::Collection(kind, elements) if self.depth > 1 => {
+                Self::collection(*kind, elements.element_type.without_defaults())
             }
             _ => self.clone(),
         }

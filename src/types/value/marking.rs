@@ -1,6 +1,6 @@
 //! The marks of a value and of its parts.
 
-use super::{Collection, Type};
+use super::{CollectionKind, Type};
 use crate::types::Marks;
 
 impl Type {
@@ -23,7 +23,7 @@ impl Type {
     /// Like [`Self::hidden`], but the names of attributes stay visible, so that typos can be corrected.
     pub(crate) fn hidden_except_names(&self) -> Self {
         // The elements of a set are its keys.
-        if !self.is_present() || !self.has_parts() || self.kind() == Some(Collection::Set) {
+        if !self.is_present() || !self.has_parts() || self.kind() == Some(CollectionKind::Set) {
             return self.hidden();
         }
 

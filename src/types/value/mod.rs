@@ -37,12 +37,12 @@ pub(crate) struct Type {
     /// Why the value is not known. It is only set if a user asks for the value.
     pub(super) cause: CauseId,
     /// This field is last, so that the derived `PartialEq` compares the cheap fields first.
-    shape: Shape,
+    shape: TypeShape,
 }
 
 /// Kind of a collection. Unlike a tuple or an object, it has one type for all its elements.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Collection {
+pub(crate) enum CollectionKind {
     List,
     Set,
     Map,
@@ -52,7 +52,7 @@ pub(crate) enum Collection {
     Mapping,
 }
 
-impl Collection {
+impl CollectionKind {
     /// Checks whether the elements have names.
     pub(crate) const fn is_keyed(self) -> bool {
         matches!(self, Self::Map | Self::Mapping)
@@ -65,31 +65,31 @@ impl Collection {
     }
 }
 
-/// Elements of a [`Collection`].
+/// Elements of a [`CollectionKind`].
 #[derive(PartialEq, Debug)]
-pub(crate) struct Elements {
+pub(crate) struct CollectionElements {
     /// Type of each element.
-    pub(crate) of: Type,
+    pub(crate) element_type: Type,
     /// The elements as a tuple or an object, if their number or their names are known.
     content: Option<Type>,
 }
 
 /// Attribute of an object, or element of a map.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Field {
+pub(crate) struct ObjectField {
     pub(crate) name: SmolStr,
-    pub(crate) of: Type,
+    pub(crate) value: Type,
     /// In a type constraint, the value of an optional attribute that is not set.
     pub(crate) default: Option<Arc<Type>>,
 }
 
-impl Field {
+impl ObjectField {
     pub(crate) fn new(name: impl Into<SmolStr>, value: Type) -> Self {
-        Self { name: name.into(), of: value, default: None }
+        Self { name: name.into(), value, default: None }
     }
 
     /// Returns a required attribute with the same name and another `value`.
-    pub(crate) fn with(&self, value: Type) -> Self {
+    pub(crate) fn with_value(&self, value: Type) -> Self {
         Self::new(self.name.clone(), value)
     }
 }
@@ -99,7 +99,7 @@ impl Field {
 /// If the value is only known in part, a number contains its lower bound, and a string contains its text
 /// with [gaps](super::partial): placeholders for the unknown parts, such as the end of `"logs-${var.name}"`.
 #[derive(Clone, Debug)]
-pub(crate) enum Shape {
+pub(crate) enum TypeShape {
     /// Any type.
     Unknown,
     Bool(Option<bool>),
@@ -107,11 +107,11 @@ pub(crate) enum Shape {
     String(Option<SmolStr>),
     Tuple(Arc<[Type]>),
     /// Attributes, sorted by name.
-    Object(Arc<[Field]>),
-    Collection(Collection, Arc<Elements>),
+    Object(Arc<[ObjectField]>),
+    Collection(CollectionKind, Arc<CollectionElements>),
 }
 
-impl PartialEq for Shape {
+impl PartialEq for TypeShape {
     /// Compares two shapes, and skips the parts that they share.
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
@@ -130,11 +130,11 @@ impl PartialEq for Shape {
 }
 
 impl Type {
-    pub(crate) const UNKNOWN: Self = Self::leaf(Shape::Unknown, Knowledge::None);
-    pub(crate) const NULL: Self = Self::leaf(Shape::Unknown, Knowledge::Null);
-    pub(crate) const BOOL: Self = Self::leaf(Shape::Bool(None), Knowledge::None);
-    pub(crate) const NUMBER: Self = Self::leaf(Shape::Number(None), Knowledge::None);
-    pub(crate) const STRING: Self = Self::leaf(Shape::String(None), Knowledge::None);
+    pub(crate) const UNKNOWN: Self = Self::leaf(TypeShape::Unknown, Knowledge::None);
+    pub(crate) const NULL: Self = Self::leaf(TypeShape::Unknown, Knowledge::Null);
+    pub(crate) const BOOL: Self = Self::leaf(TypeShape::Bool(None), Knowledge::None);
+    pub(crate) const NUMBER: Self = Self::leaf(TypeShape::Number(None), Knowledge::None);
+    pub(crate) const STRING: Self = Self::leaf(TypeShape::String(None), Knowledge::None);
 
     /// Maximum [weight](Self::weight) of an inferred type.
     pub(super) const MAX_WEIGHT: usize = 300_000;
@@ -147,8 +147,8 @@ impl Type {
     };
 
     /// Returns a type with the size of a single part and without marks.
-    const fn leaf(shape: Shape, knowledge: Knowledge) -> Self {
-        let is_open = matches!(shape, Shape::Unknown);
+    const fn leaf(shape: TypeShape, knowledge: Knowledge) -> Self {
+        let is_open = matches!(shape, TypeShape::Unknown);
         Self {
             shape,
             weight: 1,
@@ -162,7 +162,7 @@ impl Type {
     }
 
     /// Returns a type whose size, marks and knowledge are computed from its `parts`.
-    fn composite<'t>(shape: Shape, parts: impl Iterator<Item = &'t Self>) -> Self {
+    fn composite<'t>(shape: TypeShape, parts: impl Iterator<Item = &'t Self>) -> Self {
         let mut whole = Self::leaf(shape, Knowledge::Constant);
         for part in parts {
             whole.weight = whole.weight.saturating_add(part.weight);
@@ -177,11 +177,11 @@ impl Type {
     }
 
     pub(crate) const fn bool(value: bool) -> Self {
-        Self::leaf(Shape::Bool(Some(value)), Knowledge::Constant)
+        Self::leaf(TypeShape::Bool(Some(value)), Knowledge::Constant)
     }
 
     pub(crate) fn number(value: Number) -> Self {
-        Self::leaf(Shape::Number(Some(Arc::new(value))), Knowledge::Constant)
+        Self::leaf(TypeShape::Number(Some(Arc::new(value))), Knowledge::Constant)
     }
 
     /// Returns a constant number, such as a length or an index.
@@ -204,7 +204,7 @@ impl Type {
         };
 
         let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
-        Self { weight, ..Self::leaf(Shape::String(Some(value)), knowledge) }
+        Self { weight, ..Self::leaf(TypeShape::String(Some(value)), knowledge) }
     }
 
     /// Returns a string that is known in part: `text` has [gaps](super::partial).
@@ -224,17 +224,17 @@ impl Type {
 
     pub(crate) fn tuple(items: impl IntoIterator<Item = Self>) -> Self {
         let items: Arc<[Self]> = items.into_iter().collect();
-        Self::composite(Shape::Tuple(Arc::clone(&items)), items.iter())
+        Self::composite(TypeShape::Tuple(Arc::clone(&items)), items.iter())
     }
 
     /// Returns an object. Of several attributes with the same name, the last one is kept.
-    pub(crate) fn object(fields: impl IntoIterator<Item = Field>) -> Self {
+    pub(crate) fn object(fields: impl IntoIterator<Item = ObjectField>) -> Self {
         Self::object_of_list(fields.into_iter().collect())
     }
 
     /// The part of [`Self::object`] that does not depend on the type of the iterator.
-    fn object_of_list(mut fields: Vec<Field>) -> Self {
-        let by_name = |a: &Field, b: &Field| compare_names(&a.name, &b.name);
+    fn object_of_list(mut fields: Vec<ObjectField>) -> Self {
+        let by_name = |a: &ObjectField, b: &ObjectField| compare_names(&a.name, &b.name);
         if !fields.is_sorted_by(|a, b| by_name(a, b).is_lt()) {
             // The sort is stable, and `dedup_by` keeps the first of equal names.
             fields.reverse();
@@ -242,15 +242,18 @@ impl Type {
             fields.dedup_by(|a, b| a.name == b.name);
         }
 
-        let fields: Arc<[Field]> = fields.into();
-        Self::composite(Shape::Object(Arc::clone(&fields)), fields.iter().map(|field| &field.of))
+        let fields: Arc<[ObjectField]> = fields.into();
+        Self::composite(
+            TypeShape::Object(Arc::clone(&fields)),
+            fields.iter().map(|field| &field.value),
+        )
     }
 
     /// Returns a collection whose elements are not known.
-    pub(crate) fn collection(kind: Collection, element_type: Self) -> Self {
-        let elements = Arc::new(Elements { of: element_type, content: None });
-        let shape = Shape::Collection(kind, Arc::clone(&elements));
-        let whole = Self::composite(shape, [&elements.of].into_iter());
+    pub(crate) fn collection(kind: CollectionKind, element_type: Self) -> Self {
+        let elements = Arc::new(CollectionElements { element_type, content: None });
+        let shape = TypeShape::Collection(kind, Arc::clone(&elements));
+        let whole = Self::composite(shape, [&elements.element_type].into_iter());
 
         Self {
             knowledge: Knowledge::None,
@@ -263,27 +266,33 @@ impl Type {
     }
 
     /// Returns a collection with the elements of the tuple or object `content`.
-    pub(super) fn filled(kind: Collection, element_type: Self, content: Self) -> Self {
+    pub(super) fn filled(kind: CollectionKind, element_type: Self, content: Self) -> Self {
         let Self { knowledge, marks, inner_marks, .. } = content;
         let weight = content.weight.saturating_add(element_type.weight);
         let depth = content.depth.max(element_type.depth.saturating_add(1));
         let is_open = element_type.is_open;
 
-        let elements = Elements { of: element_type, content: Some(content) };
-        let shape = Shape::Collection(kind, Arc::new(elements));
+        let elements = CollectionElements { element_type, content: Some(content) };
+        let shape = TypeShape::Collection(kind, Arc::new(elements));
         Self { weight, depth, knowledge, is_open, marks, inner_marks, cause: CauseId::NONE, shape }
     }
 
     /// Applies `change` to each known element or attribute. `change` must keep their types.
     pub(super) fn map_parts(&self, change: impl Fn(&Self) -> Self) -> Self {
         let shape = match &self.shape {
-            Shape::Tuple(items) => Shape::Tuple(items.iter().map(change).collect()),
-            Shape::Object(fields) => {
-                Shape::Object(fields.iter().map(|field| field.with(change(&field.of))).collect())
-            }
-            Shape::Collection(kind, elements) => {
+            TypeShape::Tuple(items) => TypeShape::Tuple(items.iter().map(change).collect()),
+            TypeShape::Object(fields) => TypeShape::Object(
+                fields.iter().map(|field| field.with_value(change(&field.value))).collect(),
+            ),
+            TypeShape::Collection(kind, elements) => {
                 let content = elements.content.as_ref().map(|content| content.map_parts(change));
-                Shape::Collection(*kind, Arc::new(Elements { of: elements.of.clone(), content }))
+                TypeShape::Collection(
+                    *kind,
+                    Arc::new(CollectionElements {
+                        element_type: elements.element_type.clone(),
+                        content,
+                    }),
+                )
             }
             other => other.clone(),
         };
@@ -300,7 +309,7 @@ impl Type {
         self.weight() > Self::MAX_WEIGHT || self.depth > MAX_DEPTH
     }
 
-    pub(crate) const fn shape(&self) -> &Shape {
+    pub(crate) const fn shape(&self) -> &TypeShape {
         &self.shape
     }
 

@@ -1,12 +1,12 @@
 //! Computes the keys of the diagnostics of a checked file, and matches them with the entries of a baseline.
 
 use crate::analysis::FileReport;
-use crate::baseline::{BaselineKey, BaselineStatus, Pairing, pair_entries};
+use crate::baseline::{BaselineKey, BaselineStatus, EntryPairing, pair_entries};
 use crate::db::ParsedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::Level;
 use crate::project::check::results::CheckedFile;
-use crate::project::file::{File, FileDiagnostics, FullDiagnostics};
+use crate::project::file::{FileDiagnostics, FullDiagnostics, ProjectFile};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::path::Path;
@@ -60,9 +60,9 @@ pub(super) fn superseded_keys(
 pub(super) fn match_entries<'k>(
     entries: &'k [BaselineKey],
     keys: &[Option<BaselineKey>],
-    file: &File,
+    file: &ProjectFile,
     results: &FullDiagnostics<'_>,
-) -> Pairing<'k> {
+) -> EntryPairing<'k> {
     let first_try = pair_entries(entries, keys);
     if first_try.unmatched.is_empty() || file.secret_values().is_empty() {
         return first_try;

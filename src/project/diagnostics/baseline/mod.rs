@@ -13,7 +13,7 @@ use crate::baseline::{Baseline, BaselineKey, BaselineStatus, FILE_NAME, pair_ent
 use crate::db::parent;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::project::Project;
-use crate::project::file::{File, FullDiagnostics};
+use crate::project::file::{FullDiagnostics, ProjectFile};
 use crate::source::Source;
 use crate::text::listed;
 use keys::{compute_keys, match_entries, superseded_keys};
@@ -80,7 +80,7 @@ impl Baselines {
     }
 
     /// Removes the diagnostics of a file that have an entry.
-    pub(super) fn hide(&self, file: &File, results: &mut FullDiagnostics<'_>) {
+    pub(super) fn hide(&self, file: &ProjectFile, results: &mut FullDiagnostics<'_>) {
         let entries = self.entries_for(&file.key);
         if entries.is_empty() {
             return;

@@ -2,13 +2,15 @@
 
 use super::Baselines;
 use super::keys::{compute_keys, match_entries, superseded_keys};
-use crate::baseline::{Baseline, BaselineKey, BaselineStatus, FILE_NAME, Pairing, pair_entries};
+use crate::baseline::{
+    Baseline, BaselineKey, BaselineStatus, EntryPairing, FILE_NAME, pair_entries,
+};
 use crate::db::Files;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
-use crate::project::diagnostics::coverage::Coverage;
-use crate::project::file::{File, Purpose, State};
-use crate::source::sentence;
+use crate::project::diagnostics::coverage::LintCoverage;
+use crate::project::file::{CheckState, FilePurpose, ProjectFile};
+use crate::source::describe_io_error;
 use crate::source::temp_file::write_whole;
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -51,7 +53,7 @@ impl BaselineUpdate {
 
         for (file, comparison) in project.files.iter().zip(comparisons) {
             let Some(baseline) = baselines.for_file(&file.key) else { continue };
-            if matches!(file.state, State::Unchecked | State::Failed) {
+            if matches!(file.state, CheckState::Unchecked | CheckState::Failed) {
                 continue;
             }
             update.hidden += comparison.hidden;
@@ -100,7 +102,7 @@ impl BaselineUpdate {
 
 /// Compares the last check of a file with its `entries`.
 fn compare_file<'a>(
-    file: &File,
+    file: &ProjectFile,
     entries: &'a [BaselineKey],
     project: &Project,
 ) -> FileComparison<'a> {
@@ -118,7 +120,7 @@ fn compare_file<'a>(
         Some(checked) => superseded_keys(checked.superseded(), checked),
         None => Vec::new(),
     };
-    let Pairing { unmatched, statuses } = pair_entries(pairing.unmatched, &superseded);
+    let EntryPairing { unmatched, statuses } = pair_entries(pairing.unmatched, &superseded);
     for (key, status) in superseded.into_iter().zip(statuses) {
         if status == BaselineStatus::Known {
             hidden += 1;
@@ -129,15 +131,15 @@ fn compare_file<'a>(
 }
 
 /// Checks whether the last check would have reported each diagnostic of `lint` in a file.
-fn could_find(lint: &str, file: &File, project: &Project) -> bool {
+fn could_find(lint: &str, file: &ProjectFile, project: &Project) -> bool {
     let Some(checked) = file.checked() else { return false };
 
     // Standard input is not the text that the entries are about.
     project.is_on_disk()
-        && !matches!(file.purpose, Purpose::Affected(_))
+        && !matches!(file.purpose, FilePurpose::Affected(_))
         && project.workspace.files().text(&file.key).is_some()
         && checked.linted.settings.reports(lint)
-        && Coverage::of(file, project).is_conclusive(lint)
+        && LintCoverage::of(file, project).is_conclusive(lint)
 }
 
 /// Writes the baseline of the repository at `root`. Returns its path as it is shown, or the message of the error.
@@ -149,6 +151,8 @@ fn write_baseline(baseline: Baseline, root: &Path, files: Files<'_>) -> Result<P
     let overwrite = true;
     match write_whole(&path, overwrite, |file| file.write_all(text.as_bytes())) {
         Ok(()) => Ok(shown_path.to_owned()),
-        Err(error) => Err(format!("cannot write `{}`: {}", shown_path.display(), sentence(&error))),
+        Err(error) => {
+            Err(format!("cannot write `{}`: {}", shown_path.display(), describe_io_error(&error)))
+        }
     }
 }

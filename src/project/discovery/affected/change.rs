@@ -6,7 +6,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument, unknown_symbol};
 use crate::project::check::results::CheckedFile;
-use crate::project::file::File;
+use crate::project::file::ProjectFile;
 use crate::project::graph::{may_be_read_as_data, with_removed_directories};
 use crate::project::{Project, analyzers};
 use crate::terraform::editor::nearest_module;
@@ -20,7 +20,7 @@ const INTERFACE_LINTS: [&str; 4] =
     [dropped_attribute::NAME, missing_argument::NAME, unknown_argument::NAME, unknown_symbol::NAME];
 
 /// The change that `--affected` is given. It is an option of the run.
-pub(crate) struct Change {
+pub(crate) struct RunChange {
     /// The absolute paths of the files and directories.
     paths: HashSet<PathBuf>,
     /// The directories of the Terraform modules whose configuration has changed, and of their direct and indirect
@@ -28,7 +28,7 @@ pub(crate) struct Change {
     modules: HashSet<PathBuf>,
 }
 
-impl Change {
+impl RunChange {
     pub(crate) fn new(paths: HashSet<PathBuf>, files: Files<'_>) -> Self {
         let changed_modules: HashSet<PathBuf> = paths
             .iter()
@@ -56,7 +56,7 @@ impl Change {
         }
 
         // The inputs of a Terragrunt unit can come from the files that it reads.
-        let Some(analyzer) = analyzers::of(path, files) else { return false };
+        let Some(analyzer) = analyzers::analyzer_for(path, files) else { return false };
         let Some(unit) = analyzer.unit_of(path, files) else { return false };
         analyzer.edges(&unit, files).iter().any(|edge| self.paths.contains(&edge.to))
     }
@@ -74,7 +74,7 @@ fn changes_its_module(path: &Path) -> bool {
 /// Checks whether a diagnostic in an affected file is caused by one of the given files.
 pub(crate) fn is_due_to_change(
     diagnostic: &FullDiagnostic,
-    file: &File,
+    file: &ProjectFile,
     project: &Project,
 ) -> bool {
     has_cause_in_change(diagnostic, project)
@@ -103,7 +103,11 @@ fn is_given(path: &Path, project: &Project) -> bool {
 
 /// Checks whether the change may compute a value behind a diagnostic. The diagnostic marks `tier = local.tier` in a
 /// `module` block, but not the definition of that local value.
-fn has_input_from_change(diagnostic: &FullDiagnostic, file: &File, project: &Project) -> bool {
+fn has_input_from_change(
+    diagnostic: &FullDiagnostic,
+    file: &ProjectFile,
+    project: &Project,
+) -> bool {
     let files = project.workspace.files();
     let has_changed_inputs = |path: &Path| files.engine().has_changed_inputs(path, files);
 
@@ -119,7 +123,7 @@ fn has_input_from_change(diagnostic: &FullDiagnostic, file: &File, project: &Pro
 
 /// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a
 /// module with a given file. A removed variable has no place that the diagnostic could refer to.
-fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
     let is_about_call =
         INTERFACE_LINTS.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;
     if !is_about_call {
@@ -128,7 +132,7 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Proje
 
     let files = project.workspace.files();
     let Some(unit) = file.unit() else { return false };
-    let Some(analyzer) = analyzers::of(&file.key, files) else { return false };
+    let Some(analyzer) = analyzers::analyzer_for(&file.key, files) else { return false };
 
     let edges = analyzer.edges(unit, files);
     project
@@ -141,7 +145,7 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Proje
 
 /// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
 /// depends on the text of a file, and a value does not say from which file it comes.
-fn is_about_changed_data(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+fn is_about_changed_data(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
     if !diagnostic.mild {
         return false;
     }

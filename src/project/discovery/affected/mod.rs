@@ -5,9 +5,9 @@
 mod change;
 mod settings;
 
-pub(crate) use change::{Change, is_due_to_change};
+pub(crate) use change::{RunChange, is_due_to_change};
 
-use super::Discovery;
+use super::FileDiscovery;
 use super::error::Problem;
 use super::scope::Subdirectories;
 use super::unrelated::is_foreign_json;
@@ -15,7 +15,7 @@ use crate::analysis::Analyzer;
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::project::analyzers;
-use crate::project::file::{Effect, Purpose};
+use crate::project::file::{ChangeEffect, FilePurpose};
 use crate::project::graph::UnitGraph;
 use crate::schema::find::Subject;
 use crate::terraform::example_calls::ExampleCalls;
@@ -33,7 +33,7 @@ struct AffectedFiles {
     problems: Vec<Problem>,
 }
 
-impl Discovery<'_> {
+impl FileDiscovery<'_> {
     /// Adds the files that the requested files can break, so that their errors are reported too: the other
     /// files of the same units, the files of dependent units, and the files that changed settings govern.
     pub(crate) fn add_affected(&mut self) {
@@ -53,7 +53,7 @@ impl Discovery<'_> {
 
         let AffectedFiles { shown_paths, problems } = self.search_for(&affected);
         for path in shown_paths {
-            self.add_found(path, Purpose::Affected(Effect::Dependent));
+            self.add_found(path, FilePurpose::Affected(ChangeEffect::Dependent));
         }
 
         for Problem { path, kind } in problems {
@@ -84,7 +84,7 @@ impl Discovery<'_> {
         }
 
         for (path, effect) in governed {
-            self.add_found(path, Purpose::Affected(effect));
+            self.add_found(path, FilePurpose::Affected(effect));
         }
     }
 
@@ -148,7 +148,7 @@ impl Discovery<'_> {
 /// Checks for an attachment, such as `.terraform.lock.hcl`, that is not excluded. A search never finds attachments, so
 /// only `exclude` applies to them.
 fn is_included_attachment(path: &Path, files: Files<'_>) -> bool {
-    analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
+    analyzers::analyzer_for(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
         && !files.is_excluded(path)
 }
 

@@ -4,7 +4,7 @@ use crate::baseline;
 use crate::config::{self, LoadedConfig};
 use crate::db::{Files, IGNORE_FILES, parent};
 use crate::languages::{FileType, Semantics};
-use crate::project::file::Effect;
+use crate::project::file::ChangeEffect;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -41,16 +41,16 @@ impl<'a> ChangedSettings<'a> {
     }
 
     /// Returns how the changed settings can affect the file at `path`, if they govern it.
-    pub(super) fn effect_on(&self, path: &Path, files: Files<'_>) -> Option<Effect> {
+    pub(super) fn effect_on(&self, path: &Path, files: Files<'_>) -> Option<ChangeEffect> {
         let config = files.config(path);
         let is_reconfigured = |changed: &&Path| {
             is_made_from(&config, changed, files) || has_lost_configuration(path, &config, changed)
         };
 
         if self.configuration.iter().any(is_reconfigured) {
-            Some(Effect::Reconfigured)
+            Some(ChangeEffect::Reconfigured)
         } else if self.filters.iter().any(|filter| path.starts_with(parent(filter))) {
-            Some(Effect::Uncovered)
+            Some(ChangeEffect::Uncovered)
         } else {
             None
         }

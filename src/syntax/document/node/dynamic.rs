@@ -13,7 +13,7 @@ use std::borrow::Cow;
 ///   content { from_port = port.value }
 /// }
 /// ```
-pub(crate) struct Dynamic<'t> {
+pub(crate) struct DynamicNode<'t> {
     pub(crate) block: Node<'t>,
     /// The type of the generated blocks.
     pub(crate) label: Name<'t>,
@@ -21,7 +21,7 @@ pub(crate) struct Dynamic<'t> {
     pub(crate) iterator: Cow<'t, str>,
 }
 
-impl<'t> Dynamic<'t> {
+impl<'t> DynamicNode<'t> {
     /// Reads a `dynamic` block, unless it does not have exactly one label.
     pub(crate) fn new(block: Node<'t>) -> Option<Self> {
         let [label] = <[Name<'t>; 1]>::try_from(block.labels()).ok()?;

@@ -9,7 +9,7 @@ use std::iter;
 
 /// The attributes and blocks of a body.
 #[derive(Clone, Copy)]
-pub(crate) struct Items<'t> {
+pub(crate) struct BodyItems<'t> {
     file: FileId,
     document: Document<'t>,
     body: BodyRef<'t>,
@@ -17,22 +17,22 @@ pub(crate) struct Items<'t> {
 
 impl<'t> Document<'t> {
     /// Returns the items at the top level, for a document that is checked by itself.
-    pub(crate) fn top_level(self) -> Items<'t> {
+    pub(crate) fn top_level(self) -> BodyItems<'t> {
         self.top_level_of_file(FileId::FIRST)
     }
 
     /// Returns the items at the top level, for the file with this index in its unit.
-    pub(crate) fn top_level_of_file(self, file: FileId) -> Items<'t> {
+    pub(crate) fn top_level_of_file(self, file: FileId) -> BodyItems<'t> {
         self.items_of(file, self.root())
     }
 
     /// Returns the items of a body, for the file with this index in its unit.
-    pub(crate) fn items_of(self, file: FileId, body: BodyRef<'t>) -> Items<'t> {
-        Items { file, document: self, body }
+    pub(crate) fn items_of(self, file: FileId, body: BodyRef<'t>) -> BodyItems<'t> {
+        BodyItems { file, document: self, body }
     }
 }
 
-impl<'t> Items<'t> {
+impl<'t> BodyItems<'t> {
     #[inline]
     pub(crate) fn iter(self) -> impl Iterator<Item = Node<'t>> {
         let file = self.file;

@@ -7,8 +7,8 @@ mod dynamic;
 mod items;
 mod property;
 
-pub(crate) use dynamic::Dynamic;
-pub(crate) use items::Items;
+pub(crate) use dynamic::DynamicNode;
+pub(crate) use items::BodyItems;
 
 use super::item::read_labels;
 use super::json::{self, property_name};
@@ -319,7 +319,7 @@ impl<'t> Node<'t> {
 
     /// Returns the items in a block. An attribute in native syntax has none.
     #[inline]
-    pub(crate) fn items(self) -> Items<'t> {
+    pub(crate) fn items(self) -> BodyItems<'t> {
         self.document().items_of(self.file, self.body())
     }
 
@@ -348,8 +348,8 @@ impl<'t> Node<'t> {
     }
 
     /// Returns the `dynamic` blocks that this item defines, if it has that name.
-    pub(crate) fn dynamic_blocks(self) -> impl Iterator<Item = Dynamic<'t>> {
+    pub(crate) fn dynamic_blocks(self) -> impl Iterator<Item = DynamicNode<'t>> {
         let blocks = if self.is("dynamic") { self.blocks(1) } else { SmallVec::new() };
-        blocks.into_iter().filter_map(Dynamic::new)
+        blocks.into_iter().filter_map(DynamicNode::new)
     }
 }

@@ -19,16 +19,16 @@ use std::sync::Arc;
 
 /// The declared environments of one module.
 #[derive(Default)]
-pub(crate) struct Environments {
+pub(crate) struct DeclaredEnvironments {
     /// The environments that the module has.
-    pub(crate) present: Vec<Arc<Environment>>,
+    pub(crate) present: Vec<Arc<DeclaredEnvironment>>,
     /// The names of the environments that the module does not have, each with the file that is missing.
     pub(crate) absent: Vec<(String, PathBuf)>,
 }
 
 /// One way to run a root module.
 #[derive(Default)]
-pub(crate) struct Environment {
+pub(crate) struct DeclaredEnvironment {
     pub(crate) name: String,
     /// The place of the name in a configuration. `None` for the command line.
     pub(crate) location: Option<Location>,
@@ -39,7 +39,7 @@ pub(crate) struct Environment {
     pub(crate) has_secret_variables: bool,
 }
 
-/// Something that gives values to variables in an [`Environment`].
+/// Something that gives values to variables in an [`DeclaredEnvironment`].
 pub(crate) enum ValueSource {
     /// A variable file, as in `--var-file prod.tfvars`.
     File(PathBuf),
@@ -50,26 +50,29 @@ pub(crate) enum ValueSource {
 }
 
 /// The environment that the command line declares, as an option of the workspace.
-pub(crate) struct Flags(pub(crate) Arc<Environments>);
+pub(crate) struct FlagEnvironment(pub(crate) Arc<DeclaredEnvironments>);
 
-impl Flags {
+impl FlagEnvironment {
     /// Returns the option for an environment whose paths are as they were given. `key` makes a path absolute.
-    pub(crate) fn new(mut environment: Environment, key: impl Fn(&Path) -> PathBuf) -> Self {
+    pub(crate) fn new(
+        mut environment: DeclaredEnvironment,
+        key: impl Fn(&Path) -> PathBuf,
+    ) -> Self {
         for source in &mut environment.sources {
             if let ValueSource::File(path) = source {
                 *path = key(path);
             }
         }
-        Self(Environments { present: vec![environment.into()], absent: Vec::new() }.into())
+        Self(DeclaredEnvironments { present: vec![environment.into()], absent: Vec::new() }.into())
     }
 }
 
-impl Environments {
+impl DeclaredEnvironments {
     /// Returns the environments of a module in this run, or `None` if they have to be guessed.
     pub(crate) fn of(module: &Module, files: Files<'_>) -> Option<Arc<Self>> {
         let configured = Self::configured(&module.directory, files);
         match files.option() {
-            Some(Flags(flags)) if configured.is_some() || is_root(module, files) => {
+            Some(FlagEnvironment(flags)) if configured.is_some() || is_root(module, files) => {
                 Some(Arc::clone(flags))
             }
             _ => configured,
@@ -101,7 +104,7 @@ impl Environments {
     }
 
     /// Checks whether some environments load the file at `path`, and each of them may replace its value for a variable.
-    pub(crate) fn replace(&self, path: &Path, variable: &str, files: Files<'_>) -> bool {
+    pub(crate) fn may_replace_value(&self, path: &Path, variable: &str, files: Files<'_>) -> bool {
         let mut is_loaded = false;
         for environment in &self.present {
             let Some(later_sources) = environment.sources_after(path) else { continue };
@@ -114,7 +117,7 @@ impl Environments {
     }
 }
 
-impl Environment {
+impl DeclaredEnvironment {
     /// Returns the sources that take precedence over a file, if it is loaded.
     fn sources_after(&self, path: &Path) -> Option<&[ValueSource]> {
         match self.sources.iter().rposition(|source| source.path() == Some(path)) {
@@ -162,6 +165,6 @@ pub(crate) fn takes_inputs(module: &Module, files: Files<'_>) -> bool {
 
 /// Checks whether the command line or the configuration of a directory declares any environment.
 fn has_declarations(directory: &Path, files: Files<'_>) -> bool {
-    files.option::<Flags>().is_some()
+    files.option::<FlagEnvironment>().is_some()
         || !files.config_in(directory).more.terraform.environments.is_empty()
 }

@@ -1,6 +1,6 @@
 //! Applies `[[terraform.environments]]` to a module, and decides what a missing file means.
 
-use super::{Environment, Environments, ValueSource};
+use super::{DeclaredEnvironment, DeclaredEnvironments, ValueSource};
 use crate::config::terraform::{
     EnvironmentTable, InlineVariable, NAME_PLACEHOLDER, has_placeholder,
 };
@@ -29,7 +29,7 @@ pub(crate) fn all_tables(
     by_place.into_values()
 }
 
-impl Derived for Environments {
+impl Derived for DeclaredEnvironments {
     fn derive(module: &Path, files: Files<'_>) -> Self {
         let config = files.config_in(module);
 
@@ -58,7 +58,7 @@ fn resolve_environment(
     name: &Located<String>,
     module: &Path,
     files: Files<'_>,
-) -> Result<Environment, PathBuf> {
+) -> Result<DeclaredEnvironment, PathBuf> {
     let expand = |text: &str| table.expand(text, module, &name.value);
 
     let mut sources = Vec::new();
@@ -88,7 +88,7 @@ fn resolve_environment(
     let has_secret_variables = !table.variables.is_empty()
         && (is_outside(&config, &files.repository(module)) || files.is_confidential(&config));
 
-    Ok(Environment {
+    Ok(DeclaredEnvironment {
         name: name.value.clone(),
         location: Some(Location { file: Some(Arc::clone(&table.source)), span: name.span }),
         sources,

@@ -2,7 +2,7 @@
 //! only some modules, so a single module cannot tell that it is misspelled.
 
 use super::tables::{all_tables, similar_file};
-use super::{Environments, Flags, ValueSource};
+use super::{DeclaredEnvironments, FlagEnvironment, ValueSource};
 use crate::config::terraform::{EnvironmentTable, InlineVariable};
 use crate::config::{LoadedConfig, Located};
 use crate::db::Files;
@@ -23,7 +23,7 @@ pub(crate) fn unused_names(
 ) -> Vec<(PathBuf, OmissionReason)> {
     let mut unused = Vec::new();
 
-    if let Some(Flags(flags)) = files.option() {
+    if let Some(FlagEnvironment(flags)) = files.option() {
         for source in flags.sources() {
             if let ValueSource::Variable(inline) = source
                 && let Some(reason) = unknown_variable(inline, VariableSetting::Flag, units, files)
@@ -75,8 +75,10 @@ fn unused_in_modules(
         reasons.extend(unknown_variable(inline, VariableSetting::EnvironmentTable, modules, files));
     }
 
-    let by_module: Vec<_> =
-        modules.iter().filter_map(|module| Environments::configured(module, files)).collect();
+    let by_module: Vec<_> = modules
+        .iter()
+        .filter_map(|module| DeclaredEnvironments::configured(module, files))
+        .collect();
     let present_names: HashSet<&String> = by_module
         .iter()
         .flat_map(|environments| &environments.present)

@@ -1,6 +1,6 @@
 //! The modules whose declared environments load a variable file.
 
-use super::{Environments, Flags, ValueSource, has_declarations};
+use super::{DeclaredEnvironments, FlagEnvironment, ValueSource, has_declarations};
 use crate::db::{Derived, Files, parent};
 use crate::terraform::model::{Module, Role, module_paths};
 use foldhash::HashMap;
@@ -41,7 +41,7 @@ impl Derived for FileUsers {
 }
 
 /// Returns the environments that the configuration and the command line give to the module in a directory.
-fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Arc<Environments>> {
+fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Arc<DeclaredEnvironments>> {
     if !has_declarations(directory, files) {
         return Vec::new();
     }
@@ -52,13 +52,13 @@ fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Arc<Environments>>
         return Vec::new();
     }
 
-    let mut environments = Vec::from_iter(Environments::configured(directory, files));
+    let mut environments = Vec::from_iter(DeclaredEnvironments::configured(directory, files));
 
     // The command line only applies to the modules of the run.
     let is_in_run =
         |path: &PathBuf| files.requested().0.binary_search(&path.as_path().into()).is_ok();
-    if files.option::<Flags>().is_some() && paths.iter().any(is_in_run) {
-        environments.extend(Environments::of(&files.get::<Module>(directory), files));
+    if files.option::<FlagEnvironment>().is_some() && paths.iter().any(is_in_run) {
+        environments.extend(DeclaredEnvironments::of(&files.get::<Module>(directory), files));
     }
     environments
 }

@@ -15,7 +15,7 @@ use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::selections::selections;
-use crate::types::{Collection, Key, Type, convert, infer_constant};
+use crate::types::{CollectionKind, PathKey, Type, convert, infer_constant};
 
 /// The keys and the attribute names that lead to a part of an input, in any order.
 #[derive(Clone, Default)]
@@ -54,12 +54,12 @@ impl EntrySteps {
     /// Returns the innermost part of the value of an attribute that the steps lead to, if they lead anywhere. If only
     /// the entry `name` of that value is meant, as in the `inputs` of Terragrunt, the steps start at that entry.
     pub(super) fn entry_in(&self, attribute: Node<'_>, name: Option<&str>) -> Option<Span> {
-        let whole_value = infer_constant(attribute).of;
+        let whole_value = infer_constant(attribute).value;
         let mut value = &whole_value;
         let mut path = Vec::new();
         if let Some(name) = name {
             value = value.field(name)?;
-            path.push(Key::Name(name.into()));
+            path.push(PathKey::Name(name.into()));
         }
 
         let start_depth = path.len();
@@ -77,22 +77,22 @@ impl EntrySteps {
     }
 
     /// Returns the part of a value that one of the steps selects, unless they select several parts.
-    fn step_into<'v>(&self, value: &'v Type) -> Option<(Key, &'v Type)> {
+    fn step_into<'v>(&self, value: &'v Type) -> Option<(PathKey, &'v Type)> {
         let selected_fields = value
             .fields()
             .unwrap_or_default()
             .iter()
             .filter(|field| self.has(&field.name))
-            .map(|field| (Key::Name(field.name.clone()), &field.of));
+            .map(|field| (PathKey::Name(field.name.clone()), &field.value));
 
         // The elements of a set have no indexes.
-        let is_set = value.kind() == Some(Collection::Set);
+        let is_set = value.kind() == Some(CollectionKind::Set);
         let items = if is_set { &[] } else { value.items().unwrap_or_default() };
         let selected_items = items
             .iter()
             .enumerate()
             .filter(|(index, _)| self.has(&index.to_string()))
-            .map(|(index, item)| (Key::Index(index), item));
+            .map(|(index, item)| (PathKey::Index(index), item));
 
         let mut selected = selected_fields.chain(selected_items);
         let first = selected.next()?;

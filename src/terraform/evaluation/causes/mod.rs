@@ -10,8 +10,8 @@ use crate::diagnostic::Related;
 use crate::id::{DeclarationId, FileId};
 use crate::sort;
 use crate::span::Span;
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
-use crate::terraform::typing::cycles::Graph;
+use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
+use crate::terraform::typing::cycles::DeclarationGraph;
 use crate::types::{StepBudget, Type};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -21,7 +21,7 @@ const MAX_CAUSES: usize = 2;
 
 /// The inputs that cause a mistake in one scenario.
 #[derive(Default)]
-pub(crate) struct Cause {
+pub(crate) struct MistakeCause {
     /// The notes that point at the inputs.
     pub(crate) places: Vec<Related>,
     /// The name of the environment, if it gives one of the inputs.
@@ -32,8 +32,8 @@ pub(crate) struct Cause {
 
 /// The search for the causes of mistakes in one instance of a block.
 pub(super) struct CauseFinder<'a> {
-    pub(super) sources: &'a Sources<'a>,
-    pub(super) graph: &'a Graph,
+    pub(super) sources: &'a ModuleSources<'a>,
+    pub(super) graph: &'a DeclarationGraph,
     pub(super) budget: &'a StepBudget,
     pub(super) files: Files<'a>,
     pub(super) scenario: &'a Scenario,
@@ -48,10 +48,10 @@ pub(super) struct CauseFinder<'a> {
 
 impl CauseFinder<'_> {
     /// Returns the inputs from which the expression at `span` in `file` is computed.
-    pub(super) fn find(&self, declaration: &Declaration, file: FileId, span: Span) -> Cause {
+    pub(super) fn find(&self, declaration: &Declaration, file: FileId, span: Span) -> MistakeCause {
         // Each mistake needs a search of the references, of which one block can have thousands.
         if self.budget.is_exhausted() {
-            return Cause::default();
+            return MistakeCause::default();
         }
 
         let dependencies = self.declarations_behind(declaration, file, span);
@@ -74,7 +74,11 @@ impl CauseFinder<'_> {
         let environment =
             if depends_on_environment { self.scenario.environment_name(self.files) } else { None };
 
-        Cause { places, environment, input_files: self.scenario.input_files().cloned().collect() }
+        MistakeCause {
+            places,
+            environment,
+            input_files: self.scenario.input_files().cloned().collect(),
+        }
     }
 
     /// Returns the variables among the `dependencies` of a mistake that explain it best.

@@ -10,7 +10,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::evaluation::scenario::{InputLayer, quoted_path};
 use crate::terraform::model::{Declaration, Role, SymbolKind};
-use crate::terraform::typing::inputs::Given;
+use crate::terraform::typing::inputs::GivenValue;
 use crate::types::Type;
 use std::path::Path;
 use std::sync::Arc;
@@ -56,7 +56,7 @@ impl CauseFinder<'_> {
     }
 
     /// Returns the entry of a given value that `steps` select, or else the name of the value.
-    fn entry(&self, given: &Given, layer: &InputLayer, steps: &EntrySteps) -> Span {
+    fn entry(&self, given: &GivenValue, layer: &InputLayer, steps: &EntrySteps) -> Span {
         let file = self.files.get::<ParsedFile>(&layer.path);
         let Some(attribute) = attribute_with_value(given, &file) else {
             return given.name_span;
@@ -208,6 +208,6 @@ impl CauseFinder<'_> {
     }
 }
 
-fn attribute_with_value<'f>(given: &Given, file: &'f ParsedFile) -> Option<Node<'f>> {
+fn attribute_with_value<'f>(given: &GivenValue, file: &'f ParsedFile) -> Option<Node<'f>> {
     file.valid_document()?.attribute_at(given.value_span)
 }

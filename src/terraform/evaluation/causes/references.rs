@@ -5,7 +5,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::typing::cycles::Edge;
+use crate::terraform::typing::cycles::DependencyEdge;
 use foldhash::HashSet;
 
 impl<'a> CauseFinder<'a> {
@@ -57,13 +57,13 @@ impl<'a> CauseFinder<'a> {
         let direct_targets: Vec<DeclarationId> = self
             .references(declaration.id)
             .filter(|reference| reference.file == file && span.covers(reference.span))
-            .map(Edge::target)
+            .map(DependencyEdge::target)
             .collect();
         if !direct_targets.is_empty() {
             return direct_targets;
         }
 
-        let is_in_same_attribute = |reference: &Edge| {
+        let is_in_same_attribute = |reference: &DependencyEdge| {
             self.attribute_at(file, reference.span)
                 .is_some_and(|attribute| attribute.extent().covers(span))
         };
@@ -72,11 +72,11 @@ impl<'a> CauseFinder<'a> {
             .filter(|reference| reference.file == file)
             .filter(|reference| reference.is_in_repetition() || is_in_same_attribute(reference))
             .min_by_key(|reference| reference.span.end.abs_diff(span.start));
-        Vec::from_iter(nearest.map(Edge::target))
+        Vec::from_iter(nearest.map(DependencyEdge::target))
     }
 
     /// Returns the references from a declaration to refined declarations, and spends steps of the budget.
-    fn references(&self, id: DeclarationId) -> impl Iterator<Item = &Edge> {
+    fn references(&self, id: DeclarationId) -> impl Iterator<Item = &DependencyEdge> {
         let references = self.graph.references(id);
         self.budget.spend(1 + references.len());
 

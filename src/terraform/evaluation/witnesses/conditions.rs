@@ -12,10 +12,10 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::evaluation::variables::has_validations;
-use crate::terraform::guards::{Guard, Source};
+use crate::terraform::guards::{Guard, GuardSource};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::nested_blocks::attributes_in;
-use crate::terraform::reporter::Finding;
+use crate::terraform::reporter::ValueFinding;
 use crate::types::convert;
 
 /// The lints of the rules that a constant in a branch can break.
@@ -65,7 +65,7 @@ impl WitnessSearch<'_> {
         let guards = self.guards;
         for (argument, argument_guard) in guards.attributes(declaration, may_have_branch) {
             let Some(tree) = argument.tree() else { continue };
-            let source = Source { file: argument.file, tree: &tree };
+            let source = GuardSource { file: argument.file, tree: &tree };
             let finder =
                 SuspectFinder { typing: guards.typing, block: declaration, argument, tree: &tree };
 
@@ -183,7 +183,12 @@ impl WitnessSearch<'_> {
     }
 
     /// Checks whether a finding is in the `code`, or is about a rule of the block that the code can break.
-    fn is_due_to_code(&self, finding: &Finding, declaration: &Declaration, code: Span) -> bool {
+    fn is_due_to_code(
+        &self,
+        finding: &ValueFinding,
+        declaration: &Declaration,
+        code: Span,
+    ) -> bool {
         if finding.file != declaration.file {
             return false;
         }

@@ -17,7 +17,7 @@ mod suspects;
 use super::outputs::{ResourceParts, needed_declarations};
 use super::planner::Planner;
 use super::scenario::{InputLayer, Scenario};
-use super::{Purpose, ScenarioResults};
+use super::{EvaluationPurpose, ScenarioResults};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::id::{DeclarationId, FileId};
@@ -25,11 +25,11 @@ use crate::messages::failed_validation;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
-use crate::terraform::guards::{Guard, Guards};
+use crate::terraform::guards::{Guard, GuardContext};
 use crate::terraform::model::SymbolKind;
 use crate::terraform::nested_blocks::attributes_in;
-use crate::terraform::reporter::Finding;
-use crate::terraform::typing::inputs::Given;
+use crate::terraform::reporter::ValueFinding;
+use crate::terraform::typing::inputs::GivenValue;
 use crate::types::{StepBudget, Type, is_assertion};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -40,7 +40,7 @@ pub(super) type VariableValues = Vec<(DeclarationId, Type)>;
 /// Adds the mistakes that have a witness. The `scenarios` have already been evaluated, and `covered_inputs` has the
 /// constants in each of them.
 pub(super) fn check<'s>(
-    guards: Guards<'_>,
+    guards: GuardContext<'_>,
     mut scenarios: impl Iterator<Item = &'s Scenario>,
     covered_inputs: &[VariableValues],
     results: &mut ScenarioResults,
@@ -69,7 +69,7 @@ pub(super) fn check<'s>(
 
 /// The search for witnesses in one module.
 struct WitnessSearch<'a> {
-    guards: Guards<'a>,
+    guards: GuardContext<'a>,
     /// The constant inputs of each scenario, which need no witness.
     covered_inputs: &'a [VariableValues],
     results: &'a mut ScenarioResults,
@@ -87,7 +87,7 @@ impl WitnessSearch<'_> {
         guard: &Guard,
         change: &str,
     ) -> ScenarioResults {
-        let Guards { typing, sources } = self.guards;
+        let GuardContext { typing, sources } = self.guards;
         let mut results = ScenarioResults::default();
 
         self.budget.spend(sources.module.declarations.len());
@@ -97,7 +97,7 @@ impl WitnessSearch<'_> {
 
         let order = needed_declarations(&typing.interface, wanted, ResourceParts::InstanceKeys);
         let mut planner =
-            Planner::with_order(typing, sources, Purpose::Mistakes, order, self.files);
+            Planner::with_order(typing, sources, EvaluationPurpose::Mistakes, order, self.files);
         planner.values.budget = Rc::clone(&self.budget);
         planner.output_budget = Rc::new(StepBudget::with_steps(0));
         planner.values.witness = Some(guard.decided.clone());
@@ -109,7 +109,7 @@ impl WitnessSearch<'_> {
         let layers = inputs
             .iter()
             .map(|(id, value)| {
-                InputLayer::inline(Given { value: value.clone(), ..Given::unknown(*id) })
+                InputLayer::inline(GivenValue { value: value.clone(), ..GivenValue::unknown(*id) })
             })
             .collect();
         planner.run(&Scenario {
@@ -176,7 +176,7 @@ impl WitnessSearch<'_> {
     }
 
     /// Adds the findings of a witness to the results, unless their places already have a diagnostic.
-    fn report(&mut self, findings: Vec<Finding>) {
+    fn report(&mut self, findings: Vec<ValueFinding>) {
         for finding in findings {
             // A precondition in the guarded code is there to reject the witness.
             if finding.diagnostic.lint == failed_validation::NAME {

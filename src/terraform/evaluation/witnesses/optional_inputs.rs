@@ -15,12 +15,12 @@ use super::WitnessSearch;
 use crate::id::DeclarationId;
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::Node;
-use crate::terraform::guards::{Guard, Guards};
+use crate::terraform::guards::{Guard, GuardContext};
 use crate::terraform::model::Declaration;
-use crate::terraform::reporter::Finding;
+use crate::terraform::reporter::ValueFinding;
 use crate::text::find_word;
 use crate::types::partial::UNKNOWN_TEXT;
-use crate::types::{Field, Shape, Type, convert};
+use crate::types::{ObjectField, Type, TypeShape, convert};
 use std::collections::BTreeSet;
 
 impl WitnessSearch<'_> {
@@ -71,7 +71,7 @@ impl WitnessSearch<'_> {
         subject: &ObjectVariable<'_>,
         names: &[&str],
         state: AttributeState,
-    ) -> Vec<Finding> {
+    ) -> Vec<ValueFinding> {
         let ObjectVariable { variable, constraint, users } = subject;
 
         let change = format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
@@ -81,7 +81,7 @@ impl WitnessSearch<'_> {
 
     /// Returns the other declarations that are computed from a variable.
     fn users_of(&self, variable: &Declaration) -> BTreeSet<DeclarationId> {
-        let Guards { typing, sources } = self.guards;
+        let GuardContext { typing, sources } = self.guards;
         let uses_variable = |user: &Declaration| {
             let inputs = typing.interface.variables_at(user, user.file, user.span);
             inputs.iter().any(|input| input.id == variable.id)
@@ -123,13 +123,13 @@ fn is_validation_about(item: Node<'_>, attribute: &str) -> bool {
 
 /// Returns the names of the optional attributes without a default, at any level of a type.
 fn optional_names(declared: &Type) -> Vec<&str> {
-    if let Shape::Collection(_, elements) = declared.shape() {
-        return optional_names(&elements.of);
+    if let TypeShape::Collection(_, elements) = declared.shape() {
+        return optional_names(&elements.element_type);
     }
 
     let mut names = Vec::new();
     for field in declared.fields().unwrap_or_default() {
-        names.extend(optional_names(&field.of));
+        names.extend(optional_names(&field.value));
         if is_null_by_default(field) {
             names.push(&field.name);
         }
@@ -137,7 +137,7 @@ fn optional_names(declared: &Type) -> Vec<&str> {
     names
 }
 
-fn is_null_by_default(field: &Field) -> bool {
+fn is_null_by_default(field: &ObjectField) -> bool {
     field.default.as_ref().is_some_and(|default| default.is_null())
 }
 
@@ -154,10 +154,10 @@ fn written_example(declared: &Type, names: &[&str], state: AttributeState) -> Ty
         return declared.without_defaults();
     }
 
-    if let Shape::Collection(kind, elements) = declared.shape() {
-        let element = written_example(&elements.of, names, state);
+    if let TypeShape::Collection(kind, elements) = declared.shape() {
+        let element = written_example(&elements.element_type, names, state);
         return if kind.is_keyed() {
-            Type::object([Field::new(UNKNOWN_TEXT, element)])
+            Type::object([ObjectField::new(UNKNOWN_TEXT, element)])
         } else {
             Type::tuple([element])
         };
@@ -167,10 +167,10 @@ fn written_example(declared: &Type, names: &[&str], state: AttributeState) -> Ty
         let is_left_out = state == AttributeState::LeftOut
             && is_null_by_default(field)
             && names.contains(&&*field.name);
-        field.with(if is_left_out {
-            field.of.null()
+        field.with_value(if is_left_out {
+            field.value.null()
         } else {
-            written_example(&field.of, names, state)
+            written_example(&field.value, names, state)
         })
     }))
 }

@@ -6,7 +6,7 @@ use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::{FUNCTIONS, Typing, broken_rules};
-use crate::types::Property;
+use crate::types::FunctionProperty;
 use hcl_edit::expr::{Conditional, Expression, FuncCall};
 
 /// Code that may fail if a condition has the value `holds`.
@@ -83,7 +83,8 @@ impl SuspectFinder<'_> {
 /// `cidrsubnet(var.cidr, var.is_small ? 40 : 4, 1)`.
 fn suspect_arguments(call: &FuncCall, span: Span) -> Vec<SuspectCode<'_>> {
     let name = call.name.name.as_str();
-    if FUNCTIONS.is(name, Property::Total) || FUNCTIONS.is(name, Property::Passing) {
+    if FUNCTIONS.is(name, FunctionProperty::Total) || FUNCTIONS.is(name, FunctionProperty::Passing)
+    {
         return Vec::new();
     }
 

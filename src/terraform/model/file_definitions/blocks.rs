@@ -7,8 +7,9 @@ use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::definition::PassedProvider;
 use crate::terraform::model::{
-    Argument, Call, Definition, Details, ModuleSource, PassedProviders, Place, ProviderBlock,
-    Repetition, Resource, Symbol, SymbolKind, Variable, VersionText,
+    CallDetails, DefinitionDetails, ModuleSource, PassedProviders, Place, ProviderBlock,
+    Repetition, ResourceDetails, Symbol, SymbolKind, Variable, VariableArgument, VersionText,
+    WrittenDefinition,
 };
 use crate::types::{Type, convert, infer_constant};
 
@@ -42,23 +43,23 @@ fn collection_keyword(attribute: Node<'_>) -> Option<&'static str> {
 }
 
 /// Reads an attribute of a `locals` block.
-pub(super) fn read_local(item: Node<'_>) -> Definition {
-    Definition {
+pub(super) fn read_local(item: Node<'_>) -> WrittenDefinition {
+    WrittenDefinition {
         symbol: Symbol::new(SymbolKind::Local, &[&item.name()]),
         name: item.name_span(),
         header: item.name_span(),
         span: item.extent(),
         node: Some(item.id()),
         repetition: None,
-        details: Details::Local,
+        details: DefinitionDetails::Local,
     }
 }
 
 /// Reads a `resource`, `data` or `ephemeral` block. `check_block` is the `check` block around it, if any.
-pub(super) fn read_resource(block: Node<'_>, check_block: Option<Span>) -> Resource {
+pub(super) fn read_resource(block: Node<'_>, check_block: Option<Span>) -> ResourceDetails {
     let is_condition = |item: Node<'_>| item.is("precondition") || item.is("postcondition");
 
-    let mut resource = Resource { provider: None, has_conditions: false, check_block };
+    let mut resource = ResourceDetails { provider: None, has_conditions: false, check_block };
     for item in block.items().iter() {
         if item.is("provider") && !item.is_block() {
             // The `aws` in `aws.west` or `aws.regions[each.key]`.
@@ -71,8 +72,8 @@ pub(super) fn read_resource(block: Node<'_>, check_block: Option<Span>) -> Resou
 }
 
 /// Reads a `module` block.
-pub(super) fn read_module_call(block: Node<'_>) -> Call {
-    let mut call = Call::default();
+pub(super) fn read_module_call(block: Node<'_>) -> CallDetails {
+    let mut call = CallDetails::default();
     for item in block.items().iter() {
         match &*item.name() {
             "source" => call.source = read_literal_source(item),
@@ -117,7 +118,7 @@ fn read_providers_argument(attribute: Node<'_>) -> PassedProviders {
 }
 
 /// Reads a `provider` block. Its name is `aws`, or `aws.west` if it has an alias.
-pub(super) fn read_provider_block(block: Node<'_>) -> Option<Definition> {
+pub(super) fn read_provider_block(block: Node<'_>) -> Option<WrittenDefinition> {
     let label = block.label()?;
     let alias = block.attribute("alias").and_then(Node::literal);
     let symbol = match &alias {
@@ -125,14 +126,14 @@ pub(super) fn read_provider_block(block: Node<'_>) -> Option<Definition> {
         None => Symbol::new(SymbolKind::Provider, &[&*label.text]),
     };
 
-    Some(Definition {
+    Some(WrittenDefinition {
         symbol,
         name: block.document().without_quotes(alias.as_ref().unwrap_or(&label).span),
         header: block.header(),
         span: block.extent(),
         node: Some(block.id()),
         repetition: None,
-        details: Details::Provider(ProviderBlock {
+        details: DefinitionDetails::Provider(ProviderBlock {
             version: block.attribute("version").map(read_version),
             is_passed: false,
             has_settings: block.items().iter().any(|item| !item.is("alias") && !item.is("version")),
@@ -141,14 +142,14 @@ pub(super) fn read_provider_block(block: Node<'_>) -> Option<Definition> {
 }
 
 /// Reads an attribute that sets a variable, in a `module` block or a variable file.
-pub(super) fn read_argument(item: Node<'_>) -> Argument {
-    Argument { name: name_in(item, &item.key()) }
+pub(super) fn read_argument(item: Node<'_>) -> VariableArgument {
+    VariableArgument { name: name_in(item, &item.key()) }
 }
 
 /// Reads a version constraint, such as the value of `required_version`.
 pub(super) fn read_version(attribute: Node<'_>) -> VersionText {
     // `infer_constant` returns a JSON string such as `"${var.version}"` as text, but it is not a constraint.
-    let text = constant_text(&infer_constant(attribute).of).filter(|text| !text.contains("${"));
+    let text = constant_text(&infer_constant(attribute).value).filter(|text| !text.contains("${"));
     VersionText { text, span: attribute.document().without_quotes(attribute.value_span()) }
 }
 

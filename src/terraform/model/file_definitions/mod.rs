@@ -8,7 +8,10 @@ mod required_providers;
 
 pub(crate) use required_providers::{ProviderSource, RequiredProvider};
 
-use super::{Argument, Definition, Details, Place, Role, Symbol, SymbolKind, VersionText};
+use super::{
+    DefinitionDetails, Place, Role, Symbol, SymbolKind, VariableArgument, VersionText,
+    WrittenDefinition,
+};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
@@ -27,9 +30,9 @@ pub(crate) struct FileDefinitions {
     pub(crate) role: Role,
     /// The name of the file, without extensions.
     pub(crate) stem: Box<str>,
-    pub(crate) definitions: Vec<Arc<Definition>>,
+    pub(crate) definitions: Vec<Arc<WrittenDefinition>>,
     /// The variables that a `*.tfvars` file sets.
-    pub(crate) values: Vec<Argument>,
+    pub(crate) values: Vec<VariableArgument>,
     /// The texts in `deprecated` of variables and outputs, each after the header of its block.
     pub(crate) deprecations: Vec<(Span, Box<str>)>,
     pub(crate) required_providers: Vec<RequiredProvider>,
@@ -97,7 +100,7 @@ impl FileDefinitions {
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {
         if matches!(block_type, "variable" | "output")
             && let Some(deprecated) = block.attribute("deprecated")
-            && let Some(text) = infer_constant(deprecated).of.as_str()
+            && let Some(text) = infer_constant(deprecated).value.as_str()
         {
             self.deprecations.push((block.header(), text.into()));
         }
@@ -106,12 +109,16 @@ impl FileDefinitions {
             "variable" => self.add_variable(block),
             "output" => {
                 let has_description = block.attribute("description").is_some_and(is_non_empty_text);
-                self.define(SymbolKind::Output, block, Details::Output { has_description });
+                self.define(
+                    SymbolKind::Output,
+                    block,
+                    DefinitionDetails::Output { has_description },
+                );
             }
             "locals" => self.definitions.extend(block.items().iter().map(read_local).map(Arc::new)),
             "module" => {
                 let call = Box::new(read_module_call(block));
-                self.define(SymbolKind::Module, block, Details::Call(call));
+                self.define(SymbolKind::Module, block, DefinitionDetails::Call(call));
             }
             "resource" => self.add_resource(SymbolKind::Resource, block, None),
             "data" => self.add_resource(SymbolKind::Data, block, None),
@@ -124,19 +131,19 @@ impl FileDefinitions {
     }
 
     /// Adds a definition whose names are the labels of `block`.
-    fn define(&mut self, kind: SymbolKind, block: Node<'_>, details: Details) {
+    fn define(&mut self, kind: SymbolKind, block: Node<'_>, details: DefinitionDetails) {
         let labels = block.labels();
         let Some(last) = labels.last() else { return };
 
         // A resource needs both its type and its name.
-        let is_resource = matches!(details, Details::Resource(_));
+        let is_resource = matches!(details, DefinitionDetails::Resource(_));
         if is_resource && labels.len() != 2 {
             return;
         }
 
         let names: SmallVec<[&str; 2]> = labels.iter().map(|label| &*label.text).collect();
         let can_repeat = is_resource || kind == SymbolKind::Module;
-        self.definitions.push(Arc::new(Definition {
+        self.definitions.push(Arc::new(WrittenDefinition {
             symbol: Symbol::new(kind, &names),
             name: block.document().without_quotes(last.span),
             header: block.header(),
@@ -150,7 +157,7 @@ impl FileDefinitions {
     fn add_variable(&mut self, block: Node<'_>) {
         let is_quoted = |attribute: Node<'_>| !attribute.is_json() && attribute.literal().is_some();
         self.has_quoted_type |= block.attribute("type").is_some_and(is_quoted);
-        self.define(SymbolKind::Variable, block, Details::Variable(read_variable(block)));
+        self.define(SymbolKind::Variable, block, DefinitionDetails::Variable(read_variable(block)));
     }
 
     /// Adds the label of a `check` block, and the data sources in it.
@@ -164,7 +171,7 @@ impl FileDefinitions {
     }
 
     fn add_resource(&mut self, kind: SymbolKind, block: Node<'_>, check_block: Option<Span>) {
-        self.define(kind, block, Details::Resource(read_resource(block, check_block)));
+        self.define(kind, block, DefinitionDetails::Resource(read_resource(block, check_block)));
     }
 
     fn add_terraform_block(&mut self, block: Node<'_>) {

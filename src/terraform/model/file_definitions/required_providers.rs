@@ -16,7 +16,7 @@ use crate::syntax::document::{Document, Node, ValueRef};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::terraform::model::{
-    Definition, Details, Place, ProviderBlock, Symbol, SymbolKind, VersionText,
+    DefinitionDetails, Place, ProviderBlock, Symbol, SymbolKind, VersionText, WrittenDefinition,
 };
 use crate::types::{Type, infer_constant};
 use std::sync::Arc;
@@ -81,7 +81,7 @@ impl FileDefinitions {
     /// Adds an entry of `required_providers`, and a definition for each of its `configuration_aliases`.
     pub(super) fn add_required_provider(&mut self, entry: Node<'_>) {
         let document = entry.document();
-        let value = infer_constant(entry).of;
+        let value = infer_constant(entry).value;
 
         // aws = "~> 2.0"
         let mut version = if value.is_primitive() { Some(read_version(entry)) } else { None };
@@ -107,7 +107,10 @@ impl FileDefinitions {
 }
 
 /// Reads an entry of `configuration_aliases`, such as `aws.west`.
-fn read_configuration_alias(document: Document<'_>, entry: ValueRef<'_>) -> Option<Definition> {
+fn read_configuration_alias(
+    document: Document<'_>,
+    entry: ValueRef<'_>,
+) -> Option<WrittenDefinition> {
     let span = document.without_quotes(entry.span());
     let source = &document.text()[span.range()];
 
@@ -115,13 +118,16 @@ fn read_configuration_alias(document: Document<'_>, entry: ValueRef<'_>) -> Opti
     tokens.retain(|token| !is_trivia(token.kind));
     let [provider, _dot, alias] = tokens[..] else { return None };
 
-    Some(Definition {
+    Some(WrittenDefinition {
         symbol: Symbol::new(SymbolKind::Provider, &[provider.text(source), alias.text(source)]),
         name: alias.span.shifted(span.start),
         header: span,
         span,
         node: None,
         repetition: None,
-        details: Details::Provider(ProviderBlock { is_passed: true, ..ProviderBlock::default() }),
+        details: DefinitionDetails::Provider(ProviderBlock {
+            is_passed: true,
+            ..ProviderBlock::default()
+        }),
     })
 }

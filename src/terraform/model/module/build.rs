@@ -6,8 +6,8 @@ use crate::db::{Derived, Files, Listing, Storage};
 use crate::diagnostic::omission::GapReason;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::terraform::model::{
-    Definition, Details, Gap, ModuleFile, ModuleSource, Place, Requirements, Role, gaps,
-    module_paths,
+    DefinitionDetails, ModuleFile, ModuleGap, ModuleRequirements, ModuleSource, Place, Role,
+    WrittenDefinition, gaps, module_paths,
 };
 use crate::types::is_gap;
 use foldhash::{HashMap, HashMapExt, HashSet};
@@ -19,9 +19,9 @@ impl Derived for Module {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let is_excerpt = files.storage() == Storage::Excerpt;
         let gaps = if is_excerpt {
-            vec![Gap::unknown(GapReason::StandardInput)]
+            vec![ModuleGap::unknown(GapReason::StandardInput)]
         } else if files.get::<Listing>(directory).is_unreadable {
-            vec![Gap::unknown(GapReason::UnreadableDirectory)]
+            vec![ModuleGap::unknown(GapReason::UnreadableDirectory)]
         } else {
             gaps::missing_files(directory, files)
         };
@@ -40,7 +40,11 @@ impl Derived for Module {
 
 impl Module {
     /// Combines `files` into a module. `gaps` stand for its missing files. The gaps for broken files are added.
-    pub(crate) fn new(directory: PathBuf, mut files: Vec<ModuleFile>, gaps: Vec<Gap>) -> Self {
+    pub(crate) fn new(
+        directory: PathBuf,
+        mut files: Vec<ModuleFile>,
+        gaps: Vec<ModuleGap>,
+    ) -> Self {
         mark_replaced(&mut files);
 
         let definition_count = files.iter().map(|file| file.definitions.len()).sum();
@@ -53,7 +57,7 @@ impl Module {
             directory,
             files: Vec::new(),
             declarations: Vec::with_capacity(definition_count),
-            requirements: Arc::new(Requirements::new(&files)),
+            requirements: Arc::new(ModuleRequirements::new(&files)),
             gaps: Vec::new(),
             // If there are only overrides, variable files or tests, the definitions must be somewhere else.
             is_complete: has_base_file,
@@ -82,13 +86,13 @@ impl Module {
     }
 
     /// Returns the gaps that stand for missing files, without the gaps of broken files.
-    pub(crate) fn missing_files(&self) -> &[Gap] {
+    pub(crate) fn missing_files(&self) -> &[ModuleGap] {
         let broken_count = self.files.iter().filter_map(ModuleFile::gap).count();
         &self.gaps[..self.gaps.len() - broken_count]
     }
 
     /// Adds a gap, which makes the module incomplete unless it is doubtful.
-    pub(crate) fn add_gap(&mut self, gap: Gap) {
+    pub(crate) fn add_gap(&mut self, gap: ModuleGap) {
         self.is_complete &= gap.is_doubtful();
         self.gaps.push(gap);
     }
@@ -102,7 +106,7 @@ impl Module {
             let Some(id) = self.ids.get(address.as_bytes()) else { continue };
 
             let definition = Arc::make_mut(&mut self.declarations[*id].definition);
-            if let Details::Call(call) = &mut definition.details {
+            if let DefinitionDetails::Call(call) = &mut definition.details {
                 let source = Place { name: text.as_str().into(), span: definition.header };
                 call.source = Some(ModuleSource::new(source));
             }
@@ -130,7 +134,7 @@ impl Module {
         }
     }
 
-    fn declare(&mut self, file: FileId, definition: &Arc<Definition>) {
+    fn declare(&mut self, file: FileId, definition: &Arc<WrittenDefinition>) {
         let id = DeclarationId::new(self.declarations.len());
         let first_id = *self.ids.entry(AddressKey(Arc::clone(definition))).or_insert(id);
         self.declarations.push(Declaration {
@@ -151,7 +155,7 @@ impl Module {
     }
 
     /// Merges a definition from an override file into its declaration, or declares it if there is none.
-    fn apply_override(&mut self, file: FileId, definition: &Arc<Definition>) {
+    fn apply_override(&mut self, file: FileId, definition: &Arc<WrittenDefinition>) {
         let Some(first) = self.symbol(&definition.symbol.address) else {
             self.declare(file, definition);
             return;

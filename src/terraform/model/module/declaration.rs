@@ -1,13 +1,13 @@
 //! Declarations: the definitions of a module, after override files are applied.
 //!
 //! An address can have several declarations. `main.tf` and `main.tofu` can both declare `var.region`, and the
-//! [`Flavor`] then decides which declaration applies.
+//! [`ToolFlavor`] then decides which declaration applies.
 
 use super::Module;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
-use crate::terraform::model::{Definition, ModuleFile, Role};
+use crate::terraform::model::{ModuleFile, Role, WrittenDefinition};
 use std::iter;
 use std::ops::Deref;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ pub(crate) struct Declaration {
     /// The index of its file.
     pub(crate) file: FileId,
     /// The spans in the definition refer to `file`, except in details that come from an override file.
-    pub(super) definition: Arc<Definition>,
+    pub(super) definition: Arc<WrittenDefinition>,
     pub(crate) overrides: Vec<OverrideDefinition>,
     /// The id of the first declaration of the address, which may equal `id`.
     pub(crate) first: DeclarationId,
@@ -30,9 +30,9 @@ pub(crate) struct Declaration {
 }
 
 impl Deref for Declaration {
-    type Target = Definition;
+    type Target = WrittenDefinition;
 
-    fn deref(&self) -> &Definition {
+    fn deref(&self) -> &WrittenDefinition {
         &self.definition
     }
 }
@@ -48,12 +48,12 @@ pub(crate) struct OverrideDefinition {
 
 /// The program that reads a module.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Flavor {
+pub(crate) enum ToolFlavor {
     Terraform,
     OpenTofu,
 }
 
-impl Flavor {
+impl ToolFlavor {
     /// Returns the program whose view of the module applies to `file`. If both programs read the file, this
     /// is OpenTofu: their views only differ if there are `*.tofu` files, and then OpenTofu is certainly used.
     pub(crate) fn of(file: &ModuleFile) -> Self {
@@ -74,7 +74,7 @@ impl Module {
     pub(crate) fn resolve<'a>(
         &'a self,
         first: &'a Declaration,
-        flavor: Flavor,
+        flavor: ToolFlavor,
     ) -> Option<&'a Declaration> {
         if first.alternatives.is_empty() {
             return Some(first);

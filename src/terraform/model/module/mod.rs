@@ -3,12 +3,14 @@
 mod build;
 mod declaration;
 
-pub(crate) use declaration::{Declaration, Flavor};
+pub(crate) use declaration::{Declaration, ToolFlavor};
 
-use super::{Definition, Gap, ModuleFile, Requirements, Role, Symbol, SymbolKind};
+use super::{
+    ModuleFile, ModuleGap, ModuleRequirements, Role, Symbol, SymbolKind, WrittenDefinition,
+};
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId, Id};
-use crate::terraform::purpose::Purpose;
+use crate::terraform::purpose::VariableFilePurpose;
 use foldhash::{HashMap, HashSet};
 use std::borrow::Borrow;
 use std::collections::BTreeMap;
@@ -25,9 +27,9 @@ pub(crate) struct Module {
     pub(crate) files: Vec<ModuleFile>,
     /// The definitions outside of tests. An override is merged into the declaration that it changes.
     pub(crate) declarations: Vec<Declaration>,
-    pub(crate) requirements: Arc<Requirements>,
+    pub(crate) requirements: Arc<ModuleRequirements>,
     /// The parts that cannot be read.
-    pub(crate) gaps: Vec<Gap>,
+    pub(crate) gaps: Vec<ModuleGap>,
     /// Whether all definitions are known, so that any other name is undefined.
     pub(crate) is_complete: bool,
     /// Whether it is standard input without a path, so that most names are defined elsewhere.
@@ -72,7 +74,7 @@ impl Module {
     }
 
     /// Returns the definitions in all files as they are written, each with the index of its file.
-    pub(crate) fn definitions(&self) -> impl Iterator<Item = (FileId, &Definition)> {
+    pub(crate) fn definitions(&self) -> impl Iterator<Item = (FileId, &WrittenDefinition)> {
         FileId::enumerate(&self.files).flat_map(|(file_id, file)| {
             file.definitions.iter().map(move |definition| (file_id, &**definition))
         })
@@ -98,9 +100,9 @@ impl Module {
     }
 
     /// Returns what a variable file of the module is for.
-    pub(crate) fn purpose_of(&self, file: &ModuleFile) -> Purpose {
+    pub(crate) fn purpose_of(&self, file: &ModuleFile) -> VariableFilePurpose {
         let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
-        Purpose::of(&file.path, &names, self)
+        VariableFilePurpose::of(&file.path, &names, self)
     }
 
     /// Checks whether the module has a `backend` or `cloud` block, which only a root module has.
@@ -140,7 +142,7 @@ impl Module {
 
 /// A definition as the key of a map, compared by its address. This saves a copy of the address.
 #[derive(Clone)]
-struct AddressKey(Arc<Definition>);
+struct AddressKey(Arc<WrittenDefinition>);
 
 impl Borrow<[u8]> for AddressKey {
     fn borrow(&self) -> &[u8] {

@@ -2,7 +2,7 @@
 //! as `module.network.aws_vpc.main`.
 
 use super::expression::{ExpressionVisitor, NameRef, TraversalStep};
-use super::uses::{CallUse, Mention};
+use super::uses::{CallUse, SymbolMention};
 use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
 
 impl ExpressionVisitor<'_> {
@@ -38,7 +38,7 @@ impl ExpressionVisitor<'_> {
 
             let parts: Vec<&str> = type_name.iter().chain([&last]).map(|part| part.text).collect();
             let symbol = Symbol::new(kind, &parts);
-            self.collected.mentions.push(Mention::new(calls.clone(), symbol, last.span));
+            self.collected.mentions.push(SymbolMention::new(calls.clone(), symbol, last.span));
 
             // Any names after a resource are its attributes.
             if kind != SymbolKind::Module {
@@ -75,7 +75,7 @@ impl ExpressionVisitor<'_> {
 
         if let Some(output) = next_name() {
             let symbol = Symbol::new(SymbolKind::Output, &[output.text]);
-            let mention = Mention { source, calls: Vec::new(), symbol, name: output.span };
+            let mention = SymbolMention { source, calls: Vec::new(), symbol, name: output.span };
             self.collected.mentions.push(mention);
         }
     }

@@ -3,8 +3,8 @@
 use super::FileReferences;
 use super::expression::{AttributeMeaning, BoundName, ExpressionVisitor};
 use crate::span::Span;
-use crate::syntax::document::json::{StringIn, strings};
-use crate::syntax::document::{Document, Dynamic, Node, ValueRef, ValueTree};
+use crate::syntax::document::json::{NestedString, strings};
+use crate::syntax::document::{Document, DynamicNode, Node, ValueRef, ValueTree};
 use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::syntax::template::is_template;
@@ -246,7 +246,7 @@ impl<'t> ReferenceCollector<'t> {
     fn visit_dynamic(&mut self, block: Node<'t>) {
         if !block.is_block() {
             self.visit_attribute(block, AttributeMeaning::Expression);
-        } else if let Some(dynamic) = Dynamic::new(block) {
+        } else if let Some(dynamic) = DynamicNode::new(block) {
             self.visit_block_with_iterator(block, &dynamic.iterator, ParentBlock::Nested);
         } else {
             self.visit_items(block, ParentBlock::Nested);
@@ -258,10 +258,10 @@ impl<'t> ReferenceCollector<'t> {
             Some(ValueRef::Json(value)) => {
                 for string in strings(self.document.text(), value) {
                     match string {
-                        StringIn::Key(key) => {
+                        NestedString::Key(key) => {
                             self.visit_json_string(key, AttributeMeaning::Expression);
                         }
-                        StringIn::Value(string) => self.visit_json_string(string, meaning),
+                        NestedString::Value(string) => self.visit_json_string(string, meaning),
                     }
                 }
             }

@@ -2,7 +2,7 @@
 //! `one(module.app).id`, the name `id` is an output of `module.app`.
 
 use super::expression::{ExpressionVisitor, TraversalStep};
-use super::uses::{CallUse, Selector};
+use super::uses::{CallSelector, CallUse};
 use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::Visit;
@@ -27,8 +27,8 @@ impl CallUse {
     /// the start of a use of one element.
     fn split_off_element(&mut self) -> Self {
         // A trailing splat, as in `module.app[*]`, already selects the elements.
-        if !matches!(self.selectors.last(), Some(Selector::Splat)) {
-            self.selectors.push(Selector::Element);
+        if !matches!(self.selectors.last(), Some(CallSelector::Splat)) {
+            self.selectors.push(CallSelector::Element);
         }
         self.escapes = false;
 

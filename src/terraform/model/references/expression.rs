@@ -1,7 +1,7 @@
 //! Finds the references in one expression, and skips the names that `for` or a block binds.
 
 use super::elements::only_argument;
-use super::{CallUse, FileReferences, Selector};
+use super::{CallSelector, CallUse, FileReferences};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
@@ -56,11 +56,11 @@ impl<'a> TraversalStep<'a> {
         if let Self::Attribute(name) = self { Some(name) } else { None }
     }
 
-    pub(super) fn selector(self) -> Selector {
+    pub(super) fn selector(self) -> CallSelector {
         match self {
-            Self::Attribute(name) | Self::Key(name) => Selector::Name(name.place()),
-            Self::Index => Selector::Element,
-            Self::Splat => Selector::Splat,
+            Self::Attribute(name) | Self::Key(name) => CallSelector::Name(name.place()),
+            Self::Index => CallSelector::Element,
+            Self::Splat => CallSelector::Splat,
         }
     }
 }

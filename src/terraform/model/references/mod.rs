@@ -9,7 +9,7 @@ mod expression;
 mod test_files;
 mod uses;
 
-pub(crate) use uses::{CallUse, Selector};
+pub(crate) use uses::{CallSelector, CallUse};
 
 use super::{Declaration, Module, Place, Reference, Role, SymbolKind, Usage};
 use crate::db::{Derived, Files, ParsedFile};
@@ -19,7 +19,7 @@ use crate::syntax::document::Document;
 use collector::ReferenceCollector;
 use std::path::Path;
 use std::sync::Arc;
-use uses::{Mention, RunWithModule};
+use uses::{RunWithModule, SymbolMention};
 
 /// The references in one file.
 #[derive(Default, Debug)]
@@ -28,7 +28,7 @@ pub(crate) struct FileReferences {
     /// The uses of the values of module calls.
     pub(crate) call_uses: Vec<CallUse>,
     /// The names of symbols that occur in addresses and tests, but are not references into this module.
-    pub(crate) mentions: Vec<Mention>,
+    pub(crate) mentions: Vec<SymbolMention>,
     /// The spans of the addresses in `moved` blocks.
     pub(crate) moved: Vec<Span>,
     /// The spans of the addresses in `removed` blocks.
@@ -64,7 +64,7 @@ impl FileReferences {
 }
 
 /// The references in all files of a module.
-pub(crate) struct References {
+pub(crate) struct ModuleReferences {
     /// In the order of [`Module::files`].
     pub(crate) files: Vec<Arc<FileReferences>>,
 }
@@ -79,7 +79,7 @@ pub(crate) struct RequiredOutput<'a> {
     pub(crate) is_dependency: bool,
 }
 
-impl References {
+impl ModuleReferences {
     pub(crate) fn of(module: &Module, files: Files<'_>) -> Self {
         Self { files: module.files.iter().map(|file| file.references(files)).collect() }
     }
@@ -130,7 +130,7 @@ impl References {
             if !call_use.is_direct || call_use.usage != Usage::Value {
                 return None;
             }
-            let Selector::Name(output) = call_use.output(module)? else { return None };
+            let CallSelector::Name(output) = call_use.output(module)? else { return None };
 
             Some(RequiredOutput {
                 file,

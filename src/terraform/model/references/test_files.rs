@@ -2,7 +2,7 @@
 
 use super::FileReferences;
 use super::collector::{ParentBlock, ReferenceCollector};
-use super::uses::{Mention, RunWithModule};
+use super::uses::{RunWithModule, SymbolMention};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Symbol, SymbolKind};
 
@@ -51,9 +51,9 @@ impl<'t> ReferenceCollector<'t> {
             if let Some(output) = reference.output {
                 let calls = vec![reference.symbol.name().into()];
                 let symbol = Symbol::new(SymbolKind::Output, &[&output.name]);
-                mentions.push(Mention::new(calls, symbol, output.span));
+                mentions.push(SymbolMention::new(calls, symbol, output.span));
             }
-            mentions.push(Mention::new(Vec::new(), reference.symbol, reference.name));
+            mentions.push(SymbolMention::new(Vec::new(), reference.symbol, reference.name));
         }
     }
 
@@ -69,7 +69,11 @@ impl<'t> ReferenceCollector<'t> {
     fn visit_variables(&mut self, block: Node<'t>) {
         for variable in block.items().iter() {
             let symbol = Symbol::new(SymbolKind::Variable, &[&variable.name()]);
-            self.collected.mentions.push(Mention::new(Vec::new(), symbol, variable.name_span()));
+            self.collected.mentions.push(SymbolMention::new(
+                Vec::new(),
+                symbol,
+                variable.name_span(),
+            ));
             self.visit_ordinary_item(variable);
         }
     }
@@ -95,7 +99,7 @@ impl<'t> ReferenceCollector<'t> {
             for key in keys {
                 let symbol = Symbol::new(SymbolKind::Output, &[&key.text]);
                 let name = self.document.without_quotes(key.span);
-                self.collected.mentions.push(Mention::new(calls.clone(), symbol, name));
+                self.collected.mentions.push(SymbolMention::new(calls.clone(), symbol, name));
             }
         }
     }

@@ -5,7 +5,7 @@ use crate::terraform::model::{Module, Place, Repetition, Symbol, SymbolKind, Usa
 
 /// A step after the address of a module call.
 #[derive(Clone, Debug)]
-pub(crate) enum Selector {
+pub(crate) enum CallSelector {
     /// `.name` or `["name"]`
     Name(Place),
     /// An element that is not known by name.
@@ -20,7 +20,7 @@ pub(crate) enum Selector {
 pub(crate) struct CallUse {
     /// The name of the call.
     pub(crate) call: Place,
-    pub(crate) selectors: Vec<Selector>,
+    pub(crate) selectors: Vec<CallSelector>,
     pub(crate) usage: Usage,
     /// Whether the selected value is passed on, so that any of its attributes may be used.
     pub(crate) escapes: bool,
@@ -32,19 +32,19 @@ pub(crate) struct CallUse {
 
 impl CallUse {
     /// Creates a use that is written as `module.NAME` with these selectors.
-    pub(crate) fn direct(call: Place, selectors: Vec<Selector>, usage: Usage) -> Self {
+    pub(crate) fn direct(call: Place, selectors: Vec<CallSelector>, usage: Usage) -> Self {
         Self { call, selectors, usage, escapes: true, is_direct: true, is_dependency: false }
     }
 
     /// Returns the selector of the output, which is `id` in both `module.a.id` and `module.a["x"].id`. If the
     /// call in `module` has several instances, the key of an instance comes first.
-    pub(crate) fn output(&self, module: &Module) -> Option<&Selector> {
+    pub(crate) fn output(&self, module: &Module) -> Option<&CallSelector> {
         let repetition =
             module.named(SymbolKind::Module, &[&self.call.name]).and_then(|call| call.repetition);
         let mut selectors = self.selectors.iter();
 
         // On anything but a list, a splat selects the value itself.
-        let is_not_splat = |selector: &&Selector| !matches!(selector, Selector::Splat);
+        let is_not_splat = |selector: &&CallSelector| !matches!(selector, CallSelector::Splat);
         match repetition {
             // The instances are a list, so the first step selects from them even if it is a splat.
             Some(Repetition::Count) => selectors.skip(1).find(is_not_splat),
@@ -57,7 +57,7 @@ impl CallUse {
 /// An occurrence of the name of a symbol that is not a reference in this module, such as `aws_vpc.main` in
 /// the address `module.network.aws_vpc.main`, or a variable that a test sets.
 #[derive(Debug)]
-pub(crate) struct Mention {
+pub(crate) struct SymbolMention {
     /// In a `run` block of a test, the source of the module that the block runs.
     pub(crate) source: Option<Box<str>>,
     /// The module calls that lead to the symbol.
@@ -67,7 +67,7 @@ pub(crate) struct Mention {
     pub(crate) name: Span,
 }
 
-impl Mention {
+impl SymbolMention {
     /// Creates a mention of a symbol in the module that `calls` lead to.
     pub(super) fn new(calls: Vec<Box<str>>, symbol: Symbol, name: Span) -> Self {
         Self { source: None, calls, symbol, name }

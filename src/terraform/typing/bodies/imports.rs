@@ -11,16 +11,16 @@ use super::check_items_except;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{invalid_address, invalid_value, late_repetition};
 use crate::syntax::document::Node;
-use crate::terraform::address::{Address, Step, lacks_key};
+use crate::terraform::address::{AddressStep, ObjectAddress, lacks_key};
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::providers::Bound;
-use crate::terraform::typing::evaluator::{Evaluator, find};
-use crate::terraform::typing::facts::Facts;
-use crate::terraform::typing::inputs::Written;
+use crate::terraform::providers::BoundMember;
+use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
+use crate::terraform::typing::facts::ModuleFacts;
+use crate::terraform::typing::inputs::WrittenValue;
 use crate::terraform::typing::repetition::check_iteration;
-use crate::types::{Certainty, Marks, Problem, Type};
+use crate::types::{Certainty, Marks, Type, TypeProblem};
 
-pub(super) fn check_import(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
+pub(super) fn check_import(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
     // With `for_each`, the import can be turned off where its target does not exist.
     if let Some(for_each) = block.attribute("for_each") {
         evaluator.context.each = Some(check_iteration(evaluator, for_each));
@@ -40,7 +40,7 @@ pub(super) fn check_import(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
     check_identity(evaluator, block);
 }
 
-fn check_import_id(evaluator: &mut Evaluator<'_>, id: Node<'_>) {
+fn check_import_id(evaluator: &mut BlockEvaluator<'_>, id: Node<'_>) {
     let value = evaluator.infer(id);
     evaluator.expect_type(id, &value, &Type::STRING);
 
@@ -56,18 +56,18 @@ fn check_import_id(evaluator: &mut Evaluator<'_>, id: Node<'_>) {
 
 /// Checks whether the module has a stored state. Imports adopt what exists, so the state probably has the
 /// resources that their IDs are from.
-fn has_state(&Facts { module, files, .. }: &Facts<'_>) -> bool {
+fn has_state(&ModuleFacts { module, files, .. }: &ModuleFacts<'_>) -> bool {
     module.has_backend() || !orchestrator(files).deployments_of(&module.directory, files).is_empty()
 }
 
 /// Returns the diagnostic for a target that starts with a literal key which a constant `count` or `for_each` does
 /// not have, such as `aws_instance.web[2]` with `count = 2`.
-fn missing_target_key(evaluator: &mut Evaluator<'_>, to: Node<'_>) -> Option<Diagnostic> {
-    let Facts { module, sources, .. } = *evaluator.facts;
+fn missing_target_key(evaluator: &mut BlockEvaluator<'_>, to: Node<'_>) -> Option<Diagnostic> {
+    let ModuleFacts { module, sources, .. } = *evaluator.facts;
 
-    let address = Address::of(to.document().text(), to.value()?)?;
+    let address = ObjectAddress::of(to.document().text(), to.value()?)?;
     let object = address.first_object()?;
-    let Step::Key(key) = address.key_of(object)? else { return None };
+    let AddressStep::Key(key) = address.key_of(object)? else { return None };
 
     let target = module.symbol(&address.symbol_of(object))?;
     if module.may_be_overridden() || !target.alternatives.is_empty() {
@@ -75,7 +75,7 @@ fn missing_target_key(evaluator: &mut Evaluator<'_>, to: Node<'_>) -> Option<Dia
     }
 
     let repetition = target.repetition?;
-    let argument = find(&sources.items(target), repetition.argument())?;
+    let argument = item_named(&sources.items(target), repetition.argument())?;
     let instances = evaluator.infer_without_reporting(argument);
     if !lacks_key(&instances, repetition, key)? {
         return None;
@@ -86,21 +86,21 @@ fn missing_target_key(evaluator: &mut Evaluator<'_>, to: Node<'_>) -> Option<Dia
 }
 
 /// Checks the `identity` of an `import` block against the schema of the resource that `to` names.
-fn check_identity(evaluator: &mut Evaluator<'_>, import: Node<'_>) {
+fn check_identity(evaluator: &mut BlockEvaluator<'_>, import: Node<'_>) {
     let Some(attribute) = import.attribute("identity") else { return };
     let Some(value) = evaluator.try_infer(attribute) else { return };
     let Some(resource) = imported_resource(import, evaluator.facts) else { return };
     let Some(identity) = resource.identity() else { return };
 
-    for problem in Written::of(attribute).convert(&value, &identity.constraint()).problems {
+    for problem in WrittenValue::of(attribute).convert(&value, &identity.constraint()).problems {
         let diagnostic = resource.schema_fit.adjust_error(problem.diagnostic);
-        evaluator.report_problem(Problem { diagnostic, ..problem });
+        evaluator.report_problem(TypeProblem { diagnostic, ..problem });
     }
 }
 
 /// Returns the schema of the target of an `import` block, if the target is a resource of this module.
-fn imported_resource<'m>(import: Node<'_>, facts: &Facts<'m>) -> Option<Bound<'m>> {
-    let address = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
+fn imported_resource<'m>(import: Node<'_>, facts: &ModuleFacts<'m>) -> Option<BoundMember<'m>> {
+    let address = ObjectAddress::of(import.document().text(), import.attribute("to")?.value()?)?;
     let object = address.first_object()?;
 
     // The address goes on into a called module, as in `module.network.aws_vpc.main`.

@@ -4,14 +4,14 @@ mod imports;
 mod other_blocks;
 mod outputs;
 
-use super::context::{BlockIterator, Occasions, Section};
-use super::evaluator::Evaluator;
+use super::context::{BlockIterator, BlockSection, Occasions};
+use super::evaluator::BlockEvaluator;
 use super::provider_schemas::check_against_provider_schema;
 use super::repetition::check_iteration;
 use super::resources::check_unknown_argument;
-use super::walk::Note;
+use super::walk::WalkEvent;
 use crate::messages::invalid_reference::terraform as invalid_reference;
-use crate::syntax::document::{Dynamic, Node};
+use crate::syntax::document::{DynamicNode, Node};
 use crate::terraform::model::Declaration;
 use crate::types::{Type, infer};
 use std::rc::Rc;
@@ -24,9 +24,9 @@ pub(crate) const MAX_DEPTH: usize = 32;
 
 /// Checks an argument or a nested block that Terraform itself does not define, such as `ami` in an
 /// `aws_instance`.
-pub(super) fn check_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
+pub(super) fn check_item(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
     // The `providers` of a `run` block are names of configurations, such as `aws.west`, and not values.
-    if evaluator.context.section == Section::Test && item.is("providers") {
+    if evaluator.context.section == BlockSection::Test && item.is("providers") {
         return;
     }
 
@@ -44,9 +44,9 @@ pub(super) fn check_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
 
 /// Checks an item that is an argument. For a nested block, runs `check_block` inside of it.
 pub(crate) fn check_argument_or_enter(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     item: Node<'_>,
-    check_block: impl FnOnce(&mut Evaluator<'_>),
+    check_block: impl FnOnce(&mut BlockEvaluator<'_>),
 ) {
     if check_against_provider_schema(evaluator, item) {
         return;
@@ -63,17 +63,17 @@ pub(crate) fn check_argument_or_enter(
 
 /// Records the value of an item if Terraform may never look at it: in a
 /// `dynamic` block that may have no elements, or in an unused provider.
-fn note_if_optional(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
+fn note_if_optional(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
     let may_have_no_elements =
         !evaluator.context.iterators.is_empty() && evaluator.context.occasions.may_be_skipped();
     if may_have_no_elements || evaluator.context.is_in_unused_provider {
-        evaluator.walk.note(Note::Optional(item));
+        evaluator.walk.note(WalkEvent::Optional(item));
     }
 }
 
 /// Checks arguments and nested blocks, unless their name is in `skipped`.
 pub(super) fn check_items_except<'m>(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     items: impl Iterator<Item = Node<'m>>,
     skipped: &[&str],
 ) {
@@ -83,7 +83,7 @@ pub(super) fn check_items_except<'m>(
 }
 
 /// Checks a `dynamic` block, with its iterator in scope.
-fn check_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
+fn check_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) {
     evaluator.with_saved_context(|evaluator| {
         let element = match dynamic.for_each() {
             Some(for_each) => {
@@ -94,20 +94,20 @@ fn check_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
         };
         if evaluator.context.occasions == Occasions::BehindGuard {
             for content in dynamic.generated() {
-                evaluator.walk.note(Note::Guarded(content));
+                evaluator.walk.note(WalkEvent::Guarded(content));
             }
         }
 
-        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), of: element };
+        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), element };
         evaluator.context.iterators.push(iterator);
         check_items_except(evaluator, dynamic.block.items().iter(), &["for_each", "iterator"]);
     });
 }
 
 /// Records the dependencies in a list of addresses, as in `depends_on = [aws_vpc.main, "module.db"]`.
-pub(super) fn add_dependencies(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
+pub(super) fn add_dependencies(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {
     evaluator.file = list.file;
-    evaluator.in_section(Section::Addresses, |evaluator| {
+    evaluator.in_section(BlockSection::Addresses, |evaluator| {
         for address in list.elements().unwrap_or_default() {
             if let Some(tree) = list.document().unquoted_tree(address) {
                 // A cycle is reported at the whole address.
@@ -118,7 +118,11 @@ pub(super) fn add_dependencies(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
 }
 
 /// Checks the `condition` and the `error_message` of a block.
-pub(super) fn check_conditions(evaluator: &mut Evaluator<'_>, block: Node<'_>, section: Section) {
+pub(super) fn check_conditions(
+    evaluator: &mut BlockEvaluator<'_>,
+    block: Node<'_>,
+    section: BlockSection,
+) {
     for item in block.items().iter() {
         evaluator.in_section(section, |evaluator| match &*item.name() {
             "condition" => check_condition(evaluator, item, block),
@@ -128,7 +132,7 @@ pub(super) fn check_conditions(evaluator: &mut Evaluator<'_>, block: Node<'_>, s
     }
 }
 
-fn check_error_message(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) {
+fn check_error_message(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) {
     evaluator.context.limit(Occasions::InSomePlans);
     if let Some(message) = evaluator.try_infer(attribute) {
         evaluator.expect_type(attribute, &message, &Type::STRING);
@@ -137,7 +141,7 @@ fn check_error_message(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) {
 
 /// Checks that the condition in `block` is a boolean and refers to something. The condition of a `validation`
 /// has to refer to its own variable.
-fn check_condition(evaluator: &mut Evaluator<'_>, condition: Node<'_>, block: Node<'_>) {
+fn check_condition(evaluator: &mut BlockEvaluator<'_>, condition: Node<'_>, block: Node<'_>) {
     // The condition refers to something if inferring it increases the counts of references.
     let counts_before = evaluator.reference_counts;
     let Some(value) = evaluator.try_infer(condition) else { return };
@@ -159,7 +163,7 @@ fn check_condition(evaluator: &mut Evaluator<'_>, condition: Node<'_>, block: No
 
 /// Checks whether the name of a declaration resolves to this very declaration in the current file. It
 /// does not if the file has syntax errors, for example, and references to it are then not counted.
-fn resolves_to_itself(evaluator: &Evaluator<'_>, declaration: &Declaration) -> bool {
+fn resolves_to_itself(evaluator: &BlockEvaluator<'_>, declaration: &Declaration) -> bool {
     let named = evaluator.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
     named.is_some_and(|named| named.id == declaration.id)
 }

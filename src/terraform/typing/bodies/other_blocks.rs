@@ -5,14 +5,14 @@ use super::{check_conditions, check_items_except};
 use crate::id::FileId;
 use crate::syntax::document::Node;
 use crate::terraform::providers;
-use crate::terraform::typing::context::{Context, Occasions, Section};
-use crate::terraform::typing::evaluator::Evaluator;
-use crate::terraform::typing::facts::Facts;
+use crate::terraform::typing::context::{BlockSection, Occasions, ValueContext};
+use crate::terraform::typing::evaluator::BlockEvaluator;
+use crate::terraform::typing::facts::ModuleFacts;
 use crate::terraform::typing::repetition::check_repetition;
 
 /// Checks the `import`, `check`, `provider` and `action` blocks of a file.
 pub(in crate::terraform::typing) fn check_other_blocks(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     file: FileId,
 ) {
     for item in evaluator.facts.sources.top_level(file) {
@@ -28,26 +28,26 @@ pub(in crate::terraform::typing) fn check_other_blocks(
 
 /// Runs `check` in a new context for each block of a top-level item. In JSON, an item can have several blocks.
 fn check_each_block(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     item: Node<'_>,
     label_count: usize,
-    check: fn(&mut Evaluator<'_>, Node<'_>),
+    check: fn(&mut BlockEvaluator<'_>, Node<'_>),
 ) {
     for block in item.blocks(label_count) {
-        evaluator.context = Context::default();
+        evaluator.context = ValueContext::default();
         check(evaluator, block);
     }
 }
 
-fn check_assertions(evaluator: &mut Evaluator<'_>, check: Node<'_>) {
+fn check_assertions(evaluator: &mut BlockEvaluator<'_>, check: Node<'_>) {
     evaluator.context.limit(Occasions::InSomePlans);
     for assertion in check.items().iter().filter(|item| item.is("assert")) {
-        check_conditions(evaluator, assertion, Section::Condition);
+        check_conditions(evaluator, assertion, BlockSection::Condition);
     }
 }
 
-fn check_provider(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
-    let Facts { module, files, .. } = *evaluator.facts;
+fn check_provider(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
+    let ModuleFacts { module, files, .. } = *evaluator.facts;
     let definitions = &module.files[block.file].definitions;
     let definition = definitions.iter().find(|definition| definition.node == Some(block.id()));
     let is_used =
@@ -72,13 +72,13 @@ fn check_provider(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
     evaluator.owner = None;
 }
 
-fn check_action(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
+fn check_action(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
     evaluator.context.is_in_action = true;
     check_provider_or_action_body(evaluator, block);
 }
 
 /// Checks the body of a provider or an action.
-fn check_provider_or_action_body(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
+fn check_provider_or_action_body(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
     let items: Vec<_> = block.items().iter().collect();
     check_repetition(evaluator, &items);
 

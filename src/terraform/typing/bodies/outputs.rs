@@ -5,8 +5,8 @@ use crate::diagnostic::Severity;
 use crate::messages::exposed_value;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::context::Section;
-use crate::terraform::typing::evaluator::{Evaluator, find};
+use crate::terraform::typing::context::BlockSection;
+use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
 use crate::terraform::typing::flags::FlagValue;
 use crate::terraform::typing::variables::read_constraint;
 use crate::types::{Certainty, Marks, Type};
@@ -29,14 +29,14 @@ struct OutputFlags {
 
 /// Checks an `output` block, and returns its value.
 pub(crate) fn check_output(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     output: &Declaration,
 ) -> Option<OutputValue> {
     let items = &evaluator.facts.sources.items(output);
     for &item in items {
         match &*item.name() {
             "depends_on" => add_dependencies(evaluator, item),
-            "precondition" => check_conditions(evaluator, item, Section::Condition),
+            "precondition" => check_conditions(evaluator, item, BlockSection::Condition),
             _ => {}
         }
     }
@@ -46,12 +46,12 @@ pub(crate) fn check_output(
 
 /// Checks the `value` among the items of an output, and returns it.
 pub(crate) fn output_value(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     output: &Declaration,
     items: &[Node<'_>],
 ) -> Option<OutputValue> {
-    let attribute = find(items, "value")?;
-    let target = find(items, "type").map(|declared| read_constraint(evaluator, declared));
+    let attribute = item_named(items, "value")?;
+    let target = item_named(items, "type").map(|declared| read_constraint(evaluator, declared));
     evaluator.context.output_value = Some(attribute.value_span());
     let value = evaluator.infer(attribute);
 
@@ -80,7 +80,7 @@ pub(crate) fn output_value(
 
 /// Reports an output that exposes an ephemeral or sensitive value, or is ephemeral in a root module.
 fn report_exposed_output(
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut BlockEvaluator<'_>,
     output: &Declaration,
     attribute: Node<'_>,
     value: &Type,

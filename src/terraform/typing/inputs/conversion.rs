@@ -1,6 +1,6 @@
 //! Converts the value of an attribute to a type, and finds the place of each part that does not fit.
 
-use super::Checked;
+use super::CheckedValue;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::evaluate::place;
@@ -8,14 +8,14 @@ use crate::schema::misspellings::dropped_key;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
-use crate::terraform::typing::evaluator::Evaluator;
+use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::types::{
-    Certainty, Key, Marks, Mismatch, Problem, Type, convert, misspelled_attributes,
+    Certainty, Marks, PathKey, Type, TypeMismatch, TypeProblem, convert, misspelled_attributes,
 };
 use std::borrow::Cow;
 
 /// The place where a value is written.
-pub(crate) struct Written<'a> {
+pub(crate) struct WrittenValue<'a> {
     /// The name of the variable or the argument that gets the value.
     pub(crate) name: Cow<'a, str>,
     pub(crate) span: Span,
@@ -23,7 +23,7 @@ pub(crate) struct Written<'a> {
     pub(crate) syntax: Option<(&'a str, ValueRef<'a>)>,
 }
 
-impl<'a> Written<'a> {
+impl<'a> WrittenValue<'a> {
     pub(crate) fn of(attribute: Node<'a>) -> Self {
         let syntax = attribute.value().map(|value| (attribute.document().text(), value));
         Self { name: attribute.name(), span: attribute.value_span(), syntax }
@@ -31,38 +31,40 @@ impl<'a> Written<'a> {
 
     /// Converts the value to `target`. The problems are the parts that do not fit, and the misspelled
     /// attributes that the conversion drops.
-    pub(crate) fn convert(&self, value: &Type, target: &Type) -> Checked {
+    pub(crate) fn convert(&self, value: &Type, target: &Type) -> CheckedValue {
         // Messages must not show the keys of a secret.
         let is_secret = value.all_marks().has(Marks::SECRET);
 
         let mut problems = Vec::new();
         if !is_secret {
             for (path, suggestion) in misspelled_attributes(value, target) {
-                problems.push(Problem::mistake(self.misspelled_key(&path, &suggestion)));
+                problems.push(TypeProblem::mistake(self.misspelled_key(&path, &suggestion)));
             }
         }
 
         let mismatches = match convert(value, target) {
-            Ok(converted) => return Checked { value: Some(converted), problems, rejection: None },
+            Ok(converted) => {
+                return CheckedValue { value: Some(converted), problems, rejection: None };
+            }
             Err(mismatches) => mismatches,
         };
 
-        for Mismatch { path, reason, is_certain, .. } in &mismatches {
+        for TypeMismatch { path, reason, is_certain, .. } in &mismatches {
             let name = self.name_of(if is_secret { &[] } else { path });
             let diagnostic = wrong_type::mismatch(self.span_of(path), &name, reason, None);
             let certainty = if *is_certain { Certainty::Always } else { Certainty::Possible };
 
-            let mut problem = Problem::failure(certainty, diagnostic);
+            let mut problem = TypeProblem::failure(certainty, diagnostic);
             if is_secret {
                 problem.diagnostic.text_mut().mark_as_quoting_no_secret();
             }
             problems.push(problem);
         }
-        Checked { value: None, problems, rejection: None }
+        CheckedValue { value: None, problems, rejection: None }
     }
 
     /// Returns the diagnostic for an attribute that the conversion drops, and that was probably meant as `suggestion`.
-    fn misspelled_key(&self, path: &[Key], suggestion: &str) -> Diagnostic {
+    fn misspelled_key(&self, path: &[PathKey], suggestion: &str) -> Diagnostic {
         match self.syntax {
             Some((text, whole)) => dropped_key(&self.name, text, whole, path, suggestion),
             None => unknown_attribute::dropped_in_value(self.span, &self.name_of(path), suggestion),
@@ -70,12 +72,12 @@ impl<'a> Written<'a> {
     }
 
     /// Returns the name of a part of the value, such as `tags.owner`.
-    fn name_of(&self, path: &[Key]) -> String {
-        format!("{}{}", self.name, Key::written(path))
+    fn name_of(&self, path: &[PathKey]) -> String {
+        format!("{}{}", self.name, PathKey::format_path(path))
     }
 
     /// Returns the span of a part of the value.
-    fn span_of(&self, path: &[Key]) -> Span {
+    fn span_of(&self, path: &[PathKey]) -> Span {
         match self.syntax {
             Some((text, whole)) => place(text, whole, &Step::path(path)),
             None => self.span,
@@ -83,7 +85,7 @@ impl<'a> Written<'a> {
     }
 }
 
-impl Evaluator<'_> {
+impl BlockEvaluator<'_> {
     /// Converts the value of an attribute to `target`, and reports the parts that do not fit.
     pub(in crate::terraform::typing) fn convert_or_report(
         &mut self,
@@ -91,7 +93,8 @@ impl Evaluator<'_> {
         value: &Type,
         target: &Type,
     ) -> Option<Type> {
-        let Checked { value, problems, .. } = Written::of(attribute).convert(value, target);
+        let CheckedValue { value, problems, .. } =
+            WrittenValue::of(attribute).convert(value, target);
         for problem in problems {
             self.report_problem(problem);
         }

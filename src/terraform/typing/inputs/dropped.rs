@@ -10,7 +10,7 @@ use crate::messages::dropped_attribute;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{key_name, unwrapped};
-use crate::types::{Field, Shape, Type};
+use crate::types::{ObjectField, Type, TypeShape};
 use hcl_edit::expr::{Expression, Object};
 use std::cell::LazyCell;
 
@@ -41,32 +41,37 @@ impl DroppedAttributeSearch<'_> {
     /// Checks the object literals in `value` against the matching parts of `constraint`.
     fn check(&mut self, value: &Expression, constraint: &Type) {
         match (unwrapped(value), constraint.shape()) {
-            (Expression::Object(object), Shape::Object(fields)) => {
+            (Expression::Object(object), TypeShape::Object(fields)) => {
                 self.check_object(object, fields);
             }
-            (Expression::Object(object), Shape::Collection(kind, elements)) if kind.is_keyed() => {
+            (Expression::Object(object), TypeShape::Collection(kind, elements))
+                if kind.is_keyed() =>
+            {
                 for (_, element) in object {
-                    self.check(element.expr(), &elements.of);
+                    self.check(element.expr(), &elements.element_type);
                 }
             }
-            (Expression::Array(items), Shape::Collection(kind, elements)) if !kind.is_keyed() => {
+            (Expression::Array(items), TypeShape::Collection(kind, elements))
+                if !kind.is_keyed() =>
+            {
                 for item in items {
-                    self.check(item, &elements.of);
+                    self.check(item, &elements.element_type);
                 }
             }
             _ => {}
         }
     }
 
-    fn check_object(&mut self, object: &Object, fields: &[Field]) {
-        let is_unset =
-            |field: &&Field| object.iter().all(|(key, _)| key_name(key) != Some(&*field.name));
+    fn check_object(&mut self, object: &Object, fields: &[ObjectField]) {
+        let is_unset = |field: &&ObjectField| {
+            object.iter().all(|(key, _)| key_name(key) != Some(&*field.name))
+        };
         let unset_fields = LazyCell::new(|| fields.iter().filter(is_unset).collect::<Vec<_>>());
 
         for (key, value) in object {
             let Some(name) = key_name(key) else { continue };
             if let Ok(index) = fields.binary_search_by(|field| (*field.name).cmp(name)) {
-                self.check(value.expr(), &fields[index].of);
+                self.check(value.expr(), &fields[index].value);
                 continue;
             }
 

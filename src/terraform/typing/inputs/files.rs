@@ -3,7 +3,7 @@
 //! Each mistake has two diagnostics: one at the value, and a *rejection* at the variable. The diagnostic at the value
 //! supersedes the rejection. So the mistake is only shown at the variable if the file is not a part of the run.
 
-use super::{Checked, Given, Written, first_failure};
+use super::{CheckedValue, GivenValue, WrittenValue, first_failure};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
@@ -14,14 +14,14 @@ use crate::terraform::environments::declared;
 use crate::terraform::environments::value_files::{hidden_value_files, is_loaded_automatically};
 use crate::terraform::grammar::non_constant;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind};
-use crate::terraform::purpose::{EmptyValues, Purpose, without_placeholders};
-use crate::terraform::reporter::Finding;
-use crate::terraform::typing::Interface;
+use crate::terraform::purpose::{EmptyValues, VariableFilePurpose, without_placeholders};
+use crate::terraform::reporter::ValueFinding;
+use crate::terraform::typing::ModuleInterface;
 use crate::terraform::typing::context::Occasions;
-use crate::terraform::typing::facts::Facts;
-use crate::terraform::typing::input::Input;
+use crate::terraform::typing::facts::ModuleFacts;
+use crate::terraform::typing::input::VariableInput;
 use crate::text::shorten;
-use crate::types::{Problem, StepBudget, Type, infer_constant};
+use crate::types::{StepBudget, Type, TypeProblem, infer_constant};
 use foldhash::{HashMap, HashSet};
 use std::cell::LazyCell;
 use std::ffi::OsStr;
@@ -33,15 +33,15 @@ pub(crate) struct ValueFile<'a> {
     pub(crate) path: &'a Path,
     /// Whether all of its values are secret.
     pub(crate) is_confidential: bool,
-    pub(crate) placement: Placement,
-    pub(crate) interface: &'a Interface,
+    pub(crate) placement: MistakePlacement,
+    pub(crate) interface: &'a ModuleInterface,
     pub(crate) budget: &'a Rc<StepBudget>,
     pub(crate) files: Files<'a>,
 }
 
 /// The check that reports the mistakes at the values of a file.
 #[derive(Clone, Copy)]
-pub(crate) enum Placement {
+pub(crate) enum MistakePlacement {
     /// The check of the module, which has the file under this id.
     WithModule(FileId),
     /// The check of the directory of the file, which asks the module for the mistakes.
@@ -54,10 +54,10 @@ pub(crate) enum Placement {
 #[derive(Default)]
 pub(crate) struct CheckedValues {
     /// The values for the variables of the module.
-    pub(crate) given: Vec<Given>,
-    /// The mistakes for [`Placement::WithModule`].
-    findings: Vec<Finding>,
-    /// The mistakes for [`Placement::OwnDirectory`].
+    pub(crate) given: Vec<GivenValue>,
+    /// The mistakes for [`MistakePlacement::WithModule`].
+    findings: Vec<ValueFinding>,
+    /// The mistakes for [`MistakePlacement::OwnDirectory`].
     pub(crate) warnings: Vec<FullDiagnostic>,
 }
 
@@ -68,7 +68,7 @@ impl ValueFile<'_> {
 
         // Every plan uses a value in a file that Terraform loads by itself, unless a later file replaces the value.
         let set_later = LazyCell::new(|| variables_set_after(self.path, module, self.files));
-        let occasions_of = |input: &Input| {
+        let occasions_of = |input: &VariableInput| {
             let is_used = is_loaded_automatically(self.path) && !set_later.contains(&input.name);
             if is_used { Occasions::Always } else { Occasions::ForSomeInputs }
         };
@@ -93,7 +93,7 @@ impl ValueFile<'_> {
             let mistake_span = first_failure(&checked.problems)
                 .map_or(attribute.value_span(), |failure| failure.diagnostic.span);
             match self.placement {
-                Placement::WithModule(file) => {
+                MistakePlacement::WithModule(file) => {
                     if !checked.problems.is_empty() {
                         let findings =
                             self.take_findings(&mut checked, input, file, occasions_of(input));
@@ -102,13 +102,15 @@ impl ValueFile<'_> {
                     checked.supersede_rejection(vec![(self.path.to_owned(), mistake_span)]);
                 }
                 // The mistake of a secret variable is only reported as its rejection.
-                Placement::OwnDirectory if !input.is_secret => {
+                MistakePlacement::OwnDirectory if !input.is_secret => {
                     results.warnings.extend(checked.take_warnings(module, self.files));
                     checked.supersede_rejection(vec![(self.path.to_owned(), mistake_span)]);
                 }
-                Placement::OwnDirectory | Placement::Nowhere => {}
+                MistakePlacement::OwnDirectory | MistakePlacement::Nowhere => {}
             }
-            results.given.push(Given::new(variable, attribute, Type::UNKNOWN).with(checked));
+            results
+                .given
+                .push(GivenValue::new(variable, attribute, Type::UNKNOWN).with_check(checked));
         }
         results
     }
@@ -116,15 +118,17 @@ impl ValueFile<'_> {
     /// Takes the mistakes of an invalid value in the `file` of the module, and discards the value.
     fn take_findings(
         &self,
-        checked: &mut Checked,
-        input: &Input,
+        checked: &mut CheckedValue,
+        input: &VariableInput,
         file: FileId,
         occasions: Occasions,
-    ) -> Vec<Finding> {
+    ) -> Vec<ValueFinding> {
         checked.value = None;
         let problems = checked.problems.drain(..);
         if !input.is_secret {
-            return problems.filter_map(|problem| Finding::of(file, problem, occasions)).collect();
+            return problems
+                .filter_map(|problem| ValueFinding::for_problem(file, problem, occasions))
+                .collect();
         }
 
         // An excerpt of the file would show the secret, so the mistakes move to the variable. They replace its
@@ -138,7 +142,7 @@ impl ValueFile<'_> {
             let diagnostic = problem.diagnostic.text_mut();
             diagnostic.label = format!("set in `{}`", shorten(&file_name));
             diagnostic.span = variable_span;
-            findings.extend(Finding::of(variable_file, problem, occasions));
+            findings.extend(ValueFinding::for_problem(variable_file, problem, occasions));
         }
         findings
     }
@@ -148,18 +152,18 @@ impl ValueFile<'_> {
         &self,
         attribute: Node<'_>,
         variable: DeclarationId,
-        input: &Input,
+        input: &VariableInput,
         empty: EmptyValues,
-    ) -> Checked {
-        let written = Written::of(attribute);
+    ) -> CheckedValue {
+        let written = WrittenValue::of(attribute);
         let inferred = infer_constant(attribute);
-        let value = without_placeholders(inferred.of, empty);
+        let value = without_placeholders(inferred.value, empty);
         let is_secret = self.is_confidential || self.interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
         let mut checked = input.check(&written, &value, self.budget);
         // For other files, the scenarios of the called modules find these mistakes.
-        if matches!(self.placement, Placement::WithModule(_)) {
+        if matches!(self.placement, MistakePlacement::WithModule(_)) {
             checked.follow_forwards(input, &written, self.budget);
             input.reject_if_failed(&mut checked);
         }
@@ -174,18 +178,19 @@ impl ValueFile<'_> {
 
         // A mistake does no harm in a value that each environment replaces.
         if !checked.problems.is_empty() && self.is_replaced_in_all_environments(input) {
-            return Checked::default();
+            return CheckedValue::default();
         }
         checked
     }
 
-    fn is_replaced_in_all_environments(&self, input: &Input) -> bool {
-        declared::Environments::of(&self.interface.module, self.files)
-            .is_some_and(|environments| environments.replace(self.path, &input.name, self.files))
+    fn is_replaced_in_all_environments(&self, input: &VariableInput) -> bool {
+        declared::DeclaredEnvironments::of(&self.interface.module, self.files).is_some_and(
+            |environments| environments.may_replace_value(self.path, &input.name, self.files),
+        )
     }
 }
 
-fn set_twice(attribute: Node<'_>, input: &Input) -> Diagnostic {
+fn set_twice(attribute: Node<'_>, input: &VariableInput) -> Diagnostic {
     let message = format!("`{}` is set twice in one file of values", input.name);
     Diagnostic::new(duplicate_attribute::NAME, attribute.name_span(), message)
 }
@@ -193,8 +198,8 @@ fn set_twice(attribute: Node<'_>, input: &Input) -> Diagnostic {
 /// Returns the reason why the value of an attribute cannot be evaluated, given the `problems` of its inference.
 fn evaluation_error(
     attribute: Node<'_>,
-    input: &Input,
-    problems: &[Problem],
+    input: &VariableInput,
+    problems: &[TypeProblem],
 ) -> Option<Diagnostic> {
     // The check of a `*.tfvars` file reports a name or a call at the value.
     if let Some(value) = attribute.value()
@@ -211,19 +216,20 @@ fn evaluation_error(
 
 /// Checks the variable files in the directory of a module, and returns their values.
 pub(crate) fn check_own_files(
-    facts: &Facts<'_>,
-    interface: &Interface,
+    facts: &ModuleFacts<'_>,
+    interface: &ModuleInterface,
     budget: &Rc<StepBudget>,
-    findings: &mut Vec<Finding>,
-) -> HashMap<FileId, Vec<Given>> {
+    findings: &mut Vec<ValueFinding>,
+) -> HashMap<FileId, Vec<GivenValue>> {
     let mut by_file = HashMap::default();
     for (id, file) in FileId::enumerate(&facts.module.files) {
         // The values in a sample or in backend settings are not meant to fit the variables.
-        if file.role == Role::Values && facts.module.purpose_of(file) == Purpose::Inputs {
+        if file.role == Role::Values && facts.module.purpose_of(file) == VariableFilePurpose::Inputs
+        {
             let value_file = ValueFile {
                 path: &file.path,
                 is_confidential: facts.is_confidential[id],
-                placement: Placement::WithModule(id),
+                placement: MistakePlacement::WithModule(id),
                 interface,
                 budget,
                 files: facts.files,

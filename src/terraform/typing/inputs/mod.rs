@@ -1,50 +1,50 @@
 //! The values that come into a module.
 //!
-//! A variable file, a call, a Terragrunt unit and a test run all take the same steps: a value is [`Written`]
-//! somewhere, [`Input::check`] compares it with its variable, and it is then [`Given`] to a scenario.
+//! A variable file, a call, a Terragrunt unit and a test run all take the same steps: a value is [`WrittenValue`]
+//! somewhere, [`VariableInput::check`] compares it with its variable, and it is then [`GivenValue`] to a scenario.
 
 mod conversion;
 mod dropped;
 mod files;
 
-use super::input::{Forward, Input};
+use super::input::{ForwardTarget, VariableInput};
 use crate::db::Files;
 use crate::diagnostic::Location;
-use crate::diagnostic::full::{FullDiagnostic, Precedence, UnitDiagnostic};
+use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic, UnitDiagnostic};
 use crate::id::DeclarationId;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Module;
-use crate::types::{Problem, StepBudget, Type};
+use crate::types::{StepBudget, Type, TypeProblem};
 use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub(crate) use conversion::Written;
+pub(crate) use conversion::WrittenValue;
 pub(crate) use dropped::dropped_attributes;
-pub(crate) use files::{Placement, ValueFile, check_own_files, load_order};
+pub(crate) use files::{MistakePlacement, ValueFile, check_own_files, load_order};
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;
 
 /// The result of checking a value.
 #[derive(Default)]
-pub(crate) struct Checked {
+pub(crate) struct CheckedValue {
     /// The converted value, unless it is invalid.
     pub(crate) value: Option<Type>,
     /// The mistakes, at the value.
-    pub(crate) problems: Vec<Problem>,
+    pub(crate) problems: Vec<TypeProblem>,
     /// The reason why a variable rejects the value, at the declaration of that variable.
     pub(super) rejection: Option<Arc<UnitDiagnostic>>,
 }
 
-impl Checked {
+impl CheckedValue {
     /// Checks the value of `input` against the variables of called modules that it is passed on to, as with
     /// `name = var.name`. Mistakes are warnings.
     pub(super) fn follow_forwards(
         &mut self,
-        input: &Input,
-        written: &Written<'_>,
+        input: &VariableInput,
+        written: &WrittenValue<'_>,
         budget: &Rc<StepBudget>,
     ) {
         // The module that forwards the variable has already checked its declared type against the variables
@@ -62,7 +62,9 @@ impl Checked {
                 continue;
             }
 
-            for receiver in input.forwards.iter().filter_map(Forward::input).take(forwards_left) {
+            for receiver in
+                input.forwards.iter().filter_map(ForwardTarget::input).take(forwards_left)
+            {
                 forwards_left -= 1;
 
                 let checked = receiver.check(written, &value, budget);
@@ -71,7 +73,7 @@ impl Checked {
                 }
                 for problem in checked.problems {
                     let diagnostic = problem.diagnostic.warning();
-                    self.problems.push(Problem { diagnostic, ..problem });
+                    self.problems.push(TypeProblem { diagnostic, ..problem });
                     self.value = None;
                 }
             }
@@ -104,33 +106,35 @@ impl Checked {
         warnings
     }
 
-    /// Records that the mistake is reported at the value. See [`Precedence::Superseded`].
+    /// Records that the mistake is reported at the value. See [`DiagnosticPrecedence::Superseded`].
     fn supersede_rejection(&mut self, by: Vec<(PathBuf, Span)>) {
         if let Some(rejection) = &mut self.rejection {
-            Arc::make_mut(rejection).diagnostic.set_precedence(Precedence::Superseded { by });
+            Arc::make_mut(rejection)
+                .diagnostic
+                .set_precedence(DiagnosticPrecedence::Superseded { by });
         }
     }
 }
 
 /// Returns the first problem that makes an evaluation fail, as opposed to a mistake such as a misspelled attribute.
-pub(super) fn first_failure(problems: &[Problem]) -> Option<&Problem> {
+pub(super) fn first_failure(problems: &[TypeProblem]) -> Option<&TypeProblem> {
     problems.iter().find(|problem| !problem.is_reported_in_try)
 }
 
 /// A checked value for a variable, with the place in a file where it is written. Its marks say whether it is
 /// secret.
 #[derive(Clone)]
-pub(crate) struct Given {
+pub(crate) struct GivenValue {
     pub(crate) variable: DeclarationId,
     /// The value, which is unknown if it has a mistake.
     pub(crate) value: Type,
     pub(crate) name_span: Span,
     pub(crate) value_span: Span,
-    /// The [rejection](Checked::rejection), which each scenario with this value reports.
+    /// The [rejection](CheckedValue::rejection), which each scenario with this value reports.
     pub(crate) rejection: Option<Arc<UnitDiagnostic>>,
 }
 
-impl Given {
+impl GivenValue {
     /// Returns an unknown value for a variable, without a place in a file.
     pub(crate) fn unknown(variable: DeclarationId) -> Self {
         Self {
@@ -153,7 +157,7 @@ impl Given {
     }
 
     /// Replaces the value and the rejection with the result of a check.
-    pub(crate) fn with(self, Checked { value, rejection, .. }: Checked) -> Self {
+    pub(crate) fn with_check(self, CheckedValue { value, rejection, .. }: CheckedValue) -> Self {
         Self { value: value.unwrap_or(Type::UNKNOWN), rejection, ..self }
     }
 }

@@ -2,7 +2,6 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::providers::DefinitionKind;
 use crate::span::Span;
 use crate::text::spelled;
 
@@ -35,10 +34,8 @@ pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[String]) ->
     Diagnostic::new(NAME, span, message).label("never matches")
 }
 
-/// Adds the help for a type that only exists as the `actual` kind.
-pub(crate) fn other_kind(diagnostic: Diagnostic, actual: DefinitionKind) -> Diagnostic {
-    diagnostic.help(match actual {
-        DefinitionKind::Data => "it is a data source: set `kind = \"data\"`",
-        _ => "it is a resource type: remove `kind`",
-    })
-}
+/// The help for a type that only exists as a data source.
+pub(crate) const IS_DATA_SOURCE: &str = "it is a data source: set `kind = \"data\"`";
+
+/// The help for a type that only exists as a resource type.
+pub(crate) const IS_RESOURCE_TYPE: &str = "it is a resource type: remove `kind`";

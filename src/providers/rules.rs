@@ -2,7 +2,7 @@
 //! `generator/rules`, and stored as the JSON that it writes.
 
 use super::{StringFormat, is_misspelled};
-use crate::lints::out_of_bounds::messages::BrokenLimit;
+use crate::messages::out_of_bounds::BrokenLimit;
 use regex::Regex;
 use serde::Deserialize;
 use serde_json::Value;

@@ -50,8 +50,12 @@ pub(super) fn check_unknown_type(
         let edit = context
             .document()
             .and_then(|document| with_kind(document, stored_name.span, other_kind));
-        let diagnostic = unknown_match_type::other_kind(diagnostic, other_kind);
-        return Some(diagnostic.fix_from_help(edit.map(|edit| [edit])));
+        let help = if is_data_source {
+            unknown_match_type::IS_DATA_SOURCE
+        } else {
+            unknown_match_type::IS_RESOURCE_TYPE
+        };
+        return Some(diagnostic.help(help).fix_from_help(edit.map(|edit| [edit])));
     }
 
     // type = "aws_s3_buckett"

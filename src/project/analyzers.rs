@@ -1,12 +1,10 @@
-//! The list of analyzers, which selects one for each file, and the [`Engine`] that they call back.
+//! The list of analyzers, which selects one for each file.
 
-use super::check::results::SingleCheck;
-use super::discovery::affected::RunChange;
-use crate::analysis::{Analyzer, EnabledPasses, Engine, FileReport, UnitFileSummary};
+use super::engine::ProjectEngine;
+use crate::analysis::{Analyzer, Engine};
 use crate::bake::BAKE;
 use crate::db::{Files, Workspace};
 use crate::languages::FileType;
-use crate::lint::settings::FileLintSettings;
 use crate::nomad::NOMAD;
 use crate::packer::PACKER;
 use crate::rootform::analyzer::Rootform;
@@ -19,7 +17,6 @@ use crate::terraform::grammar;
 use crate::terraform::model::DataDirectory;
 use crate::terragrunt::{self, STACK, TERRAGRUNT, Terragrunt};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 /// The first analyzer that handles a file applies.
 pub(super) static ALL: &[&dyn Analyzer] =
@@ -61,65 +58,12 @@ pub(crate) fn schema_documents() -> Vec<(&'static str, &'static str)> {
     grammars().into_iter().map(|(name, grammar)| (name, grammar.text)).collect()
 }
 
-/// Answers the questions that an analyzer has about other files and languages.
-struct ProjectEngine;
-
-impl Engine for ProjectEngine {
-    fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
-        analyzer_for(path, files)
-    }
-
-    fn has_changed_inputs(&self, path: &Path, files: Files<'_>) -> bool {
-        files.option::<RunChange>().is_some_and(|change| change.affects_inputs_in(path, files))
-    }
-
-    fn passes(
-        &self,
-        paths: &mut dyn Iterator<Item = &Path>,
-        files: Files<'_>,
-    ) -> Arc<EnabledPasses> {
-        let mut file_settings =
-            paths.map(|path| FileLintSettings::of(path, &files.config(path), files));
-        // The empty path is the key for the settings of files without a configuration.
-        let first = file_settings.next().unwrap_or_else(|| files.get(Path::new("")));
-
-        let mut running = first.running;
-        let mut has_mixed_options = false;
-        for settings in file_settings.filter(|settings| !Arc::ptr_eq(settings, &first)) {
-            running = running.or(settings.running);
-            has_mixed_options |= settings.passes.options != first.passes.options;
-        }
-        if running == first.running && !has_mixed_options {
-            return Arc::clone(&first.passes);
-        }
-
-        // A lint runs if any of the files enables it.
-        let passes = running.passes(first.passes.options.clone());
-        let EnabledPasses { custom, migrations, custom_names, .. } = &*first.passes;
-        Arc::new(EnabledPasses {
-            has_mixed_options,
-            custom: custom.clone(),
-            migrations: migrations.clone(),
-            custom_names: custom_names.clone(),
-            ..passes
-        })
-    }
-
-    fn file_report(&self, path: &Path, files: Files<'_>) -> Arc<FileReport> {
-        Arc::clone(&files.get::<SingleCheck>(path).linted.report)
-    }
-
-    fn summary(&self, path: &Path, files: Files<'_>) -> Option<UnitFileSummary> {
-        files.get::<SingleCheck>(path).summary.clone()
-    }
-}
-
 /// Returns the analyzer of the file at `path`, if it has one.
 pub(crate) fn analyzer_for(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
     analyzer_for_type(path, files.file_type(path), files)
 }
 
-/// Like [`of`], for a file whose type is already known.
+/// Like [`analyzer_for`], for a file whose type is already known.
 pub(super) fn analyzer_for_type(
     path: &Path,
     file_type: FileType,

@@ -34,7 +34,8 @@ impl NewConfig {
     /// Writes the file. Fails with [`io::ErrorKind::AlreadyExists`] if the directory has a configuration.
     pub(crate) fn write(&self) -> io::Result<()> {
         let text = self.text();
-        write_whole(Path::new(FILE_NAME), false, |file| file.write_all(text.as_bytes()))
+        let overwrite = false;
+        write_whole(Path::new(FILE_NAME), overwrite, |file| file.write_all(text.as_bytes()))
     }
 
     fn text(&self) -> String {

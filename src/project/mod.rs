@@ -13,6 +13,7 @@ pub(crate) mod dialect_graph;
 mod discovery;
 mod editor;
 mod emptied_files;
+mod engine;
 pub(crate) mod environments;
 pub(crate) mod evaluation;
 mod file;
@@ -52,7 +53,7 @@ pub(crate) use format::FormatResult;
 pub use format::{FormatMode, FormatOutcome};
 pub use options::Overrides;
 pub(crate) use options::RunOptions;
-pub(crate) use secrets::in_configuration as secrets_in_configuration;
+pub(crate) use secrets::secrets_in_configuration;
 pub(crate) use settings::FileSettings;
 pub(crate) use skipped::SkippedFile;
 

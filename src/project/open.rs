@@ -45,7 +45,8 @@ impl Project {
         project.scope.changed = Some(Vec::new());
         project.discovery().search_paths();
 
-        // A removed file is not checked, but its configuration may need it.
+        // A removed file is not checked, but its configuration may name it as a variable file. The lookup only loads
+        // that configuration, so that its errors are found.
         for path in paths {
             project.workspace.finder.for_file(path);
         }
@@ -53,9 +54,9 @@ impl Project {
 
         // A file also changes in each place that links to it.
         let files = project.workspace.files();
-        let given = paths.iter().map(|path| project.workspace.key(path));
+        let changed_keys = paths.iter().map(|path| project.workspace.key(path));
         let links = project.files.iter().flat_map(|file| files.aliases(&file.key));
-        let change = RunChange::new(given.chain(links).collect(), files);
+        let change = RunChange::new(changed_keys.chain(links).collect(), files);
         project.workspace.set_option(change);
         Ok(project)
     }
@@ -78,7 +79,7 @@ impl Project {
         let mut project = Self::empty(&[], options);
         project.workspace.storage = Storage::Memory;
         let here = crate::path::current_directory();
-        project.scope.searched = vec![super::discovery::scope::SearchedDirectory {
+        project.scope.searched_directories = vec![super::discovery::scope::SearchedDirectory {
             given: PathBuf::from("."),
             real: here.clone(),
         }];
@@ -133,7 +134,7 @@ impl Project {
             Some(path) => (path.to_owned(), Storage::Disk),
             None => (name_of_stdin(&text).into(), Storage::Excerpt),
         };
-        project.scope.note_named_exclusions(&mut project.workspace);
+        project.scope.record_named_exclusions(&mut project.workspace);
         let mut project = project.with_texts(vec![(name, text)], storage)?;
 
         if project.is_stdin_unrelated() {
@@ -171,7 +172,7 @@ impl Project {
         storage: Storage,
     ) -> Result<Self, Vec<ConfigError>> {
         self.workspace.storage = storage;
-        sort::by(&mut texts, |a, b| discover::by_path(&a.0, &b.0));
+        sort::by(&mut texts, |(left, _), (right, _)| discover::by_path(left, right));
         for (path, text) in &texts {
             self.set_text(path, Some(text));
         }

@@ -1,8 +1,6 @@
 //! The effective settings of a file, for `rf lint --show-settings`.
 
-use super::discovery::discover::{
-    self, Discovered, FileEntry, LeavesOut, SearchBounds, belongs_to_tool, is_skipped,
-};
+use super::discovery::discover::{self, LeavesOut, SearchBounds, belongs_to_tool, is_skipped};
 use super::file::CheckState;
 use super::{Project, analyzers};
 use crate::config::LoadedConfig;
@@ -139,21 +137,15 @@ impl Project {
 
     /// Checks whether a search of the directory `start` finds `file`. Both paths are absolute.
     fn search_finds(&self, start: &Path, file: &Path) -> bool {
-        let (discovered, links) = self.scope.discover(&[start.to_owned()], &self.workspace);
-        contains_file(&discovered, &links, file)
+        self.scope.discover(&[start.to_owned()], &self.workspace).contains(file)
     }
 
     /// Like [`Self::search_finds`], for a search that does not read ignore files.
     fn search_finds_with_ignored(&self, start: &Path, file: &Path) -> bool {
         let options = self.scope.search_options(LeavesOut::Excluded, &self.workspace);
-        let unbounded = SearchBounds { may_leave: &|_, _| true, is_entered: &|_| true };
-        let (discovered, links) = discover::discover_with(&[start.to_owned()], &options, unbounded);
-        contains_file(&discovered, &links, file)
+        discover::discover_with(&[start.to_owned()], &options, SearchBounds::UNLIMITED)
+            .contains(file)
     }
-}
-
-fn contains_file(discovered: &Discovered, links: &[FileEntry], path: &Path) -> bool {
-    discovered.files.iter().chain(links).any(|entry| entry.path == path)
 }
 
 /// Checks whether a name in `path` starts with a dot.

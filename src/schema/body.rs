@@ -2,6 +2,7 @@
 
 use super::rules::{AttributeRules, BlockRules, Group, Located, Origin, Variant};
 use super::{BodyId, Name};
+use crate::syntax::document::Document;
 use foldhash::HashMap;
 
 /// Maximum number of items that are searched linearly, without an index.
@@ -42,9 +43,18 @@ pub enum Item {
 
 /// Kind of an item. An attribute and a block type can have the same name.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum SchemaItemKind {
+pub(crate) enum SchemaItemKind {
     Attribute,
     Block,
+}
+
+/// Syntax in which a message shows an example of an item.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ExampleSyntax {
+    /// `name = …`
+    Native,
+    /// `"name": …`
+    Json,
 }
 
 /// Attribute of a body.
@@ -71,8 +81,8 @@ pub struct Block {
     pub min: usize,
     /// Maximum number of blocks, if there is one.
     pub max: Option<usize>,
-    /// Whether the formatter leaves blocks of this type between the blocks of the previously
-    /// declared type. Otherwise, it moves them below these blocks.
+    /// Whether the formatter keeps blocks of this type mixed with the blocks of the previously
+    /// declared type. Otherwise, all blocks of the previous type come first.
     pub mixed_with_previous: bool,
     /// Schema of the block body.
     pub body: BodyId,
@@ -127,8 +137,11 @@ impl Body {
     /// Returns the position of an attribute (or of blocks if `block` is set) in the canonical
     /// order, or `None` if it is not declared. Items with the same rank keep their written order.
     pub fn rank(&self, name: &str, block: bool) -> Option<usize> {
-        let kind = SchemaItemKind::block_if(block);
+        self.item_rank(SchemaItemKind::block_if(block), name)
+    }
 
+    /// Returns the position of an item in the canonical order, or `None` if it is not declared.
+    pub(crate) fn item_rank(&self, kind: SchemaItemKind, name: &str) -> Option<usize> {
         let mut rank = 0;
         for item in &self.items {
             let shares_rank = item.as_block().is_some_and(|block| block.mixed_with_previous);
@@ -190,9 +203,9 @@ impl Body {
 }
 
 impl Item {
-    /// Returns whether the item is a block, and its name.
-    pub(crate) fn key(&self) -> (bool, &Name) {
-        (self.kind() == SchemaItemKind::Block, self.name())
+    /// Returns the kind and the name, which together identify the item in its body.
+    pub(crate) fn key(&self) -> (SchemaItemKind, &Name) {
+        (self.kind(), self.name())
     }
 
     pub(super) fn kind(&self) -> SchemaItemKind {
@@ -203,7 +216,7 @@ impl Item {
     }
 
     /// Returns the name of an attribute or the type of a block.
-    pub(super) fn name(&self) -> &Name {
+    pub(crate) fn name(&self) -> &Name {
         match self {
             Self::Attribute(attribute) => &attribute.name,
             Self::Block(block) => &block.block_type,
@@ -212,7 +225,7 @@ impl Item {
 
     /// Checks whether the item has this kind and this name.
     #[inline]
-    pub(super) fn is(&self, kind: SchemaItemKind, name: &str) -> bool {
+    pub(crate) fn is(&self, kind: SchemaItemKind, name: &str) -> bool {
         self.kind() == kind && self.name() == name
     }
 
@@ -226,16 +239,41 @@ impl Item {
 }
 
 impl SchemaItemKind {
-    /// Converts the flag with which the public functions select a kind.
-    pub(super) fn block_if(is_block: bool) -> Self {
+    /// Returns `Block` if `is_block` is set, and `Attribute` otherwise.
+    pub(crate) fn block_if(is_block: bool) -> Self {
         if is_block { Self::Block } else { Self::Attribute }
+    }
+}
+
+impl ExampleSyntax {
+    /// Returns the syntax that `document` is written in.
+    pub(crate) fn of(document: Document<'_>) -> Self {
+        Self::json_if(document.is_json())
+    }
+
+    /// Converts the flag with which the public API selects a syntax.
+    pub(super) fn json_if(is_json: bool) -> Self {
+        if is_json { Self::Json } else { Self::Native }
+    }
+
+    /// Returns an assignment to the attribute `name`, with `…` as its value.
+    pub(super) fn assignment(self, name: &str) -> String {
+        match self {
+            Self::Native => format!("{name} = …"),
+            Self::Json => format!("\"{name}\": …"),
+        }
     }
 }
 
 impl Attribute {
     /// Returns an example of the attribute in JSON or native syntax, with `…` as its value.
     pub fn written(&self, json: bool) -> String {
-        example_assignment(&self.name, json)
+        self.example(ExampleSyntax::json_if(json))
+    }
+
+    /// Returns an example such as `port = …`.
+    pub(crate) fn example(&self, syntax: ExampleSyntax) -> String {
+        syntax.assignment(&self.name)
     }
 
     /// Returns the location of the declaration.
@@ -253,16 +291,19 @@ impl Attribute {
     }
 }
 
-/// Returns `"name": …` for JSON, and `name = …` for native syntax.
-pub(super) fn example_assignment(name: &str, is_json: bool) -> String {
-    if is_json { format!("\"{name}\": …") } else { format!("{name} = …") }
-}
-
 impl Block {
     /// Returns an example of a block of this type in JSON or native syntax, with the label names as
     /// labels and `…` as its content.
     pub fn written(&self, json: bool) -> String {
-        if json { self.json_example() } else { self.native_example() }
+        self.example(ExampleSyntax::json_if(json))
+    }
+
+    /// Returns an example of a block of this type, with `…` as its content.
+    pub(crate) fn example(&self, syntax: ExampleSyntax) -> String {
+        match syntax {
+            ExampleSyntax::Native => self.native_example(),
+            ExampleSyntax::Json => self.json_example(),
+        }
     }
 
     /// Returns an example such as `service "name" { … }`.

@@ -38,9 +38,9 @@ pub mod source {
 }
 
 pub use body::{Attribute, Block, Body, Item, Labels, Value};
+pub(crate) use body::{ExampleSyntax, SchemaItemKind};
 
 use crate::diagnostic::{Diagnostic, RelatedFile};
-use body::SchemaItemKind;
 use foldhash::HashSet;
 use rules::Origin;
 use std::borrow::Cow;
@@ -136,8 +136,11 @@ impl Schema {
     /// type if `block` is set), without duplicates. Types of blocks that use the body `excluded`
     /// are left out.
     pub fn parents(&self, name: &str, block: bool, excluded: &Body) -> Vec<&str> {
-        let kind = SchemaItemKind::block_if(block);
+        self.parents_of_item(SchemaItemKind::block_if(block), name, excluded)
+    }
 
+    /// Like [`Self::parents`], for an item of the given kind.
+    fn parents_of_item(&self, kind: SchemaItemKind, name: &str, excluded: &Body) -> Vec<&str> {
         let mut parent_types = Vec::new();
         let mut excluded_types = Vec::new();
         for parent in self.blocks() {

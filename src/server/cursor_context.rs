@@ -63,8 +63,8 @@ impl<'a> CursorContext<'a> {
 
         let mut seen_keys = HashSet::default();
         items.retain(|item| {
-            let (is_block, name) = item.key();
-            seen_keys.insert((is_block, name.clone()))
+            let (kind, name) = item.key();
+            seen_keys.insert((kind, name.clone()))
         });
         items
     }

@@ -9,7 +9,7 @@ use crate::lint::{Group, LintDeclaration};
 use crate::project::FileOccurrences;
 use crate::schema::docs::{description, sentences};
 use crate::schema::evaluate::value_of;
-use crate::schema::{Attribute, Block, Item, Value};
+use crate::schema::{Attribute, Block, ExampleSyntax, Item, SchemaItemKind, Value};
 use crate::span::Span;
 use crate::symbol::Symbol;
 use crate::syntax::document::ValueRef;
@@ -224,10 +224,9 @@ fn describe_declared_item(context: &CursorContext<'_>) -> Option<HoverText> {
         return None;
     }
 
-    let declared = context.declared_items().into_iter().find(|declared| {
-        let (is_block, name) = declared.key();
-        is_block == item.is_block() && name == syntax.name(item)
-    })?;
+    let kind = SchemaItemKind::block_if(item.is_block());
+    let name = syntax.name(item);
+    let declared = context.declared_items().into_iter().find(|declared| declared.is(kind, name))?;
     let markdown = match declared {
         Item::Attribute(attribute) => attribute_docs(&attribute),
         Item::Block(block) => block_docs(&block),
@@ -263,7 +262,8 @@ pub(super) fn attribute_docs(attribute: &Attribute) -> String {
 
 /// Returns the documentation of a block in Markdown.
 pub(super) fn block_docs(block: &Block) -> String {
-    format!("{}\n\n{}", code_block(&block.written(false)), sentences(block).join(" "))
+    let example = block.example(ExampleSyntax::Native);
+    format!("{}\n\n{}", code_block(&example), sentences(block).join(" "))
 }
 
 /// Returns the name of a type, without the keys of a secret value.

@@ -25,10 +25,7 @@ pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Op
     let body = body_span(&syntax, block)?;
 
     let mut declared = CursorContext::new(document, &syntax, body.start as usize).declared_items();
-    declared.retain(|item| {
-        let (_, name) = item.key();
-        !has_item(&syntax, block, name)
-    });
+    declared.retain(|item| !has_item(&syntax, block, item.name()));
     // Attributes come before blocks.
     sort::by_key(&mut declared, |item| matches!(item, Item::Block(_)));
 

@@ -1,18 +1,16 @@
 //! Checking the files of a project: each by itself, then with its unit.
 //!
-//! A unit is a set of files that are checked together, such as a Terraform module. An attachment is a file
-//! of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
+//! A unit is a set of files that are checked together, such as a Terraform module.
 
 pub(super) mod results;
 mod schedule;
 mod single_file;
+mod unit_files;
 
-use super::discovery::discover::{LeavesOut, discover};
-use super::discovery::walk::without_leading_dot;
-use super::file::{ChangeEffect, CheckState, FilePurpose};
-use super::{Problem, Project};
+use super::Project;
+use super::file::CheckState;
 use crate::analysis::UnitReport;
-use crate::db::{FileText, Storage};
+use crate::db::Storage;
 use crate::rootform::root::Root;
 use results::CheckedFile;
 use schedule::{FileOutcome, Scheduler};
@@ -46,6 +44,7 @@ impl Project {
         self.check_at_most(FILES_PER_STEP)
     }
 
+    /// Checks the next `count` files that have no current result. Returns whether none is left.
     fn check_at_most(&mut self, mut count: usize) -> bool {
         self.mark_outdated_files();
 
@@ -53,7 +52,7 @@ impl Project {
         // so it keeps the syntax for the next edit.
         self.workspace.frees_units = !self.files.were_checked;
 
-        // The check of a unit can add further files: its attachments.
+        // The check of a unit can add further files, such as its lock file.
         while count > 0 && !self.files.unchecked.is_empty() {
             let end = count.min(self.files.unchecked.len());
             let next: Vec<usize> = self.files.unchecked.drain(..end).collect();
@@ -125,80 +124,6 @@ impl Project {
                 self.files.unchecked.push(index);
             }
         }
-    }
-
-    /// Adds the attachments of a unit to the project, if their directory was searched or the project was
-    /// opened for a list of changed files.
-    fn add_attachments(&mut self, report: &UnitReport) {
-        for path in &report.attachments {
-            if self.workspace.finder.excludes(path) {
-                continue;
-            }
-
-            if let Some(as_given) = self.path_in_searched_directory(path) {
-                self.discovery().add_found(as_given, FilePurpose::Requested);
-            } else if self.scope.changed.is_some() {
-                let shown_path = self.workspace.files().shown(path).to_owned();
-                self.discovery()
-                    .add_found(shown_path, FilePurpose::Affected(ChangeEffect::Dependent));
-            }
-        }
-    }
-
-    /// Returns the absolute `path` as a search would show it, if it is in a searched directory.
-    fn path_in_searched_directory(&self, path: &Path) -> Option<PathBuf> {
-        self.scope.searched.iter().find_map(|directory| {
-            let relative = path.strip_prefix(&directory.real).ok()?;
-            Some(without_leading_dot(&directory.given.join(relative)))
-        })
-    }
-
-    /// Records why files that a unit needs could not be read.
-    fn add_unit_problems(&mut self, report: &UnitReport) {
-        if !self.is_on_disk() {
-            return;
-        }
-
-        for path in &report.unread {
-            let mut known_problems = self.files.problems.iter().chain(&self.files.root_problems);
-            if known_problems.any(|problem| self.is_about(problem, path)) {
-                continue;
-            }
-
-            if let Some(problem) = self.find_read_problem(path, &report.unit)
-                && !problem.is_expected_in_checkout(&self.workspace)
-            {
-                self.files.root_problems.push(problem);
-            }
-        }
-    }
-
-    /// Returns why the file or directory at `path`, which `unit` needs, could not be read. Encryption
-    /// with git-crypt is not a problem.
-    fn find_read_problem(&self, path: &Path, unit: &Path) -> Option<Problem> {
-        let files = self.workspace.files();
-        if path.is_file() && files.get::<FileText>(path).is_git_crypt {
-            return None;
-        }
-
-        // A search finds broken symlinks, unreadable directories and files that are not regular.
-        let start = if path.starts_with(unit) { unit } else { path };
-        let start = Path::new(".").join(files.shown(start));
-        let options = self.scope.search_options(LeavesOut::Nothing, &self.workspace);
-        let problems = discover(&[start], &options).problems;
-        if let Some(problem) = problems.into_iter().find(|problem| self.is_about(problem, path)) {
-            return Some(problem);
-        }
-
-        if !path.is_file() {
-            return None;
-        }
-        files.get::<FileText>(path).take_error().map(Problem::from)
-    }
-
-    /// Checks whether `problem` is about the absolute `path`.
-    fn is_about(&self, problem: &Problem, path: &Path) -> bool {
-        self.workspace.finder.absolute(&problem.path) == path
     }
 
     /// Returns the dialects that contain requested files, with their directories.

@@ -19,7 +19,7 @@ use crate::terraform::upgrade::UpgradeRun;
 use std::path::Path;
 use std::sync::Arc;
 
-/// A file with the diagnostics that it has on its own.
+/// The result of checking a file on its own.
 pub(crate) struct FileCheck {
     pub(crate) report: Arc<FileReport>,
     /// The diagnostic for a file that is not formatted, if the run checks that.
@@ -45,16 +45,17 @@ impl FileCheck {
     }
 }
 
-/// A [`FileCheck`] file, with the summary that its analyzer needs for the check of its unit.
+/// A [`FileCheck`] with the summary that its analyzer needs for the check of its unit.
 pub(crate) struct SingleCheck {
-    pub(crate) linted: Arc<FileCheck>,
+    pub(crate) file_check: Arc<FileCheck>,
     pub(crate) summary: Option<UnitFileSummary>,
 }
 
 /// A file with all of its diagnostics.
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct CheckedFile {
-    pub(crate) linted: Arc<FileCheck>,
+    /// The result of checking the file on its own.
+    pub(crate) file_check: Arc<FileCheck>,
     /// The report of the unit that it was checked with.
     pub(crate) unit: Option<Arc<UnitReport>>,
     /// The diagnostics of the check of its unit.
@@ -81,7 +82,7 @@ pub(crate) struct CheckedFile {
 impl CheckedFile {
     /// Checks whether the file should belong to a unit, but none was found.
     pub(crate) fn lacks_unit(&self) -> bool {
-        self.linted.analyzer.is_some() && self.unit.is_none()
+        self.file_check.analyzer.is_some() && self.unit.is_none()
     }
 
     /// Returns the diagnostics that are not shown, since their mistakes are reported at better places.
@@ -92,22 +93,22 @@ impl CheckedFile {
 
 impl Derived for CheckedFile {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let linted = Arc::clone(&files.get::<SingleCheck>(path).linted);
-        let unit = check_unit(path, &linted, files);
+        let file_check = Arc::clone(&files.get::<SingleCheck>(path).file_check);
+        let unit = check_unit(path, &file_check, files);
 
         let member = unit.as_ref().and_then(|report| report.member(path));
         let refuted = member.map_or(Assumptions::NONE, |member| member.refuted);
         let mut from_unit = member.map(|member| member.diagnostics.clone()).unwrap_or_default();
 
         // A file with a merge conflict contains two versions of its code, so only syntax errors are kept.
-        if linted.has_conflict {
+        if file_check.has_conflict {
             from_unit.retain(|diagnostic| diagnostic.lint == syntax_error::NAME);
         }
 
-        let has_suppressions = !linted.directives.is_empty();
-        let may_be_reported = !linted.report.diagnostics.is_empty()
+        let has_suppressions = !file_check.directives.is_empty();
+        let may_be_reported = !file_check.report.diagnostics.is_empty()
             || has_suppressions
-            || linted.unformatted.is_some()
+            || file_check.unformatted.is_some()
             || !from_unit.is_empty()
             || files.option::<UpgradeRun>().is_some();
         let secrets = if may_be_reported {
@@ -117,21 +118,21 @@ impl Derived for CheckedFile {
         };
 
         let is_shared = unit.is_some() && has_suppressions && files.aliases(path).len() > 1;
-        let skip_cause = find_skip_cause(path, &linted, &from_unit, files);
+        let skip_cause = find_skip_cause(path, &file_check, &from_unit, files);
 
-        let relies_on_tables = all_diagnostics(&linted, &from_unit)
+        let relies_on_tables = all_diagnostics(&file_check, &from_unit)
             .any(|diagnostic| diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE));
         let needs_newer_tool = relies_on_tables
-            && linted.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
+            && file_check.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
 
         let has_fix =
-            all_diagnostics(&linted, &from_unit).any(|diagnostic| diagnostic.fix.is_some());
-        let may_be_for_old_terraform = has_fix && may_be_for_0_11(path, &linted.report, files);
+            all_diagnostics(&file_check, &from_unit).any(|diagnostic| diagnostic.fix.is_some());
+        let may_be_for_old_terraform = has_fix && may_be_for_0_11(path, &file_check.report, files);
         let is_pinned =
-            (has_fix || has_suppressions) && is_pinned(path, &linted.report.text, files);
+            (has_fix || has_suppressions) && is_pinned(path, &file_check.report.text, files);
 
         Self {
-            linted,
+            file_check,
             unit,
             from_unit,
             refuted,
@@ -147,43 +148,43 @@ impl Derived for CheckedFile {
 }
 
 /// Returns the report of the unit that the file at `path` belongs to, if it has one.
-fn check_unit(path: &Path, linted: &FileCheck, files: Files<'_>) -> Option<Arc<UnitReport>> {
-    let analyzer = linted.analyzer?;
+fn check_unit(path: &Path, file_check: &FileCheck, files: Files<'_>) -> Option<Arc<UnitReport>> {
+    let analyzer = file_check.analyzer?;
     let unit = analyzer.unit_of(path, files)?;
     Some(analyzer.report(&unit, files))
 }
 
 /// Returns the diagnostics that a file has on its own, followed by the diagnostics from its unit.
 fn all_diagnostics<'a>(
-    linted: &'a FileCheck,
+    file_check: &'a FileCheck,
     from_unit: &'a [FullDiagnostic],
 ) -> impl Iterator<Item = &'a Diagnostic> {
-    linted.report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text))
+    file_check.report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text))
 }
 
 /// Returns why a file should be skipped, given all of its diagnostics.
 fn find_skip_cause(
     path: &Path,
-    linted: &FileCheck,
+    file_check: &FileCheck,
     from_unit: &[FullDiagnostic],
     files: Files<'_>,
 ) -> Option<SkipCause> {
-    let FileReport { file_type, text, .. } = &*linted.report;
+    let FileReport { file_type, text, .. } = &*file_check.report;
     if text.is_empty() && files.get::<FileText>(path).is_git_crypt {
         return Some(SkipCause::GIT_CRYPT);
     }
 
     let errors: Vec<&Diagnostic> =
-        all_diagnostics(linted, from_unit).filter(|diagnostic| is_error(diagnostic)).collect();
+        all_diagnostics(file_check, from_unit).filter(|diagnostic| is_error(diagnostic)).collect();
 
     // A file with errors can always be skipped. This decides whether its warnings are a reason too.
     let has_suspect_interpolations = match file_type.semantics() {
         // References are not checked here, so a template may have only warnings.
-        Semantics::Unknown => all_diagnostics(linted, from_unit).next().is_some(),
+        Semantics::Unknown => all_diagnostics(file_check, from_unit).next().is_some(),
         // The variables of a template cause errors here. But a module for Terraform 0.11 may have only
         // warnings, whose fixes would break it.
         Semantics::Terraform => {
-            all_diagnostics(linted, from_unit).any(|diagnostic| diagnostic.fix.is_some())
+            all_diagnostics(file_check, from_unit).any(|diagnostic| diagnostic.fix.is_some())
         }
         // Files of the other languages need an error.
         _ => false,
@@ -200,7 +201,7 @@ fn find_skip_cause(
         return Some(cause);
     }
 
-    if linted.template == Some(VariableFileTemplate::Certain) {
+    if file_check.template == Some(VariableFileTemplate::Certain) {
         return Some(SkipCause::Placeholders);
     }
     None

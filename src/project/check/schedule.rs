@@ -225,7 +225,7 @@ impl<'p> Scheduler<'p> {
             && let Some(skip) = FileSkip::for_cause(
                 file,
                 cause,
-                &checked.linted.directives,
+                &checked.file_check.directives,
                 self.scope,
                 self.workspace,
             )
@@ -234,7 +234,7 @@ impl<'p> Scheduler<'p> {
         }
 
         // A file that cannot be read is checked as an empty text.
-        let problem = if checked.linted.report.text.is_empty() && file.is_requested() {
+        let problem = if checked.file_check.report.text.is_empty() && file.is_requested() {
             files.get::<FileText>(&file.key).take_error().map(Problem::from)
         } else {
             None

@@ -92,7 +92,7 @@ impl SingleFileChecker<'_> {
         }
 
         let summary = report.summary.take();
-        let linted = FileCheck {
+        let file_check = FileCheck {
             report: Arc::new(report),
             unformatted,
             omissions,
@@ -103,7 +103,7 @@ impl SingleFileChecker<'_> {
             template,
             analyzer,
         };
-        SingleCheck { linted: Arc::new(linted), summary }
+        SingleCheck { file_check: Arc::new(file_check), summary }
     }
 
     /// Runs the custom lints without evaluating expressions, so that only literal values are known.

@@ -29,10 +29,16 @@ impl<'p> LintCoverage<'p> {
         Self { file, project, input_spans: OnceCell::new() }
     }
 
-    /// Checks whether the lint `name` had all that it needs.
+    /// Checks whether the lint `name` had all the information that it needs to find its mistakes in the file.
     pub(crate) fn is_conclusive(&self, name: &str) -> bool {
         let Self { file, project, .. } = self;
-        if !project.files.were_checked || project.scope.has_one_environment {
+
+        // Until all files are checked, it is not known which of them are broken.
+        if !project.files.were_checked {
+            return false;
+        }
+        // The mistake may only occur in an environment that this run leaves out.
+        if project.scope.has_one_environment {
             return false;
         }
         if project.files.broken.contains(&*file.key) {
@@ -40,7 +46,7 @@ impl<'p> LintCoverage<'p> {
         }
         let Some(checked) = file.checked() else { return false };
 
-        let lacks_schema = checked.linted.report.diagnostics.iter().any(|diagnostic| {
+        let lacks_schema = checked.file_check.report.diagnostics.iter().any(|diagnostic| {
             [unresolved_schema::NAME, invalid_schema::NAME].contains(&diagnostic.lint)
         });
 
@@ -58,7 +64,7 @@ impl<'p> LintCoverage<'p> {
         }
 
         // Except in Rootform, inference reports the lints of single files too.
-        let semantics = checked.linted.report.file_type.semantics();
+        let semantics = checked.file_check.report.file_type.semantics();
         let is_inferred = semantics != Semantics::Rootform
             && is_about_structure(lint)
             && lint.reported_for.is_some();
@@ -107,7 +113,7 @@ impl<'p> LintCoverage<'p> {
         let Self { file, project, .. } = self;
 
         let mut kinds: Vec<_> =
-            checked.linted.omissions.iter().map(|omission| omission.kind).collect();
+            checked.file_check.omissions.iter().map(|omission| omission.kind).collect();
         if let Some(unit) = &checked.unit {
             kinds.extend(unit.omissions.iter().map(|omission| omission.kind));
         }
@@ -138,7 +144,7 @@ impl<'p> LintCoverage<'p> {
 
     /// Checks whether the unit of the file depends on a broken HCL file, which need not be a part of the run.
     fn needs_broken_file(&self, checked: &CheckedFile) -> bool {
-        let Some(analyzer) = checked.linted.analyzer else { return false };
+        let Some(analyzer) = checked.file_check.analyzer else { return false };
         let Some(report) = &checked.unit else { return false };
 
         let files = self.project.workspace.files();

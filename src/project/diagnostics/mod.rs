@@ -1,4 +1,4 @@
-//! The diagnostics of the last check as they are reported: without secrets, without those in a baseline,
+//! The diagnostics of the last check as they are reported: without secrets, without the diagnostics in a baseline,
 //! and without repetitions for files that have several paths.
 
 pub(super) mod baseline;
@@ -13,16 +13,15 @@ use super::discovery::affected;
 use super::discovery::discover::by_path;
 use super::file::{CheckState, FileDiagnostics, FullDiagnostics, ProjectFile, into_public};
 use super::format_preview;
-use super::secrets::{CarriedSecrets, FileSecrets, Redactor, spans_to_hide};
+use super::secrets::Redactor;
 use super::skipped::SkippedFile;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omission;
 use crate::lint::Level;
 use crate::sort;
 use crate::span::Span;
-use baseline::{BaselineUpdate, Baselines, MissingBaseline};
 use foldhash::HashSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// The fixes that diagnostics keep.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -114,34 +113,6 @@ impl Project {
         omissions::collect_omissions(self)
     }
 
-    /// Reads the baselines, which apply from now on.
-    pub(crate) fn read_baselines(&mut self) {
-        self.baselines = Baselines::read(self, MissingBaseline::Skip);
-    }
-
-    /// Like [`Self::read_baselines`], for a run that writes them: a missing baseline counts as empty.
-    pub(crate) fn read_or_start_baselines(&mut self) {
-        self.baselines = Baselines::read(self, MissingBaseline::StartEmpty);
-    }
-
-    /// Returns the reasons why baselines could not be read.
-    pub(crate) fn baseline_errors(&self) -> &[String] {
-        &self.baselines.errors
-    }
-
-    /// Compares the last check with the baselines.
-    pub(crate) fn compare_baselines(&self) -> BaselineUpdate {
-        BaselineUpdate::new(self)
-    }
-
-    /// Writes the diagnostics of the last check to the baselines, and reads them again. Returns the written
-    /// path or the error for each baseline.
-    pub(crate) fn write_baselines(&mut self) -> Vec<Result<PathBuf, String>> {
-        let results = self.compare_baselines().write(self.workspace.files());
-        self.read_baselines();
-        results
-    }
-
     /// Returns the diagnostics of a file that are not in a baseline.
     pub(super) fn reported_diagnostics<'f>(
         &self,
@@ -204,8 +175,10 @@ impl Project {
     pub(crate) fn files_with_unrelated_warnings(&self) -> usize {
         let affected: Vec<&ProjectFile> =
             self.files.iter().filter(|file| file.hides_unrelated_warnings()).collect();
-        let answers = self.map(&affected, |file| self.has_unrelated_warnings(file));
-        answers.into_iter().filter(|has_unrelated| *has_unrelated).count()
+        self.map(&affected, |file| self.has_unrelated_warnings(file))
+            .into_iter()
+            .filter(|has_unrelated| *has_unrelated)
+            .count()
     }
 
     fn has_unrelated_warnings(&self, file: &ProjectFile) -> bool {
@@ -216,24 +189,5 @@ impl Project {
             .diagnostics
             .iter()
             .any(|(level, diagnostic)| !self.concerns_change(*level, diagnostic, file))
-    }
-
-    /// Returns the spans of the secrets in the current text of a file, in order.
-    pub(super) fn secrets(&self, file: &ProjectFile) -> Vec<Span> {
-        self.workspace.files().get::<FileSecrets>(&file.key).hidden.clone()
-    }
-
-    /// Records the secrets that a change has carried into a `text`. Call it before the text is set.
-    pub(super) fn carry_secrets(&self, text: &str, spans: &[Span]) {
-        if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
-            carried.insert(text, spans);
-        }
-    }
-
-    /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
-    /// output about the file at `subject`.
-    pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
-        let Self { workspace, .. } = self;
-        spans_to_hide(&workspace.key(subject), &workspace.key(path), text, workspace.files())
     }
 }

@@ -58,7 +58,7 @@ fn file_omissions(file: &ProjectFile, project: &Project) -> Vec<Omission> {
         CheckState::Unchecked | CheckState::Failed => return Vec::new(),
     };
 
-    let mut omissions: Vec<Omission> = checked.linted.omissions.iter().cloned().collect();
+    let mut omissions: Vec<Omission> = checked.file_check.omissions.iter().cloned().collect();
     omissions.extend(unchecked_inputs(file, project));
 
     if file.entry.file_type.is_terraform_stack() {
@@ -102,7 +102,7 @@ fn unchecked_recipients(file: &ProjectFile, project: &Project) -> Option<Omissio
     }
 
     let files = project.workspace.files();
-    let analyzer = file.checked()?.linted.analyzer?;
+    let analyzer = file.checked()?.file_check.analyzer?;
     let edges = analyzer.edges(file.unit()?, files);
 
     let names: BTreeSet<String> = modules_behind(edges, files)

@@ -38,7 +38,7 @@ impl OtherPlace {
 
     /// Checks whether a comment suppresses any of the diagnostics.
     pub(crate) fn is_suppressed(&self) -> bool {
-        let directives = &self.checked.linted.directives;
+        let directives = &self.checked.file_check.directives;
         let (unsuppressed, _) = directives.suppress(self.diagnostics.clone(), |_| false);
         unsuppressed.len() < self.diagnostics.len()
     }

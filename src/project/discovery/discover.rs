@@ -79,6 +79,20 @@ pub struct Discovered {
     pub excluded: bool,
 }
 
+/// Result of [`discover_with`].
+pub(crate) struct SearchOutcome {
+    pub(crate) discovered: Discovered,
+    /// The paths that were left out because they lead to one of the discovered files, as through a symlink.
+    pub(crate) duplicates: Vec<FileEntry>,
+}
+
+impl SearchOutcome {
+    /// Checks whether the search has found a file under this `path`.
+    pub(crate) fn contains(&self, path: &Path) -> bool {
+        self.discovered.files.iter().chain(&self.duplicates).any(|entry| entry.path == path)
+    }
+}
+
 /// Returns the files that `paths` refer to. Without paths, the current directory is searched.
 ///
 /// A file in `paths` is always included, whatever its name and even if it is ignored or excluded
@@ -91,16 +105,15 @@ pub struct Discovered {
 /// Symlinks are followed, and cycles are ignored. A file that is found by several paths is listed
 /// once, with a path without symlinks if possible, then the shortest, then the first.
 pub fn discover(paths: &[PathBuf], options: &Options<'_>) -> Discovered {
-    let (discovered, _) = discover_with(paths, options, SearchBounds::WITHIN_ROOTS);
-    discovered
+    discover_with(paths, options, SearchBounds::WITHIN_ROOTS).discovered
 }
 
-/// Like [`discover`]. Also returns the paths that were left out because they lead to the same file.
+/// Like [`discover`], with the given `bounds`.
 pub(crate) fn discover_with(
     paths: &[PathBuf],
     options: &Options<'_>,
     bounds: SearchBounds<'_>,
-) -> (Discovered, Vec<FileEntry>) {
+) -> SearchOutcome {
     let mut search = FileSearch::new(options);
     if paths.is_empty() {
         search.add_argument(0, Path::new("."));
@@ -123,6 +136,9 @@ pub(crate) struct SearchBounds<'a> {
 impl SearchBounds<'_> {
     /// Enters all subdirectories, and reads no file outside of the given directories.
     const WITHIN_ROOTS: Self = Self { may_leave: &|_, _| false, is_entered: &|_| true };
+
+    /// Enters all subdirectories, and follows symlinks to any place.
+    pub(crate) const UNLIMITED: Self = Self { may_leave: &|_, _| true, is_entered: &|_| true };
 }
 
 /// Checks whether a path is in one of the [`TOOL_DIRECTORIES`].

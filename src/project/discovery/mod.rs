@@ -25,7 +25,7 @@ use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
 use crate::languages::FileType;
 use crate::lint::Directives;
-use discover::{Discovered, FileEntry};
+use discover::{Discovered, FileEntry, SearchOutcome};
 use std::path::PathBuf;
 
 /// Changes the list of the files of a project.
@@ -36,19 +36,21 @@ pub(super) struct FileDiscovery<'p> {
 }
 
 impl FileDiscovery<'_> {
-    /// Replaces the files of the project with those that its paths refer to.
+    /// Replaces the files of the project with the files that its paths refer to.
     pub(super) fn search_paths(&mut self) {
         self.scope.prepare(self.workspace);
 
-        let (Discovered { files, mut problems, .. }, links) =
+        let SearchOutcome { discovered, duplicates } =
             self.scope.discover(&self.scope.paths, self.workspace);
+        let Discovered { files, mut problems, .. } = discovered;
         if self.scope.changed.is_some() {
             problems.retain(|problem| !problem.is_expected_in_change());
         }
 
+        // The files of an earlier search are discarded.
         self.files.take(self.workspace);
         self.add_discovered(files);
-        for entry in links {
+        for entry in duplicates {
             if !entry.has_invalid_config(self.workspace) {
                 self.add(entry, FilePurpose::Link);
             }
@@ -79,7 +81,7 @@ impl FileDiscovery<'_> {
         self.workspace.reserve(entries.len());
 
         let has_config_errors = !config_errors(self.workspace).is_empty();
-        let roots = &self.scope.searched;
+        let roots = &self.scope.searched_directories;
         let roots_have_no_symlinks =
             roots.iter().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
         let writable_roots: Vec<PathBuf> =

@@ -1,6 +1,6 @@
 //! What a run was asked to cover: its paths, and the options for searching them.
 
-use super::discover::{self, Discovered, FileEntry, LeavesOut, SearchBounds, discover_with};
+use super::discover::{self, FileEntry, LeavesOut, SearchBounds, SearchOutcome, discover_with};
 use super::error::{Problem, ProblemKind};
 use crate::db::{EntryKind, Workspace, parent};
 use crate::languages::FileType;
@@ -16,7 +16,7 @@ pub(crate) struct RunScope {
     pub(crate) paths: Vec<PathBuf>,
     pub(crate) options: RunOptions,
     /// The directories among the paths.
-    pub(crate) searched: Vec<SearchedDirectory>,
+    pub(crate) searched_directories: Vec<SearchedDirectory>,
     /// The keys of the changed files, if the paths are those of a change. This includes removed and excluded files.
     pub(crate) changed: Option<Vec<PathBuf>>,
     /// Whether the command line describes one environment, so that the others are not checked.
@@ -52,7 +52,7 @@ impl RunScope {
         Self {
             paths: paths.to_vec(),
             options,
-            searched: Vec::new(),
+            searched_directories: Vec::new(),
             changed: None,
             has_one_environment: false,
         }
@@ -71,7 +71,7 @@ impl RunScope {
 
     /// Checks whether `path`, which is absolute and has no symlinks, is in one of the searched directories.
     pub(crate) fn is_searched(&self, path: &Path) -> bool {
-        self.searched.iter().any(|directory| path.starts_with(&directory.real))
+        self.searched_directories.iter().any(|directory| path.starts_with(&directory.real))
     }
 
     fn paths_or_current(&self) -> Vec<&Path> {
@@ -91,13 +91,13 @@ impl RunScope {
                 searched.push(SearchedDirectory { given: path.to_owned(), real });
             }
         }
-        self.searched = searched;
+        self.searched_directories = searched;
 
         if !self.paths.is_empty() {
             workspace.named_directories =
-                self.searched.iter().map(|directory| directory.real.clone()).collect();
+                self.searched_directories.iter().map(|directory| directory.real.clone()).collect();
         }
-        self.note_named_exclusions(workspace);
+        self.record_named_exclusions(workspace);
 
         // The given paths are used, not the discovered files: an excluded file, such as vendored code,
         // counts as changed too.
@@ -113,7 +113,7 @@ impl RunScope {
 
     /// Records which of the paths are excluded. A user who names an excluded path asks to see it, unlike a program that
     /// lists changes.
-    pub(crate) fn note_named_exclusions(&self, workspace: &mut Workspace) {
+    pub(crate) fn record_named_exclusions(&self, workspace: &mut Workspace) {
         if self.is_list_of_changes() {
             return;
         }
@@ -127,11 +127,7 @@ impl RunScope {
     }
 
     /// Returns the files that `paths` refer to, and their further paths through symlinks.
-    pub(crate) fn discover(
-        &self,
-        paths: &[PathBuf],
-        workspace: &Workspace,
-    ) -> (Discovered, Vec<FileEntry>) {
+    pub(crate) fn discover(&self, paths: &[PathBuf], workspace: &Workspace) -> SearchOutcome {
         self.discover_in(paths, Subdirectories::All, workspace)
     }
 
@@ -141,7 +137,7 @@ impl RunScope {
         paths: &[PathBuf],
         subdirectories: Subdirectories<'_>,
         workspace: &Workspace,
-    ) -> (Discovered, Vec<FileEntry>) {
+    ) -> SearchOutcome {
         let leaves_out = if self.options.overrides.no_ignore {
             LeavesOut::Excluded
         } else {
@@ -152,21 +148,21 @@ impl RunScope {
             may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
             is_entered: &|directory| subdirectories.contains(directory),
         };
-        let (mut discovered, links) =
+        let SearchOutcome { mut discovered, duplicates } =
             discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
         if leaves_out == LeavesOut::IgnoredAndExcluded {
             self.apply_configured_excludes(&mut discovered.files, workspace);
         }
-        (discovered, links)
+        SearchOutcome { discovered, duplicates }
     }
 
     /// Removes the files that the `core.excludesFile` of a repository ignores. A search does not read that file.
     fn apply_configured_excludes(&self, entries: &mut Vec<FileEntry>, workspace: &Workspace) {
         let files = workspace.files();
 
-        for SearchedDirectory { real: directory, .. } in &self.searched {
+        for SearchedDirectory { real: directory, .. } in &self.searched_directories {
             if !files.has_configured_excludes(directory) || files.is_skipped(directory) {
                 continue;
             }

@@ -2,7 +2,8 @@
 //! directories are walked, and the results are merged.
 
 use super::discover::{
-    Discovered, FileEntry, Options, SearchBounds, belongs_to_tool, by_path, is_skipped,
+    Discovered, FileEntry, Options, SearchBounds, SearchOutcome, belongs_to_tool, by_path,
+    is_skipped,
 };
 use super::duplicates::{ResolvedFile, deduplicate};
 use super::error::{Problem, ProblemKind};
@@ -57,8 +58,8 @@ impl<'a> FileSearch<'a> {
         }
     }
 
-    /// Walks the roots. Returns the results, and the paths that were left out because they lead to the same file.
-    pub(super) fn finish(self, bounds: SearchBounds<'_>) -> (Discovered, Vec<FileEntry>) {
+    /// Walks the roots, and merges their files with the named files.
+    pub(super) fn finish(self, bounds: SearchBounds<'_>) -> SearchOutcome {
         let Self { options, roots, named_files, mut problems, excluded, .. } = self;
         let walked = walk(&roots, options, bounds);
 
@@ -86,7 +87,8 @@ impl<'a> FileSearch<'a> {
 
         sort::by(&mut files, |a, b| by_path(&a.path, &b.path));
         sort::by(&mut duplicates, |a, b| by_path(&a.path, &b.path));
-        (Discovered { files, problems, excluded: excluded || walked.excluded }, duplicates)
+        let discovered = Discovered { files, problems, excluded: excluded || walked.excluded };
+        SearchOutcome { discovered, duplicates }
     }
 
     /// Records a path as a root or a named file. `path` is the [cleaned](clean_path) form of `given`.

@@ -11,7 +11,7 @@ use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
 use super::file::{FileDiagnostics, FilePurpose, ProjectFile, into_public};
 use super::fix::fixer::ProjectFixer;
-use super::fix::{FixSelection, FixSource, format_fixed};
+use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
@@ -34,8 +34,12 @@ impl Project {
     /// it is JSON without an extension of HCL.
     pub fn open_file(&mut self, path: &Path) -> bool {
         let path = self.workspace.finder.absolute(path);
-        if path.ends_with(FILE_NAME) || is_template(&path) || self.workspace.finder.excludes(&path)
-        {
+
+        // `rf-lint.toml` and templates are not HCL.
+        if path.ends_with(FILE_NAME) || is_template(&path) {
+            return false;
+        }
+        if self.workspace.finder.excludes(&path) {
             return false;
         }
 
@@ -123,7 +127,7 @@ impl Project {
         let file = self.file_at(path)?;
         let text = file.text()?;
         let fixed = apply_fixes(text, [diagnostic], Safety::Unsafe)?;
-        Some(format_fixed(file, Some(text), fixed.text))
+        Some(format_fixed(file, FixFormatting::IfFormatted { original: text }, fixed.text))
     }
 
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at

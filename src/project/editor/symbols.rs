@@ -48,12 +48,12 @@ impl Project {
 
     /// Returns the occurrences of a `symbol` in the file at `path`, whose text is `text`.
     pub fn occurrences_in(&self, path: &Path, text: &str, symbol: &Symbol) -> Vec<Occurrence> {
+        // The home of a symbol is the unit that defines it.
         let home_of =
             |symbol: &Symbol| home(&self.workspace.key(path), symbol, self.workspace.files());
         let symbol_home = home_of(symbol);
 
-        // The home of a symbol is the unit that defines it. Symbols that are written differently are the
-        // same if they have the same name and the same home.
+        // Symbols that are written differently are the same if they have the same name and the same home.
         let is_other_spelling = |other: &Symbol| {
             other.has_same_name(symbol) && symbol_home.is_some() && home_of(other) == symbol_home
         };

@@ -31,7 +31,7 @@ impl Project {
         let files = self.workspace.files();
 
         // Reading the tree of a directory is enough to have it watched.
-        for directory in &self.scope.searched {
+        for directory in &self.scope.searched_directories {
             files.get::<RepositoryTree>(&directory.real);
         }
 

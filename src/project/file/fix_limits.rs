@@ -29,7 +29,7 @@ impl ProjectFile {
         }
 
         // A quiet refusal keeps the title of the fix as the help, which needs no further explanation.
-        if suggests_different_thing(diagnostic, &checked.linted.report.text) {
+        if suggests_different_thing(diagnostic, &checked.file_check.report.text) {
             diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
         } else if matches!(self.purpose, FilePurpose::Link | FilePurpose::Affected(_)) {
             diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
@@ -60,7 +60,7 @@ impl ProjectFile {
         if self.rejected_fixes.is_empty() {
             return None;
         }
-        let id = FixId::of(diagnostic, &checked.linted.report.text);
+        let id = FixId::of(diagnostic, &checked.file_check.report.text);
         let error = self.rejected_fixes.get(&id)?;
         Some(Refusal::CausesError { error: error.clone() })
     }
@@ -75,7 +75,7 @@ impl ProjectFile {
             Some(Refusal::MarkedAsGenerated)
         } else if checked.is_pinned {
             Some(Refusal::PinnedByHash)
-        } else if checked.linted.template.is_some() {
+        } else if checked.file_check.template.is_some() {
             Some(Refusal::Placeholders)
         } else {
             None
@@ -94,7 +94,7 @@ impl ProjectFile {
     }
 
     fn is_generated(&self) -> bool {
-        self.checked().is_some_and(|checked| checked.linted.is_generated)
+        self.checked().is_some_and(|checked| checked.file_check.is_generated)
     }
 }
 

@@ -34,7 +34,7 @@ pub(crate) struct ProjectFile {
     pub(super) state: CheckState,
     /// The fixes that are not applied again, each with an error that it has caused.
     pub(super) rejected_fixes: BTreeMap<FixId, String>,
-    /// The diagnostics that an upgrade has for its installed modules and generated files.
+    /// The diagnostics of an upgrade about code that `rf` cannot change, such as an installed module that the file calls.
     pub(super) obstacles: Vec<FullDiagnostic>,
 }
 
@@ -81,7 +81,9 @@ impl CheckState {
     /// Checks whether the file has code that could not be read.
     pub(super) fn is_broken(&self) -> bool {
         match self {
-            Self::Checked(checked) => checked.linted.report.diagnostics.iter().any(is_syntax_error),
+            Self::Checked(checked) => {
+                checked.file_check.report.diagnostics.iter().any(is_syntax_error)
+            }
             Self::Skipped(skip) => {
                 matches!(skip.cause, SkipCause::Encrypted { .. } | SkipCause::LfsPointer)
             }
@@ -153,10 +155,10 @@ impl ProjectFile {
 
     /// Returns the text of the last check.
     pub(super) fn text(&self) -> Option<&str> {
-        Some(&self.checked()?.linted.report.text)
+        Some(&self.checked()?.file_check.report.text)
     }
 
-    /// See [`Secrets::values`](super::secrets::Secrets::values).
+    /// See [`FileSecrets::values`](super::secrets::FileSecrets::values).
     pub(super) fn secret_values(&self) -> &[Span] {
         match self.checked() {
             Some(checked) => &checked.secrets.values,
@@ -179,7 +181,7 @@ impl ProjectFile {
         if !self.is_checked_as_a_whole() {
             return None;
         }
-        self.checked()?.linted.unformatted.as_deref()
+        self.checked()?.file_check.unformatted.as_deref()
     }
 
     pub(super) fn may_have_diagnostics(&self) -> bool {
@@ -200,7 +202,7 @@ impl ProjectFile {
             return None;
         }
         let checked = self.checked()?;
-        let FileCheck { report, settings, .. } = &*checked.linted;
+        let FileCheck { report, settings, .. } = &*checked.file_check;
 
         let candidates = self.collect_diagnostics(checked, project);
         let mut diagnostics: Vec<_> = self
@@ -220,7 +222,7 @@ impl ProjectFile {
 
     /// Returns the diagnostics that the checks of the file and of its unit have found, and those of an upgrade.
     fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<FullDiagnostic> {
-        let mut diagnostics = checked.linted.report.full_diagnostics();
+        let mut diagnostics = checked.file_check.report.full_diagnostics();
         add_from_unit(&mut diagnostics, &checked.from_unit);
         superseded::restore_outside_of_run(&mut diagnostics, project);
         diagnostics.extend_from_slice(&self.obstacles);
@@ -243,7 +245,7 @@ impl ProjectFile {
         checked: &CheckedFile,
         project: &Project,
     ) -> Vec<FullDiagnostic> {
-        let FileCheck { directives, settings, .. } = &*checked.linted;
+        let FileCheck { directives, settings, .. } = &*checked.file_check;
         let coverage = LintCoverage::of(self, project);
         let filter = ReportFilter {
             directives,
@@ -271,10 +273,10 @@ impl ProjectFile {
         checked: &CheckedFile,
         project: &Project,
     ) {
-        let obstacle = if self.state.is_broken() { Some(Refusal::SyntaxErrors) } else { None };
+        let file_refusal = if self.state.is_broken() { Some(Refusal::SyntaxErrors) } else { None };
 
         for (level, diagnostic) in diagnostics {
-            if !checked.linted.settings.allows_fix(diagnostic.lint, *level) {
+            if !checked.file_check.settings.allows_fix(diagnostic.lint, *level) {
                 diagnostic.withhold_fix(Refusal::TurnedOff);
             }
             self.limit_fix(diagnostic, checked, project);
@@ -282,7 +284,7 @@ impl ProjectFile {
             if diagnostic.fix.is_none()
                 && let Some(lint) = LintDeclaration::named(diagnostic.lint)
             {
-                lint.explain_missing_fix(diagnostic, obstacle.clone());
+                lint.explain_missing_fix(diagnostic, file_refusal.clone());
             }
         }
     }

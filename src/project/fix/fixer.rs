@@ -1,6 +1,6 @@
 //! Applies rounds of fixes in memory until none remains, and undoes the fixes that cause errors.
 
-use super::bisection::{FixBatch, FixBisection, FixInFile};
+use super::bisection::{BisectionScope, FixBatch, FixBisection, FixInFile};
 use super::guard::FixGuard;
 use super::round::{PendingFile, next_round};
 use super::write::RoundPosition;
@@ -23,7 +23,7 @@ pub(crate) struct ProjectFixer<'p> {
     selection: FixSelection<'p>,
     bisection: FixBisection,
     /// The files with fixes that were kept, by their indexes.
-    fixed: BTreeMap<usize, FixedFile>,
+    fixed_files: BTreeMap<usize, FixedFile>,
     /// See [`Fixes::undone`].
     undone: BTreeMap<PathBuf, BTreeSet<&'static str>>,
 }
@@ -50,9 +50,8 @@ impl FailedBatch {
     }
 }
 
-/// The failed batches of a round, by the path of their unit. The empty path stands for all the fixes that may have
-/// broken other units than their own.
-type FailedBatches = BTreeMap<PathBuf, FailedBatch>;
+/// The failed batches of a round.
+type FailedBatches = BTreeMap<BisectionScope, FailedBatch>;
 
 impl<'p> ProjectFixer<'p> {
     /// Applies the selected fixes, and returns the changes.
@@ -67,7 +66,7 @@ impl<'p> ProjectFixer<'p> {
             project,
             selection,
             bisection: FixBisection::default(),
-            fixed: BTreeMap::new(),
+            fixed_files: BTreeMap::new(),
             undone: BTreeMap::new(),
         };
         fixer.enable_error_checks();
@@ -91,8 +90,11 @@ impl<'p> ProjectFixer<'p> {
                 rounds += 1;
             }
 
-            let position =
-                if self.fixed.is_empty() { RoundPosition::First } else { RoundPosition::Later };
+            let position = if self.fixed_files.is_empty() {
+                RoundPosition::First
+            } else {
+                RoundPosition::Later
+            };
             for pending in &round {
                 self.project.write_groups.add(pending, position);
             }
@@ -106,7 +108,7 @@ impl<'p> ProjectFixer<'p> {
     /// Returns the changes of all rounds.
     pub(crate) fn finish(self) -> Fixes {
         let changes = self
-            .fixed
+            .fixed_files
             .into_iter()
             .filter_map(|(index, fixed)| {
                 fixed.into_change(&self.project.files[index], self.project)
@@ -128,38 +130,54 @@ impl<'p> ProjectFixer<'p> {
     fn try_round(&mut self, round: &mut Vec<PendingFile>) -> FailedBatches {
         let guard = FixGuard::new(round, self.project);
         for pending in &*round {
-            self.project.carry_secrets(&pending.after, &pending.carried);
+            self.project.carry_secrets(&pending.after, &pending.carried_secrets);
         }
         self.set_texts(round.iter().map(|pending| (pending.file, &*pending.after)));
 
-        let mut failures = FailedBatches::new();
+        // Legacy syntax can hide errors, so new errors are no reason to undo its fixes.
         if self.selection.source == FixSource::LegacySyntax {
-            return failures;
+            return FailedBatches::new();
         }
+        self.undo_harmful_fixes(round, &guard)
+    }
+
+    /// Takes the files whose fixes may have caused errors out of an applied round, and returns their fixes.
+    fn undo_harmful_fixes(
+        &mut self,
+        round: &mut Vec<PendingFile>,
+        guard: &FixGuard,
+    ) -> FailedBatches {
+        let mut failures = FailedBatches::new();
 
         // New errors are most likely due to the fixes in their own unit.
         let regressions = guard.regressions(self.project);
-        let undone =
+        let undone_files =
             self.undo(round, |pending, project| regressions.may_be_due_to(pending, project));
-        let remaining =
-            if undone.is_empty() { regressions.clone() } else { guard.regressions(self.project) };
+        let remaining_regressions = if undone_files.is_empty() {
+            regressions.clone()
+        } else {
+            guard.regressions(self.project)
+        };
 
         // The errors that remain come from other units, whose fixes are then searched as one batch.
-        let suspects = guard.suspects(&remaining);
+        let suspects = guard.suspects(&remaining_regressions);
         for pending in self.undo(round, |pending, _| suspects.contains(&*pending.unit)) {
-            let error = remaining.example(&pending.unit);
-            failures.entry(PathBuf::new()).or_default().add(pending.tried, error);
+            let error = remaining_regressions.describe_new_error(&pending.unit);
+            failures.entry(BisectionScope::AcrossUnits).or_default().add(pending.batch, error);
         }
 
         let has_suspects = !failures.is_empty();
-        for pending in undone {
+        for pending in undone_files {
             // The unit was still broken without its own fixes, so they get another chance.
-            if has_suspects && remaining.has_unit(&pending.unit) {
+            if has_suspects && remaining_regressions.has_unit(&pending.unit) {
                 continue;
             }
 
-            let error = regressions.example(&pending.unit);
-            failures.entry(pending.unit).or_default().add(pending.tried, error);
+            let error = regressions.describe_new_error(&pending.unit);
+            failures
+                .entry(BisectionScope::Unit(pending.unit))
+                .or_default()
+                .add(pending.batch, error);
         }
         failures
     }
@@ -176,8 +194,10 @@ impl<'p> ProjectFixer<'p> {
         // Fixes in several files fail together. The list grows while it is searched.
         let mut searched = 0;
         while searched < failed.len() {
-            let origins = failed[searched].origins.clone();
-            failed.extend(round.extract_if(.., |pending| !pending.origins.is_disjoint(&origins)));
+            let origin_units = failed[searched].origin_units.clone();
+            failed.extend(
+                round.extract_if(.., |pending| !pending.origin_units.is_disjoint(&origin_units)),
+            );
             searched += 1;
         }
 
@@ -198,15 +218,15 @@ impl<'p> ProjectFixer<'p> {
     fn keep(&mut self, round: Vec<PendingFile>) {
         for pending in round {
             let unfixed = FixedFile { original: pending.before, fix_count: 0 };
-            let fixed = self.fixed.entry(pending.file).or_insert(unfixed);
+            let fixed = self.fixed_files.entry(pending.file).or_insert(unfixed);
             fixed.fix_count += pending.fix_count;
         }
     }
 
     /// Schedules further trials for failed fixes, and gives up the fixes that are known to be at fault.
     fn reject(&mut self, failures: FailedBatches) {
-        for (unit, FailedBatch { batch, error }) in failures {
-            for FixInFile { id, file } in self.bisection.record_failure(&unit, batch) {
+        for (scope, FailedBatch { batch, error }) in failures {
+            for FixInFile { id, file } in self.bisection.record_failure(&scope, batch) {
                 let file = &mut self.project.files[file];
                 self.undone.entry(file.entry.path.clone()).or_default().insert(id.lint);
                 file.rejected_fixes.insert(id, error.clone());

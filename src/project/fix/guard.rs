@@ -35,8 +35,15 @@ struct WatchedUnit {
     suspects: Vec<PathBuf>,
 }
 
-/// The errors, by the path of their unit and by their counter.
-type ErrorCounts = BTreeMap<(PathBuf, ErrorCounter), Vec<CountedError>>;
+/// The errors of all watched units.
+type ErrorCounts = BTreeMap<UnitCounter, Vec<CountedError>>;
+
+/// One counter of the unit at a path.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct UnitCounter {
+    unit: PathBuf,
+    counter: ErrorCounter,
+}
 
 /// The diagnostics of a unit that are counted together.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,14 +52,14 @@ enum ErrorCounter {
     File(PathBuf),
     /// The errors of one lint that depend on the whole unit.
     Errors(&'static str),
-    /// The errors of one lint that only some inputs or versions have, and that are therefore warnings.
+    /// The warnings of one lint that usually reports errors. It only warns if the code fails with some inputs or versions.
     Warnings(&'static str),
 }
 
 /// An error in a member of a watched unit.
 struct CountedError {
     file: PathBuf,
-    /// `None` if the file could not be checked.
+    /// `None` if the check of the file has failed, or if the file is skipped.
     diagnostic: Option<FullDiagnostic>,
 }
 
@@ -75,18 +82,18 @@ impl FixGuard {
         let files = project.workspace.files();
 
         let mut units = WatchedUnits::new();
-        let mut with_unsafe_fixes: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
+        let mut unsafe_files_by_unit: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
         for pending in round {
             let file = &project.files[pending.file];
             watch_unit_of(file, &mut units, files);
             if pending.has_unsafe_fix {
-                with_unsafe_fixes.entry(file.unit_or_self()).or_default().push(&file.key);
+                unsafe_files_by_unit.entry(file.unit_or_self()).or_default().push(&file.key);
             }
         }
 
         // A safe fix keeps the meaning, so it needs no search for dependent units.
-        if !with_unsafe_fixes.is_empty() {
-            watch_dependents(&with_unsafe_fixes, &mut units, files);
+        if !unsafe_files_by_unit.is_empty() {
+            watch_dependents(&unsafe_files_by_unit, &mut units, files);
         }
 
         let errors_before = count_errors(&units, project);
@@ -100,7 +107,7 @@ impl FixGuard {
             let before = self.errors_before.get(&key).map(Vec::as_slice).unwrap_or_default();
             let Some(new_error) = find_new_error(before, &after) else { continue };
 
-            let (unit, counter) = key;
+            let UnitCounter { unit, counter } = key;
             let increased = IncreasedCounter { counter, new_error: new_error.describe(project) };
             regressions.by_unit.entry(unit).or_default().push(increased);
         }
@@ -132,7 +139,7 @@ impl RoundRegressions {
     }
 
     /// Describes a new error, preferably in `unit`.
-    pub(super) fn example(&self, unit: &Path) -> String {
+    pub(super) fn describe_new_error(&self, unit: &Path) -> String {
         let counters = self.by_unit.get(unit).or_else(|| self.by_unit.values().next());
         match counters.and_then(|counters| counters.first()) {
             Some(increased) => increased.new_error.clone(),
@@ -180,15 +187,15 @@ fn watch_unit_of(file: &ProjectFile, units: &mut WatchedUnits, files: Files<'_>)
 
 /// Adds the units that unsafe fixes can break to the watched `units`. The fixed files are given by their units.
 fn watch_dependents(
-    with_unsafe_fixes: &BTreeMap<&Path, Vec<&Path>>,
+    unsafe_files_by_unit: &BTreeMap<&Path, Vec<&Path>>,
     units: &mut WatchedUnits,
     files: Files<'_>,
 ) {
-    let fixed_files: Vec<&Path> = with_unsafe_fixes.values().flatten().copied().collect();
+    let fixed_files: Vec<&Path> = unsafe_files_by_unit.values().flatten().copied().collect();
     let graph = UnitGraph::new(&fixed_files, files);
 
-    for (suspect, paths) in with_unsafe_fixes {
-        for unit in graph.affected_by(paths, files) {
+    for (suspect, paths) in unsafe_files_by_unit {
+        for unit in graph.units_affected_by(paths, files) {
             let watched = units.entry(unit.path.clone()).or_default();
             watched.suspects.push(suspect.to_path_buf());
 
@@ -221,43 +228,43 @@ fn count_errors(units: &WatchedUnits, project: &Project) -> ErrorCounts {
     let errors_by_member = project.map(&members, |(_, member)| errors_in_file(member, project));
 
     let mut counts = ErrorCounts::new();
-    for ((unit, member), errors) in members.into_iter().zip(errors_by_member) {
-        for (counter, diagnostic) in errors {
-            let error = CountedError { file: member.clone(), diagnostic };
-            counts.entry((unit.clone(), counter)).or_default().push(error);
+    for ((unit, _), errors) in members.into_iter().zip(errors_by_member) {
+        for (counter, error) in errors {
+            counts.entry(UnitCounter { unit: unit.clone(), counter }).or_default().push(error);
         }
     }
     counts
 }
 
-/// Returns each error of a file with its counter. A failed check and a skip have no diagnostic.
-fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, Option<FullDiagnostic>)> {
+/// Returns each error of a file with its counter.
+fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedError)> {
     let file_counter = || ErrorCounter::File(path.to_owned());
+    let error = |diagnostic| CountedError { file: path.to_owned(), diagnostic };
 
     let files = project.workspace.files();
     let Ok(checked) = Problem::catch(path, || files.get::<CheckedFile>(path)) else {
-        return vec![(file_counter(), None)];
+        return vec![(file_counter(), error(None))];
     };
 
     let mut errors = Vec::new();
-    for diagnostic in &checked.linted.report.diagnostics {
+    for diagnostic in &checked.file_check.report.diagnostics {
         if is_error(diagnostic) && !diagnostic.assumptions.meet(checked.refuted) {
-            errors.push((file_counter(), Some(diagnostic.clone().into())));
+            errors.push((file_counter(), error(Some(diagnostic.clone().into()))));
         }
     }
     if checked.skip_cause.is_some() {
-        errors.push((file_counter(), None));
+        errors.push((file_counter(), error(None)));
     }
 
     // Rootform has no inputs. Its warnings are about dialects, which a fixed reference only makes known.
-    let counts_warnings = checked.linted.report.file_type.semantics() != Semantics::Rootform;
+    let counts_warnings = checked.file_check.report.file_type.semantics() != Semantics::Rootform;
     for diagnostic in checked.from_unit.iter().filter(|diagnostic| is_of_error_lint(diagnostic)) {
         let counter = match diagnostic.severity() {
             Severity::Error => ErrorCounter::Errors(diagnostic.lint),
             Severity::Warning if counts_warnings => ErrorCounter::Warnings(diagnostic.lint),
             Severity::Warning => continue,
         };
-        errors.push((counter, Some(diagnostic.clone())));
+        errors.push((counter, error(Some(diagnostic.clone()))));
     }
     errors
 }

@@ -150,15 +150,29 @@ impl Project {
     }
 }
 
-/// Formats the `fixed` text of `file`, unless the `original` text is given and is not formatted.
-pub(super) fn format_fixed(file: &ProjectFile, original: Option<&str>, fixed: String) -> String {
+/// The condition under which a file is formatted after a fix.
+#[derive(Clone, Copy)]
+pub(super) enum FixFormatting<'a> {
+    Always,
+    /// Only if the text before the fix was formatted.
+    IfFormatted {
+        original: &'a str,
+    },
+}
+
+/// Formats the `fixed` text of `file`, if `formatting` asks for that.
+pub(super) fn format_fixed(
+    file: &ProjectFile,
+    formatting: FixFormatting<'_>,
+    fixed: String,
+) -> String {
     let mut formatter = Formatter::default();
     let mut format =
         |text: &str, style| formatter.format_in_style(text, file.entry.file_type, style);
 
     for style in styles_to_keep(file) {
         let Formatted::Changed(new_text) = format(&fixed, style) else { return fixed };
-        let Some(original) = original else { return new_text };
+        let FixFormatting::IfFormatted { original } = formatting else { return new_text };
 
         let had_style = format(strip_bom(original), style) == Formatted::Unchanged;
         if had_style {
@@ -175,6 +189,7 @@ fn styles_to_keep(file: &ProjectFile) -> Vec<FmtStyle> {
         return vec![file.style];
     }
 
-    // Blank lines are the author's. If they are where the formatter would put them, they stay so after the fix.
+    // This style leaves most blank lines to the author. If the author has put them where the formatter would, the
+    // formatter also arranges them after the fix.
     vec![FmtStyle { blank_lines: BlankLines::Everywhere, ..file.style }, file.style]
 }

@@ -1,7 +1,7 @@
 //! Computes one round of fixes: selects the fixes that do not conflict, and applies them to the current texts.
 
 use super::bisection::{FixBatch, FixId, FixInFile};
-use super::{FixSelection, FixSource, format_fixed};
+use super::{FixFormatting, FixSelection, FixSource, format_fixed};
 use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::SecretSource;
@@ -22,14 +22,14 @@ pub(super) struct PendingFile {
     pub(super) before: Text,
     pub(super) after: String,
     /// The secrets of `before`, at their places in `after`.
-    pub(super) carried: Vec<Span>,
+    pub(super) carried_secrets: Vec<Span>,
     /// A fix that changes several files counts in each of them.
     pub(super) fix_count: usize,
     pub(super) has_unsafe_fix: bool,
-    /// The fixes whose first edits are in this file.
-    pub(super) tried: FixBatch,
+    /// The fixes whose first edits are in this file. They are bisected if the file is undone.
+    pub(super) batch: FixBatch,
     /// The units with a diagnostic whose fix changes this file and other files.
-    pub(super) origins: BTreeSet<PathBuf>,
+    pub(super) origin_units: BTreeSet<PathBuf>,
 }
 
 /// A diagnostic whose fix is selected.
@@ -53,8 +53,9 @@ pub(super) fn next_round(
 
     // Errors are fixed in rounds of their own. Otherwise, a fixed error would make up for an error that the fix
     // of working code has caused.
-    let for_errors = builder.apply(selected.iter().filter(|fix| is_of_error_lint(&fix.diagnostic)));
-    if for_errors.is_empty() { builder.apply(selected.iter()) } else { for_errors }
+    let error_round =
+        builder.apply(selected.iter().filter(|fix| is_of_error_lint(&fix.diagnostic)));
+    if error_round.is_empty() { builder.apply(selected.iter()) } else { error_round }
 }
 
 /// The arguments of [`next_round`].
@@ -95,11 +96,11 @@ impl RoundBuilder<'_> {
             if !self.selection.includes(&diagnostic, results.text, self.project.workspace.files()) {
                 continue;
             }
-            if let Some(trial) = self.trial
-                && !trial
-                    .contains(&FixInFile { id: FixId::of(&diagnostic, results.text), file: index })
-            {
-                continue;
+            if let Some(trial) = self.trial {
+                let fix = FixInFile { id: FixId::of(&diagnostic, results.text), file: index };
+                if !trial.contains(&fix) {
+                    continue;
+                }
             }
             selected.push(SelectedFix { file: index, diagnostic });
         }
@@ -159,10 +160,11 @@ impl RoundBuilder<'_> {
             .map(|part| part.edits)
             .collect();
 
-        // Without the original text, the result is always formatted.
-        let original =
-            if self.selection.source == FixSource::LegacySyntax { None } else { Some(text) };
-        let after = format_fixed(file, original, apply(text, &parts.concat())?);
+        let formatting = match self.selection.source {
+            FixSource::LegacySyntax => FixFormatting::Always,
+            _ => FixFormatting::IfFormatted { original: text },
+        };
+        let after = format_fixed(file, formatting, apply(text, &parts.concat())?);
         if after == text {
             return None;
         }
@@ -171,18 +173,18 @@ impl RoundBuilder<'_> {
         let carried =
             carried_secrets(SecretSource { text, secrets: &before.sensitive }, &parts, &after);
 
-        let mut tried = FixBatch::new();
-        let mut origins = BTreeSet::new();
+        let mut batch = FixBatch::new();
+        let mut origin_units = BTreeSet::new();
         for fix in fixes {
             let SelectedFix { file: origin, diagnostic } = fix.source;
-            let reported_in = &self.project.files[*origin];
+            let origin_file = &self.project.files[*origin];
 
             if fix.parts[0].file == index {
-                let id = FixId::of(diagnostic, reported_in.text()?);
-                tried.insert(FixInFile { id, file: *origin });
+                let id = FixId::of(diagnostic, origin_file.text()?);
+                batch.insert(FixInFile { id, file: *origin });
             }
             if !diagnostic.other_edits().is_empty() {
-                origins.insert(reported_in.unit_or_self().to_owned());
+                origin_units.insert(origin_file.unit_or_self().to_owned());
             }
         }
 
@@ -191,11 +193,11 @@ impl RoundBuilder<'_> {
             unit: file.unit_or_self().to_owned(),
             before,
             after,
-            carried,
+            carried_secrets: carried,
             fix_count: fixes.len(),
             has_unsafe_fix: fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
-            tried,
-            origins,
+            batch,
+            origin_units,
         })
     }
 }

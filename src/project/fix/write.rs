@@ -15,11 +15,11 @@ use std::path::{Path, PathBuf};
 #[derive(Default)]
 pub(crate) struct WriteGroups {
     /// The units in which a fix may depend on fixes in other files. Each is a group.
-    interdependent: BTreeSet<PathBuf>,
+    interdependent_units: BTreeSet<PathBuf>,
     /// The units that share a fix with another unit. All of them are one group.
-    linked: BTreeSet<PathBuf>,
+    linked_units: BTreeSet<PathBuf>,
     /// The files that an upgrade has changed, by their paths as they are shown. They have groups of their own.
-    pub(crate) upgraded: HashMap<PathBuf, UpgradedFile>,
+    pub(crate) upgraded_files: HashMap<PathBuf, UpgradedFile>,
 }
 
 /// A file that an upgrade has changed.
@@ -28,6 +28,15 @@ pub(crate) struct UpgradedFile {
     pub(crate) group: PathBuf,
     /// Whether it has a version constraint for a provider.
     pub(crate) has_constraint: bool,
+}
+
+/// The identity of a group of files that are written together.
+#[derive(PartialEq, Eq, Hash)]
+enum WriteGroupKey<'a> {
+    /// The single group of all [linked units](WriteGroups::linked_units).
+    LinkedUnits,
+    /// The group that is named after a module, a unit or a single file.
+    Path(&'a Path),
 }
 
 /// Whether fixes of earlier rounds were kept.
@@ -41,14 +50,14 @@ pub(super) enum RoundPosition {
 impl WriteGroups {
     /// Records what the fixes of a round in one file depend on.
     pub(super) fn add(&mut self, pending: &PendingFile, position: RoundPosition) {
-        let PendingFile { unit, origins, .. } = pending;
+        let PendingFile { unit, origin_units, .. } = pending;
 
-        let has_fix_of_other_unit = origins.iter().any(|origin| origin != unit);
+        let has_fix_of_other_unit = origin_units.iter().any(|origin| origin != unit);
         if has_fix_of_other_unit {
-            self.linked.extend(origins.iter().cloned());
-            self.linked.insert(unit.clone());
-        } else if position == RoundPosition::Later || !origins.is_empty() {
-            self.interdependent.insert(unit.clone());
+            self.linked_units.extend(origin_units.iter().cloned());
+            self.linked_units.insert(unit.clone());
+        } else if position == RoundPosition::Later || !origin_units.is_empty() {
+            self.interdependent_units.insert(unit.clone());
         }
     }
 
@@ -58,7 +67,7 @@ impl WriteGroups {
         changes: &'a [Change],
         unit_of: &dyn Fn(&Path) -> Option<&'a Path>,
     ) -> Vec<ReplaceError> {
-        let mut groups: IndexMap<&Path, Vec<&Change>> = IndexMap::new();
+        let mut groups: IndexMap<WriteGroupKey<'_>, Vec<&Change>> = IndexMap::new();
         for change in changes {
             let key = self.group_key(change, unit_of(&change.path));
             groups.entry(key).or_default().push(change);
@@ -74,22 +83,24 @@ impl WriteGroups {
         groups.values().flat_map(|group| write_group(group, &replacer)).collect()
     }
 
-    /// Returns the path that identifies the group of a change. The empty path stands for all linked units.
-    fn group_key<'a>(&'a self, change: &'a Change, unit: Option<&'a Path>) -> &'a Path {
-        if let Some(file) = self.upgraded.get(&change.path) {
-            return &file.group;
+    /// Returns the group of a change, given the `unit` of its file.
+    fn group_key<'a>(&'a self, change: &'a Change, unit: Option<&'a Path>) -> WriteGroupKey<'a> {
+        if let Some(file) = self.upgraded_files.get(&change.path) {
+            return WriteGroupKey::Path(&file.group);
         }
 
         match unit {
-            Some(unit) if self.linked.contains(unit) => Path::new(""),
+            Some(unit) if self.linked_units.contains(unit) => WriteGroupKey::LinkedUnits,
             // A file that was only formatted does not depend on the fixes in other files.
-            Some(unit) if change.fixes > 0 && self.interdependent.contains(unit) => unit,
-            _ => &change.path,
+            Some(unit) if change.fixes > 0 && self.interdependent_units.contains(unit) => {
+                WriteGroupKey::Path(unit)
+            }
+            _ => WriteGroupKey::Path(&change.path),
         }
     }
 
     fn has_constraint(&self, change: &Change) -> bool {
-        self.upgraded.get(&change.path).is_some_and(|file| file.has_constraint)
+        self.upgraded_files.get(&change.path).is_some_and(|file| file.has_constraint)
     }
 }
 

@@ -1,32 +1,31 @@
 //! Formatting the files of a project.
 
 mod after_fixes;
+mod check;
+mod skip_cause;
+
+pub(super) use check::check_formatting;
 
 use super::discovery::error::ProblemKind;
 use super::file::{CheckState, FilePurpose, ProjectFile};
-use super::not_hcl::{SkipCandidate, closest_format};
-use super::pinned::is_pinned;
+use super::not_hcl::closest_format;
 use super::secrets::Redactor;
 use super::skipped::{FileSkip, SkippedFile};
 use super::{Change, Problem, Project, Text};
-use crate::config::FmtStyle;
-use crate::db::{Files, ParsedFile};
+use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, SkipCause};
+use crate::diagnostic::omission::SkipCause;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::{FileType, Form};
 use crate::lint::{Directives, LintSet, Options, check_file};
-use crate::report::unformatted;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
-use crate::terraform::purpose::VariableFileTemplate;
-use std::cell::RefCell;
+use skip_cause::find_skip_cause;
 use std::mem;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
 /// The action for files that are not formatted.
@@ -97,42 +96,46 @@ impl Project {
 
             let format = || self.format_file(file, buffers, mode, &replacer);
             match Problem::catch(&file.entry.path, format) {
-                Ok(result) => result.transpose(),
+                Ok(result) => result,
                 Err(panic) => Some(Ok(FormatOutcome::NotRead(panic))),
             }
         });
         results.into_iter().flatten().collect()
     }
 
-    /// Formats a file. Returns `Ok(None)` if it is formatted already.
+    /// Formats a file. Returns `None` if it is formatted already.
     fn format_file(
         &self,
         file: &ProjectFile,
         buffers: &mut FormatBuffers,
         mode: FormatMode,
         replacer: &Replacer,
-    ) -> Result<Option<FormatOutcome>, SkippedFile> {
+    ) -> Option<FormatResult> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
         if let CheckState::Skipped(skip @ FileSkip { cause: SkipCause::Unrelated, .. }) = file.state
         {
-            return Err(SkippedFile { path: file.entry.path.clone(), skip });
+            return Some(Err(SkippedFile { path: file.entry.path.clone(), skip }));
         }
 
         let buffer = mem::take(&mut buffers.text);
         let source = match self.workspace.documents.read_regular(&file.entry.path, buffer) {
             Ok(source) => source,
             Err(error) => {
-                if error.is_git_crypt() {
-                    self.skip_if_allowed(file, SkipCause::GIT_CRYPT)?;
+                if error.is_git_crypt()
+                    && let Some(skipped_file) = self.try_skip(file, SkipCause::GIT_CRYPT)
+                {
+                    return Some(Err(skipped_file));
                 }
-                return Ok(Some(FormatOutcome::NotRead(error.into())));
+                return Some(Ok(FormatOutcome::NotRead(error.into())));
             }
         };
 
         let result =
             buffers.formatter.format_in_style(&source.text, file.entry.file_type, file.style);
-        if let Some(cause) = self.skip_cause(file, &source.text, &result) {
-            self.skip_if_allowed(file, cause)?;
+        if let Some(cause) = self.skip_cause(file, &source.text, &result)
+            && let Some(skipped_file) = self.try_skip(file, cause)
+        {
+            return Some(Err(skipped_file));
         }
 
         let outcome = match result {
@@ -146,16 +149,14 @@ impl Project {
             Formatted::Invalid(errors) => Some(self.invalid_outcome(file, &source, errors)),
         };
         buffers.text = source.text;
-        Ok(outcome)
+        outcome.map(Ok)
     }
 
-    /// Returns a file as skipped for `cause`, or `Ok` if the file has to be formatted anyway.
-    fn skip_if_allowed(&self, file: &ProjectFile, cause: SkipCause) -> Result<(), SkippedFile> {
-        match FileSkip::for_cause(file, cause, &Directives::default(), &self.scope, &self.workspace)
-        {
-            Some(skip) => Err(SkippedFile { path: file.entry.path.clone(), skip }),
-            None => Ok(()),
-        }
+    /// Returns a file as skipped for `cause`, or `None` if the file has to be formatted anyway.
+    fn try_skip(&self, file: &ProjectFile, cause: SkipCause) -> Option<SkippedFile> {
+        let directives = Directives::default();
+        let skip = FileSkip::for_cause(file, cause, &directives, &self.scope, &self.workspace)?;
+        Some(SkippedFile { path: file.entry.path.clone(), skip })
     }
 
     /// Returns why `file` should be left alone, given the `result` of formatting its `text`.
@@ -228,83 +229,5 @@ impl Project {
         let (report, _) =
             check_file(&parsed, Some(&subject), None, &LintSet::NONE.passes(Options::default()));
         report.sensitive
-    }
-}
-
-/// Returns why a file with `text` should be left alone, given the `result` of formatting it.
-fn find_skip_cause(
-    path: &Path,
-    file_type: FileType,
-    text: &str,
-    result: &Formatted,
-    files: Files<'_>,
-) -> Option<SkipCause> {
-    let mut candidate =
-        SkipCandidate { path, file_type, text, errors: &[], has_suspect_interpolations: false };
-
-    match result {
-        Formatted::Changed(_) if is_pinned(path, text, files) => Some(SkipCause::Pinned),
-        Formatted::Changed(formatted) => {
-            // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
-            // `type = string`. This would break a template or a module for Terraform 0.11.
-            candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
-                && differs_beyond_layout(formatted, text);
-            candidate.cause(files)
-        }
-        Formatted::Invalid(errors) => {
-            let errors: Vec<&Diagnostic> = errors.iter().collect();
-            SkipCandidate { errors: &errors, ..candidate }.cause(files)
-        }
-        Formatted::Unchanged | Formatted::Rejected(_) => candidate.cause(files),
-    }
-}
-
-/// Checks whether two texts differ in more than whitespace.
-fn differs_beyond_layout(left: &str, right: &str) -> bool {
-    let is_visible = |byte: &u8| !byte.is_ascii_whitespace();
-    left.bytes().filter(is_visible).ne(right.bytes().filter(is_visible))
-}
-
-/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
-pub(super) fn check_formatting(
-    path: &Path,
-    file: &ParsedFile,
-    style: FmtStyle,
-    omissions: &mut Omissions,
-    files: Files<'_>,
-) -> Option<Box<FullDiagnostic>> {
-    thread_local! {
-        static FORMATTER: RefCell<Formatter> = RefCell::default();
-    }
-
-    let file_type = FileType::of(path);
-    let text = &*file.text;
-    let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
-        Some(native) if file.diagnostics.is_empty() => {
-            formatter.format_with_reader(text, native, file_type.language.form, style)
-        }
-        _ => formatter.format_in_style(text, file_type, style),
-    });
-
-    let diagnostic = match &result {
-        Formatted::Unchanged | Formatted::Invalid(_) => return None,
-        Formatted::Changed(formatted) => unformatted::changed(text, formatted),
-        Formatted::Rejected(reason) => unformatted::rejected(reason),
-    };
-
-    // A file that cannot be parsed, or that `rf fmt` would skip, is not reported as unformatted.
-    if file_type != FileType::MARKDOWN && file.document().is_none() {
-        return None;
-    }
-    let as_template =
-        || VariableFileTemplate::of(path, file, files).map(|_| SkipCause::Placeholders);
-    match find_skip_cause(path, file_type, text, &result, files).or_else(as_template) {
-        None => Some(Box::new(diagnostic)),
-        // The lints still check this file, so nothing else says that its format is not checked.
-        Some(cause @ (SkipCause::Pinned | SkipCause::Placeholders)) => {
-            omissions.add(OmissionKind::Format, OmissionReason::SkippedFile { cause }, None);
-            None
-        }
-        Some(_) => None,
     }
 }

@@ -1,7 +1,9 @@
 //! The roots and environments whose plan a change can alter, for `rf environments --affected`.
 //!
-//! A missed root is a missed deployment, and a needless root only costs a plan. So a file that no certain edge leads to
-//! counts for the roots around it.
+//! A root is a root module, a Terragrunt unit or a stack. An edge leads from a root to a path that its plan reads.
+//!
+//! A missed root is a missed deployment, and a needless root only costs a plan. So if no certain edge leads to a changed
+//! file, the roots around the file count as affected.
 
 use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use super::removed_roots::{find_removed_roots, has_code};
@@ -45,23 +47,27 @@ impl AffectedRoots {
             .into_iter()
             .map(|(path, _)| path.to_string_lossy().into_owned())
             .collect();
-        let roots = RootIndex::new(&entries, &changes, repository, files);
-        let removed = find_removed_roots(&changes, &roots, files);
+        let index = RootIndex::new(&entries, &changes, repository, files);
+        let removed_roots = find_removed_roots(&changes, &index, files);
 
         let mut affected = Self::default();
         let mut causes: BTreeMap<PathBuf, Vec<AffectingFile>> = BTreeMap::new();
         for (position, change) in changes.files.iter().enumerate() {
-            let mut search =
-                RootSearch { change, reached: roots.reaching(position), roots: &roots, files };
-            let owner = search.add_guesses(&removed);
+            let mut search = RootSearch {
+                change,
+                roots: index.roots_with_edge_to(position),
+                index: &index,
+                files,
+            };
+            let owner = search.add_guesses(&removed_roots);
 
             if owner == FileOwner::Unknown {
                 affected.unplaced.push(files.shown_name(&change.path));
             }
-            if search.reached.is_empty() && !removed.contains(parent(&change.path)) {
+            if search.roots.is_empty() && !removed_roots.contains(parent(&change.path)) {
                 affected.without_effect.push(files.shown_name(&change.path));
             }
-            for (root, cause) in search.reached {
+            for (root, cause) in search.roots {
                 causes.entry(root.to_owned()).or_default().push(cause);
             }
         }
@@ -76,7 +82,7 @@ impl AffectedRoots {
             .collect();
 
         affected.overview = EnvironmentOverview::of_roots(&causes, &variable_files, files);
-        affected.removed_roots = removed.iter().map(|root| files.shown_name(root)).collect();
+        affected.removed_roots = removed_roots.iter().map(|root| files.shown_name(root)).collect();
         affected
     }
 }
@@ -92,8 +98,8 @@ enum FileOwner {
 struct RootSearch<'a, 'r> {
     change: &'a ChangedFile,
     /// The roots that were found so far. It starts with the roots that have an edge to the file.
-    reached: ReachedRoots<'r>,
-    roots: &'a RootIndex<'r>,
+    roots: ReachedRoots<'r>,
+    index: &'a RootIndex<'r>,
     files: Files<'a>,
 }
 
@@ -101,19 +107,23 @@ impl<'r> RootSearch<'_, 'r> {
     /// Adds the roots that may use the file although they have no edge to it.
     fn add_guesses(&mut self, removed_roots: &BTreeSet<&Path>) -> FileOwner {
         let ChangedFile { ref path, category, .. } = *self.change;
+
+        // A tool has downloaded or generated the file, as in `.terraform`.
         if belongs_to_tool(self.files.shown(path)) {
             return FileOwner::Known;
         }
 
-        let has_edge = !self.reached.is_empty();
-        let is_settled = match category {
+        let has_edge = !self.roots.is_empty();
+        let needs_no_guess_by_location = match category {
+            // Documentation only counts for the roots that have an edge to it.
             FileCategory::Documentation => true,
+            // Settings apply to all roots below them, whichever roots have an edge.
             FileCategory::Settings => false,
-            _ => self.reached.values().any(|cause| cause.is_certain),
+            _ => self.roots.values().any(|cause| cause.is_certain),
         };
 
         self.add_roots_that_lack_its_variables();
-        if is_settled {
+        if needs_no_guess_by_location {
             return FileOwner::Known;
         }
 
@@ -129,7 +139,7 @@ impl<'r> RootSearch<'_, 'r> {
 
     /// Adds the roots that lack a variable which the file sets, unless the module around the file declares it.
     fn add_roots_that_lack_its_variables(&mut self) {
-        let Self { change, roots, files, .. } = *self;
+        let Self { change, index, files, .. } = *self;
         if change.variables.is_empty() {
             return;
         }
@@ -142,13 +152,13 @@ impl<'r> RootSearch<'_, 'r> {
             {
                 continue;
             }
-            self.add(roots.lacking(name));
+            self.guess(index.roots_without_value(name));
         }
     }
 
     /// Adds the roots that run the nearest module or unit above the file.
     fn add_roots_of_module_around(&mut self, removed_roots: &BTreeSet<&Path>) -> FileOwner {
-        let Self { change, roots, files, .. } = *self;
+        let Self { change, index, files, .. } = *self;
 
         let mut owner = FileOwner::Unknown;
         for alias in &change.aliases {
@@ -159,35 +169,35 @@ impl<'r> RootSearch<'_, 'r> {
             };
             let Some(module) = files.ancestors(parent(alias)).find(is_module) else { continue };
 
-            let running = roots.running(module);
+            let module_roots = index.roots_of_module(module);
             let is_part_of_module =
                 change.category == FileCategory::Code && module == parent(alias);
-            if is_part_of_module || removed_roots.contains(module) || !running.is_empty() {
+            if is_part_of_module || removed_roots.contains(module) || !module_roots.is_empty() {
                 owner = FileOwner::Known;
             }
-            self.add(running);
+            self.guess(module_roots);
         }
         owner
     }
 
     /// Adds the roots below the nearest directory above the file that has any.
     fn add_nearest_roots(&mut self) {
-        let Self { change, roots, files, .. } = *self;
+        let Self { change, index, files, .. } = *self;
 
         for directory in files.ancestors(parent(&change.path)) {
-            let mut below = roots.below(directory);
-            below.retain(|root| !is_uncalled_library(root, files));
-            if !below.is_empty() {
-                self.add(&below);
+            let mut nearest_roots = index.roots_below(directory);
+            nearest_roots.retain(|root| !is_uncalled_library(root, files));
+            if !nearest_roots.is_empty() {
+                self.guess(&nearest_roots);
                 return;
             }
         }
     }
 
     /// Adds `roots` as guesses. A root that was found before keeps its cause.
-    fn add(&mut self, roots: &[&'r Path]) {
+    fn guess(&mut self, roots: &[&'r Path]) {
         for root in roots {
-            self.reached.entry(root).or_insert_with(|| AffectingFile {
+            self.roots.entry(root).or_insert_with(|| AffectingFile {
                 file: self.files.shown_name(&self.change.path),
                 reason: FileUse::MayUse,
                 is_certain: false,

@@ -100,7 +100,7 @@ impl ChangedFiles {
     }
 
     /// Returns the positions of the files that an edge leads to.
-    pub(super) fn reached_by(&self, edge: &UnitEdge) -> BTreeSet<usize> {
+    pub(super) fn targets_of(&self, edge: &UnitEdge) -> BTreeSet<usize> {
         let mut reached = BTreeSet::new();
 
         // A changed submodule or symlink can contain the target.

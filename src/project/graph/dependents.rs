@@ -61,7 +61,7 @@ impl UnitGraph {
 
     /// Returns the units that have one of the `changed` files, depend on such a unit, or get their inputs from it.
     /// A unit can occur several times.
-    pub(crate) fn affected_by(&self, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
+    pub(crate) fn units_affected_by(&self, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
         let mut units = self.changed_and_dependents(changed, files);
         units.extend(self.units_with_inputs_from(changed, files));
         units
@@ -94,7 +94,7 @@ impl UnitGraph {
 
     /// Returns the configurations that a changed unit includes or reads, also through a changed file. They are checked
     /// in the context of that unit.
-    pub(crate) fn included_by(&self, changed: &[&Path]) -> Vec<&UnitNode> {
+    pub(crate) fn configurations_included_by(&self, changed: &[&Path]) -> Vec<&UnitNode> {
         let included = changed
             .iter()
             .flat_map(|path| self.users_of(path))
@@ -106,7 +106,7 @@ impl UnitGraph {
     }
 
     /// Returns the paths of the units that read one of the `changed` files as data or as configuration.
-    pub(crate) fn readers_of_all(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+    pub(crate) fn readers_of_any(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
         let mut paths = Vec::new();
 
         for path in changed {

@@ -84,7 +84,7 @@ fn resolve_paths(
     let mut edges = IndexSet::new();
     for path in paths.iter().chain(&filled) {
         for directory in working_directories {
-            let edge = anchored(path, directory, repository);
+            let edge = anchor_edge(path, directory, repository);
             if is_within(&edge.to, repository) {
                 edges.insert(edge);
             }
@@ -93,8 +93,10 @@ fn resolve_paths(
     edges
 }
 
-/// Returns the paths that result if other strings of the root fill a gap. A module that reads
-/// `"${path.module}/${var.name}"` may get `"../shared/a.json"` or `"NOTES.md"`, for which the gap alone does not stand.
+/// Returns the paths that result if other strings of the root fill a gap.
+///
+/// A gap at the end of a path only matches data files below its directory. But a module that reads
+/// `"${path.module}/${var.name}"` may also get `"../shared/a.json"` or `"NOTES.md"` as the name.
 fn with_filled_gaps(paths: &IndexSet<UnitEdge>, repository: &Path) -> Vec<UnitEdge> {
     let fillers: Vec<_> = paths
         .iter()
@@ -141,7 +143,7 @@ fn is_filler(edge: &UnitEdge, repository: &Path) -> bool {
 }
 
 /// Returns an edge whose target starts in the directory `start`, unless it can be anywhere in the `repository`.
-fn anchored(edge: &UnitEdge, start: &Path, repository: &Path) -> UnitEdge {
+fn anchor_edge(edge: &UnitEdge, start: &Path, repository: &Path) -> UnitEdge {
     let path = edge.to.to_string_lossy();
     if !path.starts_with(is_gap) {
         return UnitEdge { to: absolute(start, &edge.to), ..*edge };
@@ -195,7 +197,7 @@ impl Derived for PathsInFile {
 
         // The format of the file is not known, so any word can be a path.
         for word in text.split(|c: char| c.is_whitespace() || matches!(c, '"' | '\'' | ',')) {
-            if is_beyond_gap(word) {
+            if may_escape_gaps(word) {
                 collector.add_words(word);
             }
         }
@@ -209,7 +211,7 @@ impl Derived for PathsInFile {
 }
 
 /// Checks whether a word may be a path that no gap covers. A gap already stands for any data below its directory.
-fn is_beyond_gap(word: &str) -> bool {
+fn may_escape_gaps(word: &str) -> bool {
     word.contains("../")
         || (word.contains('.') && FileCategory::of(word.as_ref()) != FileCategory::Data)
 }

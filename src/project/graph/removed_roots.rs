@@ -16,7 +16,7 @@ use std::path::Path;
 /// Returns the directories in which a change removes the last code, unless they were probably child modules.
 pub(super) fn find_removed_roots<'c>(
     changes: &'c ChangedFiles,
-    roots: &RootIndex<'_>,
+    index: &RootIndex<'_>,
     files: Files<'_>,
 ) -> BTreeSet<&'c Path> {
     let mut removed_files: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
@@ -37,14 +37,15 @@ pub(super) fn find_removed_roots<'c>(
             continue;
         }
 
-        let is_called = !roots.running(directory).is_empty();
+        let is_called = !index.roots_of_module(directory).is_empty();
         if is_called {
             continue;
         }
 
         let above = parent(directory);
-        let is_among_roots =
-            *holds_roots_by_parent.entry(above).or_insert_with(|| holds_roots(above, roots, files));
+        let is_among_roots = *holds_roots_by_parent
+            .entry(above)
+            .or_insert_with(|| has_roots_as_children(above, index, files));
         if is_among_roots {
             removed.insert(directory);
         }
@@ -63,7 +64,7 @@ fn is_sign_of_root(path: &Path) -> bool {
 }
 
 /// Checks whether a module in a subdirectory of `directory` is probably a root.
-fn holds_roots(directory: &Path, roots: &RootIndex<'_>, files: Files<'_>) -> bool {
+fn has_roots_as_children(directory: &Path, index: &RootIndex<'_>, files: Files<'_>) -> bool {
     let listing = files.get::<Listing>(directory);
     let siblings: Vec<&Path> = listing
         .entries
@@ -83,7 +84,7 @@ fn holds_roots(directory: &Path, roots: &RootIndex<'_>, files: Files<'_>) -> boo
     // The top of a repository can have directories of all kinds.
     siblings.is_empty()
         || directory == files.repository(directory)
-        || siblings.iter().any(|sibling| roots.contains(sibling))
+        || siblings.iter().any(|sibling| index.contains(sibling))
 }
 
 /// Checks whether a directory has a module, a unit or a stack. Override files alone are copied to other directories.

@@ -76,22 +76,22 @@ impl<'a> RootIndex<'a> {
     }
 
     /// Returns the roots with an edge to the changed file at a position.
-    pub(super) fn reaching(&self, change: usize) -> ReachedRoots<'a> {
+    pub(super) fn roots_with_edge_to(&self, change: usize) -> ReachedRoots<'a> {
         self.by_change.get(&change).cloned().unwrap_or_default()
     }
 
     /// Returns the roots that run or call a module.
-    pub(super) fn running(&self, module: &Path) -> &[&'a Path] {
+    pub(super) fn roots_of_module(&self, module: &Path) -> &[&'a Path] {
         self.by_module.get(module).map(Vec::as_slice).unwrap_or_default()
     }
 
     /// Returns the roots with an environment that lacks a value for a variable.
-    pub(super) fn lacking(&self, variable: &str) -> &[&'a Path] {
+    pub(super) fn roots_without_value(&self, variable: &str) -> &[&'a Path] {
         self.by_missing_variable.get(variable).map(Vec::as_slice).unwrap_or_default()
     }
 
     /// Returns the roots in and below a directory.
-    pub(super) fn below(&self, directory: &Path) -> Vec<&'a Path> {
+    pub(super) fn roots_below(&self, directory: &Path) -> Vec<&'a Path> {
         self.directories
             .range::<Path, _>((Bound::Included(directory), Bound::Unbounded))
             .copied()
@@ -136,7 +136,7 @@ impl RootSummary {
 
         let mut edges_by_change: BTreeMap<usize, Vec<&UnitEdge>> = BTreeMap::new();
         for edge in &edges {
-            for change in changes.reached_by(edge) {
+            for change in changes.targets_of(edge) {
                 edges_by_change.entry(change).or_default().push(edge);
             }
         }

@@ -9,8 +9,8 @@ struct ProjectGenerator {
     name: &'static str,
     /// The path of its settings, relative to that directory.
     settings: &'static str,
-    /// Text that the settings contain, if other programs use the same file name; otherwise empty.
-    signature: &'static str,
+    /// Text that the settings contain, if other programs use the same file name.
+    signature: Option<&'static str>,
     /// The opening delimiters of its tags.
     openings: &'static [&'static str],
 }
@@ -18,7 +18,10 @@ struct ProjectGenerator {
 impl ProjectGenerator {
     fn has_settings_in(&self, directory: &Path, files: Files<'_>) -> bool {
         let Some(settings) = files.file(directory, self.settings) else { return false };
-        files.may_contain(&settings, self.signature)
+        match self.signature {
+            Some(signature) => files.may_contain(&settings, signature),
+            None => files.text(&settings).is_some(),
+        }
     }
 }
 
@@ -26,31 +29,31 @@ const GENERATORS: [ProjectGenerator; 5] = [
     ProjectGenerator {
         name: "Boilerplate",
         settings: "boilerplate.yml",
-        signature: "",
+        signature: None,
         openings: &["{{"],
     },
     ProjectGenerator {
         name: "Cookiecutter",
         settings: "cookiecutter.json",
-        signature: "",
+        signature: None,
         openings: &["{{", "{%", "{#"],
     },
     ProjectGenerator {
         name: "Backstage",
         settings: "template.yaml",
-        signature: "scaffolder.backstage.io",
+        signature: Some("scaffolder.backstage.io"),
         openings: &["${{", "{%"],
     },
     ProjectGenerator {
         name: "Backstage",
         settings: "template.yml",
-        signature: "scaffolder.backstage.io",
+        signature: Some("scaffolder.backstage.io"),
         openings: &["${{", "{%"],
     },
     ProjectGenerator {
         name: "Terraspace",
         settings: "config/app.rb",
-        signature: "",
+        signature: None,
         openings: &["<%"],
     },
 ];

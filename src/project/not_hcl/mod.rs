@@ -23,7 +23,7 @@ use crate::syntax::tags::{self, TagSyntax};
 use crate::syntax::{conflict, hcl1, json};
 use crate::terragrunt::ConfigReaders;
 use crate::text::file_contains;
-use old_terraform::IsForOldTerraform;
+use old_terraform::TerraformGeneration;
 use std::path::Path;
 
 /// The starts of files whose content is kept elsewhere or encrypted.
@@ -153,7 +153,7 @@ impl SkipCandidate<'_> {
         let errors = self.syntax_error_spans();
         self.file_type.semantics() == Semantics::Terraform
             && (errors.is_empty() || hcl1::explains(self.text, &errors))
-            && files.get::<IsForOldTerraform>(parent(self.path)).0
+            && *files.get::<TerraformGeneration>(parent(self.path)) == TerraformGeneration::Old
     }
 
     /// Guesses from the errors whether the file is a template or HCL 1.

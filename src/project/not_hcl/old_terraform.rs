@@ -13,32 +13,41 @@ use std::path::Path;
 /// quotes, which no version since 0.15 accepts.
 pub(crate) fn may_be_for_0_11(path: &Path, report: &FileReport, files: Files<'_>) -> bool {
     report.file_type.semantics() == Semantics::Terraform
-        && files.get::<HasQuotedType>(parent(path)).0
+        && files.get::<ModuleTypeSyntax>(parent(path)).has_quoted_type
         && hcl1::is_valid(&report.text)
 }
 
 /// The cached answer to whether the module in a directory has a type in quotes, such as `"string"`.
 #[derive(PartialEq, Eq)]
-struct HasQuotedType(bool);
+struct ModuleTypeSyntax {
+    has_quoted_type: bool,
+}
 
-impl Derived for HasQuotedType {
+impl Derived for ModuleTypeSyntax {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let paths = module_paths(directory, files);
-        Self(paths.iter().any(|path| files.get::<FileDefinitions>(path).has_quoted_type))
+        let has_quoted_type =
+            paths.iter().any(|path| files.get::<FileDefinitions>(path).has_quoted_type);
+        Self { has_quoted_type }
     }
 }
 
-/// The cached result of [`is_for_terraform_0_11`] for a directory.
+/// The versions of Terraform that the module in a directory is written for.
 #[derive(PartialEq, Eq)]
-pub(super) struct IsForOldTerraform(pub(super) bool);
+pub(super) enum TerraformGeneration {
+    /// Terraform 0.11 or earlier, which reads HCL 1.
+    Old,
+    /// The module may be used with Terraform 0.12 or later.
+    Current,
+}
 
-impl Derived for IsForOldTerraform {
+impl Derived for TerraformGeneration {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(is_for_terraform_0_11(directory, files))
+        if is_for_terraform_0_11(directory, files) { Self::Old } else { Self::Current }
     }
 }
 

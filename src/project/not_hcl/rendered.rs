@@ -21,30 +21,30 @@ const OWN_DIRECTORY: [&str; 4] = ["path.module", "path.root", "path.cwd", "get_t
 pub(super) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
     let Some(extension) = path.extension() else { return false };
     let pattern = files.repository(parent(path)).join("*").with_extension(extension);
-    files.get::<RenderedInRepository>(&pattern).matcher.is_match(path)
+    files.get::<RepositoryTemplates>(&pattern).matcher.is_match(path)
 }
 
 /// The templates with one extension that the files of a repository render. Its key is a path such as `ROOT/*.tf`.
 ///
 /// Hardly any file names a `*.tf` file, so a search for the extension rules out most files without reading their tokens.
-struct RenderedInRepository {
+struct RepositoryTemplates {
     /// The patterns in `matcher`, which are kept because a `GlobSet` cannot be compared.
     globs: Vec<String>,
     matcher: GlobSet,
 }
 
-impl Derived for RenderedInRepository {
+impl Derived for RepositoryTemplates {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| old.globs == new.globs);
 
     fn derive(pattern: &Path, files: Files<'_>) -> Self {
         let name = pattern.file_name().unwrap_or_default();
         let tree = files.tree(parent(pattern));
         let by_directory = files.in_parallel(&tree.directories, |(directory, _)| {
-            files.get::<RenderedFrom>(&directory.join(name))
+            files.get::<DirectoryTemplates>(&directory.join(name))
         });
 
         let mut globs: Vec<String> =
-            by_directory.iter().flat_map(|rendered| rendered.globs.clone()).collect();
+            by_directory.iter().flat_map(|templates| templates.globs.clone()).collect();
         globs.sort();
         globs.dedup();
 
@@ -54,13 +54,13 @@ impl Derived for RenderedInRepository {
     }
 }
 
-/// Like [`RenderedInRepository`], for the templates that the files in one directory render.
+/// Like [`RepositoryTemplates`], for the templates that the files in one directory render.
 #[derive(PartialEq, Eq)]
-struct RenderedFrom {
+struct DirectoryTemplates {
     globs: Vec<String>,
 }
 
-impl Derived for RenderedFrom {
+impl Derived for DirectoryTemplates {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(pattern: &Path, files: Files<'_>) -> Self {
@@ -69,9 +69,9 @@ impl Derived for RenderedFrom {
 
         // The searches of the texts only avoid reading the tokens of files that cannot render such a path.
         let texts = texts_with_known_language(directory, files);
-        let mut with_path = texts.clone();
-        with_path.retain(|text| file_contains(text, &path_end));
-        if with_path.is_empty() || !texts.iter().any(|text| file_contains(text, "template")) {
+        let mut candidate_texts = texts.clone();
+        candidate_texts.retain(|text| file_contains(text, &path_end));
+        if candidate_texts.is_empty() || !texts.iter().any(|text| file_contains(text, "template")) {
             return Self { globs: Vec::new() };
         }
 
@@ -82,9 +82,9 @@ impl Derived for RenderedFrom {
         } else {
             &["templatefile"]
         };
-        with_path.retain(|text| functions.iter().any(|name| file_contains(text, name)));
+        candidate_texts.retain(|text| functions.iter().any(|name| file_contains(text, name)));
 
-        Self { globs: globs_of_calls(directory, &with_path, functions) }
+        Self { globs: globs_of_calls(directory, &candidate_texts, functions) }
     }
 }
 

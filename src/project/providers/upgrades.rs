@@ -26,30 +26,39 @@ impl Project {
         self.upgrades().iter().find(|upgrade| !addresses.insert(&upgrade.address))
     }
 
-    pub(crate) fn missed_providers(&self, upgraded: &UpgradeOutcome) -> MissedProviders {
-        let used: BTreeSet<String> =
+    /// Compares the providers that the upgrades name with the providers that the modules use.
+    pub(crate) fn missed_providers(&self, outcome: &UpgradeOutcome) -> MissedProviders {
+        let used_addresses: BTreeSet<String> =
             self.provider_uses().into_iter().map(|(_, provider)| provider.address).collect();
-        let named: BTreeSet<String> =
+        let named_addresses: BTreeSet<String> =
             self.upgrades().iter().map(|upgrade| upgrade.address.clone()).collect();
 
-        let is_unused = |address: &&String| !upgraded.reaches(address);
+        let is_unused = |address: &&String| !outcome.is_provider_used(address);
         let is_variant = |address: &&String| {
-            named.iter().any(|named| schema_address(named) == schema_address(address))
+            named_addresses.iter().any(|other| schema_address(other) == schema_address(address))
         };
         MissedProviders {
-            unused: named.difference(&used).filter(is_unused).cloned().collect(),
-            variants: used.difference(&named).filter(is_variant).cloned().collect(),
+            unused: named_addresses
+                .difference(&used_addresses)
+                .filter(is_unused)
+                .cloned()
+                .collect(),
+            variants: used_addresses
+                .difference(&named_addresses)
+                .filter(is_variant)
+                .cloned()
+                .collect(),
         }
     }
 
     /// Returns the arguments that a later upgrade needs to report the remaining changed defaults again. They name the
     /// old versions, which the raised constraints no longer show.
-    pub(crate) fn arguments_to_recheck_defaults(&self, upgraded: &UpgradeOutcome) -> Vec<String> {
-        let has_changed_default = upgraded
+    pub(crate) fn arguments_to_recheck_defaults(&self, outcome: &UpgradeOutcome) -> Vec<String> {
+        let has_changed_default = outcome
             .remaining(self)
             .iter()
             .flat_map(|file| &file.diagnostics)
             .any(|(_, diagnostic)| diagnostic.lint == changed_default::NAME);
-        if has_changed_default { upgraded.with_old_versions() } else { Vec::new() }
+        if has_changed_default { outcome.repeat_arguments() } else { Vec::new() }
     }
 }

@@ -11,13 +11,16 @@
 //!
 //! A value that inference carries to another place has [`Marks::HIDDEN`](crate::types::Marks::HIDDEN).
 
+mod configuration;
 mod literals;
 mod redactor;
 
+pub(crate) use configuration::secrets_in_configuration;
 pub(super) use literals::{CarriedSecrets, carried_secrets};
 pub(super) use redactor::Redactor;
 
-use super::analyzers;
+use super::file::ProjectFile;
+use super::{Project, analyzers};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::redact::hide_related_labels;
 use crate::diagnostic::{Diagnostic, RelatedFile};
@@ -54,42 +57,58 @@ impl Derived for FileSecrets {
         }
 
         // Some values are hidden as a whole. In code, only the revealing parts of a value are hidden.
-        let mut whole = report.sensitive.clone();
-        let mut in_code = Vec::new();
+        let mut whole_values = report.sensitive.clone();
+        let mut code_values = Vec::new();
         match analyzers::analyzer_for(path, files) {
             Some(analyzer) => {
-                in_code = analyzer.secrets(path, files);
-                in_code.extend(literal_arguments(text, "sensitive"));
+                code_values = analyzer.secrets(path, files);
+                code_values.extend(literal_arguments(text, "sensitive"));
             }
-            None => whole.extend(secrets_in_other_file(path, files)),
+            None => whole_values.extend(secrets_in_other_file(path, files)),
         }
         if is_variables_file(path) && files.is_confidential(path) {
-            whole.extend(all_value_spans(path, text));
+            whole_values.extend(all_value_spans(path, text));
         }
 
         // In these files, what looks like a name can be a value that lacks its quotes.
         if is_broken || report.file_type.is_json || is_variables_file(path) {
-            whole.append(&mut in_code);
+            whole_values.append(&mut code_values);
         }
 
-        let mut hidden = whole.clone();
-        hidden.extend(in_code.iter().flat_map(|value| revealing_parts(text, *value)));
+        let mut hidden = whole_values.clone();
+        hidden.extend(code_values.iter().flat_map(|value| revealing_parts(text, *value)));
         if let Some(carried) = files.option::<CarriedSecrets>() {
             hidden.extend(carried.spans_in(text));
         }
 
-        Self { values: merged([whole, in_code].concat()), hidden: merged(hidden) }
+        Self { values: merged([whole_values, code_values].concat()), hidden: merged(hidden) }
+    }
+}
+
+impl Project {
+    /// Returns the spans of the secrets in the current text of a file, in order.
+    pub(super) fn secrets(&self, file: &ProjectFile) -> Vec<Span> {
+        self.workspace.files().get::<FileSecrets>(&file.key).hidden.clone()
+    }
+
+    /// Records the secrets that a change has carried into a `text`. Call it before the text is set.
+    pub(super) fn carry_secrets(&self, text: &str, spans: &[Span]) {
+        if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
+            carried.insert(text, spans);
+        }
+    }
+
+    /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
+    /// output about the file at `subject`.
+    pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
+        let Self { workspace, .. } = self;
+        spans_to_hide(&workspace.key(subject), &workspace.key(path), text, workspace.files())
     }
 }
 
 /// Returns the spans to hide when an output about the file at `subject` quotes the file at `path`, whose
 /// content is `text`.
-pub(super) fn spans_to_hide(
-    subject: &Path,
-    path: &Path,
-    text: &str,
-    files: Files<'_>,
-) -> Vec<Span> {
+fn spans_to_hide(subject: &Path, path: &Path, text: &str, files: Files<'_>) -> Vec<Span> {
     if path == subject {
         return files.get::<FileSecrets>(path).hidden.clone();
     }
@@ -116,40 +135,6 @@ pub(super) fn hide_outside_files(diagnostic: &mut Diagnostic, root: &Path) {
         }
     }
     hide_related_labels(diagnostic);
-}
-
-/// Returns the spans of the values that the text of a configuration gives to variables. Any of them can be sensitive.
-pub(crate) fn in_configuration(text: &str) -> Vec<Span> {
-    if let Some(spans) = crate::config::variable_values(text) {
-        return merged(spans);
-    }
-
-    // After a syntax error, it is not certain where the table ends. So all values from its start on are hidden.
-    let Some(mut line_start) = text.find("variables") else { return Vec::new() };
-
-    let mut spans = Vec::new();
-    for line in text[line_start..].split_inclusive('\n') {
-        let line_end = line_start + line.len();
-        let value = value_in_toml_line(line);
-        if !value.is_empty() {
-            let value_start = line_end - value.len();
-            spans.push(Span::new(value_start, value_start + value.trim_end().len()));
-        }
-        line_start = line_end;
-    }
-    spans
-}
-
-/// Returns the end of a line of TOML that may be a value.
-fn value_in_toml_line(line: &str) -> &str {
-    match line.split_once('=') {
-        // password = "…"
-        Some((_, value)) => value.trim_start(),
-        // [table]
-        None if line.trim_end().ends_with(']') => "",
-        // The line may continue a string or an array.
-        None => line.trim_start(),
-    }
 }
 
 /// Returns a copy of `file` in which `spans` are hidden.

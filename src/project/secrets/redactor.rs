@@ -1,4 +1,5 @@
-//! The exit of diagnostics: it withholds the texts and fixes that may show a secret, and masks the related files.
+//! The last step before a diagnostic is shown: withholds the texts and fixes that may show a secret, and masks the
+//! secrets in the related files.
 
 use super::{spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;

@@ -36,12 +36,12 @@ const PROVIDER_SWITCHES: [(&str, &str); 2] = [
 /// Returns the lines of `[lints]`.
 pub(super) fn lint_lines(settings: &mut TflintSettings) -> String {
     // All modules are only checked if the configuration names the rule. `enabled_rules` removes these settings.
-    let mut for_all_modules = RULES_FOR_ALL_MODULES.to_vec();
-    for_all_modules.retain(|(rule, _)| settings.contains(&format!("rule.{rule}.enabled")));
+    let mut named_rules = RULES_FOR_ALL_MODULES.to_vec();
+    named_rules.retain(|(rule, _)| settings.contains(&format!("rule.{rule}.enabled")));
 
     let enabled_rules = enabled_rules(settings);
     let mut options = lint_options(settings, &enabled_rules);
-    for (rule, lint) in for_all_modules {
+    for (rule, lint) in named_rules {
         if enabled_rules.contains(rule) {
             options.push(ConvertedOption::new(lint, "modules", "all"));
         }
@@ -90,7 +90,8 @@ impl RulePreset {
 
 /// Returns the names of the rules that `tflint` runs.
 fn enabled_rules(settings: &mut TflintSettings) -> BTreeSet<&'static str> {
-    let is_plugin_enabled = settings.take_flag("plugin.terraform.enabled");
+    let plugin_switch = settings.take_flag("plugin.terraform.enabled");
+    let is_plugin_disabled = plugin_switch == Some(false);
     let is_opt_in = settings.take_flag("config.disabled_by_default") == Some(true);
     let named_preset =
         settings.take("plugin.terraform.preset", |value| RulePreset::from_name(value.as_str()?));
@@ -99,7 +100,7 @@ fn enabled_rules(settings: &mut TflintSettings) -> BTreeSet<&'static str> {
         Some(preset) => Some(preset),
         None if is_opt_in => None,
         // A `plugin` block without a preset enables all rules.
-        None if is_plugin_enabled.is_some() => Some(RulePreset::All),
+        None if plugin_switch.is_some() => Some(RulePreset::All),
         None => Some(RulePreset::Recommended),
     };
 
@@ -111,7 +112,7 @@ fn enabled_rules(settings: &mut TflintSettings) -> BTreeSet<&'static str> {
         let is_in_preset = preset.is_some_and(|preset| preset.includes(lint));
         let is_enabled =
             settings.take_flag(&format!("rule.{rule}.enabled")).unwrap_or(is_in_preset);
-        if is_enabled && is_plugin_enabled != Some(false) {
+        if is_enabled && !is_plugin_disabled {
             enabled.insert(rule);
         }
     }

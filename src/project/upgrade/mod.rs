@@ -1,38 +1,44 @@
 //! The engine of `rf upgrade`: migrates the requested modules to new versions of providers, and finds what is left.
+//!
+//! A root is a module that is deployed by itself. Its constraints and its lock file decide which version of a provider
+//! its child modules get.
 
+mod leftovers;
 mod needs;
 mod obstacles;
 mod omissions;
 mod outcome;
 mod readiness;
+mod steps;
+mod write_groups;
 
 pub(crate) use outcome::UpgradeOutcome;
 
 use super::file::FilePurpose;
 use super::fix::fixer::ProjectFixer;
-use super::fix::write::UpgradedFile;
 use super::fix::{FixSelection, FixSource};
 use super::graph::modules_behind;
-use super::{Change, Fixes, Project};
+use super::{Fixes, Project};
 use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::parent;
 use crate::diagnostic::edit::Safety;
-use crate::lint_files::migrations::provider_migrations;
 use crate::lints::changed_default;
 use crate::providers::{CatalogOptions, ProviderUpgrade};
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::{
-    Module, ModuleDirectories, callers, local_calls, module_paths, reachable,
-};
+use crate::terraform::model::{Module, module_paths};
 use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::UpgradeRun;
-use foldhash::{HashMap, HashSet};
-use outcome::EarlierDiagnostics;
+use foldhash::HashSet;
+use leftovers::EarlierDiagnostics;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+use steps::UpgradeStep;
 
 /// The lints that can report something about a new version. They run whatever their levels are.
 pub(crate) const UPGRADE_LINTS: [&str; 4] = ["correctness", "schema", "suspicious", "deprecated"];
+
+/// Makes a check use the versions that the project has now.
+const NO_UPGRADES: &[ProviderUpgrade] = &[];
 
 /// What an upgrade does with the version constraints that exclude a new version.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,7 +48,7 @@ pub(crate) enum ConstraintPolicy {
 }
 
 impl Project {
-    /// Applies the migrations to the versions that [`Self::load_providers`] has got, in memory.
+    /// Migrates the code, in memory, to the versions that were passed to [`Self::load_providers`].
     pub(crate) fn upgrade(&mut self, constraints: ConstraintPolicy) -> UpgradeOutcome {
         let upgrades = self.upgrades().to_vec();
         let directories = self.files.requested().map(|file| parent(&file.key).to_owned()).collect();
@@ -53,16 +59,17 @@ impl Project {
         self.record_old_versions(&modules, &upgrades, &mut run);
 
         // The diagnostics with the old versions show which of the later diagnostics are due to the upgrade.
-        self.check_with(&[], &run);
-        let earlier_diagnostics = EarlierDiagnostics::of_last_check(self);
+        self.check_with(NO_UPGRADES, &run);
+        let earlier_diagnostics = EarlierDiagnostics::from_last_check(self);
 
-        let steps = self.steps(&upgrades, &run);
+        let steps = steps::plan_steps(&upgrades, &run, self);
         if raises_constraints {
             needs::record_newer_code(&steps, &mut run, self);
             for upgrade in &upgrades {
                 needs::record_migrated_code(upgrade, &mut run, self.workspace.files());
             }
 
+            // Which roots have to wait depends on the diagnostics with the new versions.
             self.check_with(&upgrades, &run);
             readiness::find_waiting_roots(&modules, &mut run, self);
         }
@@ -70,31 +77,32 @@ impl Project {
         let mut notes = BTreeSet::new();
         let fixes = self.apply_steps(&steps, &mut run, &mut notes);
         if raises_constraints {
-            self.write_groups.upgraded = self.group_by_calls(&fixes.changes);
+            self.write_groups.upgraded_files = write_groups::group_by_calls(&fixes.changes, self);
         }
 
         obstacles::add_obstacles(self, &run);
         UpgradeOutcome { fixes, notes, upgrades, run, earlier_diagnostics }
     }
 
-    /// Applies the migrations of each step in turn, and adds the advice on the old defaults that they write to `notes`.
+    /// Applies the migrations of each step in turn. If a migration writes an old default into the code, its advice is
+    /// added to `notes`.
     fn apply_steps(
         &mut self,
-        steps: &[Vec<ProviderUpgrade>],
+        steps: &[UpgradeStep],
         run: &mut UpgradeRun,
         notes: &mut BTreeSet<String>,
     ) -> Fixes {
         let selection = FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe);
         let mut fixer = ProjectFixer::new(self, selection);
 
-        for step in steps {
+        for UpgradeStep { upgrades } in steps {
             // Once a fix is applied, the code no longer shows which release it needs.
-            fixer.project.check_with(step, run);
-            needs::record_fixes(step, run, fixer.project);
+            fixer.project.check_with(upgrades, run);
+            needs::record_fixes(upgrades, run, fixer.project);
             notes.extend(notes_on_old_defaults(fixer.project));
 
             // This check raises the constraints to the recorded releases.
-            fixer.project.check_with(step, run);
+            fixer.project.check_with(upgrades, run);
             fixer.apply_rounds();
         }
         fixer.finish()
@@ -117,6 +125,7 @@ impl Project {
                 }
             }
 
+            // For `aws=5..6`, record whether a root is still locked at version 5 or earlier.
             let Some(old_major) = upgrade.old_major else { continue };
             let has_old_lock = run
                 .requested_roots(upgrade)
@@ -164,71 +173,6 @@ impl Project {
         self.workspace.set_option(run.clone());
         self.workspace.outdate_all();
         self.check();
-    }
-
-    /// Returns the versions to migrate to, in turn. The requested versions are the last step, and each major version
-    /// on the way that has migrations is a step of its own.
-    fn steps(&self, upgrades: &[ProviderUpgrade], run: &UpgradeRun) -> Vec<Vec<ProviderUpgrade>> {
-        let mut steps = Vec::new();
-
-        for upgrade in upgrades {
-            for major in 1..upgrade.first.major {
-                let is_on_the_way = match upgrade.old_major {
-                    Some(old_major) => old_major < major,
-                    None => run.requested_roots(upgrade).all(|root| root.is_before(major)),
-                };
-                if !is_on_the_way {
-                    continue;
-                }
-
-                let mut step = upgrade.stopping_at(major);
-                let has_migrations = provider_migrations(&step.address)
-                    .iter()
-                    .any(|migration| migration.since.major == major);
-                if has_migrations
-                    && step.resolve(&self.any_directory(), self.workspace.files()).is_ok()
-                {
-                    steps.push(vec![step]);
-                }
-            }
-        }
-
-        steps.push(upgrades.to_vec());
-        steps
-    }
-
-    /// Puts the changed files of all modules that calls connect into one group. A group is written as a whole, so
-    /// that no constraint is raised on the disk without the code that it is for.
-    fn group_by_calls(&self, changes: &[Change]) -> HashMap<PathBuf, UpgradedFile> {
-        let files = self.workspace.files();
-        let callers_and_children = |module: &Path| -> ModuleDirectories {
-            callers(module, files)
-                .iter()
-                .chain(local_calls(module, files).iter())
-                .cloned()
-                .collect()
-        };
-
-        // A group is named after the first of its modules.
-        let mut group_by_module: HashMap<PathBuf, PathBuf> = HashMap::default();
-        let mut upgraded_files = HashMap::default();
-        for change in changes {
-            let path = self.workspace.key(&change.path);
-            let module = parent(&path);
-            if !group_by_module.contains_key(module) {
-                for connected in reachable(module, callers_and_children) {
-                    group_by_module.insert(connected, module.to_owned());
-                }
-            }
-
-            let demands = &files.get::<Module>(module).requirements.demands;
-            let file = UpgradedFile {
-                group: group_by_module[module].clone(),
-                has_constraint: demands.iter().any(|demand| demand.path == path),
-            };
-            upgraded_files.insert(change.path.clone(), file);
-        }
-        upgraded_files
     }
 }
 

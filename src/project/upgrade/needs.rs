@@ -1,8 +1,11 @@
-//! Finds the first release of a provider that a module works with after an upgrade. The lower end of a range of
-//! versions is raised to that release.
+//! Finds the *need* of each module: the first release of a provider that the module works with after an upgrade.
+//!
+//! The lower end of a range of versions is raised to that release. If a migration writes an argument that was added in
+//! 6.2.0, a constraint such as `>= 5.0` must no longer allow anything before 6.2.0.
 //!
 //! The result must not depend on whether this run migrates the code, or an earlier run has done that.
 
+use super::steps::UpgradeStep;
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionReason, SchemaLimit};
 use crate::lint::is_error;
@@ -33,7 +36,7 @@ pub(super) fn record_fixes(upgrades: &[ProviderUpgrade], run: &mut UpgradeRun, p
     }
 }
 
-/// Records the needs of the requested modules that already have results of migrations.
+/// Records the needs of the requested modules that already contain code which a migration writes.
 pub(super) fn record_migrated_code(
     upgrade: &ProviderUpgrade,
     run: &mut UpgradeRun,
@@ -62,26 +65,31 @@ pub(super) fn record_migrated_code(
     }
 }
 
-/// Records the needs of code that the last check has rejected with the old versions, and that the major version of
-/// one of the `steps` accepts. Such code can be the result of any migration, such as from blocks to a list.
+/// Records the needs of code that is already written for a newer version, such as a list that has replaced blocks.
+///
+/// The old schema rejects such code, and the schema of one of the `steps` accepts it. The last check must have used the
+/// old versions.
 pub(super) fn record_newer_code(
-    steps: &[Vec<ProviderUpgrade>],
+    steps: &[UpgradeStep],
     run: &mut UpgradeRun,
     project: &mut Project,
 ) {
-    let mut rejected = rejected_code(project);
+    let mut rejected = find_rejected_code(project);
 
     for step in steps {
         if rejected.is_empty() {
             return;
         }
 
-        project.check_with(step, run);
-        let still_rejected = rejected_code(project);
+        project.check_with(&step.upgrades, run);
+        let still_rejected = find_rejected_code(project);
 
+        // Code that is no longer rejected needs the major version of this step.
         for code in rejected.difference(&still_rejected) {
-            let upgrade =
-                step.iter().find(|upgrade| schema_address(&upgrade.address) == code.provider);
+            let upgrade = step
+                .upgrades
+                .iter()
+                .find(|upgrade| schema_address(&upgrade.address) == code.provider);
             if let Some(ProviderUpgrade { address, first, .. }) = upgrade {
                 let version = Version::start_of(first.major);
                 record_need(&code.module, address, &version, run, project.workspace.files());
@@ -100,14 +108,15 @@ fn record_need(
     files: Files<'_>,
 ) {
     // A module without a constraint relies on the constraints of its callers.
-    let relied_on = |module: &Path| match files.get::<Module>(module).requirements.oldest(address) {
-        Some(_) => ModuleDirectories::default(),
-        None => callers(module, files),
-    };
+    let constraining_callers =
+        |module: &Path| match files.get::<Module>(module).requirements.oldest(address) {
+            Some(_) => ModuleDirectories::default(),
+            None => callers(module, files),
+        };
 
-    for module in reachable(directory, relied_on) {
-        let needed = run.needed.entry((module, address.to_owned())).or_default();
-        *needed = version.max(needed).clone();
+    for module in reachable(directory, constraining_callers) {
+        let need = run.needed.entry((module, address.to_owned())).or_default();
+        *need = version.max(need).clone();
     }
 }
 
@@ -130,7 +139,7 @@ enum RejectedPlace {
 }
 
 /// Returns the code that a schema has not accepted in the last check.
-fn rejected_code(project: &Project) -> HashSet<RejectedCode> {
+fn find_rejected_code(project: &Project) -> HashSet<RejectedCode> {
     let mut rejected = HashSet::default();
 
     for file in project.full_diagnostics() {

@@ -31,8 +31,12 @@ pub(super) fn add_obstacles(project: &mut Project, run: &UpgradeRun) {
     let files = project.workspace.files();
     let directories: BTreeSet<&Path> = project.files.iter().map(|file| parent(&file.key)).collect();
 
-    let mut search =
-        ObstacleSearch { run, files, obstacles: Vec::new(), seen_generated: HashSet::default() };
+    let mut search = ObstacleSearch {
+        run,
+        files,
+        obstacles: Vec::new(),
+        generated_obstacles: HashSet::default(),
+    };
     for directory in directories {
         search.check_directory(directory);
     }
@@ -57,13 +61,22 @@ struct BrokenPlace {
     span: Span,
 }
 
+/// An obstacle in a file that Terragrunt generates. Many units generate the same file, with different values in it.
+#[derive(PartialEq, Eq, Hash)]
+struct GeneratedObstacle {
+    /// The file with the `generate` block.
+    origin: PathBuf,
+    header: Span,
+    message: String,
+}
+
 /// The state of the search for obstacles in the directories of a project.
 struct ObstacleSearch<'a> {
     run: &'a UpgradeRun,
     files: Files<'a>,
     obstacles: Vec<Obstacle>,
-    /// The path, the span and the message of each obstacle in a generated file.
-    seen_generated: HashSet<(PathBuf, Span, String)>,
+    /// The obstacles in generated files that were reported so far. Each is reported once.
+    generated_obstacles: HashSet<GeneratedObstacle>,
 }
 
 impl ObstacleSearch<'_> {
@@ -95,20 +108,22 @@ impl ObstacleSearch<'_> {
         if !is_remote {
             return;
         }
-        let Ok(installed) = caller.target(call, files) else { return };
+        let Ok(installed_directory) = caller.target(call, files) else { return };
 
         let mut constraints = Vec::new();
         let mut errors = Vec::new();
-        for directory in reachable(&installed, |module| called_directories(module, files)) {
+        for directory in reachable(&installed_directory, |module| called_directories(module, files))
+        {
             let module = files.get::<Module>(&directory);
-            constraints.extend(excluding_constraints(&module, files).map(|(demand, _)| {
-                BrokenPlace {
-                    path: demand.path.clone(),
+            for (demand, _) in excluding_constraints(&module, files) {
+                let path = demand.path.clone();
+                constraints.push(BrokenPlace {
+                    path,
                     lint: invalid_version::NAME,
                     span: demand.span,
-                }
-            }));
-            errors.extend(errors_with_new_version(&directory, &module, files));
+                });
+            }
+            errors.extend(find_new_errors(&directory, &module, files));
         }
 
         self.report_broken_places(call, caller, &constraints, "version constraint");
@@ -135,7 +150,11 @@ impl ObstacleSearch<'_> {
             .related_at(location, "the first one")
             .help("use a release of the module that supports the new version, and run `terraform get`");
 
-        self.add(&caller.files[call.file].path, diagnostic, UpgradeRefusal::InstalledModule);
+        self.add_obstacle(
+            &caller.files[call.file].path,
+            diagnostic,
+            UpgradeRefusal::InstalledModule,
+        );
     }
 
     /// Checks the `provider` blocks in the tests of a module, which lints do not compare with schemas.
@@ -162,10 +181,11 @@ impl ObstacleSearch<'_> {
         };
 
         let (_, diagnostics) = check_generated(&copy, &module.directory, self.files);
-        for in_copy in diagnostics {
-            let span = in_copy.span.shifted(extent.start);
-            let diagnostic = Diagnostic::new(in_copy.lint, span, &in_copy.message);
-            self.add(path, diagnostic, UpgradeRefusal::ProviderOfTest);
+        for diagnostic in diagnostics {
+            // The span is relative to the copy, which starts with the block.
+            let span = diagnostic.span.shifted(extent.start);
+            let diagnostic = Diagnostic::new(diagnostic.lint, span, &diagnostic.message);
+            self.add_obstacle(path, diagnostic, UpgradeRefusal::ProviderOfTest);
         }
     }
 
@@ -180,19 +200,23 @@ impl ObstacleSearch<'_> {
     fn check_generated_file(&mut self, generated: &GeneratedSource, directory: &Path) {
         let GeneratedSource { origin, header, name, .. } = generated;
 
-        for inner in self.diagnostics_in_generated(generated, directory) {
-            let message = format!("in the generated `{}`: {}", name.display(), inner.message);
+        for cause in self.diagnose_generated_file(generated, directory) {
+            let message = format!("in the generated `{}`: {}", name.display(), cause.message);
+            let diagnostic = Diagnostic::new(cause.lint, *header, message);
 
-            let diagnostic = Diagnostic::new(inner.lint, *header, message);
-
-            // Many units generate the same file, with different values in it.
-            if self.seen_generated.insert((origin.clone(), *header, diagnostic.message.clone())) {
-                self.add(origin, diagnostic, UpgradeRefusal::CodeInString);
+            let is_new = self.generated_obstacles.insert(GeneratedObstacle {
+                origin: origin.clone(),
+                header: *header,
+                message: diagnostic.message.clone(),
+            });
+            if is_new {
+                self.add_obstacle(origin, diagnostic, UpgradeRefusal::CodeInString);
             }
         }
     }
 
-    fn diagnostics_in_generated(
+    /// Returns the diagnostics that the new versions cause in the text of a generated file.
+    fn diagnose_generated_file(
         &self,
         generated: &GeneratedSource,
         directory: &Path,
@@ -214,7 +238,7 @@ impl ObstacleSearch<'_> {
 
         // A text with unknown parts may have no tree, so it can only be searched for words.
         if module.files[0].is_broken()
-            && let Some(name) = mentioned_provider(&generated.text, self.files)
+            && let Some(name) = find_mentioned_provider(&generated.text, self.files)
         {
             let message = format!(
                 "the text mentions `{name}`, but has parts that are not known; check it by hand"
@@ -224,7 +248,7 @@ impl ObstacleSearch<'_> {
         diagnostics
     }
 
-    fn add(&mut self, path: &Path, diagnostic: Diagnostic, refusal: UpgradeRefusal) {
+    fn add_obstacle(&mut self, path: &Path, diagnostic: Diagnostic, refusal: UpgradeRefusal) {
         let mut diagnostic = FullDiagnostic::from(diagnostic);
         diagnostic.refuse_fix(refusal);
         self.obstacles.push(Obstacle { path: path.to_owned(), diagnostic });
@@ -247,11 +271,7 @@ fn excluding_constraints<'a>(
 }
 
 /// Returns the errors that the `module` in a directory has due to the upgrade, apart from its constraints.
-fn errors_with_new_version(
-    directory: &Path,
-    module: &Module,
-    files: Files<'_>,
-) -> Vec<BrokenPlace> {
+fn find_new_errors(directory: &Path, module: &Module, files: Files<'_>) -> Vec<BrokenPlace> {
     let report = Terraform.report(directory, files);
 
     let mut errors = Vec::new();
@@ -271,7 +291,7 @@ fn errors_with_new_version(
 }
 
 /// Returns the name of an upgraded provider, such as `aws`, that is a word in `text`.
-fn mentioned_provider<'a>(text: &str, files: Files<'a>) -> Option<&'a str> {
+fn find_mentioned_provider<'a>(text: &str, files: Files<'a>) -> Option<&'a str> {
     upgrades(files)
         .iter()
         .filter_map(|upgrade| upgrade.address.rsplit('/').next())

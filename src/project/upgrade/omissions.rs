@@ -13,30 +13,30 @@ use std::path::PathBuf;
 impl UpgradeOutcome {
     /// Returns the omissions of the run, followed by the omissions of the upgrade with the paths of their roots.
     pub(crate) fn omissions(&self, project: &Project) -> Vec<(PathBuf, Omission)> {
-        let mut gaps = Vec::new();
+        let mut unchecked_steps = Vec::new();
         for upgrade in &self.upgrades {
             for root in self.run.requested_roots(upgrade) {
                 let path = project.workspace.files().shown_directory(&root.directory);
                 for major in 1..=upgrade.first.major {
-                    if let Some(reason) = self.gap_in_step(major, upgrade, root) {
-                        gaps.push((path.to_owned(), reason));
+                    if let Some(reason) = self.find_unchecked_step(major, upgrade, root) {
+                        unchecked_steps.push((path.to_owned(), reason));
                     }
                 }
             }
         }
 
-        sort::by_key(&mut gaps, |(path, reason)| (path.clone(), reason.to_string()));
-        gaps.dedup();
+        sort::by_key(&mut unchecked_steps, |(path, reason)| (path.clone(), reason.to_string()));
+        unchecked_steps.dedup();
 
         let mut omissions = project.omissions();
-        for (path, reason) in gaps {
+        for (path, reason) in unchecked_steps {
             omissions.push((path, Omission::new(OmissionKind::Upgrade, reason)));
         }
         omissions
     }
 
-    /// Says what was not checked in the step of a root to a `major` version.
-    fn gap_in_step(
+    /// Returns what the upgrade has not checked in the step that takes a root to a `major` version, if anything.
+    fn find_unchecked_step(
         &self,
         major: u64,
         upgrade: &ProviderUpgrade,
@@ -45,7 +45,7 @@ impl UpgradeOutcome {
         let is_taken = crosses_major(root, major, upgrade, Some(&self.run));
         let may_be_needed = match upgrade.old_major {
             Some(old_major) => old_major < major,
-            // A bot may have raised the constraint and the lock file.
+            // The state can be older than the code shows: a bot may have raised the constraint and the lock file.
             None => major == upgrade.first.major || root.may_be_before(major),
         };
         if !is_taken && !may_be_needed {
@@ -62,11 +62,17 @@ impl UpgradeOutcome {
             return Some(UncheckedUpgradeStep::NoMigrations { provider, major });
         }
 
-        // If a step is not taken, only its changed defaults go unchecked.
-        if is_taken || migrations().all(|migration| migration.default.is_none()) {
+        if is_taken {
             return None;
         }
 
+        // If a step is not taken, only its changed defaults go unchecked.
+        let changes_defaults = migrations().any(|migration| migration.default.is_some());
+        if !changes_defaults {
+            return None;
+        }
+
+        // The user has named an earlier version, as in `aws=5..6`, but the lock file of this root is already newer.
         if upgrade.old_major.is_some() {
             return Some(UncheckedUpgradeStep::AlreadyLocked { provider, major });
         }

@@ -1,7 +1,7 @@
 //! Finds the roots whose constraints must not rise yet.
 //!
-//! Only the old constraint tells a later run that a module still needs the old defaults. So it stays until all local
-//! modules of its root are migrated.
+//! Only the old constraint tells a later run that a module still needs the old defaults. So a root *waits*, and keeps
+//! its constraints, until all of its local modules are migrated.
 
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
@@ -15,6 +15,13 @@ use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+/// A diagnostic about a new version, in a file that this run may write.
+struct PendingMigration<'p> {
+    /// The directory of the module with the diagnostic.
+    directory: &'p Path,
+    diagnostic: FullDiagnostic,
+}
+
 /// Fills [`UpgradeRun::waiting`]. The project must have been checked with the new versions.
 pub(super) fn find_waiting_roots(
     modules: &BTreeSet<PathBuf>,
@@ -23,32 +30,42 @@ pub(super) fn find_waiting_roots(
 ) {
     let files = project.workspace.files();
     for directory in modules {
-        if let Some(reason) = unreadable_part(directory, files) {
-            wait_for(directory, &reason, run, project);
+        if let Some(reason) = find_unknown_code(directory, files) {
+            make_roots_wait(directory, &reason, run, project);
         }
     }
 
-    let mut to_migrate: Vec<(&Path, FullDiagnostic)> = Vec::new();
+    let mut migrations = Vec::new();
     for file in project.files.iter() {
         let directory = parent(&file.key);
         let mut diagnostics = upgrade_diagnostics(file, project);
 
         if file.purpose != FilePurpose::Dependency {
-            to_migrate.extend(diagnostics.map(|diagnostic| (directory, diagnostic)));
+            migrations
+                .extend(diagnostics.map(|diagnostic| PendingMigration { directory, diagnostic }));
         } else if diagnostics.next().is_some() {
             // The file has old code, but this run does not write it.
             let reason = WaitReason::NotInRun { path: file.entry.path.display().to_string() };
-            wait_for(directory, &reason, run, project);
+            make_roots_wait(directory, &reason, run, project);
         }
     }
 
-    // A root that stays behind keeps its modules from changing, and then their other roots have to wait too.
+    propagate_waiting(&migrations, run, project);
+}
+
+/// Makes the roots wait that share a module with a root which keeps its old version.
+///
+/// The shared module cannot be migrated, since that would break the old root. Each root that starts to wait can hold
+/// back further modules, so the search is repeated until it finds no more roots.
+fn propagate_waiting(migrations: &[PendingMigration<'_>], run: &mut UpgradeRun, project: &Project) {
+    let files = project.workspace.files();
+
     loop {
         let count_before = run.waiting.len();
-        for (directory, diagnostic) in &to_migrate {
+        for PendingMigration { directory, diagnostic } in migrations {
             if is_held_back(diagnostic, directory, run) {
                 let module = files.shown_directory(directory).display().to_string();
-                wait_for(directory, &WaitReason::CallerNotUpgraded { module }, run, project);
+                make_roots_wait(directory, &WaitReason::CallerNotUpgraded { module }, run, project);
             }
         }
         if run.waiting.len() == count_before {
@@ -72,15 +89,15 @@ fn upgrade_diagnostics(
 
 /// Checks whether the fix of a diagnostic needs a version that a root of the module in `directory` does not get.
 fn is_held_back(diagnostic: &FullDiagnostic, directory: &Path, run: &UpgradeRun) -> bool {
-    let Some(needed) = diagnostic.fix_needs() else { return false };
+    let Some(release) = diagnostic.fix_needs() else { return false };
 
-    let key = (directory.to_owned(), needed.address.clone());
+    let key = (directory.to_owned(), release.address.clone());
     let Some(roots) = run.roots_before.get(&key) else { return false };
-    roots.iter().any(|root| !run.upgrades(root) && root.stays_before(&needed.version))
+    roots.iter().any(|root| !run.upgrades(root) && root.stays_before(&release.version))
 }
 
-/// Makes the requested roots wait that run the module in `directory`.
-fn wait_for(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project: &Project) {
+/// Records that the requested roots which run the module in `directory` have to wait.
+fn make_roots_wait(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project: &Project) {
     for ProviderUpgrade { address, .. } in project.upgrades() {
         for root in roots_before(directory, address, project.workspace.files()) {
             if run.upgrades(&root) {
@@ -91,7 +108,7 @@ fn wait_for(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project
 }
 
 /// Finds a file of a module, or a local module that it calls, whose code is not known.
-fn unreadable_part(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
+fn find_unknown_code(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
     let module = files.get::<Module>(directory);
     if files.get::<Listing>(directory).is_unreadable {
         let path = files.shown_directory(directory).display().to_string();

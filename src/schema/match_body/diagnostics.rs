@@ -8,7 +8,7 @@ use crate::messages::unknown_attribute::{self, NameAlternatives, UnknownNameHint
 use crate::messages::{
     duplicate_attribute, duplicate_block, missing_attribute, too_few_blocks, unknown_block,
 };
-use crate::schema::{Block as BlockSchema, Body, Labels, Schema, SchemaItemKind};
+use crate::schema::{Block as BlockSchema, Body, ExampleSyntax, Labels, Schema, SchemaItemKind};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block, BodyRef, ValueRef};
@@ -32,10 +32,16 @@ pub struct FaultContext<'s> {
     pub quoted: bool,
 }
 
+impl FaultContext<'_> {
+    fn syntax(self) -> ExampleSyntax {
+        ExampleSyntax::json_if(self.quoted)
+    }
+}
+
 impl Fault<'_, '_> {
     /// Returns the diagnostic for the fault. Callers can change its lint and code.
     pub fn diagnostic(&self, context: FaultContext) -> Diagnostic {
-        let FaultContext { block_type: parent, header, quoted, .. } = context;
+        let FaultContext { block_type: parent, header, .. } = context;
 
         match self {
             Self::UnknownAttribute(attribute) => report_unknown_attribute(attribute, context),
@@ -51,11 +57,11 @@ impl Fault<'_, '_> {
                 duplicate_attribute::duplicate(&again.name.text, *first, again.name.span)
             }
             Self::MissingAttribute(declared) => {
-                let example = declared.written(quoted);
+                let example = declared.example(context.syntax());
                 missing_attribute::missing(header, &declared.name, parent, &example)
             }
             Self::TooFewBlocks(declared) => {
-                let example = declared.written(quoted);
+                let example = declared.example(context.syntax());
                 let counts = (0, declared.min);
                 too_few_blocks::too_few(header, &declared.block_type, parent, counts, &example)
             }
@@ -93,10 +99,9 @@ fn hint_for_unknown<'s>(
     let declared_names = context.body.names(kind);
 
     let Some(suggestion) = similar_name(&name.text, &declared_names) else {
-        let is_block = kind == SchemaItemKind::Block;
         return UnknownNameHint::Other(NameAlternatives {
-            parents: context.schema.parents(&name.text, is_block, context.body),
-            at_top: is_block && context.schema.top_declares(&name.text),
+            parents: context.schema.parents_of_item(kind, &name.text, context.body),
+            at_top: kind == SchemaItemKind::Block && context.schema.top_declares(&name.text),
             names: declared_names,
         });
     };
@@ -126,7 +131,7 @@ fn report_block_as_attribute(
     context: FaultContext,
 ) -> Diagnostic {
     let name = &attribute.name;
-    let example = declared.written(context.quoted);
+    let example = declared.example(context.syntax());
 
     match attribute.value {
         ValueRef::Native(_) => unknown_attribute::not_a_block(name, &example),
@@ -157,7 +162,7 @@ fn report_wrong_labels(block: &Block, declared: &BlockSchema, context: FaultCont
 
     let first_extra_label = block.labels.get(max_count);
     let (span, correction) = match first_extra_label {
-        None => (block.header, LabelCorrection::Write(declared.written(context.quoted))),
+        None => (block.header, LabelCorrection::Write(declared.example(context.syntax()))),
         Some(label) if context.quoted => (label.span, LabelCorrection::Flatten(&label.text)),
         Some(label) => (label.span, LabelCorrection::RemoveLast(count - max_count)),
     };

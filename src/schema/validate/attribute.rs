@@ -5,13 +5,12 @@ use super::{SchemaRole, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::eval::Value;
 use crate::messages::{invalid_schema, wrong_type};
-use crate::schema::Attribute as AttributeSchema;
-use crate::schema::body::example_assignment;
 use crate::schema::evaluate::{place, type_of, value_of, value_of_setting};
 use crate::schema::misspellings::{bare_words, dropped_key};
 use crate::schema::rules::AttributeRules;
 use crate::schema::types::Type;
 use crate::schema::types::fit::Misfit;
+use crate::schema::{Attribute as AttributeSchema, ExampleSyntax};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::types::{self, convert, misspelled_attributes};
@@ -201,8 +200,8 @@ impl<'t> SchemaValidator<'t, '_> {
 
         let span = place(self.document.text(), attribute.value, &mismatch.path);
         let path = format!("{}{}", attribute.name, mismatch.steps());
-        let example =
-            mismatch.missing.as_ref().map(|name| example_assignment(name, self.document.is_json()));
+        let syntax = ExampleSyntax::of(self.document);
+        let example = mismatch.missing.as_ref().map(|name| syntax.assignment(name));
         wrong_type::mismatch(span, &path, &mismatch.reason, example.as_deref())
     }
 

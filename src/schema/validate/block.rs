@@ -6,9 +6,9 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_label::{self, AcceptedLabels};
 use crate::messages::{duplicate_labels, too_few_blocks, too_many_blocks};
-use crate::schema::Block as BlockSchema;
 use crate::schema::match_body::BodyContents;
 use crate::schema::rules::LabelRule;
+use crate::schema::{Block as BlockSchema, ExampleSyntax};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::syntax::document::Block;
@@ -90,7 +90,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     ) -> Diagnostic {
         let block_type = &declared.block_type;
         let counts = (contents.blocks(block_type).count(), declared.min);
-        let example = declared.written(self.document.is_json());
+        let example = declared.example(ExampleSyntax::of(self.document));
         too_few_blocks::too_few(position.header, block_type, position.block_type, counts, &example)
     }
 

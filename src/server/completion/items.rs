@@ -2,7 +2,7 @@
 
 use super::{Completion, TextFormat};
 use crate::schema::types::Type;
-use crate::schema::{Attribute, Block, Item, Labels, Value};
+use crate::schema::{Attribute, Block, Item, Labels, SchemaItemKind, Value};
 use crate::server::cursor_context::CursorContext;
 use crate::server::hover::{attribute_docs, block_docs};
 use gen_lsp_types::CompletionItemKind;
@@ -36,11 +36,10 @@ pub(super) fn complete(context: &CursorContext<'_>, word_start: usize) -> Vec<Co
 /// written, and does not count.
 fn count_written(context: &CursorContext<'_>, declared: &Item, word_start: usize) -> usize {
     let syntax = context.syntax;
-    let (is_block, name) = declared.key();
 
     syntax
         .body(context.block)
-        .filter(|item| item.is_block() == is_block && syntax.name(item) == name)
+        .filter(|item| declared.is(SchemaItemKind::block_if(item.is_block()), syntax.name(item)))
         .filter(|item| syntax.tokens()[item.name].span.start as usize != word_start)
         .count()
 }

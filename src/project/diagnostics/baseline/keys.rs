@@ -25,9 +25,9 @@ pub(super) fn compute_keys(
     // The names of the enclosing blocks come from the syntax. For a language whose syntax is not kept after
     // the check, the stored entries have no such names, so the new keys must not have them either.
     if let Some(checked) = checked
-        && checked.linted.needs_syntax()
+        && checked.file_check.needs_syntax()
     {
-        let FileReport { text, file_type, .. } = &*checked.linted.report;
+        let FileReport { text, file_type, .. } = &*checked.file_check.report;
         return ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| {
             keys_with(parsed.document())
         });
@@ -49,7 +49,7 @@ pub(super) fn superseded_keys(
 
     let results = FileDiagnostics {
         path: Path::new(""),
-        text: &checked.linted.report.text,
+        text: &checked.file_check.report.text,
         diagnostics,
         sensitive: &checked.secrets.values,
     };

@@ -6,8 +6,6 @@
 mod keys;
 mod update;
 
-pub(super) use update::BaselineUpdate;
-
 use super::superseded::OtherPlace;
 use crate::baseline::{Baseline, BaselineKey, BaselineStatus, FILE_NAME, pair_entries};
 use crate::db::parent;
@@ -19,6 +17,7 @@ use crate::text::listed;
 use keys::{compute_keys, match_entries, superseded_keys};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
+use update::BaselineUpdate;
 
 /// Maximum number of new failures that a message names.
 const MAX_NAMED_FAILURES: usize = 3;
@@ -28,7 +27,7 @@ const MAX_NAMED_FAILURES: usize = 3;
 pub(crate) struct Baselines {
     by_root: BTreeMap<PathBuf, Baseline>,
     /// A message for each baseline that could not be read.
-    pub(super) errors: Vec<String>,
+    errors: Vec<String>,
 }
 
 /// The part of a baseline that is about one file.
@@ -42,14 +41,44 @@ struct FileBaseline<'a> {
 
 /// What to do for a repository that has no baseline.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum MissingBaseline {
+enum MissingBaseline {
     Skip,
     StartEmpty,
 }
 
+impl Project {
+    /// Reads the baselines, which apply from now on.
+    pub(crate) fn read_baselines(&mut self) {
+        self.baselines = Baselines::read(self, MissingBaseline::Skip);
+    }
+
+    /// Like [`Self::read_baselines`], for a run that writes them: a missing baseline counts as empty.
+    pub(crate) fn read_or_start_baselines(&mut self) {
+        self.baselines = Baselines::read(self, MissingBaseline::StartEmpty);
+    }
+
+    /// Returns the reasons why baselines could not be read.
+    pub(crate) fn baseline_errors(&self) -> &[String] {
+        &self.baselines.errors
+    }
+
+    /// Compares the last check with the baselines.
+    pub(crate) fn compare_baselines(&self) -> BaselineUpdate {
+        BaselineUpdate::new(self)
+    }
+
+    /// Writes the diagnostics of the last check to the baselines, and reads them again. Returns the written
+    /// path or the error for each baseline.
+    pub(crate) fn write_baselines(&mut self) -> Vec<Result<PathBuf, String>> {
+        let results = self.compare_baselines().write(self.workspace.files());
+        self.read_baselines();
+        results
+    }
+}
+
 impl Baselines {
     /// Reads the baselines of the repositories of a project.
-    pub(super) fn read(project: &Project, if_missing: MissingBaseline) -> Self {
+    fn read(project: &Project, if_missing: MissingBaseline) -> Self {
         let files = project.workspace.files();
 
         let mut baselines = Self::default();
@@ -126,7 +155,8 @@ impl Baselines {
 /// Returns the roots of the repositories of the paths that a project was opened with.
 fn repositories(project: &Project) -> BTreeSet<PathBuf> {
     let named = project.files.iter().filter(|file| file.entry.named).map(|file| parent(&file.key));
-    let searched = project.scope.searched.iter().map(|directory| directory.real.as_path());
+    let searched =
+        project.scope.searched_directories.iter().map(|directory| directory.real.as_path());
     let changed = project.scope.changed_files().iter().map(|path| parent(path));
 
     let directories = named.chain(searched).chain(changed);

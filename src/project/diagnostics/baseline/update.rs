@@ -138,7 +138,7 @@ fn could_find(lint: &str, file: &ProjectFile, project: &Project) -> bool {
     project.is_on_disk()
         && !matches!(file.purpose, FilePurpose::Affected(_))
         && project.workspace.files().text(&file.key).is_some()
-        && checked.linted.settings.reports(lint)
+        && checked.file_check.settings.reports(lint)
         && LintCoverage::of(file, project).is_conclusive(lint)
 }
 

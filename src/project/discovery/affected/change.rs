@@ -71,7 +71,7 @@ fn changes_its_module(path: &Path) -> bool {
     }
 }
 
-/// Checks whether a diagnostic in an affected file is caused by one of the given files.
+/// Checks whether a diagnostic in an affected file is caused by a changed or requested file.
 pub(crate) fn is_due_to_change(
     diagnostic: &FullDiagnostic,
     file: &ProjectFile,
@@ -83,7 +83,7 @@ pub(crate) fn is_due_to_change(
         || is_about_changed_data(diagnostic, file, project)
 }
 
-/// Checks whether a diagnostic refers to one of the given files, such as the input that it fails with.
+/// Checks whether a diagnostic refers to a changed or requested file, such as the input that it fails with.
 fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
     let workspace = &project.workspace;
 
@@ -92,17 +92,25 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
         .iter()
         .filter_map(|related| related.file.as_ref())
         .flat_map(|file| workspace.files().aliases(&workspace.key(&file.path)))
-        .any(|path| is_given(&path, project))
+        .any(|path| is_changed_or_requested(&path, project))
 }
 
 /// Checks whether the file at `path` is changed or requested.
-fn is_given(path: &Path, project: &Project) -> bool {
+fn is_changed_or_requested(path: &Path, project: &Project) -> bool {
     project.scope.changed_files().iter().any(|changed| changed == path)
         || project.position(path).is_some_and(|index| project.files[index].is_requested())
 }
 
-/// Checks whether the change may compute a value behind a diagnostic. The diagnostic marks `tier = local.tier` in a
-/// `module` block, but not the definition of that local value.
+/// Checks whether a value that leads to a diagnostic may be computed in the changed code.
+///
+/// The related places of the diagnostic are not enough to decide that. They include the input of a call, but not the
+/// definitions that the input refers to:
+///
+/// ```hcl
+/// module "database" {
+///   tier = local.tier # a related place, although `local.tier` may be defined in a changed file
+/// }
+/// ```
 fn has_input_from_change(
     diagnostic: &FullDiagnostic,
     file: &ProjectFile,
@@ -115,14 +123,22 @@ fn has_input_from_change(
         return true;
     }
 
-    // A mistake that only some inputs reach also depends on its own module. And a diagnostic with many places may have
-    // left out the places in the change.
-    let may_lack_places = diagnostic.related.len() >= ENOUGH_RELATED;
-    diagnostic.mild && (may_lack_places || has_changed_inputs(&file.key))
+    // The remaining reasons are for a mistake that only occurs with some inputs.
+    if !diagnostic.mild {
+        return false;
+    }
+
+    // The number of related places is limited, so the places in the changed code may have been left out.
+    if diagnostic.related.len() >= ENOUGH_RELATED {
+        return true;
+    }
+
+    // The mistake also depends on the values in its own module.
+    has_changed_inputs(&file.key)
 }
 
 /// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a
-/// module with a given file. A removed variable has no place that the diagnostic could refer to.
+/// module with a requested file. A removed variable has no place that the diagnostic could refer to.
 fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
     let is_about_call =
         INTERFACE_LINTS.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;

@@ -8,6 +8,7 @@ mod settings;
 pub(crate) use change::{RunChange, is_due_to_change};
 
 use super::FileDiscovery;
+use super::discover::SearchOutcome;
 use super::error::Problem;
 use super::scope::Subdirectories;
 use super::unrelated::is_foreign_json;
@@ -45,7 +46,8 @@ impl FileDiscovery<'_> {
         let mut affected = self.affected_paths();
         affected.extend(broken_links.iter().cloned());
 
-        // A file keeps the purpose with which it is added first, and governed files report more.
+        // A file keeps the purpose with which it is added first. Files with changed settings report more than
+        // dependent files, so they come first.
         self.add_governed_files();
         if affected.is_empty() {
             return;
@@ -73,7 +75,7 @@ impl FileDiscovery<'_> {
             return;
         }
 
-        let (discovered, _) = self.scope.discover(&repositories, self.workspace);
+        let discovered = self.scope.discover(&repositories, self.workspace).discovered;
         let mut governed = Vec::new();
         for entry in discovered.files {
             if let Some(effect) = settings.effect_on(&entry.path, files)
@@ -131,10 +133,10 @@ impl FileDiscovery<'_> {
         // Only the directories that lead to the paths are searched.
         let ancestors: HashSet<&OsStr> =
             paths.iter().flat_map(|path| path.ancestors()).map(Path::as_os_str).collect();
-        let (discovered, links) =
+        let SearchOutcome { discovered, duplicates } =
             self.scope.discover_in(&roots, Subdirectories::Only(&ancestors), self.workspace);
         let discovered_paths: HashSet<PathBuf> =
-            discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
+            discovered.files.into_iter().chain(duplicates).map(|entry| entry.path).collect();
 
         let shown_paths = paths
             .iter()
@@ -162,10 +164,10 @@ fn is_included_attachment(path: &Path, files: Files<'_>) -> bool {
 fn files_affected_by(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = UnitGraph::new(changed, files);
 
-    let mut units = graph.affected_by(changed, files);
+    let mut units = graph.units_affected_by(changed, files);
     units.extend(graph.receivers_of_outputs(changed, files));
-    units.extend(graph.included_by(changed));
-    units.extend(graph.transitive_dependents(graph.readers_of_all(changed, files)));
+    units.extend(graph.configurations_included_by(changed));
+    units.extend(graph.transitive_dependents(graph.readers_of_any(changed, files)));
 
     let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());
     let schema_users = changed.iter().flat_map(|path| users_of_schema(path, files));

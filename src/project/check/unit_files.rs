@@ -1,0 +1,87 @@
+//! Handles the files that the check of a unit comes across: attachments, and files that could not be read.
+//!
+//! An attachment is a file of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
+
+use crate::analysis::UnitReport;
+use crate::db::FileText;
+use crate::project::discovery::discover::{LeavesOut, discover};
+use crate::project::discovery::walk::without_leading_dot;
+use crate::project::file::{ChangeEffect, FilePurpose};
+use crate::project::{Problem, Project};
+use std::path::{Path, PathBuf};
+
+impl Project {
+    /// Adds the attachments of a unit to the project, if their directory was searched or the project was
+    /// opened for a list of changed files.
+    pub(super) fn add_attachments(&mut self, report: &UnitReport) {
+        for path in &report.attachments {
+            if self.workspace.finder.excludes(path) {
+                continue;
+            }
+
+            if let Some(searched_path) = self.path_in_searched_directory(path) {
+                self.discovery().add_found(searched_path, FilePurpose::Requested);
+            } else if self.scope.changed.is_some() {
+                let shown_path = self.workspace.files().shown(path).to_owned();
+                self.discovery()
+                    .add_found(shown_path, FilePurpose::Affected(ChangeEffect::Dependent));
+            }
+        }
+    }
+
+    /// Returns the absolute `path` as a search would show it, if it is in a searched directory.
+    fn path_in_searched_directory(&self, path: &Path) -> Option<PathBuf> {
+        self.scope.searched_directories.iter().find_map(|directory| {
+            let relative = path.strip_prefix(&directory.real).ok()?;
+            Some(without_leading_dot(&directory.given.join(relative)))
+        })
+    }
+
+    /// Records why files that a unit needs could not be read.
+    pub(super) fn add_unit_problems(&mut self, report: &UnitReport) {
+        if !self.is_on_disk() {
+            return;
+        }
+
+        for path in &report.unread {
+            let mut known_problems = self.files.problems.iter().chain(&self.files.root_problems);
+            if known_problems.any(|problem| self.is_about(problem, path)) {
+                continue;
+            }
+
+            if let Some(problem) = self.find_read_problem(path, &report.unit)
+                && !problem.is_expected_in_checkout(&self.workspace)
+            {
+                self.files.root_problems.push(problem);
+            }
+        }
+    }
+
+    /// Returns why the file or directory at `path`, which `unit` needs, could not be read. Encryption
+    /// with git-crypt is not a problem.
+    fn find_read_problem(&self, path: &Path, unit: &Path) -> Option<Problem> {
+        let files = self.workspace.files();
+        if path.is_file() && files.get::<FileText>(path).is_git_crypt {
+            return None;
+        }
+
+        // A search finds broken symlinks, unreadable directories and files that are not regular.
+        let start = if path.starts_with(unit) { unit } else { path };
+        let start = Path::new(".").join(files.shown(start));
+        let options = self.scope.search_options(LeavesOut::Nothing, &self.workspace);
+        let problems = discover(&[start], &options).problems;
+        if let Some(problem) = problems.into_iter().find(|problem| self.is_about(problem, path)) {
+            return Some(problem);
+        }
+
+        if !path.is_file() {
+            return None;
+        }
+        files.get::<FileText>(path).take_error().map(Problem::from)
+    }
+
+    /// Checks whether `problem` is about the absolute `path`.
+    fn is_about(&self, problem: &Problem, path: &Path) -> bool {
+        self.workspace.finder.absolute(&problem.path) == path
+    }
+}

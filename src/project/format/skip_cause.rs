@@ -1,0 +1,44 @@
+//! Recognizes the files that the formatter has to leave alone, such as templates and pinned schemas.
+
+use crate::db::Files;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::SkipCause;
+use crate::fmt::Formatted;
+use crate::languages::{FileType, Form};
+use crate::project::not_hcl::SkipCandidate;
+use crate::project::pinned::is_pinned;
+use std::path::Path;
+
+/// Returns why a file with `text` should be left alone, given the `result` of formatting it.
+pub(super) fn find_skip_cause(
+    path: &Path,
+    file_type: FileType,
+    text: &str,
+    result: &Formatted,
+    files: Files<'_>,
+) -> Option<SkipCause> {
+    let mut candidate =
+        SkipCandidate { path, file_type, text, errors: &[], has_suspect_interpolations: false };
+
+    match result {
+        Formatted::Changed(_) if is_pinned(path, text, files) => Some(SkipCause::Pinned),
+        Formatted::Changed(formatted) => {
+            // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
+            // `type = string`. This would break a template or a module for Terraform 0.11.
+            candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
+                && differs_beyond_layout(formatted, text);
+            candidate.cause(files)
+        }
+        Formatted::Invalid(errors) => {
+            let errors: Vec<&Diagnostic> = errors.iter().collect();
+            SkipCandidate { errors: &errors, ..candidate }.cause(files)
+        }
+        Formatted::Unchanged | Formatted::Rejected(_) => candidate.cause(files),
+    }
+}
+
+/// Checks whether two texts differ in more than whitespace.
+fn differs_beyond_layout(left: &str, right: &str) -> bool {
+    let is_visible = |byte: &u8| !byte.is_ascii_whitespace();
+    left.bytes().filter(is_visible).ne(right.bytes().filter(is_visible))
+}

@@ -41,6 +41,8 @@ fn check(context: &ModuleContext<'_>) {
 
 fn check_upgrade(upgrade: &ProviderUpgrade, context: &ModuleContext<'_>) {
     let files = context.files();
+
+    // The root modules that run this module, with their versions of the provider before the upgrade.
     let roots = roots_before(&context.module.directory, &upgrade.address, files);
     let had_old_default = |root: &RootVersion, migration: &Migration| {
         crosses_major(root, migration.since.major, upgrade, files.option())

@@ -39,7 +39,7 @@ const NON_IDENTIFYING_ITEMS: [&str; 9] = [
     "policy_data",
 ];
 
-/// What a resource manages, from the most to the least.
+/// What a resource manages. Resources are sorted by their scope, so the variants go from the widest to the narrowest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum IamScope {
     /// All roles of an object.
@@ -54,7 +54,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     let mut by_object_type: IndexMap<&str, Vec<&Declaration>> = IndexMap::new();
     for resource in context.module.symbols(SymbolKind::Resource) {
         if context.module.is_reliable(resource)
-            && let Some((object_type, _)) = split_type(resource)
+            && let Some((object_type, _)) = split_iam_type(resource)
         {
             by_object_type.entry(object_type).or_default().push(resource);
         }
@@ -140,7 +140,7 @@ fn report(pair: &EqualPair<'_>, scope: IamScope, context: &ModuleContext<'_>) {
 }
 
 /// Splits a type such as `google_project_iam_member` into `google_project` and its scope.
-fn split_type(resource: &Declaration) -> Option<(&str, IamScope)> {
+fn split_iam_type(resource: &Declaration) -> Option<(&str, IamScope)> {
     let type_name = resource.symbol.type_name().filter(|name| name.starts_with("google_"))?;
     match type_name.rsplit_once("_iam_")? {
         (object_type, "policy") => Some((object_type, IamScope::Policy)),
@@ -151,7 +151,7 @@ fn split_type(resource: &Declaration) -> Option<(&str, IamScope)> {
 }
 
 fn scope_of(resource: &Declaration) -> IamScope {
-    split_type(resource).map_or(IamScope::Member, |(_, scope)| scope)
+    split_iam_type(resource).map_or(IamScope::Member, |(_, scope)| scope)
 }
 
 /// Checks whether a resource has a `condition` block, or a `dynamic` block that could generate one.

@@ -12,7 +12,7 @@
 //! ```
 
 use super::NAME;
-use super::table::{INLINE_LISTS, InlineList};
+use super::table::{EntryCondition, INLINE_LISTS, InlineList};
 use crate::diagnostic::Diagnostic;
 use crate::syntax::document::Node;
 use crate::terraform::identifiers::reference_names;
@@ -31,7 +31,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     let module = context.module;
     for entry in module.symbols(SymbolKind::Resource).filter(|entry| module.is_reliable(entry)) {
         let type_name = entry.symbol.type_name().unwrap_or_default();
-        for list in INLINE_LISTS.iter().filter(|list| list.separate == type_name) {
+        for list in INLINE_LISTS.iter().filter(|list| list.entry_type == type_name) {
             check_entry(entry, list, context);
         }
     }
@@ -40,7 +40,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 /// Reports the separate resource `entry` if its owner also sets `list`.
 fn check_entry<'a>(entry: &'a Declaration, list: &InlineList, context: &ModuleContext<'a>) {
     let Some(link) = context.argument(entry, list.link) else { return };
-    let Some(owner) = linked_resource(link, list.owner, context) else { return };
+    let Some(owner) = linked_resource(link, list.owner_type, context) else { return };
 
     let ignore_changes = context.lifecycle(owner, "ignore_changes");
     if ignore_changes.is_some_and(|ignored| may_cover(ignored, list.name)) {
@@ -58,7 +58,7 @@ fn check_entry<'a>(entry: &'a Declaration, list: &InlineList, context: &ModuleCo
         format!("this resource competes with `{}` of `{}`", list.name, owner.symbol.address);
     let diagnostic = Diagnostic::new(NAME, entry.header, message)
         .related_at(location, "each apply removes what is not listed here")
-        .help(format!("use either `{}` or `{}` for all entries", list.name, list.separate));
+        .help(format!("use either `{}` or `{}` for all entries", list.name, list.entry_type));
     context.report_in(conflict.entry.id, entry.file, diagnostic);
 }
 
@@ -105,6 +105,7 @@ fn find_conflict<'a>(
         Some(ListConflict { entry: instance, inline_item })
     };
 
+    // A conflict for all inputs is preferred. Otherwise, each scenario is tried, which is one set of known inputs.
     if let Some(conflict) = conflict_in(context.for_all_inputs(entry)) {
         return Some(conflict);
     }
@@ -120,13 +121,15 @@ fn sets_list(item: Node<'_>, name: &str, owner: &ScenarioInstance<'_>) -> bool {
     }
 
     item.dynamic_blocks().filter(|dynamic| dynamic.label.text == name).any(|dynamic| {
-        dynamic.for_each().is_some_and(|for_each| owner.value_of(for_each).length() > Some(0))
+        let element_count =
+            dynamic.for_each().and_then(|for_each| owner.value_of(for_each).length());
+        element_count.is_some_and(|count| count > 0)
     })
 }
 
 /// Checks whether an instance of a separate resource certainly adds to `list`.
 fn adds_to(list: &InlineList, entry: &ScenarioInstance<'_>, context: &ModuleContext<'_>) -> bool {
-    let Some((argument, expected)) = list.only_if else { return true };
+    let Some(EntryCondition { argument, value: expected }) = list.only_if else { return true };
     match context.argument_key(entry, argument) {
         Some(ArgumentKey::Value(value)) => value == expected,
         // A flag such as the `egress` of `aws_network_acl_rule` is false by default.

@@ -1,33 +1,40 @@
 //! The lists in a resource whose entries can also be separate resources.
 //!
-//! The source of each row is the warning in the documentation of the provider for its `owner` or its `separate`
-//! type, at `https://registry.terraform.io/providers/hashicorp/PROVIDER/latest/docs/resources/TYPE`.
+//! The source of each row is the warning in the documentation of the provider for its `owner_type` or its
+//! `entry_type`, at `https://registry.terraform.io/providers/hashicorp/PROVIDER/latest/docs/resources/TYPE`.
 
 /// A list that is authoritative once it is set: an apply removes the entries that it does not have.
 pub(super) struct InlineList {
     /// The resource type with the list.
-    pub(super) owner: &'static str,
+    pub(super) owner_type: &'static str,
     /// The name of the argument or the nested blocks.
     pub(super) name: &'static str,
     /// The resource type for one entry.
-    pub(super) separate: &'static str,
-    /// The argument of `separate` that refers to the owner.
+    pub(super) entry_type: &'static str,
+    /// The argument of `entry_type` that refers to the owner.
     pub(super) link: &'static str,
-    /// An argument of `separate`, and the value that it must have for the resource to add to this list.
-    pub(super) only_if: Option<(&'static str, &'static str)>,
+    /// The condition under which a resource of `entry_type` adds to this list, unless it always does.
+    pub(super) only_if: Option<EntryCondition>,
+}
+
+/// An argument of a separate resource with the value that selects a list, such as `type = "ingress"`.
+#[derive(Clone, Copy)]
+pub(super) struct EntryCondition {
+    pub(super) argument: &'static str,
+    pub(super) value: &'static str,
 }
 
 /// Creates a row from two pairs, each with a resource type and the name of one of its arguments.
 const fn row(
-    (owner, name): (&'static str, &'static str),
-    (separate, link): (&'static str, &'static str),
+    (owner_type, name): (&'static str, &'static str),
+    (entry_type, link): (&'static str, &'static str),
 ) -> InlineList {
-    InlineList { owner, name, separate, link, only_if: None }
+    InlineList { owner_type, name, entry_type, link, only_if: None }
 }
 
 impl InlineList {
     const fn only_if(self, argument: &'static str, value: &'static str) -> Self {
-        Self { only_if: Some((argument, value)), ..self }
+        Self { only_if: Some(EntryCondition { argument, value }), ..self }
     }
 }
 

@@ -37,9 +37,9 @@ fn check(context: &ModuleContext<'_>) {
     diagnostics.extend(modules::deprecated_uses(context));
 
     // A migration may be for a variable that its module deprecates too.
-    let mut reported = HashSet::default();
+    let mut reported_places = HashSet::default();
     for UnitDiagnostic { file, diagnostic } in diagnostics {
-        if reported.insert((file, diagnostic.span)) {
+        if reported_places.insert((file, diagnostic.span)) {
             context.report(file, diagnostic);
         }
     }

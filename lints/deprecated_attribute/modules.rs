@@ -19,11 +19,11 @@ pub(super) fn deprecated_uses(context: &ModuleContext<'_>) -> Vec<UnitDiagnostic
     let mut diagnostics = Vec::new();
 
     for call in context.module.symbols(SymbolKind::Module) {
-        if let Some(called) = context.called(call)
-            && has_deprecations(&called)
+        if let Some(child_module) = context.called(call)
+            && has_deprecations(&child_module)
         {
-            check_arguments(call, &called, context, &mut diagnostics);
-            check_output_references(call, &called, context, &mut diagnostics);
+            check_arguments(call, &child_module, context, &mut diagnostics);
+            check_output_references(call, &child_module, context, &mut diagnostics);
         }
     }
 
@@ -36,7 +36,7 @@ pub(super) fn deprecated_uses(context: &ModuleContext<'_>) -> Vec<UnitDiagnostic
 /// Reports the arguments of a call that set a deprecated variable. `null` does not set a variable.
 fn check_arguments(
     call: &Declaration,
-    called: &Module,
+    child_module: &Module,
     context: &ModuleContext<'_>,
     out: &mut Vec<UnitDiagnostic>,
 ) {
@@ -45,7 +45,7 @@ fn check_arguments(
             continue;
         }
         let name = Place { name: argument.name().into(), span: argument.name_span() };
-        if let Some(diagnostic) = check_name(&name, SymbolKind::Variable, called) {
+        if let Some(diagnostic) = check_name(&name, SymbolKind::Variable, child_module) {
             out.push(UnitDiagnostic::new(argument.file, diagnostic));
         }
     }
@@ -54,7 +54,7 @@ fn check_arguments(
 /// Reports references such as `module.queue.url` to the deprecated outputs of a call.
 fn check_output_references(
     call: &Declaration,
-    called: &Module,
+    child_module: &Module,
     context: &ModuleContext<'_>,
     out: &mut Vec<UnitDiagnostic>,
 ) {
@@ -71,7 +71,7 @@ fn check_output_references(
             continue;
         }
 
-        if let Some(diagnostic) = check_name(output, SymbolKind::Output, called) {
+        if let Some(diagnostic) = check_name(output, SymbolKind::Output, child_module) {
             out.push(UnitDiagnostic::new(file, diagnostic));
         }
     }

@@ -57,11 +57,11 @@ fn check_module_calls(context: &ModuleContext<'_>) {
     let use_counts = LazyCell::new(|| count_uses(context));
 
     for call in context.module.symbols(SymbolKind::Module) {
-        let Some(called) = context.interface().called(call) else { continue };
+        let Some(child_module) = context.interface().called(call) else { continue };
 
         for argument in context.sources().items(call) {
             let variable = argument.name();
-            let Some(constraint) = called.variable_type(&variable) else { continue };
+            let Some(constraint) = child_module.variable_type(&variable) else { continue };
             if !has_objects(constraint) {
                 continue;
             }

@@ -57,10 +57,10 @@ impl ResourceIdentity {
     /// Returns the identity of the type of a resource, from the most reliable source that has one.
     pub(super) fn of(resource: &Declaration, typing: &Typing) -> Option<Self> {
         let schema = typing.schema(resource)?;
-        let declared = typing.identity(resource);
+        let identity_schema = typing.identity(resource);
 
-        let mut identity = declared
-            .and_then(|declared| Self::from_provider(&declared, schema))
+        let mut identity = identity_schema
+            .and_then(|identity_schema| Self::from_provider(&identity_schema, schema))
             .or_else(|| Self::from_table(schema))
             .or_else(|| Self::from_path(schema))?;
 
@@ -69,10 +69,10 @@ impl ResourceIdentity {
         Some(identity)
     }
 
-    /// Reads the identity that a provider has `declared` for a type with this `schema`.
-    fn from_provider(declared: &SchemaMember, schema: &SchemaMember) -> Option<Self> {
+    /// Reads the identity that a provider declares in an `identity_schema`, for a type with this `schema`.
+    fn from_provider(identity_schema: &SchemaMember, schema: &SchemaMember) -> Option<Self> {
         let mut identity = Self { names: Vec::new(), scopes: Vec::new() };
-        for part in declared.members() {
+        for part in identity_schema.members() {
             let name = part.name.clone();
             if part.is(flag::REQUIRED) {
                 // A part such as `arn` is only known once the object exists.

@@ -15,6 +15,7 @@
 
 mod calls;
 mod identity;
+mod named_resources;
 
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
@@ -58,7 +59,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-/// Checks whether some blocks can have more than one instance together.
+/// Checks whether the `blocks` can have more than one instance in total.
 fn may_have_several_instances(blocks: &[&Declaration]) -> bool {
     blocks.len() > 1 || blocks.iter().any(|block| block.repetition.is_some())
 }

@@ -46,30 +46,31 @@ fn check_comparison(
     tree: &ValueTree<'_>,
     comparison: &EmptyLiteralComparison<'_>,
 ) -> Option<Diagnostic> {
-    let operand = tree.span_of(comparison.operand);
-    let literal = tree.span_of(comparison.literal);
+    let operand_span = tree.span_of(comparison.operand);
+    let literal_span = tree.span_of(comparison.literal);
 
     // Both sides are written in brackets, as in `[var.zones] == []`, so their lengths are fixed.
     if unwrapped(comparison.operand).is_array() && unwrapped(comparison.literal).is_array() {
         let message = "this comparison with `[]` always has the same result";
         let help = "the length of `[…]` is fixed; to test a collection, write `length(…) == 0`";
-        return Some(Diagnostic::new(NAME, operand.to(literal), message).help(help));
+        return Some(Diagnostic::new(NAME, operand_span.to(literal_span), message).help(help));
     }
 
     // `[]` is a tuple and `{}` an object, so neither equals a list, a set or a map.
-    let value = context.type_at(file, operand);
-    if !value.kind().is_some_and(CollectionKind::is_exact) {
+    let operand_type = context.type_at(file, operand_span);
+    if !operand_type.kind().is_some_and(CollectionKind::is_exact) {
         return None;
     }
 
     // `length` fails for `null`.
-    let can_fix = context.is_never_null(file, operand, comparison.operand);
+    let can_fix = context.is_never_null(file, operand_span, comparison.operand);
     let empty = if unwrapped(comparison.literal).is_array() { "[]" } else { "{}" };
-    let mut diagnostic = never_equal(operand, value.noun(), literal, empty, can_fix);
+    let mut diagnostic =
+        never_equal(operand_span, operand_type.noun(), literal_span, empty, can_fix);
 
     // In `count` and `for_each`, a corrected comparison can destroy instances that were created with the
     // wrong result. So the fix is only described in the help.
-    if let Some(attribute) = context.attribute_at(file, operand)
+    if let Some(attribute) = context.attribute_at(file, operand_span)
         && (attribute.is("count") || attribute.is("for_each"))
     {
         diagnostic.fix_in_words();

@@ -117,7 +117,7 @@ fn has_object(constraint: &Type, attributes: &[&str]) -> bool {
 }
 
 /// Checks whether two names differ by a typo, or one is the plural of the first word of the other.
-fn are_related(a: &str, b: &str) -> bool {
+fn are_related(left: &str, right: &str) -> bool {
     let is_plural = |plural: &str, other: &str| plural.strip_suffix('s') == other.split('_').next();
-    is_plural(a, b) || is_plural(b, a) || similar_name(a, &[b]).is_some()
+    is_plural(left, right) || is_plural(right, left) || similar_name(left, &[right]).is_some()
 }

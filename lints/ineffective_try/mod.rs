@@ -119,12 +119,12 @@ impl TryChecker<'_> {
 
     /// Follows `var.NAME.…` through the type of the variable, and reports the first attribute that the type lacks.
     fn check_variable(&self, argument: &TryArgument<'_>) -> Option<Diagnostic> {
-        let mut current = self.context.interface().variable_type(argument.name)?;
+        let mut current_type = self.context.interface().variable_type(argument.name)?;
         for step in argument.steps {
-            current = match (current.shape(), step.value()) {
+            current_type = match (current_type.shape(), step.value()) {
                 (TypeShape::Object(_), TraversalOperator::GetAttr(name)) => {
-                    let Some(field) = current.field(name) else {
-                        let attributes = current.names();
+                    let Some(field) = current_type.field(name) else {
+                        let attributes = current_type.names();
                         return Some(self.unknown_attribute(argument.name, name, &attributes));
                     };
                     field
@@ -188,7 +188,12 @@ impl TryChecker<'_> {
             TraversalOperator::Index(key) => unwrapped(key).is_number(),
             step => matches!(step, TraversalOperator::LegacyIndex(_)),
         };
-        if !is_number || call.repetition.is_some() || !module.is_reliable(call) {
+        if !is_number {
+            return None;
+        }
+
+        let may_have_instances = call.repetition.is_some() || !module.is_reliable(call);
+        if may_have_instances {
             return None;
         }
 

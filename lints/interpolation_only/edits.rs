@@ -11,11 +11,11 @@ pub(super) enum ValuePosition {
     /// At the end of a line.
     EndOfLine,
     /// In a list or in parentheses, where line breaks are allowed.
-    Listed,
+    InBrackets,
     /// Anywhere else.
     Other,
     /// In a Rootform constant that the formatter evaluates and replaces with a literal.
-    Computed,
+    InConstant,
 }
 
 /// Returns the expression inside of all wrappers: `a` for `"${"${a}"}"`.
@@ -27,8 +27,8 @@ pub(super) fn innermost(mut tokens: &[Token]) -> &[Token] {
 }
 
 /// Returns the edits that remove the wrappers and keep their comments in place, as the formatter
-/// does. Returns `None` for an expression that ends with a heredoc, and for line comments in a
-/// [`ValuePosition::Computed`].
+/// does. Returns `None` for an expression that ends with a heredoc, and for line comments at
+/// [`ValuePosition::InConstant`].
 pub(super) fn remove_wrappers(
     text: &str,
     wrapper: &[Token],
@@ -40,15 +40,16 @@ pub(super) fn remove_wrappers(
     }
 
     let expression_span = span_of(expression);
-    let KeptParts { spans: mut kept, line_comments } = KeptParts::of(wrapper, expression_span);
-    if position == ValuePosition::Computed && !line_comments.is_empty() {
+    let KeptParts { spans: mut kept_spans, line_comments } =
+        KeptParts::of(wrapper, expression_span);
+    if position == ValuePosition::InConstant && !line_comments.is_empty() {
         return None;
     }
 
     // If the value ends its line, a single line comment after the expression can stay without parentheses.
     // The line break of the comment is dropped, since the line has one already.
     let is_multiline = breaks_line(expression);
-    let last = kept.last_mut()?;
+    let last = kept_spans.last_mut()?;
     let has_trailing_comment =
         !is_multiline && position == ValuePosition::EndOfLine && line_comments == [*last];
     if has_trailing_comment {
@@ -59,22 +60,22 @@ pub(super) fn remove_wrappers(
     // Outside of brackets, a line break would end the value.
     let has_line_break = is_multiline || !line_comments.is_empty();
     let needs_parentheses =
-        has_line_break && !has_trailing_comment && position != ValuePosition::Listed;
+        has_line_break && !has_trailing_comment && position != ValuePosition::InBrackets;
 
     // Replace the text before, between and after the parts that stay.
     let whole = span_of(wrapper);
-    let before = Span { start: whole.start, end: kept[0].start };
-    let after = Span { start: kept.last()?.end, end: whole.end };
+    let before = Span { start: whole.start, end: kept_spans[0].start };
+    let after = Span { start: kept_spans.last()?.end, end: whole.end };
 
     let (opening, closing) = if needs_parentheses {
-        let opening = if kept[0] == expression_span { "(" } else { "( " };
+        let opening = if kept_spans[0] == expression_span { "(" } else { "( " };
         (opening, format!("{})", indent_after_comment(text, after).unwrap_or("")))
     } else {
         ("", String::new())
     };
 
     let mut edits = vec![Edit::replace(before, opening)];
-    edits.extend(kept.windows(2).map(|pair| replace_gap(text, pair[0], pair[1])));
+    edits.extend(kept_spans.windows(2).map(|pair| replace_gap(text, pair[0], pair[1])));
     edits.push(Edit::replace(after, closing));
     Some(edits)
 }

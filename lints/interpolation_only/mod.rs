@@ -70,7 +70,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         }
 
         let safety = fix_safety(expression, after, language);
-        out.push(around_whole_value(text, wrapper, ValuePosition::Other, safety));
+        out.push(whole_value_diagnostic(text, wrapper, ValuePosition::Other, safety));
 
         // The expression may contain other templates, but nested wrappers are part of this diagnostic.
         if let Some(first) = expression.first() {
@@ -171,7 +171,9 @@ fn check_key_or_operand(
     let is_object_key = next.is_some_and(|token| token.kind == T::Equal);
 
     match semantics {
-        Semantics::Terraform | Semantics::Terragrunt if is_object_key => in_object_key(wrapper),
+        Semantics::Terraform | Semantics::Terragrunt if is_object_key => {
+            object_key_diagnostic(wrapper)
+        }
         Semantics::Terraform => {
             let diagnostic = Diagnostic::new(NAME, span_of(wrapper), MESSAGE)
                 .quoting_no_secret()
@@ -183,7 +185,7 @@ fn check_key_or_operand(
 }
 
 /// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.
-fn in_object_key(wrapper: &[Token]) -> Option<Diagnostic> {
+fn object_key_diagnostic(wrapper: &[Token]) -> Option<Diagnostic> {
     let [open_quote, opening, .., closing, close_quote] = wrapper else { return None };
     let edits = [
         Edit::replace(open_quote.span.to(opening.span), "("),
@@ -198,7 +200,7 @@ fn in_object_key(wrapper: &[Token]) -> Option<Diagnostic> {
 }
 
 /// Reports a wrapper that is a whole value, as in `name = "${var.name}"`.
-fn around_whole_value(
+fn whole_value_diagnostic(
     text: &str,
     wrapper: &[Token],
     position: ValuePosition,

@@ -9,7 +9,7 @@
 //! ```
 
 use super::edits::{ValuePosition, innermost};
-use super::{around_whole_value, is_string};
+use super::{is_string, whole_value_diagnostic};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::rootform::passes::Source;
@@ -52,7 +52,7 @@ fn check_value(
     {
         out.extend(check_wrapper(text, expected, value, position));
         for item in items {
-            check_value(text, expected_item, &value[item], ValuePosition::Listed, out);
+            check_value(text, expected_item, &value[item], ValuePosition::InBrackets, out);
         }
     } else if !matches!(expected, Value::Any | Value::List(_)) {
         out.extend(check_wrapper(text, expected, value, position));
@@ -74,11 +74,11 @@ fn check_wrapper(
     // The formatter replaces a constant with its value, so it cannot keep a comment in parentheses there.
     let is_constant = matches!(expected, Value::Static | Value::Enum(_));
     let position = if is_constant && !is_string(innermost(wrapper)) {
-        ValuePosition::Computed
+        ValuePosition::InConstant
     } else if is_in_parentheses {
-        ValuePosition::Listed
+        ValuePosition::InBrackets
     } else {
         position
     };
-    Some(around_whole_value(text, wrapper, position, Safety::Safe))
+    Some(whole_value_diagnostic(text, wrapper, position, Safety::Safe))
 }

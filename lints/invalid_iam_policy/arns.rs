@@ -7,8 +7,30 @@ use crate::terraform::policies::{ANY, FIELD, IamService, KeyRule, PolicyKind};
 const FORM_HELP: &str =
     "write `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, of which some fields can be empty";
 
-/// Returns a help text if a resource is certainly invalid in a policy of this `kind`.
-pub(super) fn check_resource(text: &str, kind: Option<PolicyKind>) -> Option<String> {
+/// The reason why an ARN is invalid.
+pub(super) enum ArnProblem {
+    /// The text does not have the six fields of an ARN.
+    MissingFields,
+    /// `arn:aws:iam::123456789012:role/arn:aws:iam::123456789012:role/web`
+    InnerArn,
+    /// `arn:aws:iam::123456789012:role:web`, where `role/` is `expected`.
+    WrongSeparator { expected: &'static str },
+}
+
+impl ArnProblem {
+    pub(super) fn help(&self) -> String {
+        match self {
+            Self::MissingFields => FORM_HELP.to_owned(),
+            Self::InnerArn => {
+                "it contains another ARN: use that alone, or the name of the resource".to_owned()
+            }
+            Self::WrongSeparator { expected } => format!("the last field starts with `{expected}`"),
+        }
+    }
+}
+
+/// Returns the problem of a resource that is certainly invalid in a policy of this `kind`.
+pub(super) fn check_resource(text: &str, kind: Option<PolicyKind>) -> Option<ArnProblem> {
     if text.starts_with("arn:") {
         return check_arn(text);
     }
@@ -25,14 +47,13 @@ pub(super) fn check_resource(text: &str, kind: Option<PolicyKind>) -> Option<Str
     if may_become_arn || has_policy_variable(text) {
         return None;
     }
-    Some(FORM_HELP.to_owned())
+    Some(ArnProblem::MissingFields)
 }
 
-/// Returns a help text if a text that starts with `arn:` is certainly invalid.
-fn check_arn(text: &str) -> Option<String> {
+/// Returns the problem of a text that starts with `arn:`, if the text is certainly invalid.
+fn check_arn(text: &str) -> Option<ArnProblem> {
     if has_inner_arn(text) {
-        let help = "it contains another ARN: use that alone, or the name of the resource";
-        return Some(help.to_owned());
+        return Some(ArnProblem::InnerArn);
     }
 
     // A word directly after an unknown partition is the service without its `:`, as in `arn:${…}s3:::logs`.
@@ -41,13 +62,13 @@ fn check_arn(text: &str) -> Option<String> {
     let partition = fields[1];
     let after_partition = partition.strip_prefix(FIELD).unwrap_or_default();
     if after_partition.starts_with(|c: char| c.is_ascii_alphabetic()) && !partition.contains(ANY) {
-        return Some(FORM_HELP.to_owned());
+        return Some(ArnProblem::MissingFields);
     }
 
     let [_arn, _partition, service, _region, _account, resource] = fields[..] else {
         // A wildcard at the end, unknown text or a policy variable can stand for the other fields.
         let may_have_more = text.ends_with('*') || text.contains(ANY) || has_policy_variable(text);
-        return if may_have_more { None } else { Some(FORM_HELP.to_owned()) };
+        return if may_have_more { None } else { Some(ArnProblem::MissingFields) };
     };
 
     // Unknown text can contain `:`, which would shift the fields after it.
@@ -69,9 +90,9 @@ fn has_inner_arn(arn: &str) -> bool {
     arn.contains(":arn:") || (!has_free_path && arn.contains("/arn:"))
 }
 
-/// Returns a help text if the last field of an ARN has the wrong separator after its resource type, such as
+/// Returns a problem if the last field of an ARN has the wrong separator after its resource type, such as
 /// `role:` instead of `role/`.
-fn check_separator(service: &str, resource: &str) -> Option<String> {
+fn check_separator(service: &str, resource: &str) -> Option<ArnProblem> {
     // In S3, the first word can be the name of a bucket.
     if service == "s3" {
         return None;
@@ -87,5 +108,5 @@ fn check_separator(service: &str, resource: &str) -> Option<String> {
     }
     let expected =
         service.resource_starts().find(|start| &start[..start.len() - 1] == resource_type)?;
-    Some(format!("the last field starts with `{expected}`"))
+    Some(ArnProblem::WrongSeparator { expected })
 }

@@ -18,11 +18,11 @@ pub(super) const STATEMENT_KEYS: [&str; 9] = [
 impl PolicyChecker<'_> {
     /// Reports a key such as `NotAction` beside the key that it negates.
     pub(super) fn check_negated_keys(&self, statement: &PolicyPart) {
-        for (key, negated) in [("Action", "NotAction"), ("Resource", "NotResource")] {
+        for (key, negated_key) in [("Action", "NotAction"), ("Resource", "NotResource")] {
             if statement.get(key).is_some_and(has_value)
-                && let Some(part) = statement.get(negated).filter(|part| has_value(part))
+                && let Some(part) = statement.get(negated_key).filter(|part| has_value(part))
             {
-                let message = format!("a statement cannot have both `{key}` and `{negated}`");
+                let message = format!("a statement cannot have both `{key}` and `{negated_key}`");
                 self.report(part.place, message, "use two statements");
             }
         }

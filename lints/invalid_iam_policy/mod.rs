@@ -81,9 +81,9 @@ impl PolicyChecker<'_> {
         }
     }
 
-    /// Checks that a `Sid` is unique and alphanumeric, and adds it to the `earlier` IDs.
-    fn check_sid<'s>(&self, place: PolicyPlace, sid: &'s str, earlier: &mut HashSet<&'s str>) {
-        if !earlier.insert(sid) {
+    /// Checks that a `Sid` is unique and alphanumeric, and adds it to the `earlier_sids`.
+    fn check_sid<'s>(&self, place: PolicyPlace, sid: &'s str, earlier_sids: &mut HashSet<&'s str>) {
+        if !earlier_sids.insert(sid) {
             let message = format!("another statement has the `Sid` {}", place.quote(sid));
             self.report_text(place, sid, message, "rename one of them");
         } else if !sid.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
@@ -126,10 +126,10 @@ impl PolicyChecker<'_> {
                 self.check_nesting(key, resource);
 
                 if let Some(text) = resource.text()
-                    && let Some(help) = arns::check_resource(text, self.policy.kind)
+                    && let Some(problem) = arns::check_resource(text, self.policy.kind)
                 {
                     let message = format!("invalid ARN {}", resource.place.quote(text));
-                    self.report_text(resource.place, text, message, &help);
+                    self.report_text(resource.place, text, message, &problem.help());
                 }
             }
         }

@@ -122,6 +122,8 @@ impl FormerListChecker<'_> {
     }
 
     /// Returns the first origin of `start` with its `steps`, if all origins are lists that have become objects.
+    ///
+    /// An origin is a place that a value can come from, for example through a local value or a conditional.
     fn former_list(
         &self,
         start: &Expression,
@@ -137,7 +139,7 @@ impl FormerListChecker<'_> {
         let inferred = self.context.typing().types.get(self.attribute.file, span);
         let is_object = inferred.is_some_and(|value| value.fields().is_some());
 
-        let mut first = None;
+        let mut first_origin = None;
         for origin in self.origins(start, steps) {
             let origin = origin?;
             // Origins ignore indexes, so a local value may also be a list of such objects.
@@ -145,9 +147,9 @@ impl FormerListChecker<'_> {
             if !is_attribute_itself || !origin.has_become_object() {
                 return None;
             }
-            first.get_or_insert(origin);
+            first_origin.get_or_insert(origin);
         }
-        first
+        first_origin
     }
 
     /// Reports the `key` in `lookup(resource, key, …)` if it names a removed attribute.
@@ -156,9 +158,11 @@ impl FormerListChecker<'_> {
         let step = Decorated::new(TraversalOperator::GetAttr(name.into()));
 
         let origins = self.origins(resource, &[step]);
-        if let Some(removed) = origins.iter().flatten().find(|origin| origin.is_removed()) {
-            let diagnostic = of_former_attribute(self.tree.span_of(key), &removed.name);
-            self.context.report(self.attribute.file, removed.schema_fit.adjust_error(diagnostic));
+        if let Some(removed_attribute) = origins.iter().flatten().find(|origin| origin.is_removed())
+        {
+            let diagnostic = of_former_attribute(self.tree.span_of(key), &removed_attribute.name);
+            self.context
+                .report(self.attribute.file, removed_attribute.schema_fit.adjust_error(diagnostic));
         }
     }
 

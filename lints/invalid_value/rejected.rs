@@ -13,8 +13,8 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         offer_fixes(context);
     }
 
-    for (matched, schema_fit) in demands {
-        check_argument(&matched, schema_fit, context);
+    for demand in demands {
+        check_argument(&demand.matched, demand.schema_fit, context);
     }
 }
 

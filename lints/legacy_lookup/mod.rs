@@ -122,9 +122,15 @@ impl LookupChecker<'_, '_> {
             map_type.kind() == Some(CollectionKind::Map) && !map_type.marks().has(Marks::DEFERRED);
 
         // `try` and `can` turn errors into values, so it matters there that `lookup` fails in more cases.
-        if reach.is_caught || may_have_instances(lookup.map) {
+        if reach.is_caught {
             return Safety::Unsafe;
         }
+
+        // After a resource or a module call, an index may be read as the key of an instance.
+        if may_have_instances(lookup.map) {
+            return Safety::Unsafe;
+        }
+
         if is_map || is_attribute_name(lookup.key) { Safety::Safe } else { Safety::Unsafe }
     }
 }

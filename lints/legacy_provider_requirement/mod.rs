@@ -44,7 +44,7 @@ fn check(context: &ModuleContext<'_>) {
     let used_names = LazyCell::new(|| used_providers(context));
 
     // An entry in an override file replaces the entry with the same name, so only the override is checked.
-    let overridden: HashSet<_> = module
+    let overridden_names: HashSet<_> = module
         .files
         .iter()
         .filter(|file| file.role == Role::Override)
@@ -55,7 +55,7 @@ fn check(context: &ModuleContext<'_>) {
     for (file_id, file) in module.configuration() {
         for provider in file.required_providers.iter().filter(|provider| provider.lacks_source()) {
             let name = &provider.name.name;
-            if file.role != Role::Override && overridden.contains(name) {
+            if file.role != Role::Override && overridden_names.contains(name) {
                 continue;
             }
             // This provider is a part of Terraform.

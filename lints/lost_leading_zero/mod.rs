@@ -68,13 +68,13 @@ fn check_file(document: Document<'_>, file: FileId, context: &ModuleContext<'_>)
             continue;
         }
 
-        let converted = converted_by_attribute
+        let string_numbers = converted_by_attribute
             .entry(attribute.name_span().start)
             .or_insert_with(|| converted_numbers(attribute, file, context));
 
         let diagnostic =
             Diagnostic::new(NAME, number, "this number loses its leading zero as a string");
-        if converted.contains(&number) {
+        if string_numbers.contains(&number) {
             let fix = Fix::risky("put it in quotes", Edit::around(number, "\"", "\""));
             context.report(file, diagnostic.fix(fix));
         } else if digits.len() == ACCOUNT_ID_LENGTH {

@@ -1,7 +1,7 @@
 //! The fields of a cron expression, such as `0/15 8-17 ? * MON-FRI *`.
 //!
 //! An unknown part of a string can hold any number of fields. So only the fields before the first unknown part,
-//! and after the last one, are checked.
+//! and after the last unknown part, are checked. In the text, a *gap* character stands for each unknown part.
 
 use crate::text::spelled;
 use crate::types::is_gap;
@@ -34,7 +34,9 @@ const CRONTAB: [CronField; 5] = [MINUTE, HOUR, DAY, MONTH, CronField { range: 0.
 
 /// Checks the six fields between the parentheses of `cron(…)`.
 pub(super) fn check_aws_fields(text: &str) -> Result<(), String> {
-    let words = check_fields(text, &CRON)?;
+    let words = split_fields(text, CRON.len())?;
+    check_words(&words, &CRON)?;
+
     if let [_minute, _hour, Some(day), _month, Some(weekday), _year] = words[..]
         && (day == "?") == (weekday == "?")
     {
@@ -45,19 +47,18 @@ pub(super) fn check_aws_fields(text: &str) -> Result<(), String> {
 
 /// Checks the five fields of a crontab in Unix.
 pub(super) fn check_unix_fields(text: &str) -> Result<(), String> {
-    check_fields(text, &CRONTAB)?;
-    Ok(())
+    let words = split_fields(text, CRONTAB.len())?;
+    check_words(&words, &CRONTAB)
 }
 
-/// Checks the words of a text against `fields`. Returns the word for each field, where it is known.
-fn check_fields<'t>(text: &'t str, fields: &[CronField]) -> Result<Vec<Option<&'t str>>, String> {
-    let words = split_fields(text, fields.len())?;
-    for (field, word) in fields.iter().zip(&words) {
+/// Checks each known word against the field at its position.
+fn check_words(words: &[Option<&str>], fields: &[CronField]) -> Result<(), String> {
+    for (field, word) in fields.iter().zip(words) {
         if let Some(word) = word {
             field.check(word)?;
         }
     }
-    Ok(words)
+    Ok(())
 }
 
 /// Splits a text into `count` fields. A field is `None` if an unknown part hides its word.

@@ -34,30 +34,30 @@ impl ScheduleKind {
 
 /// Checks the schedule of a rule of EventBridge, whose unit has to be singular exactly for a rate of 1.
 pub(super) fn check_rule_schedule(value: &Type) -> Result<(), String> {
-    match split_schedule(value, &[ScheduleKind::Cron, ScheduleKind::Rate])? {
-        Some((ScheduleKind::Cron, fields)) => cron::check_aws_fields(fields),
-        Some((_, rate)) => {
+    match parse_schedule(value, &[ScheduleKind::Cron, ScheduleKind::Rate])? {
+        Schedule::Cron(fields) => cron::check_aws_fields(fields),
+        Schedule::Rate(rate) => {
             check_rate(rate)?;
             check_plural(rate)
         }
-        None => Ok(()),
+        Schedule::At | Schedule::Unknown => Ok(()),
     }
 }
 
-/// Checks a schedule of EventBridge Scheduler. The time in `at(…)` is not checked.
+/// Checks a schedule of EventBridge Scheduler.
 pub(super) fn check_scheduler_schedule(value: &Type) -> Result<(), String> {
-    match split_schedule(value, &[ScheduleKind::Cron, ScheduleKind::Rate, ScheduleKind::At])? {
-        Some((ScheduleKind::Cron, fields)) => cron::check_aws_fields(fields),
-        Some((ScheduleKind::Rate, rate)) => check_rate(rate),
-        Some((ScheduleKind::At, _)) | None => Ok(()),
+    match parse_schedule(value, &[ScheduleKind::Cron, ScheduleKind::Rate, ScheduleKind::At])? {
+        Schedule::Cron(fields) => cron::check_aws_fields(fields),
+        Schedule::Rate(rate) => check_rate(rate),
+        Schedule::At | Schedule::Unknown => Ok(()),
     }
 }
 
 /// Checks the schedule of a service that only accepts `cron(…)`.
 pub(super) fn check_cron_only(value: &Type) -> Result<(), String> {
-    match split_schedule(value, &[ScheduleKind::Cron])? {
-        Some((_, fields)) => cron::check_aws_fields(fields),
-        None => Ok(()),
+    match parse_schedule(value, &[ScheduleKind::Cron])? {
+        Schedule::Cron(fields) => cron::check_aws_fields(fields),
+        Schedule::Rate(_) | Schedule::At | Schedule::Unknown => Ok(()),
     }
 }
 
@@ -74,19 +74,27 @@ pub(super) fn check_crontab(value: &Type) -> Result<(), String> {
     cron::check_unix_fields(text)
 }
 
-/// Splits `rate(5 minutes)` into its kind and the text in its parentheses. Returns `None` if an unknown
-/// part may hold either of the parentheses.
-fn split_schedule<'t>(
-    value: &'t Type,
-    accepted: &[ScheduleKind],
-) -> Result<Option<(ScheduleKind, &'t str)>, String> {
-    let Some(text) = value.text().map(str::trim) else { return Ok(None) };
+/// A schedule such as `rate(5 minutes)`.
+enum Schedule<'t> {
+    /// The fields in `cron(…)`.
+    Cron(&'t str),
+    /// The number and the unit in `rate(…)`.
+    Rate(&'t str),
+    /// `at(…)`, whose time is not checked.
+    At,
+    /// An unknown part of the string may hold either of the parentheses.
+    Unknown,
+}
+
+/// Parses a schedule, which must be of one of the `accepted` kinds.
+fn parse_schedule<'t>(value: &'t Type, accepted: &[ScheduleKind]) -> Result<Schedule<'t>, String> {
+    let Some(text) = value.text().map(str::trim) else { return Ok(Schedule::Unknown) };
 
     let known_start = known_parts(text).next().unwrap_or_default();
     let Some((name, _)) = known_start.split_once('(') else {
         let may_start_name = accepted.iter().any(|kind| kind.name().starts_with(known_start));
         if may_start_name && !value.is_constant() {
-            return Ok(None);
+            return Ok(Schedule::Unknown);
         }
         return Err(expected_kinds(accepted));
     };
@@ -96,8 +104,12 @@ fn split_schedule<'t>(
 
     let after_opening = &text[name.len() + 1..];
     match after_opening.strip_suffix(')') {
-        Some(inside) => Ok(Some((kind, inside))),
-        None if after_opening.ends_with(is_gap) => Ok(None),
+        Some(content) => Ok(match kind {
+            ScheduleKind::Cron => Schedule::Cron(content),
+            ScheduleKind::Rate => Schedule::Rate(content),
+            ScheduleKind::At => Schedule::At,
+        }),
+        None if after_opening.ends_with(is_gap) => Ok(Schedule::Unknown),
         None => Err("missing `)` at the end".to_owned()),
     }
 }

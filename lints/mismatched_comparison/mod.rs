@@ -14,7 +14,7 @@ use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
-use crate::types::{CollectionKind, Marks, Type};
+use crate::types::{CollectionKind, Marks, Type, TypeShape};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 
 declare_lint! {
@@ -74,15 +74,16 @@ impl ComparisonChecker<'_> {
         right: &Expression,
         span: Span,
     ) -> Option<Diagnostic> {
-        let left = self.primitive_type(left)?.noun();
-        let right = self.primitive_type(right)?.noun();
-        if left == right {
+        let left_type = self.primitive_type(left)?;
+        let right_type = self.primitive_type(right)?;
+        if are_same_primitive(&left_type, &right_type) {
             return None;
         }
 
+        let message = format!("{} is never equal to {}", left_type.noun(), right_type.noun());
         let help =
             "give both sides the same type; to test whether a value is set, compare it with `null`";
-        Some(Diagnostic::new(NAME, span, format!("{left} is never equal to {right}")).help(help))
+        Some(Diagnostic::new(NAME, span, message).help(help))
     }
 
     /// Returns the type of an operand, if it is certainly a bool, a number or a string.
@@ -95,52 +96,46 @@ impl ComparisonChecker<'_> {
         is_certain.then_some(operand_type)
     }
 
-    /// Checks a comparison of a list, a set or a map with a `literal` in brackets, which is a tuple or an object.
+    /// Checks a comparison of a list, a set or a map in `operand` with a tuple or an object in `literal`.
     fn check_collection(
         &self,
         operand: &Expression,
         literal: &Expression,
         span: Span,
     ) -> Option<Diagnostic> {
-        // `empty-collection-comparison` reports `[]` and `{}`.
         let literal = unwrapped(literal);
-        let is_object = match literal {
-            Expression::Array(items) if !items.is_empty() => false,
-            Expression::Object(items) if !items.is_empty() => true,
-            Expression::ForExpr(for_expression) => for_expression.key_expr.is_some(),
-            _ => return None,
-        };
+        let literal_kind = BracketLiteral::of(literal)?;
 
-        let collection = self.context.type_at(self.file, self.tree.span_of(operand));
-        let conversion = match collection.kind()? {
-            CollectionKind::List if !is_object => "tolist",
-            CollectionKind::Set if !is_object => "toset",
-            CollectionKind::Map if is_object => "tomap",
-            _ => return None,
-        };
-
-        let literal_noun = if is_object { "an object" } else { "a tuple" };
-        let message = format!("{} is never equal to {literal_noun}", collection.noun());
+        let collection_type = self.context.type_at(self.file, self.tree.span_of(operand));
+        let conversion = literal_kind.conversion_to(collection_type.kind()?)?;
+        let message =
+            format!("{} is never equal to {}", collection_type.noun(), literal_kind.noun());
 
         // The fix turns `var.zones == ["a"]` into `var.zones == tolist(["a"])`.
-        let literal = self.tree.span_of(literal);
+        let literal_span = self.tree.span_of(literal);
         let mut diagnostic =
-            Diagnostic::new(NAME, span, message).fix(Fix::call(literal, conversion));
-        if !self.has_same_element_type(literal, &collection) || !self.is_fixable_at(literal) {
+            Diagnostic::new(NAME, span, message).fix(Fix::call(literal_span, conversion));
+        if !self.has_same_element_type(literal_span, &collection_type)
+            || !self.is_fixable_at(literal_span)
+        {
             diagnostic.fix_in_words();
         }
         Some(diagnostic)
     }
 
-    /// Checks whether a conversion gives the `literal` exactly the type of `collection`.
-    fn has_same_element_type(&self, literal: Span, collection: &Type) -> bool {
-        let literal = self.context.type_at(self.file, literal);
-        // The result of a `for` can be empty, and then has no element type.
-        let has_elements = literal.is_present() && literal.length() > Some(0);
+    /// Checks whether a conversion gives the literal at `literal_span` exactly the `collection_type`.
+    fn has_same_element_type(&self, literal_span: Span, collection_type: &Type) -> bool {
+        let literal_type = self.context.type_at(self.file, literal_span);
 
-        let element = collection.element();
-        has_elements
-            && literal.parts().all(|part| part.is_primitive() && part.noun() == element.noun())
+        // The result of a `for` can be empty, and then has no element type.
+        let has_elements =
+            literal_type.is_present() && literal_type.length().is_some_and(|length| length > 0);
+        if !has_elements {
+            return false;
+        }
+
+        let element_type = collection_type.element();
+        literal_type.parts().all(|part| are_same_primitive(part, &element_type))
     }
 
     /// Checks whether a fix may change the result of the comparison around `span`.
@@ -151,4 +146,53 @@ impl ComparisonChecker<'_> {
         let decides_instances = attribute.is("count") || attribute.is("for_each");
         !decides_instances && !attribute.is_json()
     }
+}
+
+/// The kind of value that an expression in brackets creates.
+#[derive(Clone, Copy)]
+enum BracketLiteral {
+    /// `["a"]` or `[for zone in zones : zone]`
+    Tuple,
+    /// `{ a = 1 }` or `{ for zone in zones : zone => 1 }`
+    Object,
+}
+
+impl BracketLiteral {
+    /// Returns `None` for other expressions, and for `[]` and `{}`, which `empty-collection-comparison` reports.
+    fn of(expression: &Expression) -> Option<Self> {
+        match expression {
+            Expression::Array(items) if !items.is_empty() => Some(Self::Tuple),
+            Expression::Object(items) if !items.is_empty() => Some(Self::Object),
+            Expression::ForExpr(for_expr) if for_expr.key_expr.is_some() => Some(Self::Object),
+            Expression::ForExpr(_) => Some(Self::Tuple),
+            _ => None,
+        }
+    }
+
+    /// Returns the function that converts the literal to a collection of this `kind`, if there is one.
+    const fn conversion_to(self, kind: CollectionKind) -> Option<&'static str> {
+        match (self, kind) {
+            (Self::Tuple, CollectionKind::List) => Some("tolist"),
+            (Self::Tuple, CollectionKind::Set) => Some("toset"),
+            (Self::Object, CollectionKind::Map) => Some("tomap"),
+            _ => None,
+        }
+    }
+
+    const fn noun(self) -> &'static str {
+        match self {
+            Self::Tuple => "a tuple",
+            Self::Object => "an object",
+        }
+    }
+}
+
+/// Checks whether two types are both bools, both numbers or both strings.
+const fn are_same_primitive(left: &Type, right: &Type) -> bool {
+    matches!(
+        (left.shape(), right.shape()),
+        (TypeShape::Bool(_), TypeShape::Bool(_))
+            | (TypeShape::Number(_), TypeShape::Number(_))
+            | (TypeShape::String(_), TypeShape::String(_))
+    )
 }

@@ -30,34 +30,34 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     for call in module.symbols(SymbolKind::Module) {
-        let Some(called) = context.called(call) else { continue };
+        let Some(child_module) = context.called(call) else { continue };
         // A file of the called module that cannot be read may give a variable a default. Files that are only
         // generated later do not prevent the check, although they can add variables.
-        if called.configuration().any(|(_, file)| file.is_broken()) {
+        if child_module.configuration().any(|(_, file)| file.is_broken()) {
             continue;
         }
 
-        let missing = unset_variables(call, &called);
+        let missing = unset_variables(call, &child_module);
         if !missing.is_empty() {
             context.report(call.file, messages::missing(call.header, "argument", &missing));
         }
     }
 }
 
-/// Returns the sorted names of the variables of `called` that have no default and that `call` does not set.
-fn unset_variables<'m>(call: &Declaration, called: &'m Module) -> Vec<&'m str> {
+/// Returns the sorted names of the variables of `child_module` that have no default and that `call` does not set.
+fn unset_variables<'m>(call: &Declaration, child_module: &'m Module) -> Vec<&'m str> {
     let arguments = call.call().into_iter().flat_map(|call| &call.arguments);
     let set_names: HashSet<&str> = arguments.map(|argument| &*argument.name.name).collect();
 
-    let mut unset = Vec::new();
-    for declaration in called.symbols(SymbolKind::Variable) {
+    let mut unset_names = Vec::new();
+    for declaration in child_module.symbols(SymbolKind::Variable) {
         let name = declaration.symbol.name();
         let is_required = declaration.variable().is_some_and(|variable| !variable.has_default);
         if is_required && !set_names.contains(name) {
-            unset.push(name);
+            unset_names.push(name);
         }
     }
 
-    unset.sort_unstable();
-    unset
+    unset_names.sort_unstable();
+    unset_names
 }

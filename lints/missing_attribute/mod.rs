@@ -33,14 +33,15 @@ fn check_new_demands(context: &ModuleContext<'_>) {
     let demands =
         new_demands(context, |migration| migration.is_required && migration.default.is_none());
 
-    for (MigrationMatch { migration, setting, block, .. }, schema_fit) in demands {
+    for demand in demands {
+        let MigrationMatch { migration, setting, block, .. } = demand.matched;
         if !setting.items.is_empty() {
             continue;
         }
 
         let message = format!("missing attribute `{}`, which is now required here", setting.name);
         let mut diagnostic =
-            schema_fit.adjust_error(Diagnostic::new(NAME, block.header(), message));
+            demand.schema_fit.adjust_error(Diagnostic::new(NAME, block.header(), message));
         diagnostic.text_mut().help.clone_from(&migration.help);
         context.report(block.file, diagnostic);
     }

@@ -11,7 +11,8 @@
 //! ```
 //!
 //! This pass compares the condition in the `count` of `x` with the conditions around each use of `x[0]`.
-//! Instances that do not exist in a scenario are reported by the engine, with the function in `messages.rs`.
+//! The engine reports the instances that do not exist in a *scenario*, which is one set of known inputs. It uses the
+//! function in `messages.rs`.
 
 pub(crate) mod messages;
 mod uses;
@@ -77,11 +78,16 @@ fn check_use(
         return None;
     }
 
-    // With a constant `count`, a larger index certainly fails, unless the use is conditional or Terraform
-    // only learns the `count` when it has all inputs.
-    if !instance_use.guard.is_empty() || count_value.marks().has(Marks::DEFERRED) {
+    // A use under a condition may never be evaluated.
+    if !instance_use.guard.is_empty() {
         return None;
     }
+
+    // Terraform only learns a deferred `count` when it has all inputs.
+    if count_value.marks().has(Marks::DEFERRED) {
+        return None;
+    }
+
     Some(messages::beyond_count(span, &target.symbol.address, index, instance_count))
 }
 
@@ -107,18 +113,18 @@ fn check_conditions(
     }
 
     // Only a `count` with a form such as `condition ? 1 : 0` can be compared.
-    let needed = Guard::of_count(count, context.guards());
-    if needed.is_partial {
+    let count_condition = Guard::of_count(count, context.guards());
+    if count_condition.is_partial {
         return None;
     }
 
     // value = var.has_pager ? null : terraform_data.pager[0].id
     let count_location = context.location(count.file, count.value_span(), file);
-    if needed.excludes(guard) {
+    if count_condition.excludes(guard) {
         let message = format!("`{address}` never has an instance here");
         let diagnostic = Diagnostic::new(NAME, span, message)
             .related_at(count_location, "its number of instances")
-            .help(format!("only use it if `{needed}`"));
+            .help(format!("only use it if `{count_condition}`"));
         return Some(diagnostic.warning());
     }
 
@@ -128,9 +134,9 @@ fn check_conditions(
 
     // The use needs the condition of the `count` too. This is only a warning, since the condition may be true for
     // all real inputs.
-    let missing = needed.without(guard)?;
+    let missing_condition = count_condition.without(guard)?;
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
         .related_at(count_location, "its number of instances")
-        .help(format!("only use it if `{missing}`, or write `one({address}[*].…)`"));
+        .help(format!("only use it if `{missing_condition}`, or write `one({address}[*].…)`"));
     Some(diagnostic.warning())
 }

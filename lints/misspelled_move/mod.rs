@@ -75,13 +75,13 @@ impl TypoFinder<'_> {
     /// Follows an address such as `module.db.aws_db_instance.main` into the called modules. Returns the first object in
     /// it that is not defined, if that is a typo.
     fn find_typo(&mut self, to: &ObjectAddress) -> Option<AddressTypo> {
-        let mut called: Option<Arc<Module>> = None;
+        let mut child_module: Option<Arc<Module>> = None;
 
         for object in to.objects() {
-            let module = called.as_deref().unwrap_or(self.module);
+            let module = child_module.as_deref().unwrap_or(self.module);
             let symbol = to.symbol_of(object);
             if let Some(declaration) = module.symbol(&symbol) {
-                called = Some(module.called(declaration, self.files)?);
+                child_module = Some(module.called(declaration, self.files)?);
                 continue;
             }
 

@@ -73,7 +73,11 @@ impl<'a> DefinedName<'a> {
             SymbolKind::Provider => return None,
             SymbolKind::Data => "data",
             SymbolKind::Local => "locals",
-            _ => kind.noun(),
+            SymbolKind::Ephemeral => "ephemeral",
+            SymbolKind::Module => "module",
+            SymbolKind::Output => "output",
+            SymbolKind::Resource => "resource",
+            SymbolKind::Variable => "variable",
         };
 
         Some(Self {

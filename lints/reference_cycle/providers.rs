@@ -137,11 +137,11 @@ fn providers_of_output<'a>(
     context: &ModuleContext<'a>,
 ) -> Vec<&'a Declaration> {
     let module = context.module;
-    let Some(called) = context.called(call) else { return Vec::new() };
+    let Some(child_module) = context.called(call) else { return Vec::new() };
 
     // A `provider` block in the called module, or `providers` in the call, can replace what is inherited.
-    let may_configure_providers =
-        called.symbols(SymbolKind::Provider).next().is_some() || called.may_hide(&["provider"]);
+    let may_configure_providers = child_module.symbols(SymbolKind::Provider).next().is_some()
+        || child_module.may_hide(&["provider"]);
     if may_configure_providers || context.argument(call, "providers").is_some() {
         return Vec::new();
     }
@@ -150,7 +150,7 @@ fn providers_of_output<'a>(
     interface
         .needed_by_output(output)
         .filter_map(|resource| resource.provider_name())
-        .filter(|name| called.requirements.address(name) == module.requirements.address(name))
+        .filter(|name| child_module.requirements.address(name) == module.requirements.address(name))
         .filter_map(|name| module.named(SymbolKind::Provider, &[name]))
         .collect()
 }

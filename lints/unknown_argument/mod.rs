@@ -35,19 +35,20 @@ fn check(context: &ModuleContext<'_>) {
 
     let mut budget = SuggestionBudget::default();
     check_calls(context, &mut budget);
-    check_value_files(context, &mut budget);
+    check_variable_files(context, &mut budget);
 }
 
 /// Checks the arguments of `module` blocks against the variables of the called modules.
 fn check_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     for block in context.module.call_blocks() {
-        let Some(called) = context.called(block.merged) else { continue };
+        let Some(child_module) = context.called(block.merged) else { continue };
         let Some(source) = block.merged.source() else { continue };
 
         for argument in &block.call.arguments {
             let message =
                 || format!("module `{}` has no variable `{}`", source.text, argument.name.name);
-            if let Some(diagnostic) = check_argument(&called, &argument.name, message, budget) {
+            if let Some(diagnostic) = check_argument(&child_module, &argument.name, message, budget)
+            {
                 context.report(block.file, diagnostic);
             }
         }
@@ -55,11 +56,15 @@ fn check_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
 }
 
 /// Checks the values in `*.tfvars` files against the variables of their module.
-fn check_value_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
+fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
     for (file_id, file) in FileId::enumerate(&module.files) {
-        if file.values.is_empty() || module.purpose_of(file) == VariableFilePurpose::BackendSettings
-        {
+        if file.values.is_empty() {
+            continue;
+        }
+
+        // The settings for `-backend-config` are not variables.
+        if module.purpose_of(file) == VariableFilePurpose::BackendSettings {
             continue;
         }
 
@@ -116,8 +121,8 @@ fn confirm_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut Unit
         let suggestion = fix.edits[0].text.clone();
 
         let Some(call) = context.declaration_at(*file, diagnostic.span) else { continue };
-        let Some(called) = context.interface().called(call) else { continue };
-        let Some(suggested_type) = called.variable_type(&suggestion) else { continue };
+        let Some(child_module) = context.interface().called(call) else { continue };
+        let Some(suggested_type) = child_module.variable_type(&suggestion) else { continue };
 
         let mut arguments = context.sources().items(call).into_iter();
         if let Some(argument) = arguments.find(|item| item.name_span() == diagnostic.span)

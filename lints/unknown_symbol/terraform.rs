@@ -97,27 +97,27 @@ fn check_scoped_data_sources(context: &ModuleContext<'_>) {
 /// Reports the references to outputs that a called local module does not have.
 fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
-    for required in context.references().required_outputs(module) {
-        let Some(call) = module.named(SymbolKind::Module, &[required.call]) else { continue };
+    for output_use in context.references().required_outputs(module) {
+        let Some(call) = module.named(SymbolKind::Module, &[output_use.call]) else { continue };
 
         // Inference reports the outputs that an installed module does not have.
         let is_local = call.source().is_some_and(|source| source.local_path().is_some());
         if !is_local {
             continue;
         }
-        let Some(called) = context.called(call) else { continue };
+        let Some(child_module) = context.called(call) else { continue };
 
-        let output = required.output;
+        let output = output_use.output;
         let describe = || {
-            let message = format!("module `{}` has no output `{}`", required.call, output.name);
+            let message = format!("module `{}` has no output `{}`", output_use.call, output.name);
             Diagnostic::new(NAME, output.span, message)
         };
         if let Some(diagnostic) =
-            check_interface_name(&called, SymbolKind::Output, output, budget, &describe)
+            check_interface_name(&child_module, SymbolKind::Output, output, budget, &describe)
         {
             // In `depends_on`, Terraform accepts an output that does not exist.
-            let severity = Severity::warning_if(required.is_dependency);
-            report(context, required.file, diagnostic.at_most(severity));
+            let severity = Severity::warning_if(output_use.is_dependency);
+            report(context, output_use.file, diagnostic.at_most(severity));
         }
     }
 }
@@ -232,7 +232,7 @@ fn out_of_scope(reference: &Reference) -> Diagnostic {
         .help("define the data source outside of the `check` block")
 }
 
-/// Returns a diagnostic if `module` does not define the name at `place`, which is that of a variable or an output.
+/// Returns a diagnostic if `module` does not define the name at `place`, which names a variable or an output.
 /// `describe` creates the diagnostic without a help.
 pub(crate) fn check_interface_name(
     module: &Module,
@@ -250,11 +250,14 @@ pub(crate) fn check_interface_name(
     match absence {
         NameAbsence::Certain | NameAbsence::Probable => {}
         // A part that cannot be read may define the name, so only a typo is reported.
-        NameAbsence::Possible if budget.spend() => {
+        NameAbsence::Possible => {
+            if !budget.spend() {
+                return None;
+            }
             return Some(probable_typo(describe(), module.name_correction(kind, name)?));
         }
-        // The name is probably in such a part, or the budget for the search for typos is spent.
-        NameAbsence::Possible | NameAbsence::Unlikely => return None,
+        // A part that cannot be read probably defines the name.
+        NameAbsence::Unlikely => return None,
     }
 
     let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());

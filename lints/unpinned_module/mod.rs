@@ -114,18 +114,18 @@ impl RevisionPolicy {
     }
 }
 
-/// Reports a module from a registry that has no `version`. `merged` is the call with all overrides.
+/// Reports a module from a registry that has no `version`. `merged_call` is the call with all overrides.
 fn missing_version(
-    merged: &Declaration,
+    merged_call: &Declaration,
     source: &ModuleSource,
     comments: &mut TflintComments<'_>,
 ) -> Option<Diagnostic> {
-    if merged.call().is_some_and(|call| call.version.is_some()) {
+    if merged_call.call().is_some_and(|call| call.version.is_some()) {
         return None;
     }
 
     // `tflint` reports the header of the block, so that is where its comments are.
-    if comments.would_suppress(NAME, merged.file, merged.header) {
+    if comments.would_suppress(NAME, merged_call.file, merged_call.header) {
         return None;
     }
 
@@ -165,7 +165,9 @@ fn unfixed_revision(
 /// Reports a constraint that is not a single version with three numbers.
 fn inexact_version(version: &VersionText) -> Option<Diagnostic> {
     let clauses = version.constraint()?.clauses;
-    if matches!(&clauses[..], [only] if only.operator == VersionOperator::Equal && only.precision == 3)
+    if let [clause] = &clauses[..]
+        && clause.operator == VersionOperator::Equal
+        && clause.precision == 3
     {
         return None;
     }

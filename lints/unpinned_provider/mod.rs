@@ -48,26 +48,32 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     // Each provider is reported once: at its entry in `required_providers`, or else at its first use.
-    let mut handled = pinned_providers(module);
+    let mut finished_providers = pinned_providers(module);
 
     for (file_id, file) in module.configuration() {
         for entry in &file.required_providers {
             let name = &*entry.name.name;
-            let is_first_entry = handled.insert(name);
+            let is_first_entry = finished_providers.insert(name);
             if is_first_entry && !is_pinned_by_callers(context, name) {
-                context.report(file_id, unpinned(name, entry.name.span).help("add a `version`"));
+                context.report(
+                    file_id,
+                    missing_constraint(name, entry.name.span).help("add a `version`"),
+                );
             }
         }
     }
 
-    let ignored = LazyCell::new(|| ignored_for_tflint(context));
+    let suppressed_providers = LazyCell::new(|| providers_with_tflint_comment(context));
     for (file_id, definition) in configuration_definitions(module) {
         let Some(name) = definition.provider_name() else { continue };
 
-        let is_first_use = handled.insert(name);
-        if is_first_use && !ignored.contains(name) && !is_pinned_by_callers(context, name) {
+        let is_first_use = finished_providers.insert(name);
+        if is_first_use
+            && !suppressed_providers.contains(name)
+            && !is_pinned_by_callers(context, name)
+        {
             let help = help_for_missing_entry(context, name);
-            context.report(file_id, unpinned(name, definition.header).help(help));
+            context.report(file_id, missing_constraint(name, definition.header).help(help));
         }
     }
 }
@@ -90,7 +96,7 @@ pub(super) fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) ->
     addresses.find(|address| !address.is_empty() && *address != address_here)
 }
 
-fn unpinned(name: &str, span: Span) -> Diagnostic {
+fn missing_constraint(name: &str, span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("no version constraint for provider `{name}`"))
 }
 
@@ -139,7 +145,7 @@ fn is_pinned_by_callers(context: &ModuleContext<'_>, name: &str) -> bool {
 
 /// Returns the providers that have a `tflint-ignore` comment at any of their uses. Any use counts, because
 /// `tflint` can report a different use of a provider than this lint does.
-fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
+fn providers_with_tflint_comment(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
     // Fast path: few modules have such a comment, and finding all uses can parse files again.
     let may_have_comment = |file| file_contains(&context.text(file), "tflint-ignore");
     if !context.module.file_ids().any(may_have_comment) {
@@ -149,11 +155,11 @@ fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
 
-    let mut ignored = HashSet::default();
+    let mut suppressed_providers = HashSet::default();
     for ProviderUse { provider, file, span } in provider_uses(context) {
         if comments.would_suppress(NAME, file, span) {
-            ignored.insert(provider);
+            suppressed_providers.insert(provider);
         }
     }
-    ignored
+    suppressed_providers
 }

@@ -23,7 +23,7 @@ use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::provider_functions::provider_calls;
 use crate::terraform::tool::features::{self, FeatureKind, FirstReleases};
-use releases::{is_unavailable, report_if_unavailable, report_with_cause, unsupported};
+use releases::{is_unavailable, report_if_unavailable, report_with_cause, unsupported_feature};
 
 declare_lint! {
     name: "unsupported-feature",
@@ -77,7 +77,7 @@ fn has_known_limit(context: &ModuleContext<'_>) -> bool {
         return true;
     }
 
-    // If there are only signs of OpenTofu, it is not known which tool the versions are about.
+    // If the module only seems to use OpenTofu, its version constraints may be meant for either tool.
     is_unavailable(features::NEWEST, context) && !toolchain.is_opentofu()
 }
 
@@ -120,13 +120,14 @@ fn check_validations(context: &ModuleContext<'_>) {
         let feature = format!("a validation that refers to `{}`", target.symbol.address);
 
         // The diagnostic at the reference supersedes the diagnostic at the header of the variable.
-        let at_variable = unsupported(since, &feature, variable.header, context);
-        context.report(variable.file, FullDiagnostic::from(at_variable).superseded());
+        let header_diagnostic = unsupported_feature(since, &feature, variable.header, context);
+        context.report(variable.file, FullDiagnostic::from(header_diagnostic).superseded());
 
         let header = context.location(variable.file, variable.header, file);
-        let at_reference = FullDiagnostic::from(unsupported(since, &feature, span, context))
-            .superseding(header, "in this variable");
-        report_with_cause(at_reference, since, file, context);
+        let reference_diagnostic =
+            FullDiagnostic::from(unsupported_feature(since, &feature, span, context))
+                .superseding(header, "in this variable");
+        report_with_cause(reference_diagnostic, since, file, context);
     }
 }
 

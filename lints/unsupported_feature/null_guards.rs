@@ -4,6 +4,8 @@
 //! condition = var.zones == null || length(var.zones) > 0 # `length` fails for `null`
 //! condition = var.zones == null ? true : length(var.zones) > 0 # works in all releases
 //! ```
+//!
+//! A *chain* is a sequence of operands with the same logical operator, such as `a || b || c`.
 
 use super::NAME;
 use super::releases::report_with_cause;
@@ -46,9 +48,9 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
         visit_parts(tree.expression(), &mut |part, reach| collector.visit(part, reach));
     });
 
-    for IneffectiveTest { tested, diagnostic } in tests.ineffective {
+    for IneffectiveTest { tested_value, diagnostic } in tests.ineffective {
         // Another test in the same block, such as one in its `count`, may already rule out `null`.
-        if tests.outside_of_chains.iter().any(|other| other.may_be_same_as(&tested)) {
+        if tests.outside_of_chains.iter().any(|other| other.may_be_same_as(&tested_value)) {
             continue;
         }
 
@@ -67,7 +69,7 @@ struct NullTests {
 
 /// A test in a chain of `&&` or `||`, next to an operand that fails in spite of the test.
 struct IneffectiveTest {
-    tested: TestedValue,
+    tested_value: TestedValue,
     /// The diagnostic at the failing operand.
     diagnostic: Diagnostic,
 }
@@ -79,16 +81,16 @@ struct TestedValue {
     /// The last name in the reference, such as `port`.
     last_name: String,
     /// The whole reference, if it starts with `var`.
-    input: Option<String>,
+    variable_path: Option<String>,
 }
 
 impl TestedValue {
     /// Checks whether two tests may be about the same value. In one block, `rule.port` and `each.value.port` can be the
     /// same value, but `var.a.port` and `var.b.port` cannot.
     fn may_be_same_as(&self, other: &Self) -> bool {
-        if let Some(input) = &self.input
-            && let Some(other_input) = &other.input
-            && input != other_input
+        if let Some(variable_path) = &self.variable_path
+            && let Some(other_path) = &other.variable_path
+            && variable_path != other_path
         {
             return false;
         }
@@ -123,9 +125,9 @@ impl NullTestCollector<'_> {
             }
         } else if let Some((reference, _)) = null_test(part)
             && let Some(names) = plain_names(reference)
-            && let Some(tested) = self.tested_value(reference, &names)
+            && let Some(tested_value) = self.tested_value(reference, &names)
         {
-            self.tests.outside_of_chains.push(tested);
+            self.tests.outside_of_chains.push(tested_value);
         }
     }
 
@@ -170,19 +172,20 @@ impl NullTestCollector<'_> {
                 continue;
             }
             let Some(names) = plain_names(reference) else { continue };
-            let Some(tested) = self.tested_value(reference, &names) else { continue };
+            let Some(tested_value) = self.tested_value(reference, &names) else { continue };
 
-            let failing = operands.iter().find(|operand| self.fails_for_null(operand, &names));
-            let Some(&failing) = failing else { continue };
-            if self.is_never_null(reference, &tested.last_name) {
+            let failing_operand =
+                operands.iter().find(|operand| self.fails_for_null(operand, &names));
+            let Some(&failing_operand) = failing_operand else { continue };
+            if self.is_never_null(reference, &tested_value.last_name) {
                 continue;
             }
 
             let path = names.join(".");
             let message = format!("this fails if `{path}` is `null`");
-            let diagnostic = Diagnostic::new(NAME, self.tree.span_of(failing), message)
+            let diagnostic = Diagnostic::new(NAME, self.tree.span_of(failing_operand), message)
                 .help(format!("write `{path} == null ? {result_for_null} : …`"));
-            return Some(IneffectiveTest { tested, diagnostic });
+            return Some(IneffectiveTest { tested_value, diagnostic });
         }
         None
     }
@@ -191,12 +194,12 @@ impl NullTestCollector<'_> {
     fn tested_value(&self, reference: &Expression, names: &[&str]) -> Option<TestedValue> {
         let last_name = (*names.last()?).to_owned();
         let declaration = self.context.declaration_at(self.file, self.tree.span_of(reference));
-        let input = if names[0] == "var" { Some(names.join(".")) } else { None };
+        let variable_path = if names[0] == "var" { Some(names.join(".")) } else { None };
 
         Some(TestedValue {
             declaration: declaration.map(|declaration| declaration.id),
             last_name,
-            input,
+            variable_path,
         })
     }
 
@@ -219,7 +222,7 @@ impl NullTestCollector<'_> {
             return true;
         }
 
-        // The default in `port = optional(number, 80)` also replaces a `null` that is given.
+        // The default in `port = optional(number, 80)` also replaces an explicit `null`.
         let Some(declaration) = self.context.declaration_at(self.file, span) else { return false };
         let interface = self.context.interface();
         interface
@@ -227,7 +230,7 @@ impl NullTestCollector<'_> {
             .into_iter()
             .chain([declaration])
             .filter_map(|variable| interface.variable_type(variable.symbol.name()))
-            .any(|declared| has_default_for(declared, last_name))
+            .any(|variable_type| has_default_for(variable_type, last_name))
     }
 }
 
@@ -260,12 +263,12 @@ impl InferenceScope for NullScope<'_> {
 }
 
 /// Checks whether a type has an optional attribute `name` whose default is not `null`, at any level.
-fn has_default_for(declared: &Type, name: &str) -> bool {
-    if let TypeShape::Collection(_, elements) = declared.shape() {
+fn has_default_for(variable_type: &Type, name: &str) -> bool {
+    if let TypeShape::Collection(_, elements) = variable_type.shape() {
         return has_default_for(&elements.element_type, name);
     }
 
-    declared.fields().unwrap_or_default().iter().any(|field| {
+    variable_type.fields().unwrap_or_default().iter().any(|field| {
         let has_default = field.default.as_ref().is_some_and(|default| !default.is_null());
         (has_default && *field.name == *name) || has_default_for(&field.value, name)
     })

@@ -19,7 +19,7 @@ pub(super) fn report_if_unavailable(
     context: &ModuleContext<'_>,
 ) {
     if is_unavailable(since, context) {
-        report_with_cause(unsupported(since, feature, span, context), since, file, context);
+        report_with_cause(unsupported_feature(since, feature, span, context), since, file, context);
     }
 }
 
@@ -27,12 +27,12 @@ pub(super) fn report_if_unavailable(
 pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) -> bool {
     let toolchain = context.toolchain();
     let Some(selected) = toolchain.selected() else {
-        let assumed = if since.suggests_opentofu {
+        let assumed_tool = if since.suggests_opentofu {
             TerraformTool::OpenTofu
         } else {
             TerraformTool::Terraform
         };
-        return since.for_tool(assumed).is_some_and(|release| toolchain.is_before(release));
+        return since.for_tool(assumed_tool).is_some_and(|release| toolchain.is_before(release));
     };
 
     if let Some(release) = since.for_tool(selected.tool) {
@@ -46,7 +46,7 @@ pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) 
 }
 
 /// Creates the diagnostic for a `feature` that needs a newer release, or the other tool.
-pub(super) fn unsupported(
+pub(super) fn unsupported_feature(
     since: FirstReleases,
     feature: &str,
     span: Span,

@@ -1,6 +1,7 @@
 //! Finds out how a module uses its local values, and its variables without a type.
 
-use super::usage::{PrimitiveType, ValueUsage};
+use super::attributes::usage_of_attribute;
+use super::usage::{AS_BOOL, AS_NUMBER, PrimitiveType, ValueUsage};
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{step_name, unwrapped};
@@ -20,10 +21,7 @@ use hcl_edit::visit::{Visit, visit_expr};
 /// The direct usages of each variable and local value.
 pub(super) type UsagesByDeclaration = HashMap<DeclarationId, Vec<ValueUsage>>;
 
-const AS_BOOL: ValueUsage = ValueUsage::Needs(PrimitiveType::Bool);
-const AS_NUMBER: ValueUsage = ValueUsage::Needs(PrimitiveType::Number);
-
-/// Returns the usages in the configuration of a module, or `None` if a use may be in code that has no tree.
+/// Returns the usages in the configuration of a module, or `None` if a use may be in code that cannot be parsed.
 pub(super) fn collect_usages(context: &ModuleContext<'_>) -> Option<UsagesByDeclaration> {
     let mut usages = HashMap::default();
     for (file, _) in context.module.configuration() {
@@ -53,7 +51,7 @@ fn attributes_with_uses<'a>(file: FileId, context: &ModuleContext<'a>) -> Option
     let FileReferences { references, unread, .. } = &*context.references().files[file];
     let reference_spans = references
         .iter()
-        .filter(|reference| is_followed(reference, context.module))
+        .filter(|reference| is_local_or_untyped(reference, context.module))
         .map(|reference| &reference.span);
 
     let mut attributes = Vec::new();
@@ -67,7 +65,7 @@ fn attributes_with_uses<'a>(file: FileId, context: &ModuleContext<'a>) -> Option
 }
 
 /// Checks whether a reference is to a local value, or to a variable without a type.
-fn is_followed(reference: &Reference, module: &Module) -> bool {
+fn is_local_or_untyped(reference: &Reference, module: &Module) -> bool {
     match reference.symbol.kind {
         SymbolKind::Local => true,
         SymbolKind::Variable => module
@@ -76,56 +74,6 @@ fn is_followed(reference: &Reference, module: &Module) -> bool {
             .is_some_and(|variable| !variable.has_type),
         _ => false,
     }
-}
-
-/// Returns the usage of the whole value of an attribute.
-fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_>) -> ValueUsage {
-    if let Some(argument) = context.schema_of_argument(attribute) {
-        return ValueUsage::converted_to(&argument.constraint());
-    }
-
-    let owner = context.declaration_at(attribute.file, attribute.name_span());
-    if let Some(local) = owner.filter(|owner| owner.symbol.kind == SymbolKind::Local) {
-        return ValueUsage::Local(local.first);
-    }
-    if owner.is_some_and(|owner| is_count_of(owner, attribute, context)) {
-        return AS_NUMBER;
-    }
-
-    // Neither `each` nor the uses in a called module are followed, so they may encode the value.
-    if attribute.is("for_each") {
-        return ValueUsage::Encoded;
-    }
-    if let Some(called) = owner.and_then(|owner| context.interface().called(owner)) {
-        return match called.variable_type(&attribute.name()) {
-            Some(target) if !target.is_open() => ValueUsage::converted_to(target),
-            _ => ValueUsage::Encoded,
-        };
-    }
-
-    if is_checked_condition(attribute) { AS_BOOL } else { ValueUsage::Any }
-}
-
-/// Checks whether an attribute is the `count` of a declaration. A provider without a schema can have any argument with
-/// that name in a nested block.
-fn is_count_of(owner: &Declaration, attribute: Node<'_>, context: &ModuleContext<'_>) -> bool {
-    attribute.is("count")
-        && context
-            .argument(owner, "count")
-            .is_some_and(|count| count.name_span() == attribute.name_span())
-}
-
-/// Checks whether an attribute is the `condition` of a validation or a similar block, which has an `error_message`. A
-/// provider without a schema can have any argument with that name.
-fn is_checked_condition(attribute: Node<'_>) -> bool {
-    if !attribute.is("condition") {
-        return false;
-    }
-
-    let top_level = attribute.document().top_level();
-    top_level
-        .attribute_around(attribute.value_span())
-        .is_some_and(|(_, siblings)| siblings.find("error_message").is_some())
 }
 
 /// A visitor that records the usages of the variables and local values in one value.
@@ -164,7 +112,7 @@ impl UsageCollector<'_> {
         self.visit_expr(branch);
     }
 
-    /// Returns what a conditional does with one branch, if the other branch has the type `other`.
+    /// Returns the usage of one branch of a conditional, if the other branch has the type `other`.
     fn usage_by_unification(&self, other: &Type) -> ValueUsage {
         if other.is_null() {
             return ValueUsage::NullTest;
@@ -173,7 +121,8 @@ impl UsageCollector<'_> {
         match ValueUsage::converted_to(other) {
             // In `count = var.on ? var.size : 0`, the result is converted back to a number.
             usage @ ValueUsage::Needs(_) if usage == self.usage => usage,
-            // A string converts this branch, but does not show that this branch is ever taken.
+            // In `var.on ? var.a : "none"`, `var.a` is converted to a string. But the branch may never be taken, so
+            // this proves as little about its type as a comparison does.
             ValueUsage::Needs(PrimitiveType::String) => ValueUsage::ComparedWithWord,
             ValueUsage::Needs(primitive) => ValueUsage::ComparedWith(primitive),
             ValueUsage::CollectionOf(..) => ValueUsage::Collection,
@@ -249,7 +198,7 @@ impl Visit for UsageCollector<'_> {
         let expression = unwrapped(node);
         match expression {
             Expression::Array(_) | Expression::Object(_) => {
-                self.visit_parts_as(expression, self.usage.of_parts());
+                self.visit_parts_as(expression, self.usage.usage_of_elements());
             }
             Expression::StringTemplate(_) | Expression::HeredocTemplate(_) => {
                 self.visit_parts_as(expression, ValueUsage::Encoded);
@@ -270,7 +219,7 @@ impl Visit for UsageCollector<'_> {
         if let Some(key) = &node.key_expr {
             self.visit_as(key, ValueUsage::Text);
         }
-        self.visit_as(&node.value_expr, self.usage.of_parts());
+        self.visit_as(&node.value_expr, self.usage.usage_of_elements());
         if let Some(filter) = &node.cond {
             self.visit_as(&filter.expr, AS_BOOL);
         }

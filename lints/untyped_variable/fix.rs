@@ -65,7 +65,8 @@ fn position_of_type(block: Node<'_>) -> Position {
 struct TypeChooser<'a> {
     context: &'a ModuleContext<'a>,
     uses: UsageIndex,
-    /// The inputs in all scenarios. They are computed on demand, since that searches the repository.
+    /// The values that variable files and callers give to the variables. They are computed on demand, since that
+    /// searches the repository.
     inputs: OnceCell<Option<KnownInputs>>,
     /// Everything else that may set a variable. Computing it searches the repository too.
     setters: OnceCell<VariableSetters<'a>>,
@@ -128,7 +129,7 @@ impl<'a> TypeChooser<'a> {
             self.is_used_in_tests(variable) || self.setters().is_in_unread_text(name);
         refuse_if(has_other_uses, TypeRefusal::UsedInUnreadCode)?;
 
-        // A use that is turned off does not reject an input, but a type does.
+        // An input of another type works if no use is evaluated, as with `count = 0`. But a type would reject it.
         let examples = self.example_values(variable);
         let mut values = self.inputs()?.values_for(variable).iter().chain(default).chain(&examples);
         refuse_if(values.any(|value| may_reject(common, value)), TypeRefusal::InputOfOtherType)?;
@@ -160,7 +161,7 @@ impl<'a> TypeChooser<'a> {
         };
         refuse_if(has_unknown_input, TypeRefusal::InputOfOtherType)?;
 
-        // A type also changes `null`, which then converts the other arguments of `coalesce`.
+        // Even `null` changes: with a type, it makes `coalesce(var.a, 1)` convert the other arguments.
         let is_changed =
             |value: &Type| value.is_null() || PrimitiveType::of(value) != Some(primitive);
         let examples = self.example_values(variable);
@@ -209,8 +210,8 @@ impl<'a> TypeChooser<'a> {
     }
 }
 
-/// Checks whether a variable with the `declared` type may reject a value.
-fn may_reject(declared: SimpleType, value: &Type) -> bool {
+/// Checks whether a variable of this type may reject a value.
+fn may_reject(variable_type: SimpleType, value: &Type) -> bool {
     let may_be_anything = value.is_unknown() && !value.is_null();
-    may_be_anything || convert(value, &declared.constraint()).is_err()
+    may_be_anything || convert(value, &variable_type.constraint()).is_err()
 }

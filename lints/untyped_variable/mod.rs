@@ -6,6 +6,7 @@
 //! }
 //! ```
 
+mod attributes;
 mod collector;
 mod fix;
 mod usage;

@@ -79,6 +79,9 @@ pub(super) enum ValueUsage {
     InLocal(DeclarationId),
 }
 
+pub(super) const AS_BOOL: ValueUsage = ValueUsage::Needs(PrimitiveType::Bool);
+pub(super) const AS_NUMBER: ValueUsage = ValueUsage::Needs(PrimitiveType::Number);
+
 impl ValueUsage {
     /// Returns the usage of a value that is converted to `target`.
     pub(super) fn converted_to(target: &Type) -> Self {
@@ -116,7 +119,7 @@ impl ValueUsage {
     }
 
     /// Returns the usage of the elements of a collection with this usage.
-    pub(super) const fn of_parts(self) -> Self {
+    pub(super) const fn usage_of_elements(self) -> Self {
         match self {
             Self::Local(local) | Self::InLocal(local) => Self::InLocal(local),
             Self::Encoded | Self::ComparedWith(_) | Self::ComparedWithWord => Self::Encoded,

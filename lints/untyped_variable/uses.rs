@@ -9,7 +9,9 @@ use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
 /// The usages of each local value of a module, and of each variable without a type.
-pub(super) struct UsageIndex(UsagesByDeclaration);
+pub(super) struct UsageIndex {
+    direct_usages: UsagesByDeclaration,
+}
 
 /// Whether the uses of a variable support a type.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,9 +34,9 @@ enum ValueHolder {
 }
 
 impl UsageIndex {
-    /// Returns `None` if a use may be in code that has no tree.
+    /// Collects the usages in a module. Returns `None` if a use may be in code that cannot be parsed.
     pub(super) fn of(context: &ModuleContext<'_>) -> Option<Self> {
-        collect_usages(context).map(Self)
+        Some(Self { direct_usages: collect_usages(context)? })
     }
 
     /// Compares the type of a default with the uses of its variable.
@@ -66,7 +68,7 @@ impl UsageIndex {
         let mut is_converted = false;
 
         for usage in self.usages_of(variable) {
-            let fitting = match usage {
+            let usage_type = match usage {
                 ValueUsage::NullTest => continue,
                 ValueUsage::Text | ValueUsage::Key | ValueUsage::ComparedWithWord => {
                     SimpleType::primitive(PrimitiveType::String)
@@ -79,11 +81,11 @@ impl UsageIndex {
                 }
                 _ => return None,
             };
-            if common.is_some_and(|common| common != fitting) {
+            if common.is_some_and(|common| common != usage_type) {
                 return None;
             }
 
-            common = Some(fitting);
+            common = Some(usage_type);
             // An index and a comparison with a word work for a string, but do not show that the value has to be one.
             is_converted |= !matches!(usage, ValueUsage::Key | ValueUsage::ComparedWithWord);
         }
@@ -107,10 +109,10 @@ impl UsageIndex {
             }
 
             let (ValueHolder::Whole(declaration) | ValueHolder::InCollection(declaration)) = holder;
-            for &usage_of_holder in self.0.get(&declaration).into_iter().flatten() {
+            for &usage_of_holder in self.direct_usages.get(&declaration).into_iter().flatten() {
                 let usage = match holder {
                     ValueHolder::Whole(_) => usage_of_holder,
-                    ValueHolder::InCollection(_) => usage_of_holder.of_parts(),
+                    ValueHolder::InCollection(_) => usage_of_holder.usage_of_elements(),
                 };
                 match usage {
                     ValueUsage::Local(local) => pending.push(ValueHolder::Whole(local)),

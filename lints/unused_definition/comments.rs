@@ -34,7 +34,7 @@ pub(super) fn with_own_comments(
     name: &str,
 ) -> Range<usize> {
     let definition = CommentedDefinition::new(text, tokens, span, name);
-    definition.first_removed_token()..definition.with_comments.end
+    definition.first_removed_token()..definition.range.end
 }
 
 /// A definition with the comments directly above it and on its last line.
@@ -47,7 +47,7 @@ struct CommentedDefinition<'a> {
     /// The index of the first token of the definition itself.
     start: usize,
     /// The indices of the tokens of the definition and its comments.
-    with_comments: Range<usize>,
+    range: Range<usize>,
     /// The text of the comments above the definition, in lower case.
     comments_above: String,
     /// Whether it is the first item of the file.
@@ -56,8 +56,8 @@ struct CommentedDefinition<'a> {
 
 impl<'a> CommentedDefinition<'a> {
     fn new(text: &'a str, tokens: &'a [Token], span: Span, name: &'a str) -> Self {
-        let with_comments = with_comments(tokens, span);
-        let comments_start = tokens[with_comments.start].span.start;
+        let range = with_comments(tokens, span);
+        let comments_start = tokens[range.start].span.start;
 
         Self {
             text,
@@ -65,8 +65,8 @@ impl<'a> CommentedDefinition<'a> {
             name,
             start: tokens.partition_point(|token| token.span.start < span.start),
             comments_above: text[comments_start as usize..span.start as usize].to_lowercase(),
-            is_first_item: tokens[..with_comments.start].iter().all(|token| is_trivia(token.kind)),
-            with_comments,
+            is_first_item: tokens[..range.start].iter().all(|token| is_trivia(token.kind)),
+            range,
         }
     }
 
@@ -81,7 +81,7 @@ impl<'a> CommentedDefinition<'a> {
         }
 
         // Only the comments below the last comment that has to stay are removed.
-        let Some(last_kept) = self.last_kept_comment() else { return self.with_comments.start };
+        let Some(last_kept) = self.last_kept_comment() else { return self.range.start };
 
         // The line break after a block comment stays with it.
         let next = last_kept + 1;
@@ -92,7 +92,7 @@ impl<'a> CommentedDefinition<'a> {
     fn last_kept_comment(&self) -> Option<usize> {
         let is_heading = self.comments_are_heading();
 
-        (self.with_comments.start..self.start).rfind(|&index| {
+        (self.range.start..self.start).rfind(|&index| {
             let token = self.tokens[index];
             if !token.kind.is_comment() {
                 return false;
@@ -105,7 +105,7 @@ impl<'a> CommentedDefinition<'a> {
 
     /// Checks whether the comments above the definition are the heading of a group of items, or of the file.
     fn comments_are_heading(&self) -> bool {
-        match next_item(self.tokens, self.with_comments.end) {
+        match next_item(self.tokens, self.range.end) {
             Some(NextItem::Adjacent) => !is_sentence_about(self.name, &self.comments_above),
             // The first comment of a file often describes the whole file.
             _ if self.is_first_item => !self.comments_mention_name(),
@@ -131,7 +131,7 @@ impl<'a> CommentedDefinition<'a> {
             |token: &Token| token.kind.is_comment() && is_ruler(token.text(text));
 
         // The section has to end with the definition: at another banner, or at the end of the body.
-        let after = &tokens[self.with_comments.end..];
+        let after = &tokens[self.range.end..];
         if let Some(next) = after.iter().find(|token| token.kind != TokenKind::Newline)
             && !is_ruler_comment(next)
             && next.kind != TokenKind::CloseBrace
@@ -141,9 +141,9 @@ impl<'a> CommentedDefinition<'a> {
 
         // The banner can be a paragraph of its own above the definition and its comments.
         let banner_start = if self.comments_above.lines().any(is_ruler) {
-            self.with_comments.start
+            self.range.start
         } else {
-            start_of_comments_before(tokens, self.with_comments.start)?
+            start_of_comments_before(tokens, self.range.start)?
         };
 
         // A comment at the end of a line belongs to the previous item.
@@ -152,11 +152,11 @@ impl<'a> CommentedDefinition<'a> {
         }
 
         let banner = &tokens[banner_start..self.start];
-        let is_about_more = |token: &Token| {
+        let is_about_other_code = |token: &Token| {
             let comment = token.text(text).to_lowercase();
             looks_like_code(&comment) || is_about_file(&comment)
         };
-        if !banner.iter().any(is_ruler_comment) || banner.iter().any(is_about_more) {
+        if !banner.iter().any(is_ruler_comment) || banner.iter().any(is_about_other_code) {
             return None;
         }
         Some(banner_start)
@@ -171,7 +171,8 @@ fn start_of_comments_before(tokens: &[Token], index: usize) -> Option<usize> {
     Some(end - comment_count)
 }
 
-/// Checks whether comments say something about `name`. A heading such as `# Network` can be that name too.
+/// Checks whether `comments` are a sentence about `name`. It is not enough that they contain the name, since a
+/// heading such as `# Network` can consist of it.
 fn is_sentence_about(name: &str, comments: &str) -> bool {
     let mut words = comments
         .split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-')

@@ -7,18 +7,15 @@
 
 mod comments;
 mod effects;
+mod failures;
 pub(crate) mod messages;
 mod removal;
+mod rootform;
 mod terraform;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::Root;
-use crate::rootform::typing::SymbolKind;
-use crate::suggest::similar_name;
+use crate::rootform::passes::RootPass;
 use crate::terraform::pass::ModulePass;
-use foldhash::HashSet;
 
 declare_lint! {
     name: "unused-definition",
@@ -30,52 +27,5 @@ declare_lint! {
     no_fix: "only the definitions of Terraform are removed",
     reported_for: Unit,
     reads_only_names: true,
-    passes: [RootPass(check_rootform), ModulePass(terraform::check)],
-}
-
-/// Checks the definitions of a Rootform source root.
-fn check_rootform(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
-    // Source that could not be parsed may refer to the definition.
-    if !root.names_are_known() {
-        return;
-    }
-
-    let own_references = root
-        .references()
-        .filter(|reference| root.names.may_be_own(reference.owner()))
-        .map(|reference| (reference.kind, &*reference.name.name));
-    // The label of a link, as in `relation "reads"`, uses that name too.
-    let used_symbols: HashSet<_> = own_references.chain(root.introduced()).collect();
-    let unknown_symbols: Vec<_> = used_symbols
-        .iter()
-        .copied()
-        .filter(|(kind, name)| !root.names.may_define(*kind, name))
-        .collect();
-
-    for definition in root.definitions() {
-        let kind = definition.kind;
-        let name = &*definition.name.name;
-        if used_symbols.contains(&(kind, name)) {
-            continue;
-        }
-
-        // An unknown symbol with a similar name is probably a misspelling, which is reported instead.
-        let is_misspelling = |&(unknown_kind, unknown_name): &(SymbolKind, &str)| {
-            unknown_kind == kind && similar_name(unknown_name, &[name]).is_some()
-        };
-        if unknown_symbols.iter().any(is_misspelling) {
-            continue;
-        }
-
-        let word = kind.word();
-        let message = format!("unused {word} `{name}`");
-        let help = match kind {
-            SymbolKind::Concept => {
-                format!("assign it to a rule with `as = concept.{name}`, or remove it")
-            }
-            _ => format!("use it in a rule with `as = {word}.{name}`, or remove it"),
-        };
-        let diagnostic = Diagnostic::new(NAME, definition.header, message).help(help);
-        out.push(FileDiagnostic { file: definition.file, diagnostic });
-    }
+    passes: [RootPass(rootform::check), ModulePass(terraform::check)],
 }

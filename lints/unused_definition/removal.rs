@@ -1,7 +1,8 @@
 //! The fix that removes an unused variable, local value or data source of a Terraform module.
 
 use super::comments::with_own_comments;
-use super::effects::{data_source_has_effect, may_fail};
+use super::effects::data_source_has_effect;
+use super::failures::may_fail;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
@@ -78,7 +79,7 @@ impl<'a> DefinitionRemover<'a> {
             _ => return Err(RemovalRefusal::NeededByState.into()),
         }
 
-        let edit = removal(node, symbol.name()).ok_or(RemovalRefusal::CannotBeCutOut)?;
+        let edit = removal_edit(node, symbol.name()).ok_or(RemovalRefusal::CannotBeCutOut)?;
         Ok(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]))
     }
 
@@ -138,22 +139,22 @@ fn is_defined_once(declaration: &Declaration) -> bool {
 }
 
 /// Returns the edit that removes the definition of `name` with its comments.
-fn removal(definition: Node<'_>, name: &str) -> Option<Edit> {
+fn removal_edit(definition: Node<'_>, name: &str) -> Option<Edit> {
     let Document::Native { text, tokens, .. } = definition.document() else { return None };
-    let removed = with_own_comments(text, tokens, definition.extent(), name);
+    let removed_tokens = with_own_comments(text, tokens, definition.extent(), name);
 
     let is_not_newline = |token: &&Token| token.kind != TokenKind::Newline;
-    let before = tokens[..removed.start].iter().rfind(is_not_newline);
-    let after = tokens[removed.end..].iter().find(is_not_newline);
+    let before = tokens[..removed_tokens.start].iter().rfind(is_not_newline);
+    let after = tokens[removed_tokens.end..].iter().find(is_not_newline);
     let is_only_item = before.is_some_and(|token| token.kind == TokenKind::OpenBrace)
         && after.is_some_and(|token| token.kind == TokenKind::CloseBrace);
     if !is_only_item {
-        return Some(removal_with_comments(text, tokens, removed));
+        return Some(removal_with_comments(text, tokens, removed_tokens));
     }
 
     // A `locals` block is removed with its last value. Its keyword is the token before the `{`.
     let keyword =
-        tokens[..removed.start].iter().filter(|token| !is_trivia(token.kind)).nth_back(1)?;
+        tokens[..removed_tokens.start].iter().filter(|token| !is_trivia(token.kind)).nth_back(1)?;
     if keyword.text(text) != "locals" {
         return None;
     }

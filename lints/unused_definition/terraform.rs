@@ -25,10 +25,12 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 
     for (file, definition) in module.definitions() {
         let symbol = &definition.symbol;
-        if !needs_reference(definition)
-            || used_symbols.contains(symbol)
-            || unread_words.contains(symbol.name())
-        {
+        if !needs_reference(definition) || used_symbols.contains(symbol) {
+            continue;
+        }
+
+        // A value that could not be parsed may refer to the symbol.
+        if unread_words.contains(symbol.name()) {
             continue;
         }
 

@@ -26,22 +26,29 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    // A part that cannot be read may use the provider. So may a called module, whose version of the
-    // provider the requirement also constrains.
-    if module.may_hide(&["resource", "data", "ephemeral", "action", "module", "provider"])
-        || module.call_blocks().next().is_some()
-    {
+
+    // A part that cannot be read may use the provider.
+    if module.may_hide(&["resource", "data", "ephemeral", "action", "module", "provider"]) {
         return;
     }
 
-    let used = used_providers(context);
-    for (index, file) in FileId::enumerate(&module.files) {
-        let required = file.required_providers.iter().map(|provider| &provider.name);
-        for unused in required.filter(|provider| !used.contains(&provider.name)) {
-            let message = format!("unused provider `{}`", unused.name);
-            let diagnostic = Diagnostic::new(NAME, unused.span, message)
+    // The requirement also constrains the version of the provider in a called module, which may use it.
+    if module.call_blocks().next().is_some() {
+        return;
+    }
+
+    let used_names = used_providers(context);
+    for (file_id, file) in FileId::enumerate(&module.files) {
+        for requirement in &file.required_providers {
+            let provider = &requirement.name;
+            if used_names.contains(&provider.name) {
+                continue;
+            }
+
+            let message = format!("unused provider `{}`", provider.name);
+            let diagnostic = Diagnostic::new(NAME, provider.span, message)
                 .help("remove it from `required_providers`");
-            context.report(index, diagnostic);
+            context.report(file_id, diagnostic);
         }
     }
 }

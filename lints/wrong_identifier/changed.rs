@@ -5,23 +5,16 @@
 //!   group_object_id = azuread_group.admins.id # needs the `object_id` since version 3
 //! }
 //! ```
-//!
-//! The diagnostic is at the reference to the resource, although the argument that takes it can be in another module.
 
-use super::NAME;
-use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::refusal::{MigrationRefusal, OrRefusal, refuse_if};
-use crate::diagnostic::{Diagnostic, Location};
-use crate::id::FileId;
+use super::changed_report::report;
 use crate::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
-use crate::migration::{is_fixable_block, matches_in_sources};
+use crate::migration::matches_in_sources;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{
     Declaration, Module, ModuleSources, callers, local_calls, reachable,
 };
-use crate::terraform::origins::{ResourceAttribute, SelectedName, ValueOrigin, origins};
+use crate::terraform::origins::{ResourceAttribute, ValueOrigin, origins};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
 use std::collections::BTreeSet;
@@ -80,11 +73,8 @@ fn check_types(types: &ChangedTypes, context: &ModuleContext<'_>) {
     if readers.iter().any(|reader| reader.resource().is_none()) {
         for directory in connected_modules(context) {
             let module = context.files().get::<Module>(&directory);
-            uses.extend(uses_in(
-                &ModuleSources::new(&module, context.files()),
-                &migrations,
-                context,
-            ));
+            let sources = ModuleSources::new(&module, context.files());
+            uses.extend(uses_in(&sources, &migrations, context));
         }
     }
 
@@ -123,17 +113,17 @@ fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
 }
 
 /// An attribute of a resource of the checked module, in an argument that a migration is about.
-struct AttributeUse {
-    migration: &'static Migration,
+pub(super) struct AttributeUse {
+    pub(super) migration: &'static Migration,
     /// The attribute that the argument took before the migration, and the attribute that it takes now.
-    change: &'static ReferenceChange,
+    pub(super) change: &'static ReferenceChange,
     /// The attribute that the argument gets.
-    attribute: ResourceAttribute,
-    argument_name: String,
+    pub(super) attribute: ResourceAttribute,
+    pub(super) argument_name: String,
     /// The file of the argument, which can be in another module.
-    argument_file: PathBuf,
+    pub(super) argument_file: PathBuf,
     /// The span of the name of the argument.
-    argument_span: Span,
+    pub(super) argument_span: Span,
 }
 
 /// Returns the uses in `sources` of the attributes of the checked module.
@@ -168,120 +158,6 @@ fn uses_in(
         }
     }
     uses
-}
-
-/// Reports a use of an old identifier, whose name is `selected` from its resource.
-fn report(
-    attribute_use: &AttributeUse,
-    selected: &SelectedName,
-    all_uses: &[AttributeUse],
-    schema_fit: &SchemaFit,
-    context: &ModuleContext<'_>,
-) {
-    let AttributeUse { migration, change, argument_name, .. } = attribute_use;
-    let ReferenceChange { from, to, .. } = change;
-    let provider = schema_fit.provider.address();
-    let Some(site) = DiagnosticSite::find(attribute_use, selected, context) else { return };
-
-    let major = migration.since.major;
-    let message = format!(
-        "`{argument_name}` needs the `{to}` of the resource since {provider} {major}, found its `{from}`"
-    );
-    let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, site.span, message));
-    diagnostic.set_provider(&schema_fit.address);
-    if let Some(argument) = distant_argument(attribute_use, &site, context) {
-        diagnostic.text_mut().add_related(argument, "the value is used here");
-    }
-
-    let fix = Fix::risky(format!("use `{to}`"), [Edit::replace(site.span, to)]);
-    diagnostic.set_migration(fix, Vec::new());
-    // The `object_id` exists in all releases, unlike the new form of an `id`.
-    if to != "object_id" {
-        diagnostic.set_fix_needs(provider, &migration.since);
-    }
-    if let Err(refusal) = check_fixable(&site, selected, all_uses, context) {
-        diagnostic.withhold_fix(refusal);
-    }
-
-    context.report(site.file, diagnostic);
-}
-
-/// The place of a diagnostic in the checked module.
-struct DiagnosticSite<'a> {
-    file: FileId,
-    span: Span,
-    /// The declaration that contains the span.
-    owner: Option<&'a Declaration>,
-    /// Whether the span is the name of the old attribute, and not the header of its resource.
-    is_attribute_name: bool,
-}
-
-impl<'a> DiagnosticSite<'a> {
-    /// Returns the place of the `selected` name, such as the `id` in `azuread_group.admins.id`. If the resource passes
-    /// through another module before that name is selected, returns the header of the resource instead.
-    fn find(
-        attribute_use: &AttributeUse,
-        selected: &SelectedName,
-        context: &ModuleContext<'a>,
-    ) -> Option<Self> {
-        let module = context.module;
-
-        if !selected.is_across_modules
-            && let Some(file) = module.file_ids().find(|&id| module.files[id].path == selected.file)
-        {
-            let owner = context.declaration_at(file, selected.span);
-            return Some(Self { file, span: selected.span, owner, is_attribute_name: true });
-        }
-
-        let resource = module.symbol(&attribute_use.attribute.address)?;
-        let owner = context.declaration_at(resource.file, resource.header);
-        Some(Self { file: resource.file, span: resource.header, owner, is_attribute_name: false })
-    }
-}
-
-/// Returns the location of the argument of a use, unless it is in the same declaration as the diagnostic.
-fn distant_argument(
-    attribute_use: &AttributeUse,
-    site: &DiagnosticSite<'_>,
-    context: &ModuleContext<'_>,
-) -> Option<Location> {
-    let span = attribute_use.argument_span;
-    if attribute_use.argument_file != context.module.files[site.file].path {
-        let file = context.files().get(&attribute_use.argument_file);
-        return Some(Location { file: Some(file), span });
-    }
-
-    if site.owner.is_some_and(|owner| owner.span.covers(span)) {
-        return None;
-    }
-    Some(Location::from(span))
-}
-
-/// Refuses the fix unless it can replace the `selected` name, and all arguments that get the value need the new name.
-fn check_fixable(
-    site: &DiagnosticSite<'_>,
-    selected: &SelectedName,
-    all_uses: &[AttributeUse],
-    context: &ModuleContext<'_>,
-) -> OrRefusal<()> {
-    refuse_if(!site.is_attribute_name, MigrationRefusal::SelectedFromPassedValue)?;
-
-    // A local value can pass the same attribute to a second argument, for which it is right.
-    let is_selected =
-        |step: &SelectedName| step.file == selected.file && step.span == selected.span;
-    let needs_old_attribute = |other_use: &AttributeUse| {
-        other_use.change.to == selected.name && other_use.attribute.path.iter().any(is_selected)
-    };
-    if all_uses.iter().any(needs_old_attribute) {
-        return Err(MigrationRefusal::NeededByOtherArgument { name: selected.name.clone() }.into());
-    }
-
-    if let Some(refusal) = context.why_not_rewritable(site.file) {
-        return Err(refusal);
-    }
-
-    let is_only_definition = site.owner.is_some_and(|owner| is_fixable_block(owner, context));
-    refuse_if(!is_only_definition, MigrationRefusal::MayBeDefinedElsewhere)
 }
 
 #[cfg(test)]

@@ -7,23 +7,22 @@
 //! ```
 
 mod changed;
+mod changed_report;
 mod identifiers;
+mod references;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::lint::declare_lint;
 use crate::providers::{SchemaMember, StringFormat};
-use crate::span::Span;
-use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::unwrapped;
-use crate::terraform::identifiers::reference_names;
-use crate::terraform::model::{Declaration, SymbolKind};
+use crate::syntax::document::Node;
+use crate::terraform::model::Declaration;
 use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::purpose::is_placeholder;
 use crate::types::{Type, known_parts};
-use hcl_edit::expr::{Expression, TraversalOperator};
 use identifiers::AwsIdentifier;
+use references::{IdentifierReference, visit_references};
 
 declare_lint! {
     name: "wrong-identifier",
@@ -132,7 +131,7 @@ fn describe_wrong_id(string: &Type, expected: &AwsIdentifier, argument: &str) ->
 
     match string.as_str().and_then(AwsIdentifier::for_id) {
         Some(actual) if actual.resource_type != expected.resource_type => {
-            Some(wrong_type(argument, expected, actual.resource_type))
+            Some(wrong_type_message(argument, expected, actual.resource_type))
         }
         None if lacks_id(string, prefix) => {
             Some(format!("`{argument}` needs an ID that starts with `{prefix}`"))
@@ -155,80 +154,6 @@ fn lacks_id(string: &Type, prefix: &str) -> bool {
     !prefix.ends_with(before_digits) && !before_digits.contains(prefix)
 }
 
-/// Visits the reference that is the value of an argument, or each reference in its list.
-fn visit_references(
-    argument: Node<'_>,
-    context: &ModuleContext<'_>,
-    visit: impl Fn(&IdentifierReference<'_>),
-) {
-    if argument.is_json() {
-        return;
-    }
-    let Some(tree) = argument.tree() else { return };
-
-    let values: Vec<&Expression> = match unwrapped(tree.expression()) {
-        Expression::Array(elements) => elements.iter().collect(),
-        single => vec![single],
-    };
-    for value in values {
-        if let Some(reference) = IdentifierReference::parse(unwrapped(value), &tree, context) {
-            visit(&reference);
-        }
-    }
-}
-
-/// A reference to an attribute that identifies a resource or a data source, such as `aws_vpc.main.arn`.
-struct IdentifierReference<'e> {
-    resource_type: &'e str,
-    /// The span of `aws_vpc.main` or `data.aws_vpc.main`.
-    address_span: Span,
-    attribute: &'e str,
-    attribute_span: Span,
-}
-
-impl<'e> IdentifierReference<'e> {
-    /// Returns `None` for any other expression, and if the module does not define the resource.
-    fn parse(
-        expression: &'e Expression,
-        tree: &ValueTree<'_>,
-        context: &ModuleContext<'_>,
-    ) -> Option<Self> {
-        let (kind, resource_type, label, attribute) = match reference_names(expression)?[..] {
-            ["data", type_name, label, attribute] => {
-                (SymbolKind::Data, type_name, label, attribute)
-            }
-            [type_name, label, attribute] => (SymbolKind::Resource, type_name, label, attribute),
-            _ => return None,
-        };
-        let is_identifier = match attribute {
-            "id" | "arn" | "name" => resource_type.starts_with("aws_"),
-            "email" => resource_type.starts_with("google_"),
-            _ => false,
-        };
-        if !is_identifier || context.module.named(kind, &[resource_type, label]).is_none() {
-            return None;
-        }
-
-        // `reference_names` skips indexes, so the last step can be one, as in `aws_vpc.main.id[0]`.
-        let traversal = expression.as_traversal()?;
-        let TraversalOperator::GetAttr(last_name) = traversal.operators.last()?.value() else {
-            return None;
-        };
-
-        // After `data`, the label is the second step. After the type of a resource, it is the first.
-        let label_step = match kind {
-            SymbolKind::Data => &traversal.operators[1],
-            _ => &traversal.operators[0],
-        };
-        Some(Self {
-            resource_type,
-            address_span: tree.span_of(&traversal.expr).to(tree.span_of(label_step)),
-            attribute,
-            attribute_span: tree.span_of(last_name),
-        })
-    }
-}
-
 /// Checks a reference in an `argument` that needs the `expected` identifier.
 fn check_reference(
     reference: &IdentifierReference<'_>,
@@ -248,23 +173,24 @@ fn check_reference(
         return None;
     }
 
-    let message = wrong_type(argument, expected, reference.resource_type);
+    let message = wrong_type_message(argument, expected, reference.resource_type);
     Some(Diagnostic::new(NAME, reference.address_span, message))
 }
 
 /// Creates the diagnostic for a reference to the right resource, in an `argument` that needs another attribute of it.
 fn wrong_attribute(
     reference: &IdentifierReference<'_>,
-    needed: &str,
+    needed_attribute: &str,
     argument: &str,
 ) -> Diagnostic {
     let IdentifierReference { attribute, attribute_span: span, .. } = *reference;
-    let message =
-        format!("`{argument}` needs the `{needed}` of the resource, found its `{attribute}`");
-    Diagnostic::new(NAME, span, message).fix(Fix::rename(span, needed))
+    let message = format!(
+        "`{argument}` needs the `{needed_attribute}` of the resource, found its `{attribute}`"
+    );
+    Diagnostic::new(NAME, span, message).fix(Fix::rename(span, needed_attribute))
 }
 
 /// Returns the message for an `argument` that gets the identifier of a resource of the `actual_type`.
-fn wrong_type(argument: &str, expected: &AwsIdentifier, actual_type: &str) -> String {
+fn wrong_type_message(argument: &str, expected: &AwsIdentifier, actual_type: &str) -> String {
     format!("`{argument}` needs an `{}`, found an `{actual_type}`", expected.resource_type)
 }

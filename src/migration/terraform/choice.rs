@@ -103,9 +103,9 @@ impl<'a> MigrationFixer<'a> {
             return Ok(rewrites);
         }
 
-        // The first migration is the usual one, so its error is the most useful.
-        rewrite(remaining_items, migrations[0])?;
-        Err(MigrationError::overlapping_edits())
+        // No migration covers the remaining items. The first migration is the most common, so its error is reported.
+        let error = rewrite(remaining_items, migrations[0]).err();
+        Err(error.unwrap_or_else(MigrationError::overlapping_edits))
     }
 
     /// Returns the edits of one setting, if the provider accepts the result.
@@ -170,7 +170,7 @@ impl<'a> MigrationFixer<'a> {
 
     /// Checks whether two blocks of a setting can have the same value for the argument `key`.
     fn has_repeated_key(&self, setting: &BlockSetting<'a>, key: &str) -> bool {
-        let mut seen = HashSet::default();
+        let mut earlier_keys = HashSet::default();
         for body in setting.bodies() {
             let Some(attribute) = body.attribute(key) else { continue };
 
@@ -184,18 +184,19 @@ impl<'a> MigrationFixer<'a> {
                 keys.insert(attribute.text(attribute.value_span()).to_owned());
             }
 
-            if !seen.is_disjoint(&keys) {
+            if !earlier_keys.is_disjoint(&keys) {
                 return true;
             }
-            seen.extend(keys);
+            earlier_keys.extend(keys);
         }
         false
     }
 }
 
-/// Checks whether a migration of the setting `name` answers the diagnostics of `lint`.
+/// Checks whether a migration of the setting `name` fixes the diagnostics of `lint`.
 ///
-/// A conversion under the same name is only for values of the old type, since it must not be applied twice.
+/// A migration that keeps the name and only converts the value must not be applied twice. So it only fixes the lints
+/// that reject the old value. All other migrations fix the other lints, such as `unknown-attribute`.
 fn is_for_lint(migration: &Migration, name: &str, lint: &str) -> bool {
     let only_converts = migration.change.value.is_some()
         && migration.change.paths(name) == [name]

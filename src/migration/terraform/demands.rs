@@ -1,4 +1,10 @@
 //! Finds the code for which a new version of a provider demands more than its schema shows.
+//!
+//! ```hcl
+//! data "aws_ami" "ubuntu" {
+//!   most_recent = true # needs `owners` since version 6, although that argument is optional in the schema
+//! }
+//! ```
 
 use crate::lint_files::migrations::{Migration, provider_migrations};
 use crate::migration::matching::{MigrationMatch, migration_matches};
@@ -6,14 +12,21 @@ use crate::sort;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
 
-/// Returns the matches of the built-in migrations that `is_wanted` accepts, each with the schema of its provider.
+/// A setting to which a built-in migration of a new version applies.
+pub(crate) struct VersionDemand<'a> {
+    pub(crate) matched: MigrationMatch<'a>,
+    /// The schema of the provider that has the migration.
+    pub(crate) schema_fit: &'a SchemaFit,
+}
+
+/// Returns the demands of the built-in migrations that `is_wanted` accepts.
 ///
 /// Reading the migrations costs more than the check of a small module, so they are only used in an upgrade, and for
 /// a major version whose rules could not be learned.
 pub(crate) fn new_demands<'a>(
     context: &ModuleContext<'a>,
     is_wanted: fn(&Migration) -> bool,
-) -> Vec<(MigrationMatch<'a>, &'a SchemaFit)> {
+) -> Vec<VersionDemand<'a>> {
     let mut demands = Vec::new();
     for schema_fit in schemas_of_new_versions(context) {
         let provider = &schema_fit.provider;
@@ -29,7 +42,7 @@ pub(crate) fn new_demands<'a>(
             .filter(|migration| is_wanted(migration) && migration.since <= *oldest_release)
             .collect();
         for matched in migration_matches(context, &migrations) {
-            demands.push((matched, schema_fit));
+            demands.push(VersionDemand { matched, schema_fit });
         }
     }
     demands

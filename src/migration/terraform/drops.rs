@@ -26,13 +26,13 @@ impl<'a> MigrationFixer<'a> {
         setting: &BlockSetting<'a>,
         names: &[String],
     ) -> MigrationResult<Vec<Edit>> {
-        let mut dropped = Vec::new();
+        let mut arguments = Vec::new();
         for name in names {
             let Some(argument) = setting.parent.attribute(name) else { continue };
 
-            let resources = self.source_resources(setting.items[0]);
-            let is_implied = !resources.is_empty()
-                && resources.iter().all(|resource| self.agrees_with(argument, resource));
+            let is_implied = self.source_resources(setting.items[0]).is_some_and(|resources| {
+                resources.iter().all(|resource| self.is_implied_by(argument, resource))
+            });
             if !is_implied {
                 let problem = ItemProblem::NotOfSameResource { argument: setting.name.clone() };
                 return Err(MigrationError::for_item(argument, problem));
@@ -41,55 +41,54 @@ impl<'a> MigrationFixer<'a> {
             if let Some(resource) = target.resource() {
                 self.check_attribute_not_read(resource, name)?;
             }
-            dropped.push(argument);
+            arguments.push(argument);
         }
 
-        if dropped.is_empty() {
+        if arguments.is_empty() {
             return Ok(Vec::new());
         }
-        sort::by_key(&mut dropped, |argument| argument.extent());
+        sort::by_key(&mut arguments, |argument| argument.extent());
 
         let removal = ItemChange { to: ItemDestination::Nowhere, ..ItemChange::default() };
         let rewriter = ItemRewriter::new(setting.parent, Some(self.context));
-        rewriter.rewrite_in_place(&setting.with_items(dropped), ItemRule::optional(&removal))
+        rewriter.rewrite_in_place(&setting.with_items(arguments), ItemRule::optional(&removal))
     }
 
-    /// Returns the resources of the module whose attributes a value consists of. The list is empty if the value
-    /// has any other part.
-    fn source_resources(&self, argument: Node<'_>) -> Vec<&'a Declaration> {
+    /// Returns the resources of the module whose attributes a value can be. Returns `None` if the value has
+    /// no origin, or any other origin.
+    fn source_resources(&self, argument: Node<'_>) -> Option<Vec<&'a Declaration>> {
         let module = self.context.module;
 
         let mut resources = Vec::new();
         for origin in self.context.origins(argument) {
-            if let ValueOrigin::Attribute(attribute) = origin
-                && attribute.directory == module.directory
-                && let Some(resource) = module.symbol(&attribute.address)
-            {
-                resources.push(resource);
-            } else {
-                return Vec::new();
+            let ValueOrigin::Attribute(attribute) = origin else { return None };
+            if attribute.directory != module.directory {
+                return None;
             }
+            resources.push(module.symbol(&attribute.address)?);
         }
-        resources
+
+        if resources.is_empty() { None } else { Some(resources) }
     }
 
-    /// Checks whether an argument only repeats what a resource says about itself.
-    fn agrees_with(&self, argument: Node<'_>, resource: &Declaration) -> bool {
+    /// Checks whether the ID of a `resource` already determines the value of an `argument`.
+    fn is_implied_by(&self, argument: Node<'_>, resource: &Declaration) -> bool {
         // Both blocks have `resource_group_name = var.group`.
-        if let Some(in_resource) = self.context.argument(resource, &argument.name())
-            && self.has_same_value(in_resource, argument)
+        if let Some(resource_argument) = self.context.argument(resource, &argument.name())
+            && self.has_same_value(resource_argument, argument)
         {
             return true;
         }
 
         // The value is an attribute of the resource, or of another resource that it refers to.
-        let mut related = vec![resource.id];
+        let mut related_resources = vec![resource.id];
         for item in self.context.sources().items(resource) {
-            related.extend(self.source_resources(item).iter().map(|parent| parent.id));
+            related_resources
+                .extend(self.source_resources(item).iter().flatten().map(|parent| parent.id));
         }
 
-        let sources = self.source_resources(argument);
-        !sources.is_empty() && sources.iter().all(|source| related.contains(&source.id))
+        let Some(sources) = self.source_resources(argument) else { return false };
+        sources.iter().all(|source| related_resources.contains(&source.id))
     }
 
     /// Checks whether two attributes have the same expression, or evaluate to the same string.

@@ -13,7 +13,9 @@ use std::cell::RefCell;
 
 /// The links of each resource type that has been looked up so far.
 #[derive(Default)]
-pub(super) struct LinksByType(RefCell<HashMap<String, CompanionLinks>>);
+pub(super) struct LinksByType {
+    cache: RefCell<HashMap<String, CompanionLinks>>,
+}
 
 impl LinksByType {
     /// Checks whether a resource of a type may belong to the old resource of a split.
@@ -23,8 +25,8 @@ impl LinksByType {
         split: ResourceSplit<'_>,
         context: &ModuleContext<'_>,
     ) -> bool {
-        let mut by_type = self.0.borrow_mut();
-        let links = by_type.entry(resource_type.to_owned()).or_insert_with(|| {
+        let mut cache = self.cache.borrow_mut();
+        let links = cache.entry(resource_type.to_owned()).or_insert_with(|| {
             CompanionLinks::collect(resource_type, &split.companion.link, context)
         });
         links.may_include(split)
@@ -69,9 +71,9 @@ impl CompanionLinks {
         }
     }
 
-    /// Checks whether a link may point to the old resource, which may have its own name in an argument
-    /// that is called like the link: `bucket = "logs"`.
+    /// Checks whether any of the links may point to the old resource of a split.
     fn may_include(&self, split: ResourceSplit<'_>) -> bool {
+        // The old resource has its own name in an argument that is named like the link: `bucket = "logs"`.
         let has_name = match split.block.attribute(&split.companion.link).and_then(Node::literal) {
             Some(name) => self.names.contains(&*name.text),
             // A name that is not a literal could equal any of them.

@@ -8,22 +8,17 @@
 //! ```
 
 use super::MigrationFixer;
+use super::mock_edits::ResourceMock;
 use super::patch::EditsByFile;
 use super::test_files::{MockFile, find_mock_files};
 use super::use_index::{attribute_names, selected_resource};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::TestProblem;
 use crate::migration::error::MigrationResult;
-use crate::migration::item::start_of_indent;
-use crate::source::text::{indent_at, line_break};
-use crate::span::Span;
-use crate::syntax::document::{BodyItems, Document, Node, ValueTree};
-use crate::syntax::parse::{key_name, unwrapped};
+use crate::syntax::document::{BodyItems, Document, Node};
 use crate::syntax::selections::{SelectionChain, Selections};
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, SymbolKind, module_directory};
-use crate::terraform::pass::is_written_by_hand;
-use hcl_edit::expr::{Expression, Object};
 
 impl MigrationFixer<'_> {
     /// Returns the edits that make mocks set `new_name` to the value that they have at `path`.
@@ -39,10 +34,11 @@ impl MigrationFixer<'_> {
         for mock in self.mocks_of(resource)? {
             let Some(values) = mock.values() else { continue };
 
-            let unclear = || mock.file.error(TestProblem::UnclearMock);
-            let tree = values.tree().ok_or_else(unclear)?;
-            let key_edits =
-                mock.rename_key(&tree, tree.expression(), path, new_name).ok_or_else(unclear)?;
+            let unclear_mock_error = || mock.file.error(TestProblem::UnclearMock);
+            let tree = values.tree().ok_or_else(unclear_mock_error)?;
+            let key_edits = mock
+                .rename_key(&tree, tree.expression(), path, new_name)
+                .ok_or_else(unclear_mock_error)?;
             mock.add_edits(&mut edits, key_edits)?;
         }
         Ok(edits)
@@ -81,10 +77,11 @@ impl MigrationFixer<'_> {
     ) -> MigrationResult<()> {
         let module = self.context.module;
         let reads_attribute = |selection: &SelectionChain| {
-            selected_resource(selection, module).is_some_and(|selected| selected.id == resource.id)
+            let Some(selected) = selected_resource(selection, module) else { return false };
+            selected.id == resource.id
                 && attribute_names(selection, resource)
                     .first()
-                    .is_some_and(|attribute| attribute.text == name)
+                    .is_some_and(|first| first.text == name)
         };
 
         for file in self.mock_files() {
@@ -198,100 +195,4 @@ fn may_override(block: Node<'_>, resource: &Declaration, file: &MockFile) -> Mig
 fn override_target(block: Node<'_>) -> Option<String> {
     let tree = block.attribute("target")?.tree()?;
     Some(reference_names(tree.expression())?.join("."))
-}
-
-/// A mock or an override that gives values to a resource.
-struct ResourceMock<'t> {
-    file: &'t MockFile,
-    block: Node<'t>,
-    /// Whether the block may also apply to other resources, which may still need the old names.
-    is_shared: bool,
-}
-
-impl<'t> ResourceMock<'t> {
-    /// Returns the `defaults` of a mock, or the `values` of an override.
-    fn values(&self) -> Option<Node<'t>> {
-        self.block.attribute("defaults").or_else(|| self.block.attribute("values"))
-    }
-
-    /// Returns the edits for the key at a path in `value`, unless it is not clear what the mock sets.
-    fn rename_key(
-        &self,
-        tree: &ValueTree<'_>,
-        value: &Expression,
-        path: &[String],
-        new_name: &str,
-    ) -> Option<Vec<Edit>> {
-        match unwrapped(value) {
-            Expression::Object(object) => self.rename_key_in_object(tree, object, path, new_name),
-            // Nested blocks are mocked as `rule = [{ … }, { … }]`.
-            Expression::Array(blocks) => {
-                let mut edits = Vec::new();
-                for block in blocks {
-                    edits.extend(self.rename_key(tree, block, path, new_name)?);
-                }
-                Some(edits)
-            }
-            _ => None,
-        }
-    }
-
-    fn rename_key_in_object(
-        &self,
-        tree: &ValueTree<'_>,
-        object: &Object,
-        path: &[String],
-        new_name: &str,
-    ) -> Option<Vec<Edit>> {
-        let entry = |name: &str| object.iter().find(|(key, _)| key_name(key) == Some(name));
-
-        let Some((old_key, old_value)) = entry(&path[0]) else { return Some(Vec::new()) };
-        if path.len() > 1 {
-            return self.rename_key(tree, old_value.expr(), &path[1..], new_name);
-        }
-
-        // A mock that sets both names needs no edit, but only if their values agree.
-        let value_span = tree.span_of(old_value.expr());
-        if let Some((_, new_value)) = entry(new_name) {
-            let new_source = self.block.text(tree.span_of(new_value.expr()));
-            if new_source != self.block.text(value_span) {
-                return None;
-            }
-            return Some(Vec::new());
-        }
-
-        let key_span = tree.span_of(old_key);
-        if self.is_shared {
-            Some(vec![self.copy_entry(key_span, value_span, new_name)])
-        } else {
-            Some(vec![Edit::replace(key_span, new_name)])
-        }
-    }
-
-    /// Returns the edit that writes a copy of the entry `key = value` before it, with `new_name` as its key.
-    fn copy_entry(&self, key: Span, value: Span, new_name: &str) -> Edit {
-        let text = &self.file.parsed.text;
-        let separator = match start_of_indent(text, key.start) {
-            Some(_) => format!("{}{}", line_break(text), indent_at(text, key.start)),
-            None => ", ".to_owned(),
-        };
-
-        // The edit covers the value that it copies, so that a secret in the value is not shown.
-        let entry = key.to(value);
-        let copy = format!("{new_name} = {}", self.block.text(value));
-        Edit::replace(entry, format!("{copy}{separator}{}", self.block.text(entry)))
-    }
-
-    /// Adds edits in the file of the mock. Refuses if that file is generated.
-    fn add_edits(&self, edits: &mut EditsByFile, new_edits: Vec<Edit>) -> MigrationResult<()> {
-        if new_edits.is_empty() {
-            return Ok(());
-        }
-        if !is_written_by_hand(self.block.document()) {
-            return Err(self.file.error(TestProblem::GeneratedMock));
-        }
-
-        edits.entry(self.file.path.clone()).or_default().extend(new_edits);
-        Ok(())
-    }
 }

@@ -1,12 +1,27 @@
 //! Adds the fixes of migrations to the diagnostics of a Terraform module.
 //!
-//! The subject of a diagnostic is the [`FixTarget`] of its fix. Its settings, the references to it,
-//! `ignore_changes` and the mocks in tests change in one fix, which can span several files.
+//! A *migration* describes how an argument or a nested block changes in a new version of a provider. A *setting* is
+//! all items with that name in one block. The [`FixTarget`] is the argument or the nested block that a diagnostic is
+//! about. One fix changes its settings, the references to it, `ignore_changes` and the mocks in tests, so the fix can
+//! span several files.
+//!
+//! ```hcl
+//! resource "aws_db_instance" "main" {
+//!   name = "shop" # a setting, which becomes `db_name`
+//! }
+//!
+//! output "database" {
+//!   value = aws_db_instance.main.name # a reference, which the same fix renames
+//! }
+//! ```
+//!
+//! Functions whose names start with `check_` *refuse* a fix by returning a [`MigrationError`].
 
 mod choice;
 mod demands;
 mod drops;
 mod links;
+mod mock_edits;
 mod mocks;
 mod order;
 mod patch;
@@ -14,6 +29,7 @@ mod renamed_type;
 mod split;
 mod target;
 mod test_files;
+mod use_edits;
 mod use_index;
 mod uses;
 mod versions;
@@ -50,37 +66,52 @@ pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
 }
 
 fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
-    if diagnostics.iter().all(|reported| reported.diagnostic.subject().is_none()) {
+    if diagnostics.iter().all(|entry| entry.diagnostic.subject().is_none()) {
         return;
     }
 
     let fixer = MigrationFixer::new(context);
 
-    // The diagnostics of one subject share a patch.
-    let mut patches = HashMap::default();
-    for reported in diagnostics {
-        let UnitDiagnostic { file, diagnostic } = &mut **reported;
+    let mut patches_by_subject = HashMap::default();
+    for unit_diagnostic in diagnostics {
+        let UnitDiagnostic { file, diagnostic } = &mut **unit_diagnostic;
         if diagnostic.is_superseded() {
             continue;
         }
         let Some(subject) = diagnostic.subject() else { continue };
         let Some(target) = FixTarget::find(subject, diagnostic.lint, context) else { continue };
 
-        let (patch, copies) =
-            patches.entry(subject.clone()).or_insert_with(|| (fixer.patch(&target), 0));
-        *copies += 1;
+        let shared = patches_by_subject
+            .entry(subject.clone())
+            .or_insert_with(|| SharedPatch { patch: fixer.patch(&target), diagnostic_count: 0 });
+        shared.diagnostic_count += 1;
 
-        let result = match patch {
-            Ok(MigrationPatch::Together { .. }) if *copies > MAX_FIX_COPIES => {
-                Err(MigrationError::new(MigrationRefusal::FixedByEarlierDiagnostic))
-            }
-            Ok(patch) => fixer.set_fix(patch, *file, diagnostic),
-            Err(error) => Err(error.clone()),
-        };
+        let result =
+            shared.usable_patch().and_then(|patch| fixer.set_fix(patch, *file, diagnostic));
         if let Err(error) = result {
             fixer.explain_missing_fix(&error, &target, *file, diagnostic);
         }
         fixer.record_needed_release(&target, diagnostic);
+    }
+}
+
+/// The patch that all diagnostics of one subject share.
+struct SharedPatch {
+    patch: MigrationResult<MigrationPatch>,
+    /// The number of diagnostics that have asked for the patch so far.
+    diagnostic_count: usize,
+}
+
+impl SharedPatch {
+    /// Returns the patch for the current diagnostic. Refuses if too many diagnostics have a copy of its edits.
+    fn usable_patch(&self) -> MigrationResult<&MigrationPatch> {
+        match &self.patch {
+            Ok(MigrationPatch::Together { .. }) if self.diagnostic_count > MAX_FIX_COPIES => {
+                Err(MigrationError::new(MigrationRefusal::FixedByEarlierDiagnostic))
+            }
+            Ok(patch) => Ok(patch),
+            Err(error) => Err(error.clone()),
+        }
     }
 }
 
@@ -146,7 +177,7 @@ impl<'a> MigrationFixer<'a> {
         Ok(())
     }
 
-    /// Tells a person what to do about a diagnostic in `file`, and why that is not done for them.
+    /// Adds the advice of the migration to a diagnostic in `file`, and the reason why the diagnostic has no fix.
     fn explain_missing_fix(
         &self,
         error: &MigrationError,

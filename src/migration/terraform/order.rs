@@ -1,7 +1,7 @@
 //! Finds resources that a migration could create too early.
 //!
-//! A setting that moves to a new resource is applied later than before. Resources that wait for the old
-//! resource do not wait for the new one, so an object could be uploaded before its bucket is encrypted.
+//! A setting that moves to a new resource, its *companion*, is applied later than before. Resources that wait for
+//! the old resource do not wait for the companion, so an object could be uploaded before its bucket is encrypted.
 
 use super::links;
 use super::split::ResourceSplit;
@@ -16,19 +16,19 @@ use foldhash::HashSet;
 pub(super) struct DependentsGraph<'a> {
     context: &'a ModuleContext<'a>,
     /// For the ID of each declaration, the declarations that refer to it, including through `depends_on`.
-    direct: Vec<Vec<&'a Declaration>>,
+    direct_dependents: Vec<Vec<&'a Declaration>>,
 }
 
 impl<'a> DependentsGraph<'a> {
     pub(super) fn new(context: &'a ModuleContext<'a>) -> Self {
         let declarations = &context.module.declarations;
-        let mut direct = vec![Vec::new(); declarations.len()];
-        for user in declarations {
-            for used in context.typing().interface.referenced_by(user) {
-                direct[used.id].push(user);
+        let mut direct_dependents = vec![Vec::new(); declarations.len()];
+        for dependent in declarations {
+            for dependency in context.typing().interface.referenced_by(dependent) {
+                direct_dependents[dependency.id].push(dependent);
             }
         }
-        Self { context, direct }
+        Self { context, direct_dependents }
     }
 
     /// Returns the declarations that depend on a declaration, directly or indirectly.
@@ -38,7 +38,7 @@ impl<'a> DependentsGraph<'a> {
         let mut pending = vec![declaration.id];
 
         while let Some(id) = pending.pop() {
-            for &dependent in &self.direct[id] {
+            for &dependent in &self.direct_dependents[id] {
                 if visited.insert(dependent.id) {
                     dependents.push(dependent);
                     pending.push(dependent.id);
@@ -104,9 +104,11 @@ impl<'a> DependentsGraph<'a> {
         }
 
         split.companion.needed_by.iter().any(|entry| match entry.as_str() {
+            // `*` stands for all resources but the other companions.
             "*" => {
                 resource.symbol.kind == SymbolKind::Resource && !self.is_companion(resource, split)
             }
+            // Any other entry is a type of resource, or a type of nested block.
             name => resource.symbol.type_name() == Some(name) || self.has_block(resource, name),
         })
     }

@@ -1,13 +1,11 @@
 //! Decides whether a target can be fixed, and collects the edits in all files.
 
 use super::choice::SettingRewrite;
-use super::use_index::check_module_readable;
 use super::{FixTarget, MigrationFixer, check_only_definition};
 use crate::diagnostic::edit::{Edit, are_disjoint};
 use crate::diagnostic::full::OtherFileEdits;
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::id::FileId;
-use crate::lint_files::migrations::Migration;
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::in_place::fix_title;
 use crate::migration::rewriter::ItemRewriter;
@@ -32,6 +30,7 @@ pub(super) enum MigrationPatch {
 pub(super) type EditsByFile = BTreeMap<PathBuf, Vec<Edit>>;
 
 impl<'a> MigrationFixer<'a> {
+    /// Returns the changes that migrate a target, or the reason why it has no fix.
     pub(super) fn patch(&self, target: &FixTarget<'a>) -> MigrationResult<MigrationPatch> {
         if target.block.is_json() {
             return Err(if target.built_in_migrations.is_empty() {
@@ -42,7 +41,7 @@ impl<'a> MigrationFixer<'a> {
         }
 
         let settings = target.settings();
-        let patch = if target.path.is_empty() {
+        let patch = if target.is_block_type() {
             self.patch_type(target)?
         } else if settings.is_empty() {
             self.patch_references(target)?
@@ -94,23 +93,24 @@ impl<'a> MigrationFixer<'a> {
         if !target.built_in_migrations.is_empty() {
             return Err(error);
         }
+
         self.patch_from_schema(target, settings).map_err(|schema_error| error.or(schema_error))
     }
 
     /// Adds the edits of the uses of a target to the `rewrites` of its settings. If some of the settings have no
-    /// rewrite, `error` says why.
+    /// rewrite, `skipped_setting` is the reason.
     fn patch_with_uses(
         &self,
         target: &FixTarget<'a>,
         rewrites: Vec<SettingRewrite<'_>>,
-        error: Option<MigrationError>,
+        skipped_setting: Option<MigrationError>,
     ) -> MigrationResult<MigrationPatch> {
         let migration = rewrites[0].migration;
         let mut edits = self.edits_of_uses(target, migration)?;
 
-        // A use can only follow if all blocks change in the same way.
+        // A reference can read the setting in any of the blocks, so all of them must change in the same way.
         if !edits.is_empty() {
-            if let Some(error) = error {
+            if let Some(error) = skipped_setting {
                 return Err(error);
             }
             if rewrites.iter().any(|rewrite| rewrite.migration.name != migration.name) {
@@ -132,7 +132,8 @@ impl<'a> MigrationFixer<'a> {
         self.joint_patch(title, edits)
     }
 
-    /// Returns the patch for blocks that are an attribute in the schema. That needs no migration.
+    /// Returns the patch that turns `tags { … }` into `tags = { … }` if the schema has an attribute with that name.
+    /// This change needs no migration.
     fn patch_from_schema(
         &self,
         target: &FixTarget<'a>,
@@ -177,6 +178,7 @@ impl<'a> MigrationFixer<'a> {
             return Err(no_equivalent());
         }
 
+        // The references can be renamed one at a time, unless a mock has to change together with them.
         if migration.change.keeps_value()
             && self.rename_in_mocks(resource, &target.path, new_name)?.is_empty()
         {
@@ -185,52 +187,6 @@ impl<'a> MigrationFixer<'a> {
 
         let edits = self.edits_of_uses(target, migration)?;
         self.joint_patch(fix_title(old_name, &migration.change), edits)
-    }
-
-    /// Returns the edits of the references, mocks and entries of `ignore_changes` that name a setting. Refuses if
-    /// something reads the setting, and would not get the same value any more.
-    fn edits_of_uses(
-        &self,
-        target: &FixTarget<'a>,
-        migration: &Migration,
-    ) -> MigrationResult<EditsByFile> {
-        let Some(resource) = target.resource() else {
-            check_module_readable(self.context.module)?;
-            return Ok(EditsByFile::new());
-        };
-
-        let old_name = target.name();
-        let new_name = migration.change.sibling(old_name);
-        let is_plain_rename = new_name.is_some() && migration.change.keeps_value();
-        if is_plain_rename && new_name == Some(old_name) {
-            return Ok(EditsByFile::new());
-        }
-
-        if !is_plain_rename {
-            self.check_not_read(resource, &target.path)?;
-        }
-        for derived in &migration.derived {
-            self.check_attribute_not_read(resource, derived)?;
-        }
-
-        let mut edits =
-            self.rename_in_mocks(resource, &target.path, new_name.unwrap_or_default())?;
-        if !is_plain_rename && !edits.is_empty() {
-            let refusal = MigrationRefusal::SetByMock { name: old_name.to_owned() };
-            return Err(MigrationError::new(refusal));
-        }
-
-        let mut places = self.references(resource, &target.path)?;
-        places.extend(self.ignored_changes(resource, &target.path));
-        for (file, span) in places {
-            // Without a new name, a reference is refused above, so this place is in `ignore_changes`.
-            let Some(new_name) = new_name else {
-                let refusal = MigrationRefusal::InIgnoreChanges { name: old_name.to_owned() };
-                return Err(MigrationError::at(file, span, refusal));
-            };
-            self.add_edits(&mut edits, file, [Edit::replace(span, new_name)])?;
-        }
-        Ok(edits)
     }
 
     /// Refuses if the file of the module with the code at `span` must not be changed.

@@ -33,7 +33,7 @@ impl<'a> MigrationFixer<'a> {
                 self.check_attribute_not_read(data_source, name)?;
             }
             self.rewrite_arguments(target, body, &mut edits)?;
-            self.keep_sets(target, data_source, &new_type, &mut edits)?;
+            self.wrap_former_sets(target, data_source, &new_type, &mut edits)?;
         }
 
         let label = target.block.label().or_unusual_form(target.block)?;
@@ -83,11 +83,8 @@ impl<'a> MigrationFixer<'a> {
             let setting = BlockSetting::new(target.block, &item.name);
             if setting.is_written() {
                 let rule = ItemRule::optional(&item.change);
-                self.add_edits(
-                    edits,
-                    target.block.file,
-                    rewriter.rewrite_in_place(&setting, rule)?,
-                )?;
+                let new_edits = rewriter.rewrite_in_place(&setting, rule)?;
+                self.add_edits(edits, target.block.file, new_edits)?;
             }
         }
         Ok(())
@@ -95,7 +92,7 @@ impl<'a> MigrationFixer<'a> {
 
     /// Adds `toset(…)` around the references to the attributes that were sets, and are lists in the new type.
     /// A set is sorted and can be a `for_each`, so the references must still get a set.
-    fn keep_sets(
+    fn wrap_former_sets(
         &self,
         target: &FixTarget<'a>,
         data_source: &Declaration,
@@ -115,13 +112,15 @@ impl<'a> MigrationFixer<'a> {
             .get(DefinitionKind::Data, new_type)
             .or_unusual_form(target.block)?;
 
-        for old in old_definition.members() {
-            let Some(new) = new_definition.get(&old.name) else { continue };
-            if *old.layers != [CollectionKind::Set] || *new.layers != [CollectionKind::List] {
+        for old_attribute in old_definition.members() {
+            let Some(new_attribute) = new_definition.get(&old_attribute.name) else { continue };
+            let has_become_list = *old_attribute.layers == [CollectionKind::Set]
+                && *new_attribute.layers == [CollectionKind::List];
+            if !has_become_list {
                 continue;
             }
 
-            for (file, span) in self.whole_references(data_source, &old.name)? {
+            for (file, span) in self.whole_references(data_source, &old_attribute.name)? {
                 if !self.is_argument_of_toset(file, span) {
                     self.add_edits(edits, file, Edit::around(span, "toset(", ")"))?;
                 }

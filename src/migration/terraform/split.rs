@@ -28,7 +28,7 @@ use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 /// The meta-arguments that a companion copies from the old resource.
 const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
 
-/// An old resource, with the companion that it is to get.
+/// An old resource, and the description of the companion that takes over some of its settings.
 #[derive(Clone, Copy)]
 pub(super) struct ResourceSplit<'a> {
     pub(super) resource: &'a Declaration,
@@ -71,7 +71,7 @@ impl<'a> MigrationFixer<'a> {
 
         let mut edits = EditsByFile::new();
 
-        // Only other values than the default would need the companion.
+        // A setting that has its default value needs no companion, and is only removed.
         if migration.change.to == ItemDestination::Nowhere {
             let setting = BlockSetting::new(block, target.name());
             let removal =
@@ -145,6 +145,7 @@ impl<'a> MigrationFixer<'a> {
     fn check_no_conflicts(&self, split: ResourceSplit<'a>) -> MigrationResult<()> {
         let CompanionResource { resource_type, not_beside, not_with, needed_by, .. } =
             split.companion;
+
         for name in not_beside {
             check_not_set(split.block, name)?;
         }
@@ -161,7 +162,7 @@ impl<'a> MigrationFixer<'a> {
             }
         }
 
-        // Unlike a dependency, a link can also be a plain name, such as `bucket = "logs"`.
+        // The dependency graph is not enough here: a resource can also name its bucket as `bucket = "logs"`.
         for linked_type in [resource_type].into_iter().chain(not_with).chain(needed_by) {
             if self.links.may_include(linked_type, split, self.context) {
                 let resource_type = linked_type.clone();

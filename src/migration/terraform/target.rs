@@ -14,8 +14,9 @@ use crate::terraform::providers::BoundMember;
 pub(super) struct FixTarget<'a> {
     /// The top-level block.
     pub(super) block: Node<'a>,
+    /// The declaration of the block, unless the block declares no symbol.
     pub(super) declaration: Option<&'a Declaration>,
-    /// The definition of the block by its provider.
+    /// The schema that the provider has for the block, if it is known.
     pub(super) schema: Option<BoundMember<'a>>,
     /// The types of nested blocks, and then the name of the setting. The path is empty for the type of the block.
     pub(super) path: Vec<String>,
@@ -51,6 +52,11 @@ impl<'a> FixTarget<'a> {
         Some(target)
     }
 
+    /// Checks whether the target is the type of the top-level block, such as `aws_subnet_ids`, and not a setting.
+    pub(super) const fn is_block_type(&self) -> bool {
+        self.path.is_empty()
+    }
+
     /// Returns the name of the setting, which is empty for the type of the block.
     pub(super) fn name(&self) -> &str {
         self.path.last().map_or("", String::as_str)
@@ -70,7 +76,7 @@ impl<'a> FixTarget<'a> {
         self.declaration.filter(|declaration| declaration.resource().is_some())
     }
 
-    /// Returns the path as a schema has it, after the name of the definition: `["aws_eip", "vpc"]`.
+    /// Returns the path with the type of the resource in front: `["aws_eip", "vpc"]`.
     pub(super) fn schema_path(&self) -> Vec<&str> {
         let type_name = self.resource().and_then(|resource| resource.symbol.type_name());
 
@@ -79,7 +85,7 @@ impl<'a> FixTarget<'a> {
         path
     }
 
-    /// Returns the definition of the blocks that contain the setting.
+    /// Returns the schema of the blocks that contain the setting.
     pub(super) fn parent_member(&self) -> Option<&'a SchemaMember> {
         let mut member = self.schema?.member;
         for block_type in self.parent_types() {

@@ -20,7 +20,8 @@ pub(super) struct MockFile {
 }
 
 impl MockFile {
-    /// Returns an obstacle that is due to this file. It has no place, since the file may be of another module.
+    /// Returns the error for a `problem` in this file. The error has no span, since the file may belong to another
+    /// module.
     pub(super) fn error(&self, problem: TestProblem) -> MigrationError {
         let file_name = self.path.file_name().unwrap_or_default().display().to_string();
         MigrationError::new(MigrationRefusal::Test { file_name, problem })
@@ -31,11 +32,12 @@ impl MockFile {
 pub(super) fn find_mock_files(module: &Module, files: Files<'_>) -> Vec<MockFile> {
     let tests = files.get::<RepositoryTests>(&files.repository(&module.directory));
     let module_and_callers = LazyCell::new(|| {
-        reachable(&module.directory, |called| callers(called, files)).collect::<HashSet<_>>()
+        reachable(&module.directory, |child| callers(child, files)).collect::<HashSet<_>>()
     });
 
     let mut is_exclusive_by_path = BTreeMap::new();
     for path in &tests.paths {
+        // A test runs the nearest module at or above its own directory.
         let directory = module_directory(path, files);
         let Some(root) = files
             .ancestors(directory)
@@ -54,8 +56,11 @@ pub(super) fn find_mock_files(module: &Module, files: Files<'_>) -> Vec<MockFile
         if !runs_module {
             continue;
         }
-        is_exclusive_by_path.insert(path, directory == module.directory && other_runs.is_empty());
 
+        let is_exclusive = directory == module.directory && other_runs.is_empty();
+        is_exclusive_by_path.insert(path, is_exclusive);
+
+        // mock_provider "aws" { source = "./mocks" }
         for source in mock_sources(&files.get(path)) {
             let Some((source, _)) = files.locate(root, Path::new(&source)) else { continue };
             for mock_path in tests.paths_at(&source) {

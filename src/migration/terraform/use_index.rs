@@ -1,4 +1,6 @@
 //! Searches a module for the selections that contain a name, and remembers the results.
+//!
+//! A *selection* is a chain of attributes and indexes. `aws_vpc.main.id` has the root `aws_vpc` and two steps.
 
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::{DeclarationId, FileId};

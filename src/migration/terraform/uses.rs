@@ -1,4 +1,6 @@
 //! Finds the expressions that name a resource or one of its attributes.
+//!
+//! A *selection* is a chain of attributes and indexes, such as `aws_vpc.main[0].tags`.
 
 use super::MigrationFixer;
 use super::use_index::{NameUses, attribute_names, selected_resource, steps_after_symbol};
@@ -23,7 +25,7 @@ const ADDRESS_ARGUMENTS: [&str; 2] = ["depends_on", "replace_triggered_by"];
 impl MigrationFixer<'_> {
     /// Returns the places at which references select the attribute at `path`. Refuses if the attribute may also be
     /// read where the resource is not named, as in `[for r in a.b : r.name]`.
-    pub(super) fn references(
+    pub(super) fn attribute_references(
         &self,
         resource: &Declaration,
         path: &[String],
@@ -58,7 +60,7 @@ impl MigrationFixer<'_> {
             return Err(MigrationError::at(file, span, refusal));
         }
 
-        self.check_not_in_foreign_runs(&places)?;
+        self.check_not_in_tests_of_other_modules(&places)?;
         Ok(places)
     }
 
@@ -93,7 +95,7 @@ impl MigrationFixer<'_> {
         resource: &Declaration,
         name: &str,
     ) -> MigrationResult<Vec<(FileId, Span)>> {
-        let attribute_places = self.references(resource, &[name.to_owned()])?;
+        let attribute_places = self.attribute_references(resource, &[name.to_owned()])?;
         let uses = self.uses_of_type(resource)?;
 
         let mut places = Vec::new();
@@ -120,7 +122,9 @@ impl MigrationFixer<'_> {
         resource: &Declaration,
         path: &[String],
     ) -> MigrationResult<()> {
-        let Some(&(file, span)) = self.references(resource, path)?.first() else { return Ok(()) };
+        let Some(&(file, span)) = self.attribute_references(resource, path)?.first() else {
+            return Ok(());
+        };
 
         let refusal = MigrationRefusal::WouldLoseValue { path: path.join(".") };
         Err(MigrationError::at(file, span, refusal))
@@ -136,7 +140,7 @@ impl MigrationFixer<'_> {
     }
 
     /// Returns the places at which `ignore_changes` names the attribute at `path`.
-    pub(super) fn ignored_changes(
+    pub(super) fn ignore_changes_entries(
         &self,
         resource: &Declaration,
         path: &[String],
@@ -170,7 +174,7 @@ impl MigrationFixer<'_> {
             .filter_map(|(file, selection)| Some((*file, selection.step(0)?.span)))
             .collect();
 
-        self.check_not_in_foreign_runs(&places)?;
+        self.check_not_in_tests_of_other_modules(&places)?;
         Ok(places)
     }
 
@@ -181,7 +185,10 @@ impl MigrationFixer<'_> {
     }
 
     /// Refuses if a place is in a test that runs other modules, where an address may belong to those modules.
-    fn check_not_in_foreign_runs(&self, places: &[(FileId, Span)]) -> MigrationResult<()> {
+    fn check_not_in_tests_of_other_modules(
+        &self,
+        places: &[(FileId, Span)],
+    ) -> MigrationResult<()> {
         let references = self.context.references();
         for &(file, span) in places {
             if !references.files[file].runs.is_empty() {
@@ -212,20 +219,26 @@ impl MigrationFixer<'_> {
         for &(file, span) in &uses.in_other_values {
             // The dependencies of tests and of `provider` blocks are not known.
             let Some(reader) = self.context.declaration_at(file, span) else { return true };
-            if reader.provider().is_some()
-                || dependents.iter().any(|dependent| dependent.id == reader.id)
-            {
+            if reader.provider().is_some() {
+                return true;
+            }
+
+            if dependents.iter().any(|dependent| dependent.id == reader.id) {
                 return true;
             }
         }
 
         // The resource can leave the module through an output, or through an argument of a call.
-        let reaches = |kind| dependents.iter().any(|dependent| dependent.symbol.kind == kind);
-        (reaches(SymbolKind::Output) && self.may_be_selected_by(ModuleRelation::Caller, name))
-            || (reaches(SymbolKind::Module) && self.may_be_selected_by(ModuleRelation::Child, name))
+        let has_dependent = |kind| dependents.iter().any(|dependent| dependent.symbol.kind == kind);
+        if has_dependent(SymbolKind::Output)
+            && self.may_be_selected_by(ModuleRelation::Caller, name)
+        {
+            return true;
+        }
+        has_dependent(SymbolKind::Module) && self.may_be_selected_by(ModuleRelation::Child, name)
     }
 
-    /// Checks whether a module with this direct or indirect relation may select an attribute `name`.
+    /// Checks whether any direct or indirect caller, or any child module, may select an attribute `name`.
     fn may_be_selected_by(&self, relation: ModuleRelation, name: &str) -> bool {
         let files = self.context.files();
         let directories = reachable(&self.context.module.directory, |directory| match relation {

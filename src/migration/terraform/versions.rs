@@ -47,8 +47,8 @@ impl MigrationFixer<'_> {
         Ok(())
     }
 
-    /// Returns the oldest version of the provider that a fix has to work with. Returns `None` if nothing is known
-    /// but an exported schema, which then decides alone.
+    /// Returns the oldest version of the provider that a fix has to work with. Returns `None` if no version is
+    /// known, as with an exported schema. Then only the schema decides whether the fix is valid.
     fn oldest_version(&self, target: &FixTarget<'_>) -> Option<Version> {
         let module = self.context.module;
         let files = self.context.files();
@@ -59,10 +59,10 @@ impl MigrationFixer<'_> {
             return Some(Version::clone(upgrade));
         }
 
-        // Deprecated code still works, also for users of the module that are not in the repository. Code with an
-        // error is fixed for the versions that run it.
+        // Deprecated code still works, also for users of the module outside of the repository. So its fix must work
+        // with all allowed versions. The fix of an error only has to work with the versions in use.
         let address = module.requirements.address(declaration.provider_name()?);
-        let oldest = if target.is_deprecated() || is_only_locked_library(module, files) {
+        let oldest = if target.is_deprecated() || is_locked_library_without_callers(module, files) {
             oldest_allowed(module, &address, files)
         } else {
             let providers = self.used_providers.get_or_init(|| provider_usage(module, files));
@@ -94,8 +94,10 @@ fn oldest_in_module(module: &Module, address: &str, files: Files<'_>) -> Option<
     }
 }
 
-/// Checks whether only its own lock file says which versions run a module, although its callers ignore that file.
-fn is_only_locked_library(module: &Module, files: Files<'_>) -> bool {
+/// Checks whether a module is a library that has a lock file, and has no callers in the repository.
+///
+/// Callers in other repositories ignore that lock file, so it does not show which versions run the module.
+fn is_locked_library_without_callers(module: &Module, files: Files<'_>) -> bool {
     !files.get::<LockedProviders>(&module.directory).providers.is_empty()
         && !may_rely_on_lock_file(module, files)
         && !module.is_deployed

@@ -1,0 +1,191 @@
+//! The resources of a module whose identity the caller decides through variables.
+//!
+//! ```hcl
+//! resource "aws_cloudwatch_log_group" "main" {
+//!   name = "/apps/${var.name}" # two calls with the same `name` manage the same log group
+//! }
+//! ```
+
+use super::identity::ResourceIdentity;
+use crate::db::{Derived, Files};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::identifiers::plain_reference;
+use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
+use crate::terraform::pass::{ArgumentKey, ModuleContext, ScenarioInstance, may_be_random};
+use crate::terraform::typing::Typing;
+use crate::types::Type;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// Maximum number of [`NamedResources`] of a module. The calls are compared once for each.
+const MAX_RESOURCES: usize = 16;
+
+/// A resource without `count` or `for_each`, whose identity only depends on the variables of its module.
+pub(super) struct NamedResource {
+    pub(super) address: String,
+    /// The file that defines the resource.
+    pub(super) path: PathBuf,
+    pub(super) header: Span,
+    /// The names of all variables that the identity depends on.
+    pub(super) variables: BTreeSet<String>,
+    name_variables: Vec<NameVariable>,
+}
+
+/// A variable that is the whole name of an object, as in `name = var.name`. If it is `null`, the cloud chooses
+/// the name.
+struct NameVariable {
+    name: String,
+    /// Whether its default is neither `null` nor empty.
+    has_default_name: bool,
+}
+
+/// The [`NamedResource`]s of the module in a directory. If several resources depend on the same variables, only
+/// the first is kept.
+pub(super) struct NamedResources {
+    pub(super) resources: Vec<NamedResource>,
+}
+
+impl Derived for NamedResources {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let module = files.get::<Module>(directory);
+        // A provider of the module itself can have other settings in each call.
+        if may_configure_provider(&module) {
+            return Self { resources: Vec::new() };
+        }
+
+        let typing = files.get::<Typing>(directory);
+        let sources = ModuleSources::new(&module, files);
+
+        let mut resources: Vec<NamedResource> = Vec::new();
+        for declaration in module.symbols(SymbolKind::Resource) {
+            if resources.len() == MAX_RESOURCES {
+                break;
+            }
+            if let Some(resource) = NamedResource::new(declaration, &typing, &sources)
+                && resources.iter().all(|earlier| earlier.variables != resource.variables)
+            {
+                resources.push(resource);
+            }
+        }
+        Self { resources }
+    }
+}
+
+impl NamedResource {
+    fn new(resource: &Declaration, typing: &Typing, sources: &ModuleSources<'_>) -> Option<Self> {
+        let module = sources.module;
+        if resource.repetition.is_some() || !module.is_reliable(resource) {
+            return None;
+        }
+
+        let identity = ResourceIdentity::of(resource, typing)?;
+        let items = sources.items(resource);
+        let find_item = |name: &str| items.iter().copied().find(|item| item.is(name));
+
+        // With OpenTofu's `enabled`, the resource may not exist in both calls.
+        if find_item("lifecycle").is_some_and(|block| block.attribute("enabled").is_some()) {
+            return None;
+        }
+
+        let mut name_variables = Vec::new();
+        for name in &identity.names {
+            let argument = find_item(name)?;
+            if typing.value_of(argument).is_never_empty() {
+                continue;
+            }
+
+            let variable = whole_variable(argument, module)?;
+            name_variables.push(NameVariable {
+                name: variable.symbol.name().to_owned(),
+                has_default_name: typing.default_of(variable).is_some_and(Type::is_never_empty),
+            });
+        }
+
+        let mut variables = BTreeSet::new();
+        for name in identity.names.iter().chain(&identity.scopes) {
+            if let Some(argument) = find_item(name) {
+                variables.extend(deciding_variables(argument, resource, typing, sources)?);
+            }
+        }
+
+        Some(Self {
+            address: resource.symbol.address.to_string(),
+            path: module.files[resource.file].path.clone(),
+            header: resource.header,
+            variables,
+            name_variables,
+        })
+    }
+
+    /// Returns the arguments of a call that decide the identity, unless the cloud chooses the name.
+    pub(super) fn keys_in(
+        &self,
+        call: &ScenarioInstance<'_>,
+        context: &ModuleContext<'_>,
+    ) -> Option<Vec<ArgumentKey>> {
+        let has_argument = |variable: &str| context.argument(call.declaration, variable).is_some();
+
+        for variable in &self.name_variables {
+            let has_name = if has_argument(&variable.name) {
+                context.argument_key(call, &variable.name)? != ArgumentKey::Unset
+            } else {
+                variable.has_default_name
+            };
+            if !has_name {
+                return None;
+            }
+        }
+
+        let mut keys = vec![context.argument_key(call, "providers")?];
+        for variable in &self.variables {
+            let key = context.argument_key(call, variable)?;
+            // `name = null` and `name = ""` compare like a missing argument. But only a missing argument gets the
+            // default of the variable, so the values may differ.
+            if key == ArgumentKey::Unset && has_argument(variable) {
+                return None;
+            }
+            keys.push(key);
+        }
+        Some(keys)
+    }
+}
+
+/// Checks whether a module may have a `provider` block with settings.
+fn may_configure_provider(module: &Module) -> bool {
+    let mut providers = module.declarations.iter().filter_map(|block| block.provider());
+    module.may_hide(&["provider"]) || providers.any(|provider| provider.has_settings)
+}
+
+/// Returns the variable that is the whole value of an argument, as in `name = var.name`.
+fn whole_variable<'m>(argument: Node<'_>, module: &'m Module) -> Option<&'m Declaration> {
+    let tree = argument.document().template_tree(argument.value()?)?;
+    let ["var", name] = plain_reference(tree.expression())?[..] else { return None };
+    module.named(SymbolKind::Variable, &[name])
+}
+
+/// Returns the variables that an argument of `resource` depends on, or `None` if its value can differ between
+/// two calls for any other reason.
+fn deciding_variables(
+    argument: Node<'_>,
+    resource: &Declaration,
+    typing: &Typing,
+    sources: &ModuleSources<'_>,
+) -> Option<Vec<String>> {
+    if may_be_random(argument) {
+        return None;
+    }
+
+    let interface = &typing.interface;
+    let mut variables = Vec::new();
+    for dependency in interface.declarations_at(resource, argument.file, argument.value_span()) {
+        match dependency.symbol.kind {
+            SymbolKind::Variable => variables.push(dependency.symbol.name().to_owned()),
+            SymbolKind::Local if !sources.nodes(dependency).any(may_be_random) => {}
+            // A data source without arguments, such as `aws_region`, describes the provider.
+            SymbolKind::Data if sources.items(dependency).is_empty() => {}
+            _ => return None,
+        }
+    }
+    Some(variables)
+}

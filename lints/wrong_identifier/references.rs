@@ -1,0 +1,88 @@
+//! Finds the references to the identifiers of resources in an argument.
+//!
+//! ```hcl
+//! vpc_id     = aws_vpc.main.id
+//! subnet_ids = [aws_subnet.a.id, data.aws_subnet.b.id]
+//! ```
+
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::unwrapped;
+use crate::terraform::identifiers::reference_names;
+use crate::terraform::model::SymbolKind;
+use crate::terraform::pass::ModuleContext;
+use hcl_edit::expr::{Expression, TraversalOperator};
+
+/// Visits the reference that is the value of an argument, or each reference in its list.
+pub(super) fn visit_references(
+    argument: Node<'_>,
+    context: &ModuleContext<'_>,
+    visit: impl Fn(&IdentifierReference<'_>),
+) {
+    if argument.is_json() {
+        return;
+    }
+    let Some(tree) = argument.tree() else { return };
+
+    let values: Vec<&Expression> = match unwrapped(tree.expression()) {
+        Expression::Array(elements) => elements.iter().collect(),
+        single => vec![single],
+    };
+    for value in values {
+        if let Some(reference) = IdentifierReference::parse(unwrapped(value), &tree, context) {
+            visit(&reference);
+        }
+    }
+}
+
+/// A reference to an attribute that identifies a resource or a data source, such as `aws_vpc.main.arn`.
+pub(super) struct IdentifierReference<'e> {
+    pub(super) resource_type: &'e str,
+    /// The span of `aws_vpc.main` or `data.aws_vpc.main`.
+    pub(super) address_span: Span,
+    pub(super) attribute: &'e str,
+    pub(super) attribute_span: Span,
+}
+
+impl<'e> IdentifierReference<'e> {
+    /// Returns `None` for any other expression, and if the module does not define the resource.
+    fn parse(
+        expression: &'e Expression,
+        tree: &ValueTree<'_>,
+        context: &ModuleContext<'_>,
+    ) -> Option<Self> {
+        let (kind, resource_type, label, attribute) = match reference_names(expression)?[..] {
+            ["data", type_name, label, attribute] => {
+                (SymbolKind::Data, type_name, label, attribute)
+            }
+            [type_name, label, attribute] => (SymbolKind::Resource, type_name, label, attribute),
+            _ => return None,
+        };
+        let is_identifier = match attribute {
+            "id" | "arn" | "name" => resource_type.starts_with("aws_"),
+            "email" => resource_type.starts_with("google_"),
+            _ => false,
+        };
+        if !is_identifier || context.module.named(kind, &[resource_type, label]).is_none() {
+            return None;
+        }
+
+        // `reference_names` skips indexes, so the last step can be one, as in `aws_vpc.main.id[0]`.
+        let traversal = expression.as_traversal()?;
+        let TraversalOperator::GetAttr(last_name) = traversal.operators.last()?.value() else {
+            return None;
+        };
+
+        // After `data`, the label is the second step. After the type of a resource, it is the first.
+        let label_step = match kind {
+            SymbolKind::Data => &traversal.operators[1],
+            _ => &traversal.operators[0],
+        };
+        Some(Self {
+            resource_type,
+            address_span: tree.span_of(&traversal.expr).to(tree.span_of(label_step)),
+            attribute,
+            attribute_span: tree.span_of(last_name),
+        })
+    }
+}

@@ -1,13 +1,15 @@
 //! The arguments of a resource as a value: what the module passes to the provider.
 
-use super::instances::{plan_instances, visit_dynamic_elements};
+use super::bodies::visit_dynamic_elements;
+use super::completion::{SetOrder, complete_value};
+use super::instances::plan_instances;
 use crate::providers::SchemaMember;
 use crate::syntax::document::{DynamicNode, Node};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::bodies::MAX_DEPTH;
 use crate::terraform::typing::evaluator::BlockEvaluator;
-use crate::types::{CollectionKind, Marks, ObjectField, Type, convert};
+use crate::types::{ObjectField, Type, convert};
 use std::collections::BTreeMap;
 
 /// The items of a resource that are for Terraform, and not for the provider.
@@ -24,12 +26,18 @@ const META_ARGUMENTS: [&str; 7] =
 /// ```
 pub(super) struct ArgumentConverter<'a> {
     pub(super) typing: &'a Typing,
-    /// Whether an object also has the attributes that are not written, as a reference sees it.
-    pub(super) is_complete: bool,
-    /// The attributes that a test gives to the resource, unless they are written.
+    pub(super) view: ResourceView,
+    /// The attributes that a test gives to the resource. An argument with the same name replaces such an attribute.
     pub(super) mock: Option<&'a Type>,
-    /// Whether a diagnostic depends on the value, so that no order of a set may be assumed.
-    pub(super) is_for_test: bool,
+}
+
+/// The attributes that the object for a resource has.
+#[derive(Clone, Copy)]
+pub(super) enum ResourceView {
+    /// Only the arguments in the code.
+    Arguments,
+    /// Also the attributes that the provider fills in, as a reference sees them.
+    AllAttributes(SetOrder),
 }
 
 impl ArgumentConverter<'_> {
@@ -49,7 +57,7 @@ impl ArgumentConverter<'_> {
             evaluator.context = instance;
             self.instance_value(&arguments, schema, evaluator)
         });
-        instances.collect(values)
+        instances.combine_values(values)
     }
 
     /// Returns the object for the current instance of the evaluator.
@@ -59,23 +67,21 @@ impl ArgumentConverter<'_> {
         schema: Option<&SchemaMember>,
         evaluator: &mut BlockEvaluator<'_>,
     ) -> Type {
-        let written = self.object(arguments, schema, 0, evaluator);
+        let object = self.body_object(arguments, schema, 0, evaluator);
 
         let mocked_fields = self.mock.and_then(Type::fields).unwrap_or_default();
-        let written_fields = written.fields().unwrap_or_default();
-        let value = Type::object(mocked_fields.iter().chain(written_fields).cloned());
-        if !self.is_complete {
-            return value;
-        }
+        let argument_fields = object.fields().unwrap_or_default();
+        let value = Type::object(mocked_fields.iter().chain(argument_fields).cloned());
 
+        let ResourceView::AllAttributes(set_order) = self.view else { return value };
         match schema {
-            Some(schema) => self.completed(&value, &schema.value()),
+            Some(schema) => complete_value(&value, &schema.value(), set_order),
             None => without_doubtful_values(&value),
         }
     }
 
     /// Returns the object for the `items` of a block that is nested `depth` levels deep.
-    fn object(
+    fn body_object(
         &self,
         items: &[Node<'_>],
         schema: Option<&SchemaMember>,
@@ -88,26 +94,33 @@ impl ArgumentConverter<'_> {
         let schema_of = |name: &str| schema?.get(name).map(|member| &**member);
 
         let mut fields = BTreeMap::new();
-        let mut blocks = BlocksByType::default();
+        let mut blocks_by_type = BTreeMap::new();
+        let mut add_blocks = |block_type: &str, blocks| {
+            let entry = blocks_by_type.entry(block_type.to_owned());
+            entry.or_insert(NestedBlocks::Known(Vec::new())).append(blocks);
+        };
+
         for &item in items {
             let name = item.name();
             if item.is("dynamic") {
                 for dynamic in item.dynamic_blocks() {
                     let block_type = &dynamic.label.text;
-                    let objects =
-                        self.generated_objects(&dynamic, schema_of(block_type), depth, evaluator);
-                    blocks.add(block_type, objects);
+                    let blocks =
+                        self.generated_blocks(&dynamic, schema_of(block_type), depth, evaluator);
+                    add_blocks(block_type, blocks);
                 }
             } else if item.is_block() && !item.is_json() {
                 let object = self.nested_object(item, schema_of(&name), depth, evaluator);
-                blocks.add(&name, Some(vec![object]));
+                add_blocks(&name, NestedBlocks::Known(vec![object]));
             } else {
-                let value = converted_argument(evaluator.infer(item), schema_of(&name));
+                let value = convert_argument(evaluator.infer(item), schema_of(&name));
                 fields.insert(name.into_owned(), self.typing.without_secret(item, value));
             }
         }
 
-        fields.extend(blocks.into_tuples());
+        for (block_type, blocks) in blocks_by_type {
+            fields.insert(block_type, blocks.into_value());
+        }
         Type::object(fields.into_iter().map(|(name, value)| ObjectField::new(name, value)))
     }
 
@@ -119,94 +132,53 @@ impl ArgumentConverter<'_> {
         evaluator: &mut BlockEvaluator<'_>,
     ) -> Type {
         let items: Vec<_> = block.items().iter().collect();
-        self.object(&items, schema, outer_depth + 1, evaluator)
+        self.body_object(&items, schema, outer_depth + 1, evaluator)
     }
 
-    /// Returns an object for each block that a `dynamic` block produces, if all of its elements are known.
-    fn generated_objects(
+    /// Returns the blocks that a `dynamic` block produces.
+    fn generated_blocks(
         &self,
         dynamic: &DynamicNode<'_>,
         schema: Option<&SchemaMember>,
         outer_depth: usize,
         evaluator: &mut BlockEvaluator<'_>,
-    ) -> Option<Vec<Type>> {
+    ) -> NestedBlocks {
         let mut objects = Vec::new();
         let has_visited_all = visit_dynamic_elements(evaluator, dynamic, |evaluator| {
             for content in dynamic.generated() {
                 objects.push(self.nested_object(content, schema, outer_depth, evaluator));
             }
         });
-        has_visited_all.then_some(objects)
+        if has_visited_all { NestedBlocks::Known(objects) } else { NestedBlocks::Unknown }
+    }
+}
+
+/// The nested blocks of one type.
+enum NestedBlocks {
+    /// An object for each block.
+    Known(Vec<Type>),
+    /// A `dynamic` block produces an unknown number of them.
+    Unknown,
+}
+
+impl NestedBlocks {
+    fn append(&mut self, later: Self) {
+        match (&mut *self, later) {
+            (Self::Known(objects), Self::Known(later_objects)) => objects.extend(later_objects),
+            _ => *self = Self::Unknown,
+        }
     }
 
-    /// Returns the `written` parts of a value with the `declared` type. The provider can fill in any other part, and
-    /// any `null`.
-    fn completed(&self, written: &Type, declared: &Type) -> Type {
-        // A type that only allows one block has that block as an object.
-        let is_object = declared.fields().is_some();
-        let lacks_block = is_object && written.is_present() && matches!(written.items(), Some([]));
-        if written.is_null() || lacks_block {
-            return declared.clone();
-        }
-
-        let filled = self.with_completed_parts(written, declared);
-
-        // The order of a set depends on what the provider adds, so an answer has its blocks in the written order.
-        let is_set_of_blocks =
-            declared.kind() == Some(CollectionKind::Set) && declared.element().is_keyed();
-        let keeps_order = is_set_of_blocks && (!self.is_for_test || filled.length() == Some(1));
-        let converted = if keeps_order || is_object {
-            filled
-        } else {
-            convert(&filled, declared).unwrap_or_else(|_| declared.clone())
-        };
-        converted.marked(written.marks() | (declared.marks() & Marks::SECRET))
-    }
-
-    /// [Completes](Self::completed) the attributes of a block, or each block in a list.
-    fn with_completed_parts(&self, written: &Type, declared: &Type) -> Type {
-        if !written.is_present() {
-            return written.clone();
-        }
-
-        match (declared.fields(), written.items()) {
-            (Some(_), Some([only_block])) => self.completed(only_block, declared),
-            (Some(fields), _) => Type::object(fields.iter().map(|field| {
-                field.with_value(match written.field(&field.name) {
-                    Some(part) => self.completed(part, &field.value),
-                    None => field.value.clone(),
-                })
-            })),
-            (None, Some(blocks)) if declared.element().fields().is_some() => {
-                Type::tuple(blocks.iter().map(|block| self.completed(block, &declared.element())))
-            }
-            (None, _) => written.clone(),
+    fn into_value(self) -> Type {
+        match self {
+            Self::Known(objects) => Type::tuple(objects),
+            Self::Unknown => Type::UNKNOWN,
         }
     }
 }
 
-/// The objects of the nested blocks of each type. They are `None` if a `dynamic` block produces an unknown number.
-#[derive(Default)]
-struct BlocksByType(BTreeMap<String, Option<Vec<Type>>>);
-
-impl BlocksByType {
-    fn add(&mut self, block_type: &str, new_objects: Option<Vec<Type>>) {
-        let entry = self.0.entry(block_type.to_owned()).or_insert(Some(Vec::new()));
-        match (entry.as_mut(), new_objects) {
-            (Some(objects), Some(new_objects)) => objects.extend(new_objects),
-            _ => *entry = None,
-        }
-    }
-
-    fn into_tuples(self) -> impl Iterator<Item = (String, Type)> {
-        self.0
-            .into_iter()
-            .map(|(block_type, objects)| (block_type, objects.map_or(Type::UNKNOWN, Type::tuple)))
-    }
-}
-
-/// Converts the value of an argument to its type in the schema. Keeps the value if that gives no known result.
-fn converted_argument(value: Type, schema: Option<&SchemaMember>) -> Type {
+/// Converts the value of an argument to its type in the schema. Keeps the value if the conversion has no known result.
+fn convert_argument(value: Type, schema: Option<&SchemaMember>) -> Type {
     if let Some(member) = schema
         && member.body().is_none()
         && let Ok(converted) = convert(&value, &member.constraint())
@@ -217,7 +189,8 @@ fn converted_argument(value: Type, schema: Option<&SchemaMember>) -> Type {
     value
 }
 
-/// Keeps the arguments that are the same for any schema: the strings that are not numbers or booleans.
+/// Keeps the arguments that are the same for any schema. `"web"` stays a string, but a schema may turn `"80"` into a
+/// number and `"true"` into a boolean.
 fn without_doubtful_values(object: &Type) -> Type {
     let is_certain = |value: &Type| {
         value.text().is_some()

@@ -12,10 +12,10 @@
 //! ```
 
 use super::ScenarioResults;
-use super::mocks::Mocks;
+use super::expression_walk::ExpressionWalk;
+use super::layers::InputLayer;
+use super::mocks::RunMocks;
 use super::planner::{ANSWER_STEPS, Planner};
-use super::question::ExpressionWalk;
-use super::scenario::InputLayer;
 use super::test_runs::scenario_of_run;
 use super::value_files::ValueReader;
 use crate::db::Files;
@@ -41,8 +41,8 @@ use std::rc::Rc;
 const FAILED_SELECTIONS: [&str; 3] =
     [invalid_index::NAME, missing_instance::NAME, invalid_call::NAME];
 
-/// Adds the assertions that cannot pass.
-pub(super) fn check(
+/// Adds a warning to `results` for each assertion that cannot pass.
+pub(super) fn report_failures(
     typing: &Typing,
     sources: &ModuleSources<'_>,
     results: &mut ScenarioResults,
@@ -57,7 +57,7 @@ pub(super) fn check(
     let tests = ModuleTests {
         typing,
         sources,
-        automatic_files: ValueReader::new(typing, files).read_automatic(&guess),
+        automatic_files: ValueReader::new(typing, files).read_automatic_files(&guess),
         budget: Rc::new(StepBudget::with_steps(ANSWER_STEPS)),
         files,
     };
@@ -77,7 +77,7 @@ pub(super) fn check(
 
             let Some(tree) = condition.tree() else { continue };
             let assertion = Assertion { tree: &tree, run, planner: &planner };
-            if let Some(reason) = assertion.why_it_fails() {
+            if let Some(reason) = assertion.describe_failure() {
                 let diagnostic = failed_validation::assertion(span, &reason);
                 results.findings.push(ValueFinding::new(condition.file, diagnostic.warning()));
             }
@@ -117,18 +117,19 @@ impl<'a> ModuleTests<'a> {
     fn plan(&self, run: TestRun<'a>, earlier_runs: &[TestRun<'a>]) -> Planner<'a> {
         let Self { typing, sources, files, .. } = *self;
 
-        let mut planner = Planner::for_answer(&self.possibly_used_by(run), typing, sources, files);
+        let mut planner =
+            Planner::for_answer(&self.declarations_named_in(run), typing, sources, files);
         planner.values.budget = Rc::clone(&self.budget);
         planner.output_budget = Rc::clone(&self.budget);
-        Mocks::of(run, earlier_runs).apply_to(&mut planner);
+        RunMocks::for_run(run, earlier_runs).apply_to(&mut planner);
 
         planner.run(&scenario_of_run(run, typing, &self.automatic_files, &self.budget, files));
-        add_names_of_test(&mut planner, run);
+        define_test_symbols(&mut planner, run);
         planner
     }
 
     /// Returns the declarations whose names occur in a run. Leaving out the others only saves time.
-    fn possibly_used_by(&self, run: TestRun<'_>) -> Vec<DeclarationId> {
+    fn declarations_named_in(&self, run: TestRun<'_>) -> Vec<DeclarationId> {
         let source = run.block.text(run.block.extent());
         let declarations = self.sources.module.declarations.iter();
         declarations
@@ -139,7 +140,7 @@ impl<'a> ModuleTests<'a> {
 }
 
 /// Adds the names that only an assertion sees: the outputs, and the variables of its run that the module lacks.
-fn add_names_of_test(planner: &mut Planner<'_>, run: TestRun<'_>) {
+fn define_test_symbols(planner: &mut Planner<'_>, run: TestRun<'_>) {
     let typing = planner.typing;
 
     for output in planner.facts.module.symbols(SymbolKind::Output) {
@@ -168,8 +169,8 @@ struct Assertion<'a> {
 }
 
 impl Assertion<'_> {
-    /// Describes why it fails, if it is false or selects something that does not exist.
-    fn why_it_fails(&self) -> Option<String> {
+    /// Describes why the condition fails, if it is false or selects something that does not exist.
+    fn describe_failure(&self) -> Option<String> {
         let condition = self.tree.expression();
 
         // An apply can write any file.

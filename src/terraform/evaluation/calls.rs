@@ -1,12 +1,13 @@
 //! The calls of modules in a scenario. Each instance of a call is a scenario for the child module.
 
+use super::EvaluationPurpose;
 use super::MAX_EVALUATIONS;
-use super::declaration_values::ObservedValues;
-use super::focus::DeclarationVisit;
+use super::declaration_values::InstanceValues;
 use super::instances::BlockInstances;
+use super::layers::{CallSite, InputLayer};
 use super::planner::Planner;
-use super::scenario::{CallSite, InputLayer, Scenario, UnsetVariables};
-use super::values::EvaluationPurpose;
+use super::scenario::{Scenario, UnsetVariables};
+use super::visit::DeclarationVisit;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::guards::GuardContext;
@@ -33,21 +34,18 @@ pub(super) fn is_local(call: &Declaration) -> bool {
 impl Planner<'_> {
     /// Evaluates the arguments and the outputs of each instance of a call, and returns the values in the
     /// arguments.
-    pub(super) fn plan_call(
-        &mut self,
-        visit: &mut DeclarationVisit<'_>,
-    ) -> Option<Vec<ObservedValues>> {
+    pub(super) fn plan_call(&mut self, visit: &mut DeclarationVisit<'_>) -> InstanceValues {
         let DeclarationVisit { declaration: call, scenario, .. } = *visit;
         let items = self.facts.sources.items(call);
         let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
 
         let Some(instances) = self.evaluate_repetition(visit, &items) else {
             self.plan_unknown_instances(visit, &items, arguments);
-            return None;
+            return InstanceValues::Skipped;
         };
 
-        let mut observed = Vec::new();
-        let mut runs = Vec::new();
+        let mut instance_values = Vec::new();
+        let mut scenarios = Vec::new();
         for instance in instances.contexts() {
             visit.instance = instance;
 
@@ -56,18 +54,18 @@ impl Planner<'_> {
                 self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items));
             update_arguments(&mut arguments, updates);
 
-            runs.extend(self.scenario_of_call(visit, &arguments, scenario));
+            scenarios.extend(self.child_scenario(visit, &arguments, scenario));
             self.check_custom(visit);
-            observed.push(visit.finish_instance());
+            instance_values.push(visit.finish_instance());
         }
 
-        self.values.by_declaration[call.id] = self.call_value(visit, Some(&instances), &runs);
-        self.add_runs(call, runs);
-        Some(observed)
+        self.values.by_declaration[call.id] = self.call_value(visit, Some(&instances), &scenarios);
+        self.add_child_scenarios(call, scenarios);
+        InstanceValues::Evaluated(instance_values)
     }
 
-    /// Evaluates a call whose instances are not known. Its `arguments` as inferred without a scenario still hold
-    /// whenever the module is called, so the child module is evaluated with them.
+    /// Evaluates a call whose instances are not known. The `arguments` were inferred without a scenario. They hold
+    /// whenever the child module is called, so the child module is evaluated with them.
     fn plan_unknown_instances(
         &mut self,
         visit: &mut DeclarationVisit<'_>,
@@ -76,30 +74,37 @@ impl Planner<'_> {
     ) {
         let DeclarationVisit { declaration: call, scenario, .. } = *visit;
 
-        if self.is_asked() {
+        // A user who asks also gets the arguments that depend on the inputs of the scenario.
+        if self.is_answering() {
             visit.instance = BlockInstances::Unknown(call.repetition).contexts().remove(0);
             arguments = self.evaluate(visit, |evaluator| check_arguments(evaluator, call, items));
         }
         let guards = GuardContext { typing: self.typing, sources: self.facts.sources };
         assume_enabled(items, &mut arguments, guards);
 
-        let without_environment =
-            Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
-        let runs = Vec::from_iter(self.scenario_of_call(visit, &arguments, &without_environment));
+        // The call may have no instance in this environment, so a mistake in the child module must not name it.
+        let without_environment = Scenario {
+            environment: None,
+            declared_environment: None,
+            workspace: None,
+            ..scenario.clone()
+        };
+        let scenarios =
+            Vec::from_iter(self.child_scenario(visit, &arguments, &without_environment));
 
-        self.values.by_declaration[call.id] = self.call_value(visit, None, &runs);
-        self.add_runs(call, runs);
+        self.values.by_declaration[call.id] = self.call_value(visit, None, &scenarios);
+        self.add_child_scenarios(call, scenarios);
     }
 
     /// Returns the scenario that one instance of a call gives to the child module, if that module is known.
-    fn scenario_of_call(
+    fn child_scenario(
         &self,
         visit: &DeclarationVisit<'_>,
         arguments: &[GivenValue],
-        outer: &Scenario,
+        caller_scenario: &Scenario,
     ) -> Option<Scenario> {
         let call = visit.declaration;
-        let called = self.facts.called[call.id].as_ref()?;
+        let child = self.facts.called[call.id].as_ref()?;
         let module = self.facts.module;
 
         // The arguments of a call with overrides are in several files, and a layer has only one file.
@@ -113,15 +118,16 @@ impl Planner<'_> {
             caller: Arc::clone(&self.typing.interface),
             id: call.id,
             keys: visit.instance.keys(),
-            layers: outer.layers.as_slice().into(),
+            layers: caller_scenario.layers.as_slice().into(),
         };
-        let runs = if self.purpose == EvaluationPurpose::Mistakes && is_local(call) {
-            visit.runs().map(|runs| runs.through_call(&site.address()))
+        // Only the diagnostics in local modules name the runs that fail.
+        let run_names = if self.purpose == EvaluationPurpose::Mistakes && is_local(call) {
+            visit.run_names().map(|caller_runs| caller_runs.through_call(&site.address()))
         } else {
             None
         };
 
-        let depth = outer.callers.len();
+        let depth = caller_scenario.callers.len();
         let passed_values = arguments
             .iter()
             .map(|given| GivenValue { value: into_called(&given.value, depth), ..given.clone() })
@@ -133,39 +139,44 @@ impl Planner<'_> {
         };
 
         // Runs that only differ in a workspace which they do not use are one scenario.
-        let workspace = if called.graph.needs_workspace { outer.workspace.clone() } else { None };
+        let workspace =
+            if child.graph.needs_workspace { caller_scenario.workspace.clone() } else { None };
 
         Some(Scenario {
             layers: vec![layer],
             unset,
-            environment: outer.environment.clone(),
-            declared: outer.declared.clone(),
+            environment: caller_scenario.environment.clone(),
+            declared_environment: caller_scenario.declared_environment.clone(),
             workspace,
-            callers: outer.callers.iter().chain([&module.directory]).cloned().collect(),
-            is_test: outer.is_test,
-            witness: outer.witness.clone(),
-            runs,
+            callers: caller_scenario.callers.iter().chain([&module.directory]).cloned().collect(),
+            origin: caller_scenario.origin.clone(),
+            run_names,
         })
     }
 
     /// Records the scenarios that a call gives to a local module.
-    fn add_runs(&mut self, call: &Declaration, runs: Vec<Scenario>) {
-        let Some(called) = self.facts.called[call.id].as_ref() else { return };
-        if self.purpose == EvaluationPurpose::Outputs || !is_local(call) {
+    fn add_child_scenarios(&mut self, call: &Declaration, scenarios: Vec<Scenario>) {
+        let Some(child) = self.facts.called[call.id].as_ref() else { return };
+
+        // The module with this call records its calls when it is evaluated in its own scenarios.
+        if self.purpose == EvaluationPurpose::Outputs {
+            return;
+        }
+        if !is_local(call) {
             return;
         }
 
-        let is_asked = self.is_asked();
-        let recorded = self.calls.entry(&called.module.directory).or_default();
+        let is_answering = self.is_answering();
+        let distinct_scenarios = self.child_scenarios.entry(&child.module.directory).or_default();
 
         // A user who asks needs each run, even if its inputs equal those of another run.
-        if is_asked {
-            recorded.scenarios.extend(runs);
+        if is_answering {
+            distinct_scenarios.scenarios.extend(scenarios);
             return;
         }
-        for scenario in runs {
+        for scenario in scenarios {
             // Keep one scenario beyond the limit, so that the child module notices that there are too many.
-            recorded.add(scenario, MAX_EVALUATIONS + 1, self.facts.files);
+            distinct_scenarios.add(scenario, MAX_EVALUATIONS + 1, self.facts.files);
         }
     }
 }
@@ -180,7 +191,7 @@ fn update_arguments(arguments: &mut [GivenValue], updates: Vec<GivenValue>) {
     }
 }
 
-/// Refines the arguments by the condition under which a call has instances.
+/// Refines the arguments of a call with its guard, which is the condition under which the call has instances.
 ///
 /// ```hcl
 /// module "backup" {
@@ -207,7 +218,7 @@ fn assume_enabled(items: &[Node<'_>], arguments: &mut [GivenValue], guards: Guar
         {
             *value = Type::bool(holds).marked(value.marks());
         } else if guard.tested.contains(&argument) {
-            // No value can say "not empty", so the mark says that a test has been passed.
+            // A type cannot express "not empty", so a mark records that the value has passed a test.
             *value = value.clone().marked(Marks::GUARD);
         }
     }

@@ -1,9 +1,10 @@
 //! Runs custom lints on each instance of a block, with the values of a scenario.
 
 use super::default_tags::DefaultTags;
-use super::focus::{DeclarationVisit, Focus};
+use super::focus::Focus;
 use super::planner::Planner;
 use super::scenario::Scenario;
+use super::visit::DeclarationVisit;
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
@@ -20,14 +21,14 @@ use foldhash::HashMap;
 use std::cell::Cell;
 
 /// The custom lints of a module, and what they have found in its scenarios so far.
-pub(super) struct CustomRun<'m> {
+pub(super) struct CustomLintState<'m> {
     check: CustomCheck<'m>,
     /// The blocks that a custom lint can match, by the ids of their declarations.
     blocks: HashMap<DeclarationId, BlockWithSchema<'m>>,
     pub(super) reporter: ModuleReporter,
 }
 
-impl<'m> CustomRun<'m> {
+impl<'m> CustomLintState<'m> {
     pub(super) fn new(
         check: CustomCheck<'m>,
         typing: &'m Typing,
@@ -37,7 +38,7 @@ impl<'m> CustomRun<'m> {
         let mut blocks = HashMap::default();
         for mut subject in typing.subjects(&check, sources) {
             if let Some(declaration) = subject.declaration {
-                let possible_tags = default_tags(declaration, &check, sources, files);
+                let possible_tags = possible_default_tags(declaration, &check, sources, files);
                 subject.block.default_tags = shared_tags(&possible_tags);
                 blocks.insert(declaration.id, subject.block);
             }
@@ -60,7 +61,7 @@ impl Typing {
         let mut diagnostics = Vec::new();
         for CustomLintSubject { mut block, declaration } in self.subjects(check, sources) {
             let possible_tags = match declaration {
-                Some(declaration) => default_tags(declaration, check, sources, files),
+                Some(declaration) => possible_default_tags(declaration, check, sources, files),
                 None => vec![Type::UNKNOWN],
             };
 
@@ -80,14 +81,16 @@ impl Typing {
 }
 
 /// Checks whether one of the `earlier` diagnostics has the same lint and the same span.
-fn is_repeated(new: &UnitDiagnostic, earlier: &[UnitDiagnostic]) -> bool {
+fn is_repeated(candidate: &UnitDiagnostic, earlier: &[UnitDiagnostic]) -> bool {
     earlier.iter().any(|UnitDiagnostic { diagnostic, .. }| {
-        diagnostic.lint == new.diagnostic.lint && diagnostic.span == new.diagnostic.span
+        diagnostic.lint == candidate.diagnostic.lint && diagnostic.span == candidate.diagnostic.span
     })
 }
 
-/// Returns the tags that hold in each scenario. It is not known which of the `possible_tags` belong to a scenario, so
-/// they have to agree on their keys.
+/// Returns the default tags that hold in every scenario.
+///
+/// It is not known which of the `possible_tags` belong to which scenario. So `{ Stage = "dev" }` and
+/// `{ Stage = "prod" }` give a `Stage` with an unknown text, and tags with different keys give an unknown value.
 fn shared_tags(possible_tags: &[Type]) -> Option<Type> {
     let keys = possible_tags.first()?.names();
     let have_same_keys = possible_tags
@@ -104,24 +107,29 @@ fn shared_tags(possible_tags: &[Type]) -> Option<Type> {
     Some(Type::object(fields))
 }
 
-/// Returns the different default tags that a block can get. They are only searched if a lint needs them.
-fn default_tags(
+/// Returns the different default tags that a block can get.
+fn possible_default_tags(
     block: &Declaration,
     check: &CustomCheck<'_>,
     sources: &ModuleSources<'_>,
     files: Files<'_>,
 ) -> Vec<Type> {
-    if block.symbol.kind != SymbolKind::Resource || !check.reads_all_tags() {
+    if block.symbol.kind != SymbolKind::Resource {
+        return vec![Type::UNKNOWN];
+    }
+
+    // The search evaluates all callers, so it only runs if a lint needs the tags.
+    if !check.reads_all_tags() {
         return vec![Type::UNKNOWN];
     }
     files.get::<DefaultTags>(&sources.module.directory).of_resource(block, sources)
 }
 
 impl Planner<'_> {
-    /// Runs the custom lints for all `provider` blocks. They also apply to an unused block, whose references are not
-    /// recorded.
+    /// Runs the custom lints for all `provider` blocks. The lints also apply to an unused `provider` block, whose
+    /// references are not recorded, so each block is checked in full.
     pub(super) fn check_custom_in_providers(&mut self, scenario: &Scenario) {
-        if self.custom.is_none() {
+        if self.custom_lints.is_none() {
             return;
         }
 
@@ -138,14 +146,15 @@ impl Planner<'_> {
 
     /// Runs the custom lints for the current instance of a block.
     pub(super) fn check_custom(&mut self, visit: &mut DeclarationVisit<'_>) {
-        if visit.scenario.is_test {
+        // Lints do not see the made-up values of tests and witnesses.
+        if visit.scenario.is_made_up() {
             return;
         }
 
         // The lints are taken out of the planner, since the evaluation and the search for causes borrow all of it.
         let declaration = visit.declaration;
-        let Some(mut custom) =
-            self.custom.take_if(|custom| custom.blocks.contains_key(&declaration.id))
+        let Some(mut lints) =
+            self.custom_lints.take_if(|lints| lints.blocks.contains_key(&declaration.id))
         else {
             return;
         };
@@ -161,28 +170,28 @@ impl Planner<'_> {
                 cache: HashMap::default(),
             };
 
-            let block = &custom.blocks[&declaration.id];
-            custom.check.check(block, &mut values, &mut |diagnostic| {
+            let block = &lints.blocks[&declaration.id];
+            lints.check.check(block, &mut values, &mut |diagnostic| {
                 diagnostics.push((diagnostic, affected_item.get()));
             });
         });
 
         for (UnitDiagnostic { file, diagnostic }, affected_item) in diagnostics {
             let mut finding = ValueFinding::new(file, diagnostic);
-            if let Some(runs) = visit.runs() {
+            if let Some(runs) = visit.run_names() {
                 finding.diagnostic.set_failing_runs(runs.clone());
             }
 
             // The inputs are searched from the item whose value the scenario has changed.
             let span = affected_item.unwrap_or_default();
-            let causes = || self.causes(visit, &visit.instance.keys(), file, span);
-            custom.reporter.report_with_causes(finding, FindingOrigin::Plan, causes);
+            let causes = || self.find_causes(visit, &visit.instance.keys(), file, span);
+            lints.reporter.report_with_causes(finding, FindingOrigin::Plan, causes);
         }
-        self.custom = Some(custom);
+        self.custom_lints = Some(lints);
     }
 }
 
-/// The values of one instance of a block in a scenario.
+/// Gives custom lints the values of one instance of a block in a scenario.
 struct ScenarioLookup<'c, 'm> {
     evaluator: &'c mut BlockEvaluator<'m>,
     /// Whether the walk knows which items the scenario affects. Otherwise all items are checked.

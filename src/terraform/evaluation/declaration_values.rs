@@ -10,26 +10,34 @@ use std::sync::OnceLock;
 /// declaration is evaluated again.
 pub(crate) struct DeclarationValues {
     pub(crate) scenario: ScenarioId,
-    /// The values in each instance. `None` if the types without a scenario apply.
-    pub(super) instances: Option<Vec<ObservedValues>>,
+    pub(super) instances: InstanceValues,
     /// Whether a secret was evaluated in the declaration.
     pub(super) has_secret: bool,
+}
+
+/// What the plan of a declaration has recorded about its instances.
+pub(super) enum InstanceValues {
+    /// No instance was recorded, so each expression keeps the type that it has without a scenario.
+    Skipped,
+    /// The values in each instance. The list is empty for a block with `count = 0`.
+    Evaluated(Vec<ObservedValues>),
 }
 
 impl DeclarationValues {
     /// Returns the number of instances that were evaluated, or `None` if the declaration was skipped.
     pub(crate) fn instance_count(&self) -> Option<usize> {
-        self.instances.as_ref().map(Vec::len)
+        match &self.instances {
+            InstanceValues::Skipped => None,
+            InstanceValues::Evaluated(instances) => Some(instances.len()),
+        }
     }
 
-    /// Returns the different values of an expression in one instance. There are none if it has the same
-    /// value as without a scenario.
+    /// Returns the values of an expression in one instance. An expression in a loop or in a `dynamic` block has
+    /// several values. The list is empty if the scenario does not affect the expression.
     pub(crate) fn values_at(&self, instance: usize, file: FileId, span: Span) -> Vec<&Type> {
-        let instances = self.instances.as_deref().unwrap_or_default();
-
         // An expression that does not depend on the instance key is only evaluated for the first instance.
-        for observed in [instances.get(instance), instances.first()].into_iter().flatten() {
-            let mut values: Vec<&Type> = observed.get(file, span).collect();
+        for observed_values in [self.instance(instance), self.instance(0)].into_iter().flatten() {
+            let mut values: Vec<&Type> = observed_values.find(file, span).collect();
             values.dedup();
             if !values.is_empty() {
                 return values;
@@ -38,7 +46,8 @@ impl DeclarationValues {
         Vec::new()
     }
 
-    /// Like [`Self::values_at`], but returns what several values have in common.
+    /// Returns what all values of an expression in one instance have in common, or `None` if the scenario does not
+    /// affect the expression.
     pub(crate) fn value_at(&self, instance: usize, file: FileId, span: Span) -> Option<Type> {
         match self.values_at(instance, file, span)[..] {
             [] => None,
@@ -47,22 +56,49 @@ impl DeclarationValues {
         }
     }
 
-    /// Returns the key of an instance, if it has one and was evaluated.
+    /// Returns the [keys](ObservedValues::keys) of an instance. An instance that was not evaluated has no keys.
     pub(super) fn keys_of(&self, instance: usize) -> &[Type] {
-        let instances = self.instances.as_deref().unwrap_or_default();
-        instances.get(instance).map_or(&[], |observed| &observed.keys)
+        match self.instance(instance) {
+            Some(observed_values) => &observed_values.keys,
+            None => &[],
+        }
+    }
+
+    fn instance(&self, index: usize) -> Option<&ObservedValues> {
+        match &self.instances {
+            InstanceValues::Skipped => None,
+            InstanceValues::Evaluated(instances) => instances.get(index),
+        }
     }
 }
 
 /// The values of the expressions that were evaluated in one instance.
 #[derive(Default)]
 pub(super) struct ObservedValues {
-    /// The key of the instance, if it has one.
+    /// The known keys that identify the instance: `["eu"]` for `aws_vpc.main["eu"]`, and no keys for a block that is
+    /// not repeated.
     keys: Vec<Type>,
-    /// The place and the value of each expression, in the order of evaluation.
-    values: Vec<((FileId, Span), Type)>,
-    /// The positions in `values`, sorted by file and span. It is lazy, since few instances are searched.
-    sorted: OnceLock<Vec<usize>>,
+    /// The expressions, in the order of their evaluation.
+    expressions: Vec<EvaluatedExpression>,
+    /// The positions in `expressions`, sorted by file and span. It is lazy, since few instances are searched.
+    sorted_positions: OnceLock<Vec<usize>>,
+}
+
+/// The result of one evaluation of an expression.
+struct EvaluatedExpression {
+    file: FileId,
+    span: Span,
+    value: Type,
+}
+
+impl EvaluatedExpression {
+    const fn sort_key(&self) -> (FileId, Span) {
+        (self.file, self.span)
+    }
+
+    fn is_at(&self, file: FileId, span: Span) -> bool {
+        self.file == file && self.span == span
+    }
 }
 
 impl ObservedValues {
@@ -70,35 +106,37 @@ impl ObservedValues {
         Self { keys, ..self }
     }
 
+    /// Adds the value of the expression at a span.
     pub(super) fn record(&mut self, file: FileId, span: Span, value: &Type) {
         // Even one reference has several values, so a small list would have to grow again and again.
-        if self.values.is_empty() {
-            self.values.reserve(16);
+        if self.expressions.is_empty() {
+            self.expressions.reserve(16);
         }
 
         // A traversal is observed twice in a row: after its last step, and as an expression.
-        if let Some((last_place, last_value)) = self.values.last()
-            && *last_place == (file, span)
-            && last_value == value
+        if let Some(previous) = self.expressions.last()
+            && previous.is_at(file, span)
+            && previous.value == *value
         {
             return;
         }
-        self.values.push(((file, span), value.clone()));
+        self.expressions.push(EvaluatedExpression { file, span, value: value.clone() });
     }
 
-    /// Returns the values of an expression. It has several values in a loop or in a `dynamic` block.
-    fn get(&self, file: FileId, span: Span) -> impl Iterator<Item = &Type> {
-        let place_at = |position: &usize| self.values[*position].0;
-        let sorted = self.sorted.get_or_init(|| {
-            let mut positions: Vec<usize> = (0..self.values.len()).collect();
-            sort::by_key(&mut positions, place_at);
+    /// Returns the value of each evaluation of the expression at a span.
+    fn find(&self, file: FileId, span: Span) -> impl Iterator<Item = &Type> {
+        let key_at = |position: &usize| self.expressions[*position].sort_key();
+        let sorted_positions = self.sorted_positions.get_or_init(|| {
+            let mut positions: Vec<usize> = (0..self.expressions.len()).collect();
+            sort::by_key(&mut positions, key_at);
             positions
         });
 
-        let start = sorted.partition_point(|position| place_at(position) < (file, span));
-        sorted[start..]
+        let start = sorted_positions.partition_point(|position| key_at(position) < (file, span));
+        sorted_positions[start..]
             .iter()
-            .take_while(move |position| place_at(position) == (file, span))
-            .map(|position| &self.values[*position].1)
+            .map(|position| &self.expressions[*position])
+            .take_while(move |expression| expression.is_at(file, span))
+            .map(|expression| &expression.value)
     }
 }

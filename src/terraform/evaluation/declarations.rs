@@ -1,16 +1,19 @@
 //! Evaluates a local value, an output, a provider or a resource in one scenario. [Variables](super::variables) and
 //! [calls](super::calls) have modules of their own.
 
+use super::EvaluationPurpose;
 use super::MAX_EVALUATIONS;
-use super::arguments::ArgumentConverter;
-use super::declaration_values::ObservedValues;
-use super::focus::{DeclarationVisit, Focus};
+use super::arguments::{ArgumentConverter, ResourceView};
+use super::bodies::{plan_body, plan_conditions};
+use super::completion::SetOrder;
+use super::declaration_values::InstanceValues;
+use super::focus::Focus;
 use super::instances::{
-    BlockInstances, plan_body, plan_conditions, plan_instances, plan_instances_if_affected,
+    BlockInstances, InstancePresence, plan_instances, plan_instances_if_affected,
 };
 use super::planner::Planner;
 use super::scenario::Scenario;
-use super::values::EvaluationPurpose;
+use super::visit::DeclarationVisit;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::bodies::{OutputValue, output_value};
@@ -22,12 +25,12 @@ use crate::types::{Marks, Type};
 const STEPS_PER_INSTANCE: usize = 8;
 
 impl Planner<'_> {
-    /// Updates the value of a declaration, and returns the values in its instances if it has evaluated them.
-    pub(super) fn plan(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
+    /// Updates the value of a declaration, and returns the values in its instances.
+    pub(super) fn plan(&mut self, visit: &mut DeclarationVisit<'_>) -> InstanceValues {
         match visit.declaration.symbol.kind {
             SymbolKind::Variable => {
                 self.plan_variable(visit);
-                None
+                InstanceValues::Skipped
             }
             SymbolKind::Local if visit.is_affected => self.plan_local(visit),
             SymbolKind::Output => self.plan_output(visit),
@@ -39,9 +42,9 @@ impl Planner<'_> {
                 if visit.is_affected && self.purpose == EvaluationPurpose::Mistakes =>
             {
                 self.plan_provider(visit);
-                None
+                InstanceValues::Skipped
             }
-            SymbolKind::Local | SymbolKind::Provider => None,
+            SymbolKind::Local | SymbolKind::Provider => InstanceValues::Skipped,
         }
     }
 
@@ -58,14 +61,17 @@ impl Planner<'_> {
         }
     }
 
-    fn plan_local(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
-        let attribute = self.facts.sources.nodes(visit.declaration).last()?;
+    fn plan_local(&mut self, visit: &mut DeclarationVisit<'_>) -> InstanceValues {
+        let Some(attribute) = self.facts.sources.nodes(visit.declaration).last() else {
+            return InstanceValues::Skipped;
+        };
+
         let value = self.evaluate(visit, |evaluator| evaluator.infer(attribute));
         self.set_value(visit.declaration, value);
-        Some(vec![visit.finish_instance()])
+        InstanceValues::Evaluated(vec![visit.finish_instance()])
     }
 
-    fn plan_output(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
+    fn plan_output(&mut self, visit: &mut DeclarationVisit<'_>) -> InstanceValues {
         let output = visit.declaration;
         let items = self.facts.sources.items(output);
 
@@ -74,16 +80,17 @@ impl Planner<'_> {
             plan_conditions(evaluator, items.iter().copied(), "precondition");
         });
         if !visit.is_affected {
-            return None;
+            return InstanceValues::Skipped;
         }
 
-        let planned = self.evaluate(visit, |evaluator| output_value(evaluator, output, &items));
-        if let Some(OutputValue { value, is_unmarked }) = planned {
+        let evaluated_output =
+            self.evaluate(visit, |evaluator| output_value(evaluator, output, &items));
+        if let Some(OutputValue { value, is_unmarked }) = evaluated_output {
             self.values.by_declaration[output.id] =
                 Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
         }
         self.check_custom(visit);
-        Some(vec![visit.finish_instance()])
+        InstanceValues::Evaluated(vec![visit.finish_instance()])
     }
 
     /// Evaluates the repetition of a block, and returns its instances if they are known. Also records whether
@@ -104,10 +111,11 @@ impl Planner<'_> {
         });
 
         let count = instances.as_ref().and_then(BlockInstances::count);
-        self.states[block.id].has_instances = match count {
-            Some(count) => Some(count > 0),
-            None if self.is_guarded_by_caller(block, visit.scenario) => Some(true),
-            None => None,
+        self.states[block.id].presence = match count {
+            Some(0) => InstancePresence::Absent,
+            Some(_) => InstancePresence::Present,
+            None if self.is_guarded_by_caller(block, visit.scenario) => InstancePresence::Present,
+            None => InstancePresence::Unknown,
         };
 
         let known_count = count.unwrap_or(0);
@@ -116,7 +124,7 @@ impl Planner<'_> {
             return None;
         }
         if known_count > MAX_EVALUATIONS {
-            self.with_skipped_instances.insert(&block.symbol.address);
+            self.truncated_blocks.insert(&block.symbol.address);
         }
 
         // A fix also has to be right for a block whose instances are unknown, or that has none here.
@@ -124,15 +132,23 @@ impl Planner<'_> {
             return Some(BlockInstances::Unknown(block.repetition));
         }
 
-        // The conditions of a witness say that the block is reached.
-        let is_reached = self.values.witness.as_ref().is_some_and(|decided| !decided.is_empty());
-        if instances.is_none() && is_reached {
+        // A witness that assumes conditions also assumes that the block is reached, even if its instances are unknown.
+        let has_assumed_conditions =
+            self.values.witness.as_ref().is_some_and(|conditions| !conditions.is_empty());
+        if instances.is_none() && has_assumed_conditions {
             return Some(BlockInstances::Unknown(block.repetition));
         }
         instances
     }
 
     /// Checks whether the repetition of a block uses an input that the call has tested in its own repetition.
+    ///
+    /// ```hcl
+    /// module "backup" {
+    ///   count  = var.bucket != "" ? 1 : 0
+    ///   bucket = var.bucket # a block in the child module with the same `count` has an instance
+    /// }
+    /// ```
     fn is_guarded_by_caller(&self, block: &Declaration, scenario: &Scenario) -> bool {
         if !scenario.has_repeated_call() {
             return false;
@@ -149,7 +165,7 @@ impl Planner<'_> {
         })
     }
 
-    fn plan_resource(&mut self, visit: &mut DeclarationVisit<'_>) -> Option<Vec<ObservedValues>> {
+    fn plan_resource(&mut self, visit: &mut DeclarationVisit<'_>) -> InstanceValues {
         let DeclarationVisit { declaration: resource, is_affected, .. } = *visit;
 
         // Without any input, `each` can still be known, and a precondition can be false.
@@ -157,25 +173,27 @@ impl Planner<'_> {
             || self.typing.with_known_instances.contains(&resource.id)
             || resource.resource().is_some_and(|details| details.has_conditions);
         if !is_worth_evaluating {
-            self.states[resource.id].has_instances = None;
-            return None;
+            self.states[resource.id].presence = InstancePresence::Unknown;
+            return InstanceValues::Skipped;
         }
 
         let items = self.facts.sources.items(resource);
-        let instances = self.evaluate_repetition(visit, &items)?;
+        let Some(instances) = self.evaluate_repetition(visit, &items) else {
+            return InstanceValues::Skipped;
+        };
 
-        // A lint only knows the instance keys of a resource.
-        let value = if self.is_asked() {
+        // A user who asks sees the arguments of a resource. A lint only knows its instance keys.
+        let value = if self.is_answering() {
             self.resource_with_arguments(visit, &items)
         } else {
-            instances.keys()
+            instances.value_with_keys_only()
         };
         if self.purpose == EvaluationPurpose::Outputs {
             self.values.by_declaration[resource.id] = value;
-            return None;
+            return InstanceValues::Skipped;
         }
 
-        let mut observed = Vec::new();
+        let mut instance_values = Vec::new();
         for instance in instances.contexts() {
             visit.instance = instance;
             self.evaluate(visit, |evaluator| {
@@ -185,11 +203,11 @@ impl Planner<'_> {
                 }
             });
             self.check_custom(visit);
-            observed.push(visit.finish_instance());
+            instance_values.push(visit.finish_instance());
         }
 
         self.values.by_declaration[resource.id] = value;
-        Some(observed)
+        InstanceValues::Evaluated(instance_values)
     }
 
     /// Returns the value of a resource with its written arguments, if its instances are known.
@@ -199,11 +217,12 @@ impl Planner<'_> {
         items: &[Node<'_>],
     ) -> Option<Type> {
         let resource = visit.declaration;
+        let set_order =
+            if visit.scenario.is_made_up() { SetOrder::Unknown } else { SetOrder::AsWritten };
         let converter = ArgumentConverter {
             typing: self.typing,
-            is_complete: true,
+            view: ResourceView::AllAttributes(set_order),
             mock: self.mocks.get(&resource.id),
-            is_for_test: visit.scenario.is_test,
         };
 
         let walk = &mut Focus::on_all(visit.scenario, visit.focus.has_secret);

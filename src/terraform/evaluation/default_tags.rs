@@ -8,8 +8,8 @@
 //! ```
 
 use super::EvaluationPurpose;
+use super::expression_walk::ExpressionWalk;
 use super::planner::Planner;
-use super::question::ExpressionWalk;
 use super::sources::scenarios_of;
 use crate::db::{Derived, Files};
 use crate::syntax::document::Node;
@@ -26,12 +26,15 @@ use std::path::Path;
 /// The different values of `default_tags` in all runs of a module, by the name of the configuration, such as `aws` or
 /// `aws.west`.
 #[derive(Default)]
-pub(crate) struct DefaultTags(BTreeMap<String, Vec<Type>>);
+pub(crate) struct DefaultTags {
+    by_configuration: BTreeMap<String, Vec<Type>>,
+}
 
 impl Derived for DefaultTags {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut tags = Self::inherited(directory, files);
-        tags.0.extend(Self::configured(directory, files).0);
+        // A `provider` block in the module replaces the configuration of a caller.
+        let mut tags = Self::from_callers(directory, files);
+        tags.by_configuration.extend(Self::from_provider_blocks(directory, files).by_configuration);
         tags
     }
 }
@@ -50,12 +53,13 @@ impl DefaultTags {
         self.get(configuration)
     }
 
+    /// Returns the values of a configuration. The tags of a configuration that was not found are unknown.
     fn get(&self, name: &str) -> Vec<Type> {
-        self.0.get(name).cloned().unwrap_or_else(|| vec![Type::UNKNOWN])
+        self.by_configuration.get(name).cloned().unwrap_or_else(|| vec![Type::UNKNOWN])
     }
 
     fn add(&mut self, name: &str, new_values: impl IntoIterator<Item = Type>) {
-        let values = self.0.entry(name.to_owned()).or_default();
+        let values = self.by_configuration.entry(name.to_owned()).or_default();
         for value in new_values {
             if !values.contains(&value) {
                 values.push(value);
@@ -64,9 +68,10 @@ impl DefaultTags {
     }
 
     /// Returns the values of the configurations that the callers of a module pass to it.
-    fn inherited(directory: &Path, files: Files<'_>) -> Self {
-        let mut by_call = Vec::new();
+    fn from_callers(directory: &Path, files: Files<'_>) -> Self {
+        let mut tags_by_call = Vec::new();
         for caller in callers(directory, files).iter() {
+            // In a cycle of calls, the tags of each module would wait for the other modules.
             if !has_finite_calls(caller, files) {
                 continue;
             }
@@ -75,36 +80,36 @@ impl DefaultTags {
             let caller_tags = files.get::<Self>(caller);
             for block in module.call_blocks() {
                 if module.target(block.merged, files).is_ok_and(|target| target == directory) {
-                    by_call.push(caller_tags.passed_by(block.call.providers.as_ref()));
+                    tags_by_call.push(caller_tags.for_child_module(block.call.providers.as_ref()));
                 }
             }
         }
 
         // The tags of a configuration are unknown in a call that does not pass it.
         let mut tags = Self::default();
-        for name in by_call.iter().flat_map(|passed| passed.0.keys()) {
-            tags.add(name, by_call.iter().flat_map(|passed| passed.get(name)));
+        for name in tags_by_call.iter().flat_map(|call_tags| call_tags.by_configuration.keys()) {
+            tags.add(name, tags_by_call.iter().flat_map(|call_tags| call_tags.get(name)));
         }
         tags
     }
 
     /// Returns the values that a child module gets: by `providers = { aws = aws.west }`, or else by the same name.
-    fn passed_by(&self, providers: Option<&PassedProviders>) -> Self {
-        let mut passed = self.0.clone();
+    fn for_child_module(&self, providers: Option<&PassedProviders>) -> Self {
+        let mut by_configuration = self.by_configuration.clone();
         match providers {
             Some(PassedProviders::Listed(entries)) => {
                 for entry in entries {
-                    passed.insert(entry.in_module.clone(), self.get(&entry.in_caller));
+                    by_configuration.insert(entry.in_module.clone(), self.get(&entry.in_caller));
                 }
             }
-            Some(PassedProviders::Unknown) => passed.clear(),
+            Some(PassedProviders::Unknown) => by_configuration.clear(),
             None => {}
         }
-        Self(passed)
+        Self { by_configuration }
     }
 
     /// Returns the values in the `provider` blocks of a module.
-    fn configured(directory: &Path, files: Files<'_>) -> Self {
+    fn from_provider_blocks(directory: &Path, files: Files<'_>) -> Self {
         let typing = files.get::<Typing>(directory);
         let module = &typing.interface.module;
         let sources = ModuleSources::new(module, files);
@@ -127,7 +132,9 @@ impl DefaultTags {
             && module.missing_files().is_empty();
         if is_complete {
             for name in module.declarations.iter().filter_map(|block| block.provider_name()) {
-                tags.0.entry(name.to_owned()).or_insert_with(|| vec![Type::object([])]);
+                tags.by_configuration
+                    .entry(name.to_owned())
+                    .or_insert_with(|| vec![Type::object([])]);
             }
         }
         tags
@@ -152,8 +159,8 @@ impl DefaultTags {
         };
 
         let mut planner = Planner::new(typing, sources, EvaluationPurpose::Mistakes, files);
-        for scenario in scenarios_of(typing, EvaluationPurpose::Mistakes, files).deployed.scenarios
-        {
+        let scenarios = scenarios_of(typing, EvaluationPurpose::Mistakes, files);
+        for scenario in scenarios.deployed.scenarios {
             planner.run(&scenario);
 
             let Planner { facts, values, .. } = &planner;
@@ -165,7 +172,7 @@ impl DefaultTags {
             self.add(name, [value]);
         }
 
-        if !self.0.contains_key(name) {
+        if !self.by_configuration.contains_key(name) {
             self.add(name, [typing.value_of(attribute)]);
         }
     }

@@ -27,7 +27,7 @@ pub(crate) fn failures_with_defaults(
     let mut planner =
         Planner::with_order(typing, sources, EvaluationPurpose::Mistakes, order, files);
     let layers = ValueReader::new(typing, files)
-        .read_automatic(&EnvironmentGuess::of(sources.module, files));
+        .read_automatic_files(&EnvironmentGuess::of(sources.module, files));
     planner.run(&Scenario { layers, unset: UnsetVariables::Default, ..Scenario::default() });
 
     let mut results = ScenarioResults::default();
@@ -49,6 +49,7 @@ fn users_of_null_defaults(typing: &Typing) -> TopologicalOrder {
         graph.references(id).iter().filter(|edge| edge.uses_value()).map(DependencyEdge::target)
     };
 
+    // Each declaration comes after its targets, so one pass is enough.
     let mut is_user = vec![false; count];
     for id in dependencies_first(count, DeclarationId::all(count), targets_of).vertices {
         let passes_null_on = |target: DeclarationId| {

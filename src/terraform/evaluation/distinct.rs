@@ -43,22 +43,23 @@ impl DistinctScenarios {
         }
         positions.push(self.scenarios.len());
 
-        let runs = scenario.runs.as_ref().map(RunNames::superset);
-        self.scenarios.push(Scenario { runs, ..scenario });
+        // Later scenarios are merged into this scenario, which must not change the set that it came with.
+        let run_names = scenario.run_names.as_ref().map(RunNames::superset);
+        self.scenarios.push(Scenario { run_names, ..scenario });
         true
     }
 }
 
 /// Merges two scenarios with the same inputs into one that stands for the runs of both.
 ///
-/// A diagnostic only names the files of the scenario that is kept. That is the earlier scenario, unless only the later
-/// one is changed: `--affected` only shows the warnings that name the change.
+/// A diagnostic only names the files of the scenario that is kept. The earlier scenario is kept by default. But
+/// `--affected` only shows the warnings that name a changed file, so a changed scenario replaces an unchanged scenario.
 fn merge(earlier: &mut Scenario, later: Scenario, files: Files<'_>) {
-    if let Some(runs) = &later.runs {
-        earlier.runs.get_or_insert_default().include(runs);
+    if let Some(run_names) = &later.run_names {
+        earlier.run_names.get_or_insert_default().include(run_names);
     }
     if later.is_changed(files) && !earlier.is_changed(files) {
-        *earlier = Scenario { runs: earlier.runs.take(), ..later };
+        *earlier = Scenario { run_names: earlier.run_names.take(), ..later };
     }
 }
 

@@ -1,33 +1,36 @@
 //! The parts of a declaration that are evaluated again in a scenario.
+//!
+//! ```hcl
+//! resource "aws_ebs_volume" "data" {
+//!   size = var.size # in the focus, if the scenario sets `size`
+//!   type = "gp3"    # skipped, since no scenario can change it
+//! }
+//! ```
 
 use super::declaration_values::ObservedValues;
 use super::scenario::Scenario;
-use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::Declaration;
 use crate::terraform::typing::context::{Occasions, ValueContext};
-use crate::terraform::typing::evaluator::EvaluationProblems;
 use crate::terraform::typing::walk::{ModuleWalk, WalkEvent};
 use crate::types::{Certainty, Marks, Type, TypeProblem};
-use std::cell::OnceCell;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-/// The walk over one declaration in a scenario.
+/// The walk over one declaration in a scenario. It selects the items to evaluate, and records what they read.
 #[derive(Default)]
 pub(super) struct Focus {
-    /// The file index and the span of each reference to a [refined](super#terms) declaration, sorted.
+    /// The file and the span of each reference to a [refined](super#terms) declaration, sorted.
     pub(super) references: Vec<(FileId, Span)>,
     /// Whether a secret was evaluated in the declaration. Its inputs may then be secret even without a mark.
     pub(super) has_secret: bool,
     /// The values in the current instance, if a lint may ask for them.
-    pub(super) observed: Option<ObservedValues>,
+    observed_values: Option<ObservedValues>,
     /// The data files and templates that were read, each with the declaration that reads it.
     pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
     /// Whether each item is evaluated in each instance.
-    pub(super) needs_all: bool,
+    pub(super) covers_all_items: bool,
     /// See [`Scenario::callers`].
     callers: Arc<[PathBuf]>,
     /// Whether a value depends on the `callers`, which can differ between scenarios with the same inputs.
@@ -48,12 +51,12 @@ impl Focus {
 
     /// Returns the focus on all items of a declaration, whether the scenario affects them or not.
     pub(super) fn on_all(scenario: &Scenario, has_secret: bool) -> Self {
-        Self { needs_all: true, has_secret, ..Self::empty(scenario) }
+        Self { covers_all_items: true, has_secret, ..Self::empty(scenario) }
     }
 
     /// Makes the walk record the value of each expression, so that lints can ask for it.
     pub(super) fn observe_values(&mut self) {
-        self.observed = Some(ObservedValues::default());
+        self.observed_values = Some(ObservedValues::default());
     }
 
     fn has_reference_in(&self, item: Node<'_>) -> bool {
@@ -71,20 +74,20 @@ impl Focus {
     /// instance, only the items that use `each` or `count` are evaluated again.
     pub(super) fn finish_instance(&mut self) -> ObservedValues {
         self.references.clear();
-        self.observed.as_mut().map(std::mem::take).unwrap_or_default()
+        self.observed_values.as_mut().map(std::mem::take).unwrap_or_default()
     }
 }
 
 impl ModuleWalk for Focus {
     fn observe(&mut self, file: FileId, span: Span, value: &Type) {
         self.has_secret |= value.all_marks().has(Marks::CONFIDENTIAL);
-        if let Some(observed) = &mut self.observed {
-            observed.record(file, span, value);
+        if let Some(observed_values) = &mut self.observed_values {
+            observed_values.record(file, span, value);
         }
     }
 
-    fn note(&mut self, note: WalkEvent<'_>) {
-        match note {
+    fn note(&mut self, event: WalkEvent<'_>) {
+        match event {
             WalkEvent::Secret => self.has_secret = true,
             WalkEvent::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
             _ => {}
@@ -93,15 +96,15 @@ impl ModuleWalk for Focus {
 
     /// Only an item that refers to a refined declaration or to an iterator can have a new value.
     fn needs(&self, item: Node<'_>, context: &ValueContext) -> bool {
-        self.needs_all
+        self.covers_all_items
             || self.has_reference_in(item)
             || (context.each.is_some() && item.has_name_in_code("each"))
             || (context.index.is_some() && item.has_name_in_code("count"))
             || context.iterators.iter().any(|iterator| item.has_name_in_code(&iterator.name))
     }
 
-    /// A scenario only reports what makes its plan fail. Other problems were reported without the scenario, or
-    /// may not happen in it.
+    /// A scenario only reports what makes its plan fail. Any other problem was already reported without a
+    /// scenario, or may not happen with these inputs.
     fn keeps(&self, problem: &TypeProblem, occasions: Occasions) -> bool {
         !problem.is_reported_in_try
             && problem.certainty >= Certainty::Evaluated
@@ -119,51 +122,5 @@ impl ModuleWalk for Focus {
     fn read_callers(&mut self) -> &[PathBuf] {
         self.depends_on_callers = true;
         &self.callers
-    }
-}
-
-/// The evaluation of one declaration in one scenario.
-pub(super) struct DeclarationVisit<'a> {
-    pub(super) declaration: &'a Declaration,
-    pub(super) scenario: &'a Scenario,
-    pub(super) focus: Focus,
-    /// Whether the focus has any part of the declaration.
-    pub(super) is_affected: bool,
-    /// The context of the current instance.
-    pub(super) instance: ValueContext,
-    pub(super) problems: EvaluationProblems,
-    /// See [`Self::runs`].
-    runs: OnceCell<RunNames>,
-}
-
-impl<'a> DeclarationVisit<'a> {
-    pub(super) fn new(declaration: &'a Declaration, scenario: &'a Scenario, focus: Focus) -> Self {
-        let is_affected = focus.needs_all || !focus.references.is_empty();
-        Self {
-            declaration,
-            scenario,
-            focus,
-            is_affected,
-            instance: ValueContext::default(),
-            problems: EvaluationProblems::default(),
-            runs: OnceCell::new(),
-        }
-    }
-
-    /// Returns the runs for which this evaluation holds. They grow with each later scenario that does not change
-    /// the declaration.
-    pub(super) fn runs(&self) -> Option<&RunNames> {
-        let scenario_runs = self.scenario.runs.as_ref()?;
-        Some(self.runs.get_or_init(|| scenario_runs.superset()))
-    }
-
-    /// Returns the [runs](Self::runs), if anything refers to them.
-    pub(super) fn into_used_runs(self) -> Option<RunNames> {
-        self.runs.into_inner()
-    }
-
-    /// Returns the values in the current instance.
-    pub(super) fn finish_instance(&mut self) -> ObservedValues {
-        self.focus.finish_instance().with_keys(self.instance.keys())
     }
 }

@@ -19,7 +19,7 @@ use crate::terraform::test_run::TestRun;
 use crate::types::Type;
 
 /// The mocks and overrides that apply to one `run` block.
-pub(super) struct Mocks<'a> {
+pub(super) struct RunMocks<'a> {
     /// The items of the mocked providers, of the file and of the run. A later override wins.
     items: Vec<Node<'a>>,
     /// Whether it is not known which defaults a resource gets, since a mocked provider has an `alias` or a `source`.
@@ -29,14 +29,14 @@ pub(super) struct Mocks<'a> {
 }
 
 /// An `override_resource`, `override_data` or `override_module` block for a declaration.
-struct Override<'a> {
+struct OverrideBlock<'a> {
     block: Node<'a>,
     /// Whether its target is only an instance or a part of the declaration.
     is_partial: bool,
 }
 
-impl<'a> Mocks<'a> {
-    pub(super) fn of(run: TestRun<'a>, earlier_runs: &[TestRun<'_>]) -> Self {
+impl<'a> RunMocks<'a> {
+    pub(super) fn for_run(run: TestRun<'a>, earlier_runs: &[TestRun<'_>]) -> Self {
         let providers: Vec<_> = run.top_level.blocks("mock_provider", 1).collect();
         let has_unclear_defaults = providers.iter().any(|provider| {
             provider.attribute("alias").is_some() || provider.attribute("source").is_some()
@@ -55,14 +55,15 @@ impl<'a> Mocks<'a> {
         Self { items, has_unclear_defaults, has_state }
     }
 
-    /// Gives the mocked values to a planner, and makes those values unknown that the code no longer decides.
+    /// Gives the mocked values to a planner, and makes a declaration unknown if its code no longer decides its value.
     pub(super) fn apply_to(&self, planner: &mut Planner<'_>) {
         let sources = planner.facts.sources;
 
         for declaration in &sources.module.declarations {
             let overrides = self.overrides_of(declaration);
 
-            let is_replaced = overrides.iter().any(|own| own.block.is("override_module"));
+            let is_replaced =
+                overrides.iter().any(|candidate| candidate.block.is("override_module"));
             if is_replaced || (self.has_state && may_keep_old_values(declaration, sources)) {
                 let address = declaration.symbol.address.to_string();
                 planner.values.in_question.insert(address, Type::UNKNOWN);
@@ -74,14 +75,15 @@ impl<'a> Mocks<'a> {
         }
     }
 
-    fn overrides_of(&self, declaration: &Declaration) -> Vec<Override<'a>> {
+    fn overrides_of(&self, declaration: &Declaration) -> Vec<OverrideBlock<'a>> {
         let names: Vec<&str> = declaration.symbol.address.split('.').collect();
 
         let mut overrides = Vec::new();
         for &block in &self.items {
             let Some(target) = target_of(block) else { continue };
             if names.iter().enumerate().all(|(step, name)| target.name(step) == Some(name)) {
-                overrides.push(Override { block, is_partial: target.steps.len() > names.len() });
+                overrides
+                    .push(OverrideBlock { block, is_partial: target.steps.len() > names.len() });
             }
         }
         overrides
@@ -91,7 +93,7 @@ impl<'a> Mocks<'a> {
     fn mocked_values(
         &self,
         declaration: &Declaration,
-        overrides: &[Override<'a>],
+        overrides: &[OverrideBlock<'a>],
     ) -> Option<Node<'a>> {
         // A resource in the state keeps the values of an earlier run. A data source is read again.
         let is_data_source = declaration.symbol.kind == SymbolKind::Data;
@@ -99,11 +101,11 @@ impl<'a> Mocks<'a> {
             return None;
         }
 
-        if overrides.iter().any(|own| own.is_partial) {
+        if overrides.iter().any(|candidate| candidate.is_partial) {
             return None;
         }
-        if let Some(last) = overrides.last() {
-            return last.block.attribute("values");
+        if let Some(last_override) = overrides.last() {
+            return last_override.block.attribute("values");
         }
         if self.has_unclear_defaults {
             return None;

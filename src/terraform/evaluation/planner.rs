@@ -3,14 +3,16 @@
 //! A declaration is only evaluated again if a value that it refers to differs from the previous scenario,
 //! and then only in the parts that refer to [refined](super#terms) declarations.
 
-use super::custom::CustomRun;
-use super::declaration_values::{DeclarationValues, ObservedValues};
+use super::EvaluationPurpose;
+use super::custom::CustomLintState;
+use super::declaration_values::{DeclarationValues, InstanceValues};
 use super::distinct::DistinctScenarios;
-use super::focus::{DeclarationVisit, Focus};
-use super::outputs::UsedOutputs;
+use super::focus::Focus;
+use super::instances::InstancePresence;
 use super::places::ReportedPlaces;
 use super::scenario::Scenario;
-use super::{EvaluationPurpose, InstancePresence};
+use super::used_outputs::UsedOutputs;
+use super::visit::DeclarationVisit;
 use crate::analysis::cycles::{TopologicalOrder, dependencies_first};
 use crate::db::Files;
 use crate::diagnostic::omission::Omissions;
@@ -33,7 +35,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The budget for an answer, which only evaluates the modules that one question needs.
+/// The steps for answering the question of a user. An answer only evaluates the modules that the question needs.
 pub(super) const ANSWER_STEPS: usize = 20_000_000;
 
 /// The state of the evaluation of one module, which is kept from one scenario to the next.
@@ -46,10 +48,11 @@ pub(crate) struct Planner<'m> {
     /// In a test, the attributes that mocks give to each resource.
     pub(super) mocks: HashMap<DeclarationId, Type>,
     /// Whether code is evaluated even if no input affects it.
-    pub(super) needs_all: bool,
+    pub(super) evaluates_all_code: bool,
     /// The scripts that may pass variables to the module. They are only searched if a default is needed.
     pub(super) scripts: OnceCell<Arc<RepositoryScripts>>,
-    pub(super) custom: Option<CustomRun<'m>>,
+    /// The custom lints, if any are enabled in a search for mistakes.
+    pub(super) custom_lints: Option<CustomLintState<'m>>,
     /// The declarations to evaluate, each after the declarations that it refers to.
     pub(super) order: TopologicalOrder,
     /// The outputs that the declarations in `order` use. They are computed for the first call.
@@ -58,36 +61,40 @@ pub(crate) struct Planner<'m> {
     pub(super) output_budget: Rc<StepBudget>,
     /// The state of each declaration, by its id.
     pub(super) states: Vec<DeclarationState>,
-    /// The [runs](Visit::runs) of the latest evaluation of each declaration that has a mistake or is a call.
-    latest_runs: Vec<Option<RunNames>>,
+    /// The [runs](DeclarationVisit::run_names) of the latest evaluation of each declaration that has a mistake or
+    /// is a call.
+    latest_run_names: Vec<Option<RunNames>>,
     /// The number of scenarios that have been evaluated.
     scenario_count: usize,
     /// Whether the latest scenario [is changed](Scenario::is_changed).
-    is_in_change: bool,
+    has_changed_inputs: bool,
 
     // The results of all scenarios so far.
     pub(super) reporter: ModuleReporter,
     pub(super) omissions: Omissions,
+    /// The data files and templates that were read, each with the declaration that reads it.
     pub(super) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     /// The places of the diagnostics, including the mistakes that show without a scenario.
-    pub(super) reported: ReportedPlaces,
+    pub(super) reported_places: ReportedPlaces,
     /// The scenarios for each local child module, by its directory.
-    pub(super) calls: IndexMap<&'m Path, DistinctScenarios>,
+    pub(super) child_scenarios: IndexMap<&'m Path, DistinctScenarios>,
+    /// The recorded values of each declaration, in the order of the scenarios.
     pub(super) evaluations: HashMap<DeclarationId, Vec<DeclarationValues>>,
     /// The addresses of the blocks with more instances than are evaluated.
-    pub(super) with_skipped_instances: BTreeSet<&'m str>,
+    pub(super) truncated_blocks: BTreeSet<&'m str>,
 }
 
 /// A declaration in the latest scenario.
 #[derive(Clone, Copy, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(super) struct DeclarationState {
+    /// Whether it has been evaluated since the values were last reset.
     is_evaluated: bool,
     /// Whether its value is more precise than without a scenario.
     pub(super) is_refined: bool,
     /// Whether its value differs from its value in the previous scenario.
     has_changed: bool,
-    pub(super) has_instances: Option<bool>,
+    pub(super) presence: InstancePresence,
     /// Whether it has to be evaluated in each scenario, since it reads files of the callers.
     depends_on_callers: bool,
 }
@@ -116,13 +123,13 @@ impl<'m> Planner<'m> {
         files: Files<'m>,
     ) -> Self {
         let is_answer = purpose == EvaluationPurpose::Answer;
-        let budget_of = |steps| {
+        let new_budget = |steps| {
             let steps = if is_answer { ANSWER_STEPS } else { steps };
             Rc::new(StepBudget::with_steps(steps))
         };
 
         let mut values =
-            ModuleValues::new(typing.declaration_values.clone(), budget_of(typing.steps_left));
+            ModuleValues::new(typing.declaration_values.clone(), new_budget(typing.steps_left));
         if is_answer {
             values.causes = Some(files.get(Path::new("")));
         }
@@ -133,23 +140,23 @@ impl<'m> Planner<'m> {
             values,
             purpose,
             scripts: OnceCell::new(),
-            custom: None,
-            needs_all: false,
+            custom_lints: None,
+            evaluates_all_code: false,
             mocks: HashMap::default(),
             order,
             used_outputs: OnceCell::new(),
-            output_budget: budget_of(StepBudget::for_size(0).remaining_steps()),
+            output_budget: new_budget(StepBudget::for_size(0).remaining_steps()),
             states: vec![DeclarationState::default(); sources.module.declarations.len()],
-            latest_runs: vec![None; sources.module.declarations.len()],
+            latest_run_names: vec![None; sources.module.declarations.len()],
             scenario_count: 0,
-            is_in_change: false,
+            has_changed_inputs: false,
             reporter: ModuleReporter::default(),
             omissions: Omissions::default(),
             read_files: typing.read_files.iter().cloned().collect(),
-            reported: ReportedPlaces::of(&typing.findings),
-            calls: IndexMap::new(),
+            reported_places: ReportedPlaces::without_scenario(&typing.findings),
+            child_scenarios: IndexMap::new(),
             evaluations: HashMap::default(),
-            with_skipped_instances: BTreeSet::new(),
+            truncated_blocks: BTreeSet::new(),
         }
     }
 
@@ -157,18 +164,7 @@ impl<'m> Planner<'m> {
     pub(super) fn run(&mut self, scenario: &Scenario) {
         let module = self.facts.module;
 
-        // With `--affected`, a mistake that a changed scenario shares with the previous scenario has to be found again,
-        // so that its diagnostic names the change.
-        let is_changed = scenario.is_changed(self.facts.files);
-        let was_changed = mem::replace(&mut self.is_in_change, is_changed);
-        let enters_change = is_changed && !was_changed;
-
-        // In a cycle, a value is read before it is evaluated, and must not come from the previous scenario.
-        if enters_change || self.order.has_cycle {
-            self.values.by_declaration.clone_from(&self.typing.declaration_values);
-            self.states.fill(DeclarationState::default());
-        }
-
+        self.discard_stale_values(scenario);
         if self.values.workspace != scenario.workspace {
             self.switch_workspace(scenario);
         }
@@ -184,7 +180,22 @@ impl<'m> Planner<'m> {
         self.scenario_count += 1;
     }
 
-    /// Sets the workspace, and outdates the declarations that use it or pass it on.
+    /// Discards all values of the previous scenario, if `scenario` must not reuse them.
+    fn discard_stale_values(&mut self, scenario: &Scenario) {
+        // With `--affected`, a mistake that a changed scenario shares with an unchanged scenario has to be found again,
+        // so that its diagnostic names the changed file.
+        let is_changed = scenario.is_changed(self.facts.files);
+        let was_changed = mem::replace(&mut self.has_changed_inputs, is_changed);
+        let follows_unchanged_scenario = is_changed && !was_changed;
+
+        // In a cycle, a value is read before it is evaluated, and must not come from the previous scenario.
+        if follows_unchanged_scenario || self.order.has_cycle {
+            self.values.by_declaration.clone_from(&self.typing.declaration_values);
+            self.states.fill(DeclarationState::default());
+        }
+    }
+
+    /// Sets the workspace. The declarations that use it, and the calls that may pass it on, become outdated.
     fn switch_workspace(&mut self, scenario: &Scenario) {
         self.values.workspace.clone_from(&scenario.workspace);
 
@@ -206,9 +217,9 @@ impl<'m> Planner<'m> {
         self.states.iter().map(|state| state.is_refined).collect()
     }
 
-    /// Returns for each declaration whether it has instances, if that is known.
-    pub(super) fn presence(&self) -> InstancePresence {
-        self.states.iter().map(|state| state.has_instances).collect()
+    /// Returns for each declaration whether it has instances.
+    pub(super) fn presence(&self) -> Box<[InstancePresence]> {
+        self.states.iter().map(|state| state.presence).collect()
     }
 
     /// Checks whether any value depends on the [callers](Scenario::callers).
@@ -217,7 +228,7 @@ impl<'m> Planner<'m> {
     }
 
     pub(super) fn has_skipped_instances(&self) -> bool {
-        !self.with_skipped_instances.is_empty()
+        !self.truncated_blocks.is_empty()
     }
 
     pub(super) fn budget(&self) -> &Rc<StepBudget> {
@@ -234,12 +245,12 @@ impl<'m> Planner<'m> {
         self.states[id].has_changed = false;
 
         if is_outdated {
-            self.update(declaration, references, scenario);
-        } else if let Some(latest_runs) = &self.latest_runs[id]
-            && let Some(runs) = &scenario.runs
+            self.reevaluate(declaration, references, scenario);
+        } else if let Some(latest_run_names) = &self.latest_run_names[id]
+            && let Some(run_names) = &scenario.run_names
         {
             // The latest evaluation holds for the runs of this scenario too.
-            latest_runs.include(runs);
+            latest_run_names.include(run_names);
         }
     }
 
@@ -251,24 +262,24 @@ impl<'m> Planner<'m> {
         };
 
         !state.is_evaluated
-            || self.is_asked()
+            || self.is_answering()
             || state.depends_on_callers
             || declaration.symbol.kind == SymbolKind::Variable
             || references.iter().any(has_new_value)
     }
 
     /// Evaluates a declaration with these `references`, and records its state, its mistakes and its values.
-    fn update(
+    fn reevaluate(
         &mut self,
         declaration: &'m Declaration,
         references: &[DependencyEdge],
         scenario: &Scenario,
     ) {
         let id = declaration.id;
-        let is_observed = self.purpose != EvaluationPurpose::Outputs && !scenario.is_test;
+        let records_values = self.purpose != EvaluationPurpose::Outputs && !scenario.is_made_up();
 
         let mut focus = self.focus_on(declaration, references, scenario);
-        if is_observed {
+        if records_values {
             focus.observe_values();
         }
         let mut visit = DeclarationVisit::new(declaration, scenario, focus);
@@ -278,7 +289,7 @@ impl<'m> Planner<'m> {
             self.typing.declaration_values[id].clone(),
         );
         let instances = self.plan(&mut visit);
-        self.explain(&mut visit);
+        self.explain_unknown_value(&mut visit);
 
         let value = &self.values.by_declaration[id];
         let state = &mut self.states[id];
@@ -292,12 +303,12 @@ impl<'m> Planner<'m> {
             return;
         }
 
-        self.report(&mut visit);
+        self.report_problems(&mut visit);
         self.read_files.extend(visit.focus.read_files.drain(..));
-        if is_observed {
-            self.keep_values(&visit, instances);
+        if records_values {
+            self.record_values(&visit, instances);
         }
-        self.latest_runs[id] = visit.into_used_runs();
+        self.latest_run_names[id] = visit.into_run_names();
     }
 
     /// Returns the parts of a declaration that a scenario may affect.
@@ -307,7 +318,7 @@ impl<'m> Planner<'m> {
         references: &[DependencyEdge],
         scenario: &Scenario,
     ) -> Focus {
-        if self.is_asked() || self.needs_all {
+        if self.is_answering() || self.evaluates_all_code {
             return Focus::on_all(scenario, self.has_secret(declaration));
         }
 
@@ -317,7 +328,8 @@ impl<'m> Planner<'m> {
             .map(|reference| (reference.file, reference.span))
             .collect();
 
-        // The validation checks a `dynamic` block once for all of its elements, even if it knows them.
+        // Without a scenario, a `dynamic` block is checked once for all of its elements, even if they are known.
+        // So its collection is always in the focus.
         if let Some(collections) = self.typing.known_elements.get(&declaration.id) {
             places.extend(collections);
         }
@@ -334,11 +346,11 @@ impl<'m> Planner<'m> {
 
         // In `module.network.vpc_id`, only that output counts. Most outputs of a refined call are not refined.
         if let Some(output) = reference.output()
-            && let Some(called) = &self.facts.called[id]
+            && let Some(child) = &self.facts.called[id]
             && self.facts.module.declarations[id].repetition.is_none()
         {
-            let name = called.module.declarations[output].symbol.name();
-            return value.field(name) != called.instance().field(name);
+            let name = child.module.declarations[output].symbol.name();
+            return value.field(name) != child.instance().field(name);
         }
         true
     }
@@ -360,16 +372,14 @@ impl<'m> Planner<'m> {
     }
 
     /// Records the values in the instances of a declaration as its [`DeclarationValues`] in the current scenario.
-    fn keep_values(
-        &mut self,
-        visit: &DeclarationVisit<'_>,
-        instances: Option<Vec<ObservedValues>>,
-    ) {
+    fn record_values(&mut self, visit: &DeclarationVisit<'_>, instances: InstanceValues) {
         let declaration = visit.declaration;
 
-        // An evaluation holds until the next one. So an evaluation without values is only recorded to keep
-        // earlier values from applying to this scenario.
-        if instances.is_none() && !self.evaluations.contains_key(&declaration.id) {
+        // Recorded values hold until the next record. So a skipped declaration only needs a record if the values of
+        // an earlier scenario would otherwise apply to this scenario.
+        if matches!(instances, InstanceValues::Skipped)
+            && !self.evaluations.contains_key(&declaration.id)
+        {
             return;
         }
 

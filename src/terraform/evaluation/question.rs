@@ -1,36 +1,32 @@
 //! Evaluates an expression that a user asks for, in each run of a module.
 
 use super::EvaluationPurpose;
-use super::arguments::ArgumentConverter;
+use super::arguments::{ArgumentConverter, ResourceView};
+use super::expression_file::ExpressionFile;
+use super::expression_walk::ExpressionWalk;
 use super::focus::Focus;
 use super::planner::Planner;
 use super::request::EvalRequest;
-use super::runs::{DeployedTyping, ModuleRun, ModuleRuns};
+use super::run_search::ModuleRuns;
+use super::runs::{ModuleRun, deployed_typing};
 use super::scenario::Scenario;
 use super::unit_values::values_of_unit;
-use crate::db::{Files, ParsedFile};
+use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::id::FileId;
-use crate::languages::FileType;
-use crate::messages::{
-    deprecated_attribute, deprecated_block, invalid_value, syntax_error, unknown_symbol,
-};
-use crate::span::Span;
+use crate::messages::{invalid_value, unknown_symbol};
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::environments::origin::EnvironmentOrigin;
-use crate::terraform::model::{Declaration, FileReferences, Module, ModuleSources, Reference};
+use crate::terraform::model::{Declaration, Module, ModuleSources, Reference};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::context::Occasions;
 use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::terraform::typing::legacy::is_untyped;
-use crate::terraform::typing::walk::{ModuleWalk, WalkEvent};
-use crate::types::{Certainty, Marks, Type, TypeProblem, UnknownCause};
+use crate::types::{Marks, Type, UnknownCause};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use hcl_edit::{Decorated, Span as _};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 /// A module with the runs in which it can be asked for values.
@@ -52,8 +48,8 @@ impl QuestionSubject {
         if module.configuration().next().is_none() && unit.configs.is_empty() {
             return Err("it has no Terraform module and no Terragrunt unit".to_owned());
         }
-        if let Some((_, broken)) = module.configuration().find(|(_, file)| file.is_broken()) {
-            let path = files.shown(&broken.path).display();
+        if let Some((_, broken_file)) = module.configuration().find(|(_, file)| file.is_broken()) {
+            let path = files.shown(&broken_file.path).display();
             return Err(format!("`{path}` cannot be read or has a syntax error"));
         }
         if is_untyped(&module, files) {
@@ -61,10 +57,12 @@ impl QuestionSubject {
         }
 
         let mut runs = if unit.configs.is_empty() {
-            files.get::<ModuleRuns>(directory).0.clone()
+            files.get::<ModuleRuns>(directory).runs.clone()
         } else {
             vec![ModuleRun::of_unit(&unit, EvaluationPurpose::Answer, files)]
         };
+
+        // A module that nothing runs can still be asked for the values that do not depend on its inputs.
         if runs.is_empty() {
             runs.push(ModuleRun::new(
                 "default",
@@ -72,7 +70,7 @@ impl QuestionSubject {
                 Ok(Scenario::default()),
             ));
         }
-        Ok(Self { typing: Arc::clone(&files.get::<DeployedTyping>(directory).0), runs })
+        Ok(Self { typing: deployed_typing(directory, files), runs })
     }
 
     /// Checks whether the module is run as a root, and has no variable with this name.
@@ -101,7 +99,7 @@ pub(crate) fn ask(
     let attribute = file.attribute().map_err(|error| vec![file.relocate(*error)])?;
 
     let module = &subject.typing.interface.module;
-    let references = FileReferences::new(file.parsed.document(), Path::new("main.tf")).references;
+    let references = file.references();
 
     // In the directory of a Terragrunt unit, the expression can also use the values of that unit.
     let unit_values = match &subject.runs[..] {
@@ -115,7 +113,7 @@ pub(crate) fn ask(
     for reference in &references {
         let address = &*reference.symbol.address;
         if module.symbol(address).is_none() && !unit_values.contains_key(address) {
-            unknown_names.push(file.relocate(unknown_name(reference, module)));
+            unknown_names.push(file.relocate(unknown_name_diagnostic(reference, module)));
         }
     }
     if !unknown_names.is_empty() {
@@ -134,74 +132,20 @@ pub(crate) fn ask(
     Ok(subject.runs.iter().map(|run| question.answer_in(run)).collect())
 }
 
-/// A Terraform file around an expression, so that the expression is read like any other value.
-struct ExpressionFile {
-    parsed: ParsedFile,
-    expression_length: usize,
-}
-
-impl ExpressionFile {
-    /// The text before the expression.
-    const PREFIX: &str = "locals {\nvalue = ";
-
-    fn new(expression: &str) -> Self {
-        let text = format!("{}{expression}\n}}\n", Self::PREFIX);
-        Self {
-            parsed: ParsedFile::new(text.into(), FileType::TERRAFORM),
-            expression_length: expression.len(),
-        }
-    }
-
-    /// Returns the attribute with the expression, or the first syntax error.
-    fn attribute(&self) -> Result<Node<'_>, Box<Diagnostic>> {
-        if let Some(error) = self.parsed.errors().next() {
-            return Err(error.clone().into());
-        }
-
-        // A line break in the expression can start another item, and a brace can start another block.
-        let items: Vec<_> = self
-            .parsed
-            .document()
-            .into_iter()
-            .flat_map(|document| document.top_level().iter())
-            .flat_map(|block| block.items().iter())
-            .collect();
-        if let [attribute] = items[..]
-            && attribute.tree().is_some()
-        {
-            return Ok(attribute);
-        }
-
-        let whole_file = Span::new(0, self.parsed.text.len());
-        Err(Diagnostic::new(syntax_error::NAME, whole_file, "expected one expression").into())
-    }
-
-    /// Moves the span of a diagnostic from the file to the text of the expression.
-    fn relocate(&self, mut diagnostic: Diagnostic) -> Diagnostic {
-        let in_expression = |offset: u32| {
-            (offset as usize).saturating_sub(Self::PREFIX.len()).min(self.expression_length)
-        };
-
-        let Span { start, end } = diagnostic.span;
-        diagnostic.span = Span::new(in_expression(start), in_expression(end));
-        diagnostic
-    }
-}
-
-/// Reports a reference to a symbol that the module lacks.
-fn unknown_name(reference: &Reference, module: &Module) -> Diagnostic {
+/// Returns the diagnostic for a reference to a symbol that the module lacks.
+fn unknown_name_diagnostic(reference: &Reference, module: &Module) -> Diagnostic {
     let symbol = &reference.symbol;
     let report = |name, suggestion| {
         unknown_symbol::unknown_without_fix(reference.span, symbol.kind.noun(), name, suggestion)
     };
 
-    let Some(intended) = module.intended(symbol) else { return report(&symbol.address, None) };
+    let Some(suggestion) = module.intended(symbol) else { return report(&symbol.address, None) };
     let differs_only_in_name =
-        intended.kind == symbol.kind && intended.type_name() == symbol.type_name();
+        suggestion.kind == symbol.kind && suggestion.type_name() == symbol.type_name();
     if differs_only_in_name {
-        report(symbol.name(), Some(intended.name()))
+        report(symbol.name(), Some(suggestion.name()))
     } else {
-        report(&symbol.address, Some(&intended.address))
+        report(&symbol.address, Some(&suggestion.address))
     }
 }
 
@@ -219,12 +163,13 @@ struct Question<'q> {
 }
 
 impl Question<'_> {
+    /// Evaluates the expression in one run.
     fn answer_in(&self, run: &ModuleRun) -> RunAnswer {
         let without_inputs = Scenario::default();
         let scenario = run.scenario.as_ref().unwrap_or(&without_inputs);
 
-        let wanted: Vec<_> = self.declarations().map(|declaration| declaration.id).collect();
-        let mut planner = Planner::for_answer(&wanted, self.typing, self.sources, self.files);
+        let targets: Vec<_> = self.declarations().map(|declaration| declaration.id).collect();
+        let mut planner = Planner::for_answer(&targets, self.typing, self.sources, self.files);
         planner.run(scenario);
         planner.values.in_question.clone_from(&self.unit_values);
         if !self.selects_attribute() {
@@ -232,14 +177,16 @@ impl Question<'_> {
         }
 
         let mut answer = self.evaluate(&planner, scenario);
+
+        // If all inputs are unknown, one note says more than a note for each of them.
         if let Err(reason) = &run.scenario
             && !answer.notes.is_empty()
         {
             answer.notes = vec![format!("the inputs are not known, since {reason}")];
         }
 
-        answer.notes.extend(planner.assumptions(run, scenario));
-        answer.notes.extend(self.assumptions_of_unit(run));
+        answer.notes.extend(planner.describe_assumptions(run, scenario));
+        answer.notes.extend(self.describe_unit_assumptions(run));
 
         let hides_files =
             self.files.option::<EvalRequest>().is_some_and(|request| !request.shows_files);
@@ -274,15 +221,14 @@ impl Question<'_> {
         has_selection
     }
 
-    /// Makes each resource in the expression stand for its written arguments, since the user wants to see these
-    /// and not a long list of unknown attributes.
+    /// Makes each resource in the expression stand for its written arguments, since a long list of unknown
+    /// attributes would not help the user.
     fn reduce_resources_to_arguments(&self, planner: &mut Planner<'_>, scenario: &Scenario) {
         let Planner { typing, facts, .. } = *planner;
-        let converter =
-            ArgumentConverter { typing, is_complete: false, mock: None, is_for_test: false };
+        let converter = ArgumentConverter { typing, view: ResourceView::Arguments, mock: None };
 
         // The results are added last, since the arguments of one resource can read the attributes of another.
-        let mut reduced = Vec::new();
+        let mut resource_values = Vec::new();
         for resource in self.declarations().filter(|declaration| declaration.resource().is_some()) {
             let walk = &mut Focus::on_all(scenario, planner.has_secret(resource));
             let (value, _) =
@@ -290,10 +236,10 @@ impl Question<'_> {
                     converter.resource_value(resource, &facts.sources.items(resource), evaluator)
                 });
             if let Some(value) = value {
-                reduced.push((resource.symbol.address.to_string(), value));
+                resource_values.push((resource.symbol.address.to_string(), value));
             }
         }
-        planner.values.in_question.extend(reduced);
+        planner.values.in_question.extend(resource_values);
     }
 
     /// Evaluates the expression after a plan, and explains the parts of its value that are not known.
@@ -331,37 +277,12 @@ impl Question<'_> {
     }
 
     /// Returns what the Terragrunt unit of a run has assumed for its own values in the expression.
-    fn assumptions_of_unit(&self, run: &ModuleRun) -> Vec<String> {
+    fn describe_unit_assumptions(&self, run: &ModuleRun) -> Vec<String> {
         self.references
             .iter()
             .map(|reference| &*reference.symbol.address)
             .filter(|address| self.sources.module.symbol(address).is_none())
             .filter_map(|address| run.assumption_about(address))
             .collect()
-    }
-}
-
-/// The walk over a single expression, after the plan of a scenario.
-pub(super) struct ExpressionWalk<'s> {
-    pub(super) callers: &'s [PathBuf],
-}
-
-impl ModuleWalk for ExpressionWalk<'_> {
-    fn observe(&mut self, _: FileId, _: Span, _: &Type) {}
-
-    fn note(&mut self, _: WalkEvent<'_>) {}
-
-    fn keeps(&self, problem: &TypeProblem, _: Occasions) -> bool {
-        let is_deprecation =
-            matches!(problem.diagnostic.lint, deprecated_attribute::NAME | deprecated_block::NAME);
-        problem.certainty >= Certainty::Evaluated && !is_deprecation
-    }
-
-    fn has_inputs(&self) -> bool {
-        true
-    }
-
-    fn read_callers(&mut self) -> &[PathBuf] {
-        self.callers
     }
 }

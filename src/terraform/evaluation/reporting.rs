@@ -3,9 +3,11 @@
 use super::calls::CallScenario;
 use super::causes::{CauseFinder, MistakeCause};
 use super::declaration_values::DeclarationValues;
-use super::focus::{DeclarationVisit, Focus};
+use super::focus::Focus;
+use super::layers::InputLayer;
 use super::planner::Planner;
-use super::scenario::{InputLayer, Scenario};
+use super::scenario::{Scenario, ScenarioOrigin};
+use super::visit::DeclarationVisit;
 use super::{MAX_EVALUATIONS, ScenarioResults};
 use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
@@ -20,42 +22,44 @@ use std::mem;
 
 impl Planner<'_> {
     /// Reports the problems of a declaration, with their causes.
-    pub(super) fn report(&mut self, visit: &mut DeclarationVisit<'_>) {
+    pub(super) fn report_problems(&mut self, visit: &mut DeclarationVisit<'_>) {
         self.omissions.extend(&visit.problems.omissions);
 
         // The search for causes borrows the whole planner.
         let mut reporter = mem::take(&mut self.reporter);
         for mut finding in mem::take(&mut visit.problems.findings) {
-            // In a test, earlier runs and mocks give values to attributes that are otherwise late.
-            if visit.scenario.is_test && finding.diagnostic.lint == late_repetition::NAME {
+            // In a test, earlier runs and mocks give values to attributes that are otherwise only known after an apply.
+            if visit.scenario.is_made_up() && finding.diagnostic.lint == late_repetition::NAME {
                 continue;
             }
 
-            if let Some(runs) = visit.runs() {
+            if let Some(runs) = visit.run_names() {
                 finding.diagnostic.set_failing_runs(runs.clone());
             }
-            match &visit.scenario.witness {
-                Some(change) => self.report_with_witness(finding, change, &mut reporter),
-                None => self.report_with_causes(finding, visit, &mut reporter),
+            if let ScenarioOrigin::Witness { message_suffix } = &visit.scenario.origin {
+                self.report_with_witness(finding, message_suffix, &mut reporter);
+            } else {
+                self.report_with_causes(finding, visit, &mut reporter);
             }
         }
         self.reporter = reporter;
     }
 
-    /// Reports a mistake that only shows after a `change` of the inputs, such as ``with `backup = true` ``.
+    /// Reports a mistake that only shows with a witness. The `message_suffix` describes the inputs of the witness,
+    /// as in ``with `backup = true` ``.
     fn report_with_witness(
         &mut self,
         mut finding: ValueFinding,
-        change: &str,
+        message_suffix: &str,
         reporter: &mut ModuleReporter,
     ) {
-        if !self.reported.insert(&mut finding, None) {
+        if !self.reported_places.insert(&mut finding, None) {
             return;
         }
 
-        // No input in the repository has this mistake.
+        // No input in the repository leads to this mistake, so it is not an error.
         finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
-        finding.diagnostic.text_mut().message.extend([", ", change]);
+        finding.diagnostic.text_mut().message.extend([", ", message_suffix]);
         reporter.report_failure(finding, FindingOrigin::Plan, MistakeCause::default);
     }
 
@@ -69,15 +73,16 @@ impl Planner<'_> {
         // The reporter itself merges the mistakes that several scenarios have at the same place.
         let skips_overlap_check =
             reporter.has_place_of(&finding) || finding.diagnostic.is_superseded();
-        if !skips_overlap_check && !self.reported.insert(&mut finding, visit.runs()) {
+        if !skips_overlap_check && !self.reported_places.insert(&mut finding, visit.run_names()) {
             return;
         }
 
         let file = finding.file;
         let span = finding.diagnostic.span;
         let keys = mem::take(&mut finding.keys);
-        reporter
-            .report_failure(finding, FindingOrigin::Plan, || self.causes(visit, &keys, file, span));
+        reporter.report_failure(finding, FindingOrigin::Plan, || {
+            self.find_causes(visit, &keys, file, span)
+        });
     }
 
     /// Reports the values that variables reject in a file that is in no scenario.
@@ -88,12 +93,12 @@ impl Planner<'_> {
             let variable = &self.facts.module.declarations[given.variable];
             let mut visit = DeclarationVisit::new(variable, &scenario, Focus::empty(&scenario));
             self.plan_variable(&mut visit);
-            self.report(&mut visit);
+            self.report_problems(&mut visit);
         }
     }
 
     /// Returns the inputs from which the instance with these `keys` computes the expression at a span.
-    pub(super) fn causes(
+    pub(super) fn find_causes(
         &self,
         visit: &DeclarationVisit<'_>,
         keys: &[Type],
@@ -113,7 +118,8 @@ impl Planner<'_> {
         finder.find(visit.declaration, file, span)
     }
 
-    /// Adds what all scenarios have shown to `results`, and returns the values of the declarations.
+    /// Adds the diagnostics, the omissions and the calls of all scenarios to `results`, and returns the values of
+    /// the declarations.
     pub(super) fn finish(
         self,
         results: &mut ScenarioResults,
@@ -121,7 +127,7 @@ impl Planner<'_> {
         results.omissions.extend(&self.omissions);
         if self.has_skipped_instances() {
             let reason = UncheckedValues::TooManyInstances { limit: MAX_EVALUATIONS };
-            let addresses = self.with_skipped_instances.into_iter().map(str::to_owned);
+            let addresses = self.truncated_blocks.into_iter().map(str::to_owned);
             results.omissions.add(OmissionKind::Values, reason, addresses);
         }
 
@@ -133,10 +139,10 @@ impl Planner<'_> {
         results.findings = self.reporter.into_findings();
         sort::by_key(&mut results.findings, |finding| (finding.file, finding.diagnostic.span));
         results.custom_diagnostics =
-            self.custom.map(|run| run.reporter.into_diagnostics()).unwrap_or_default();
+            self.custom_lints.map(|lints| lints.reporter.into_diagnostics()).unwrap_or_default();
         results.read_files = self.read_files;
 
-        for (directory, distinct) in self.calls {
+        for (directory, distinct) in self.child_scenarios {
             for scenario in distinct.scenarios {
                 results.calls.push(CallScenario { directory: directory.to_owned(), scenario });
             }

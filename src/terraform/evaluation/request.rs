@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Words in the names of files with keys, credentials or state.
-const SECRET_FILES: [&str; 8] =
+const SECRET_NAME_WORDS: [&str; 8] =
     ["credentials", "key", "password", "pem", "secret", "secrets", "tfstate", "token"];
 
 /// The arguments of `rf eval`, as an option of the workspace.
@@ -17,7 +17,7 @@ pub(crate) struct EvalRequest {
     pub(crate) directory: PathBuf,
     /// The name of the selected environment.
     pub(crate) environment: Option<String>,
-    /// The flags that apply on top of each environment.
+    /// The values of flags such as `--var` and `--var-file`, which apply on top of each environment.
     pub(crate) added: Option<Arc<DeclaredEnvironment>>,
     /// Whether `--show-files` is passed.
     pub(crate) shows_files: bool,
@@ -41,12 +41,12 @@ impl EvalRequest {
     }
 }
 
-/// Checks whether a file stays hidden even with `--show-files`. HCL does, since it can have the values of secret
-/// variables.
+/// Checks whether a file stays hidden even with `--show-files`. An HCL file or a variable file always stays hidden,
+/// since it can have the values of secret variables.
 fn may_have_secrets(path: &Path, files: Files<'_>) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
     let has_secret_name = name.starts_with(".env")
-        || name.split(['.', '-', '_']).any(|word| SECRET_FILES.contains(&word));
+        || name.split(['.', '-', '_']).any(|word| SECRET_NAME_WORDS.contains(&word));
 
     has_secret_name
         || files.is_confidential(path)

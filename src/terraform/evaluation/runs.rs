@@ -3,20 +3,20 @@
 //! Lints merge scenarios with equal inputs. A user who asks for `prod` needs it even if it equals `dev`.
 
 use super::EvaluationPurpose;
-use super::planner::Planner;
+use super::layers::InputLayer;
 use super::request::EvalRequest;
-use super::scenario::{InputLayer, Scenario, from_repository};
-use super::sources::evaluated_callers;
+use super::scenario::Scenario;
+use super::scenario_names::from_repository;
 use super::units::scenario_of_unit;
 use super::value_files::{FileAssociation, ValueReader};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, UnitValues, orchestrator};
-use crate::terraform::environments::declared::{DeclaredEnvironments, FlagEnvironment};
+use crate::terraform::environments::declared::DeclaredEnvironments;
 use crate::terraform::environments::guess::EnvironmentGuess;
 use crate::terraform::environments::origin::EnvironmentOrigin;
-use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
+use crate::terraform::model::Module;
 use crate::terraform::typing::Typing;
 use std::fmt;
 use std::path::Path;
@@ -31,7 +31,7 @@ pub(crate) struct ModuleRun {
     /// The environment of the root module, as `rf environments` lists it.
     pub(crate) environment: String,
     pub(crate) origin: EnvironmentOrigin,
-    /// `None` if the module or the unit is run in its own directory.
+    /// The root module or the unit that leads to the module. A module that is run in its own directory has no caller.
     pub(crate) caller: Option<CallChain>,
     /// The inputs, or the reason why they are not known.
     pub(crate) scenario: Result<Scenario, UnknownRunInputs>,
@@ -51,11 +51,11 @@ pub(crate) struct CallChain {
 }
 
 impl CallChain {
-    fn starting_at(directory: &Path, files: Files<'_>) -> Self {
+    pub(super) fn starting_at(directory: &Path, files: Files<'_>) -> Self {
         Self { root: files.shown_name(directory), calls: Vec::new() }
     }
 
-    fn with_call(&self, address: String) -> Self {
+    pub(super) fn with_call(&self, address: String) -> Self {
         let mut chain = self.clone();
         chain.calls.push(address);
         chain
@@ -92,33 +92,34 @@ impl ModuleRun {
         let module = &typing.interface.module;
         let guess = EnvironmentGuess::of(module, files);
         let mut reader = ValueReader::new(typing, files);
-        let automatic = reader.read_automatic(&guess);
+        let automatic_layers = reader.read_automatic_files(&guess);
 
         if let Some(declared) = reader.declared.clone() {
-            return Self::of_declared(&declared, &automatic, &mut reader);
+            return Self::from_declared_environments(&declared, &automatic_layers, &mut reader);
         }
         if !guess.is_plain_root(module, files) {
             return Vec::new();
         }
 
         let mut runs = Vec::new();
-        for scenario in reader.scenarios(&guess, &automatic) {
+        for scenario in reader.guessed_scenarios(&guess, &automatic_layers) {
             let name = guessed_name(&scenario, &module.directory);
-            let scenario = with_added_inputs(scenario, &mut reader);
+            let scenario = with_flag_inputs(scenario, &mut reader);
             runs.push(Self::new(&name, EnvironmentOrigin::Guessed, Ok(scenario)));
         }
         runs
     }
 
-    fn of_declared(
+    /// Returns a run for each declared environment, including the environments whose files are missing.
+    fn from_declared_environments(
         declared: &DeclaredEnvironments,
-        automatic: &[InputLayer],
+        automatic_layers: &[InputLayer],
         reader: &mut ValueReader<'_>,
     ) -> Vec<Self> {
         let mut runs = Vec::new();
         for environment in &declared.present {
-            let scenario = reader.declared_scenario(environment, automatic);
-            let scenario = with_added_inputs(scenario, reader);
+            let scenario = reader.declared_scenario(environment, automatic_layers);
+            let scenario = with_flag_inputs(scenario, reader);
             runs.push(Self::new(&environment.name, EnvironmentOrigin::Declared, Ok(scenario)));
         }
 
@@ -141,16 +142,16 @@ impl ModuleRun {
         };
 
         let directory = unit.modules.first().unwrap_or(&unit.directory);
-        let typing = Arc::clone(&files.get::<DeployedTyping>(directory).0);
+        let typing = deployed_typing(directory, files);
         let mut reader = ValueReader::new(&typing, files);
-        let automatic =
-            reader.read_automatic(&EnvironmentGuess::of(&typing.interface.module, files));
+        let automatic_layers =
+            reader.read_automatic_files(&EnvironmentGuess::of(&typing.interface.module, files));
 
         let scenario = Scenario {
             environment: unit.configs.first().cloned(),
-            ..scenario_of_unit(&values, &automatic, &mut reader)
+            ..scenario_of_unit(&values, &automatic_layers, &mut reader)
         };
-        let scenario = with_added_inputs(scenario, &mut reader);
+        let scenario = with_flag_inputs(scenario, &mut reader);
 
         Self {
             unit: Some(Arc::new(values)),
@@ -169,7 +170,7 @@ impl ModuleRun {
         self.unit.as_ref()?.assumptions.get(address).cloned()
     }
 
-    /// Returns the environment with the caller.
+    /// Returns the name for users, such as `prod` or `prod (shop: module.queue)`.
     pub(crate) fn label(&self) -> String {
         match &self.caller {
             Some(caller) => format!("{} ({caller})", self.environment),
@@ -190,101 +191,32 @@ fn guessed_name(scenario: &Scenario, directory: &Path) -> String {
 }
 
 /// Adds the flags of `rf eval` to the scenario of a root module.
-fn with_added_inputs(mut scenario: Scenario, reader: &mut ValueReader<'_>) -> Scenario {
-    if let Some(EvalRequest { added: Some(added), .. }) = reader.files.option() {
-        scenario.layers.extend(reader.read_sources(added, FileAssociation::AdHoc));
-        scenario.workspace = added.workspace.as_deref().map(Arc::from).or(scenario.workspace);
+fn with_flag_inputs(mut scenario: Scenario, reader: &mut ValueReader<'_>) -> Scenario {
+    if let Some(EvalRequest { added: Some(flags), .. }) = reader.files.option() {
+        scenario.layers.extend(reader.read_sources(flags, FileAssociation::AdHoc));
+        scenario.workspace = flags.workspace.as_deref().map(Arc::from).or(scenario.workspace);
     }
     scenario
 }
 
-/// The types of a module with the files that Terragrunt generates in it. Its own declarations keep their ids.
-pub(super) struct DeployedTyping(pub(super) Arc<Typing>);
+/// Returns the types of a module together with the files that Terragrunt generates in it. The declarations of the
+/// module itself keep their ids.
+pub(super) fn deployed_typing(directory: &Path, files: Files<'_>) -> Arc<Typing> {
+    Arc::clone(&files.get::<DeployedTyping>(directory).typing)
+}
+
+/// The cached result of [`deployed_typing`].
+struct DeployedTyping {
+    typing: Arc<Typing>,
+}
 
 impl Derived for DeployedTyping {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
-        let deployed = match with_added_files(&module, files) {
-            Some(extended) => Arc::new(extended),
+        let deployed_module = match with_added_files(&module, files) {
+            Some(extended_module) => Arc::new(extended_module),
             None => module,
         };
-        Self(Typing::of(&deployed, files))
-    }
-}
-
-/// The runs of a module: as a root module, in Terragrunt units, and in each run of its callers. The search stops
-/// after [`MAX_RUNS`] in the selected environment.
-pub(crate) struct ModuleRuns(pub(crate) Vec<ModuleRun>);
-
-impl Derived for ModuleRuns {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let typing = files.get::<Typing>(directory);
-        let mut runs = ModuleRun::of_root(&typing, files);
-
-        // The command line replaces all other environments.
-        if runs.is_empty() || files.option::<FlagEnvironment>().is_none() {
-            for unit in &orchestrator(files).deployments_of(directory, files) {
-                if unit.modules.first().is_some_and(|module| module == directory) {
-                    runs.push(ModuleRun {
-                        caller: Some(CallChain::starting_at(&unit.directory, files)),
-                        ..ModuleRun::of_unit(unit, EvaluationPurpose::Answer, files)
-                    });
-                }
-            }
-        }
-
-        for caller in evaluated_callers(&typing.interface.module, files) {
-            add_calls(&caller, directory, &mut runs, files);
-        }
-        Self(runs)
-    }
-}
-
-/// Adds a run for each instance of each call from `caller` to `module`.
-fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<ModuleRun>, files: Files<'_>) {
-    let selected = files.option::<EvalRequest>().and_then(|request| request.environment.as_ref());
-    let is_selected = |run: &ModuleRun| selected.is_none_or(|name| run.is_selected_by(name));
-
-    let typing = Arc::clone(&files.get::<DeployedTyping>(caller).0);
-    let sources = ModuleSources::new(&typing.interface.module, files);
-
-    let is_to_module = |call: &&Declaration| {
-        typing.interface.called(call).is_some_and(|called| called.directory() == module)
-    };
-    let calls: Vec<_> = sources
-        .module
-        .symbols(SymbolKind::Module)
-        .filter(is_to_module)
-        .map(|call| call.id)
-        .collect();
-
-    for outer in &files.get::<ModuleRuns>(caller).0 {
-        if runs.iter().filter(|run| is_selected(run)).count() > MAX_RUNS {
-            return;
-        }
-
-        let chain = outer.caller.clone().unwrap_or_else(|| CallChain::starting_at(caller, files));
-        let unevaluated = ModuleRun { caller: Some(chain.clone()), unit: None, ..outer.clone() };
-        let scenario = match &outer.scenario {
-            Ok(scenario) if is_selected(&unevaluated) => scenario,
-            // A run that is not selected, or whose inputs are not known, only has to keep its name.
-            _ => {
-                runs.push(unevaluated);
-                continue;
-            }
-        };
-
-        let mut planner = Planner::for_answer(&calls, &typing, &sources, files);
-        planner.run(scenario);
-        let notes = planner.assumptions(outer, scenario);
-
-        for child_scenario in planner.calls.swap_remove(module).unwrap_or_default().scenarios {
-            let Some(site) = child_scenario.call_site() else { continue };
-            runs.push(ModuleRun {
-                caller: Some(chain.with_call(site.address())),
-                notes: notes.clone(),
-                ..ModuleRun::new(&outer.environment, outer.origin, Ok(child_scenario))
-            });
-        }
+        Self { typing: Typing::of(&deployed_module, files) }
     }
 }

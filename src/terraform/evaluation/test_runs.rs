@@ -1,7 +1,8 @@
 //! The scenarios that the `run` blocks of tests give to their own module.
 
 use super::MAX_EVALUATIONS;
-use super::scenario::{InputLayer, Scenario, UnsetVariables};
+use super::layers::InputLayer;
+use super::scenario::{Scenario, ScenarioOrigin, UnsetVariables};
 use crate::db::Files;
 use crate::terraform::model::{ModuleSources, Role, SymbolKind};
 use crate::terraform::test_run::{TestRun, is_of_own_module};
@@ -11,11 +12,11 @@ use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::rc::Rc;
 
-/// Returns a scenario for each run that plans the whole module and expects it to succeed. `automatic` are the
+/// Returns a scenario for each run that plans the whole module and expects it to succeed. `automatic_layers` has the
 /// variable files that Terraform loads by itself.
 pub(super) fn test_scenarios(
     typing: &Typing,
-    automatic: &[InputLayer],
+    automatic_layers: &[InputLayer],
     files: Files<'_>,
 ) -> Vec<Scenario> {
     let module = &*typing.interface.module;
@@ -26,7 +27,7 @@ pub(super) fn test_scenarios(
     let sources = ModuleSources::new(module, files);
     let budget = Rc::new(StepBudget::for_size(sources.size()));
 
-    let mut seen = HashSet::default();
+    let mut seen_inputs = HashSet::default();
     let mut scenarios = Vec::new();
     for run in TestRun::all(&sources) {
         if !plans_whole_module(run) {
@@ -34,13 +35,13 @@ pub(super) fn test_scenarios(
         }
 
         // Runs in one file that set the same values have the same scenario.
-        let written_values: Vec<&str> =
+        let value_texts: Vec<&str> =
             run.own_values().map(|value| value.text(value.extent())).collect();
-        if !seen.insert((run.block.file, written_values)) {
+        if !seen_inputs.insert((run.block.file, value_texts)) {
             continue;
         }
 
-        scenarios.push(scenario_of_run(run, typing, automatic, &budget, files));
+        scenarios.push(scenario_of_run(run, typing, automatic_layers, &budget, files));
 
         // One scenario beyond the limit shows that there are too many.
         if scenarios.len() > MAX_EVALUATIONS {
@@ -50,30 +51,32 @@ pub(super) fn test_scenarios(
     scenarios
 }
 
-/// Returns the inputs of a `run` block, on top of the `automatic` variable files.
+/// Returns the inputs of a `run` block, on top of the `automatic_layers`.
 pub(super) fn scenario_of_run(
     run: TestRun<'_>,
     typing: &Typing,
-    automatic: &[InputLayer],
+    automatic_layers: &[InputLayer],
     budget: &Rc<StepBudget>,
     files: Files<'_>,
 ) -> Scenario {
     let module = &*typing.interface.module;
     let path = &module.files[run.block.file].path;
 
-    let mut layers = automatic.to_vec();
+    let mut layers = automatic_layers.to_vec();
+
+    // A variable that the run may get from elsewhere is unknown, unless the run itself sets it.
     for variable in module.symbols(SymbolKind::Variable) {
         if run.has_other_input(variable.symbol.name(), module, files) {
             layers.push(InputLayer::inline(GivenValue::unknown(variable.id)));
         }
     }
-    layers.push(InputLayer::new(path.clone(), given_values(run, typing, budget, files), files));
+    layers.push(InputLayer::new(path.clone(), read_run_values(run, typing, budget, files), files));
 
     Scenario {
         layers,
         unset: UnsetVariables::RealDefault,
         environment: Some(path.clone()),
-        is_test: true,
+        origin: ScenarioOrigin::Test,
         ..Scenario::default()
     }
 }
@@ -89,7 +92,7 @@ fn plans_whole_module(run: TestRun<'_>) -> bool {
 }
 
 /// Returns the values of a run. An invalid value is unknown, since it is reported where it is written.
-fn given_values(
+fn read_run_values(
     run: TestRun<'_>,
     typing: &Typing,
     budget: &Rc<StepBudget>,
@@ -105,11 +108,12 @@ fn given_values(
         let Some(input) = interface.input(variable) else { continue };
 
         let value = typing.value_of(attribute);
-        let mut checked = input.check(&WrittenValue::of(attribute), &value, budget);
+        let mut check_result = input.check(&WrittenValue::of(attribute), &value, budget);
 
-        // The check of the test file reports the warnings. Taking them supersedes the diagnostic at the variable.
-        checked.take_warnings(&interface.module, files);
-        values.push(GivenValue::new(variable, attribute, value).with_check(checked));
+        // This call is only here for its side effect: it marks the diagnostic at the variable as superseded. The check
+        // of the test file reports the warnings themselves.
+        check_result.take_warnings(&interface.module, files);
+        values.push(GivenValue::new(variable, attribute, value).with_check(check_result));
     }
     values
 }

@@ -7,18 +7,18 @@ use crate::terraform::analyzer::SecretNames;
 use crate::terraform::deployment::{InputsObject, UnitValues};
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::model::{Module, Reference, Symbol, SymbolKind};
-use crate::types::{self, Type, TypeShape, infer_constant};
+use crate::types::{CauseTable, Type, TypeShape, infer_constant};
 use foldhash::HashMap;
 use std::path::Path;
 
-/// Returns the values of the `references` that the unit of a run defines and its module lacks, by their addresses.
+/// Returns the values of the `references` that the unit of a run defines and that its module lacks, by their addresses.
 pub(super) fn values_of_unit(
     run: &ModuleRun,
     references: &[Reference],
     module: &Module,
     files: Files<'_>,
 ) -> HashMap<String, Type> {
-    let causes = files.get::<types::CauseTable>(Path::new(""));
+    let causes = files.get::<CauseTable>(Path::new(""));
     let secrets = SecretNames::new(Vec::new(), &module.directory.join("terragrunt.hcl"), files);
 
     let mut values = HashMap::default();
@@ -68,7 +68,8 @@ fn value_in_unit(
     }
 }
 
-/// Returns the last value that a unit or the command line gives to a variable whose type is not known.
+/// Returns the last value that a unit or the command line gives to a variable whose type is not known. The value
+/// is returned as it is written, since there is no type to convert it to.
 fn unconverted_input(
     unit: &UnitValues,
     name: &str,
@@ -111,15 +112,16 @@ fn without_named_secrets(name: &str, value: Type, secrets: &SecretNames<'_>) -> 
         return value;
     }
 
-    let hide_in = |name: &str, part: &Type| without_named_secrets(name, part.clone(), secrets);
+    let hide_secrets = |name: &str, part: &Type| without_named_secrets(name, part.clone(), secrets);
     match value.shape() {
         TypeShape::Object(fields) => {
-            let fields =
-                fields.iter().map(|field| field.with_value(hide_in(&field.name, &field.value)));
+            let fields = fields
+                .iter()
+                .map(|field| field.with_value(hide_secrets(&field.name, &field.value)));
             Type::object(fields).marked(value.marks())
         }
         TypeShape::Tuple(items) => {
-            Type::tuple(items.iter().map(|item| hide_in(name, item))).marked(value.marks())
+            Type::tuple(items.iter().map(|item| hide_secrets(name, item))).marked(value.marks())
         }
         _ => value,
     }

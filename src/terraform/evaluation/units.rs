@@ -1,7 +1,8 @@
 //! Turns the inputs of a Terragrunt unit into a scenario.
 
-use super::declared::{has_type, parse_value};
-use super::scenario::{InputLayer, Scenario, UnsetVariables};
+use super::declared_environments::{has_type, parse_value};
+use super::layers::InputLayer;
+use super::scenario::{Scenario, UnsetVariables};
 use super::value_files::{FileAssociation, ValueReader};
 use crate::terraform::deployment::{InputsObject, UnitValues};
 use crate::terraform::model::{ModuleSources, SymbolKind};
@@ -11,9 +12,9 @@ use crate::types::{Marks, Type, TypeShape, convert};
 use std::borrow::Cow;
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
-pub(crate) fn scenario_of_unit(
+pub(super) fn scenario_of_unit(
     unit: &UnitValues,
-    automatic: &[InputLayer],
+    automatic_layers: &[InputLayer],
     reader: &mut ValueReader<'_>,
 ) -> Scenario {
     let mut scenario = Scenario { unset: UnsetVariables::RealDefault, ..Scenario::default() };
@@ -26,16 +27,17 @@ pub(crate) fn scenario_of_unit(
         if inputs.other.has_cause() {
             scenario.layers.push(layer_of_unknown_keys(inputs, reader));
         }
-        scenario.layers.push(layer_of(inputs, reader));
+        scenario.layers.push(layer_of_known_keys(inputs, reader));
     }
 
-    // Inputs are environment variables, over which the files that Terraform loads take precedence.
-    scenario.layers.extend_from_slice(automatic);
+    // Terragrunt passes its inputs as environment variables. Any variable file takes precedence over them.
+    scenario.layers.extend_from_slice(automatic_layers);
     scenario.layers.extend(reader.read_sources(&unit.arguments, FileAssociation::AdHoc));
     scenario
 }
 
-/// Returns a layer that gives each variable the unknown value of the other keys of `inputs`, which has a cause.
+/// Returns a layer that makes each variable unknown, for `inputs` whose keys are not all known. The unknown value has
+/// a cause, with which `rf eval` explains it.
 fn layer_of_unknown_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> InputLayer {
     let module = &reader.typing.interface.module;
     let values = module
@@ -49,7 +51,7 @@ fn layer_of_unknown_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> Inp
 }
 
 /// Returns the values that the variables of the module get from one object of Terragrunt inputs.
-fn layer_of(inputs: &InputsObject, reader: &ValueReader<'_>) -> InputLayer {
+fn layer_of_known_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> InputLayer {
     let ValueReader { typing, files, ref budget, .. } = *reader;
     let interface = &typing.interface;
     let sources = ModuleSources::new(&interface.module, files);
@@ -58,11 +60,11 @@ fn layer_of(inputs: &InputsObject, reader: &ValueReader<'_>) -> InputLayer {
     let mut values = Vec::new();
     for input in &inputs.values {
         let Some(variable) = interface.find(SymbolKind::Variable, &input.name) else { continue };
-        let Some(target) = interface.input(variable) else { continue };
+        let Some(variable_input) = interface.input(variable) else { continue };
 
         // A variable without a type gets the text of the environment variable as it is.
-        let is_untyped = target.constraint.is_unknown() && !has_type(variable, &sources);
-        let constraint = if is_untyped { &Type::STRING } else { &target.constraint };
+        let is_untyped = variable_input.constraint.is_unknown() && !has_type(variable, &sources);
+        let constraint = if is_untyped { &Type::STRING } else { &variable_input.constraint };
 
         let value = convert_environment_value(&input.value, constraint)
             .unwrap_or_else(|| Type::UNKNOWN.due_to(input.value.first_cause()));
@@ -77,12 +79,12 @@ fn layer_of(inputs: &InputsObject, reader: &ValueReader<'_>) -> InputLayer {
         if value.is_unknown() {
             values.push(GivenValue { value, ..given });
         } else {
-            let written = WrittenValue {
+            let written_value = WrittenValue {
                 name: Cow::Borrowed(&input.name),
                 span: input.value_span,
                 syntax: None,
             };
-            values.push(given.with_check(target.check(&written, &value, budget)));
+            values.push(given.with_check(variable_input.check(&written_value, &value, budget)));
         }
     }
     InputLayer::new(inputs.path.clone(), values, files)
@@ -95,8 +97,8 @@ fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
         return None;
     }
 
-    let is_parsed = matches!(value.shape(), TypeShape::String(_)) && !constraint.is_primitive();
-    if !is_parsed {
+    let needs_parsing = matches!(value.shape(), TypeShape::String(_)) && !constraint.is_primitive();
+    if !needs_parsing {
         return convert(value, constraint).ok();
     }
 

@@ -1,13 +1,14 @@
 //! Turns the files of the [`EnvironmentGuess`] of a module into scenarios.
 
-use super::scenario::{InputLayer, Scenario, UnsetVariables};
+use super::layers::InputLayer;
+use super::scenario::{Scenario, UnsetVariables};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::invalid_value;
 use crate::path::is_same_path;
 use crate::source::is_outside;
 use crate::syntax::document::{Document, Node};
-use crate::terraform::environments::declared;
+use crate::terraform::environments::declared::{DeclaredEnvironments, users_of};
 use crate::terraform::environments::guess::{EnvironmentGuess, GuessedEnvironment};
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::model::{Role, SymbolKind, missing_generated_files};
@@ -27,37 +28,39 @@ pub(super) type CheckedFiles = BTreeMap<PathBuf, Vec<FullDiagnostic>>;
 pub(super) enum FileAssociation {
     /// An environment of the module declares the file, or is guessed from it.
     Known,
-    /// Only a flag of `rf eval` or an argument of Terragrunt names the file. Its mistakes are reported at the variables.
+    /// Only a flag of `rf eval` or an argument of Terragrunt names the file. Its mistakes are reported at the
+    /// variables.
     AdHoc,
 }
 
 /// Reads the inputs of one module, and checks them against its variables.
-pub(crate) struct ValueReader<'a> {
+pub(super) struct ValueReader<'a> {
     pub(super) typing: &'a Typing,
     pub(super) files: Files<'a>,
     /// The steps for validating all inputs of the module.
     pub(super) budget: Rc<StepBudget>,
     pub(super) checked_files: CheckedFiles,
-    /// The files that only some unknown runs use. They are in no scenario.
-    pub(super) shared: Vec<InputLayer>,
+    /// The files that some runs use in addition to their own file. It is not known which runs do, so the files are
+    /// in no scenario.
+    pub(super) shared_layers: Vec<InputLayer>,
     /// The environments of the module, unless they are guessed.
-    pub(crate) declared: Option<Arc<declared::DeclaredEnvironments>>,
+    pub(super) declared: Option<Arc<DeclaredEnvironments>>,
 }
 
 impl<'a> ValueReader<'a> {
-    pub(crate) fn new(typing: &'a Typing, files: Files<'a>) -> Self {
+    pub(super) fn new(typing: &'a Typing, files: Files<'a>) -> Self {
         Self {
             typing,
             files,
             budget: Rc::new(StepBudget::with_steps(typing.steps_left)),
             checked_files: CheckedFiles::new(),
-            shared: Vec::new(),
-            declared: declared::DeclaredEnvironments::of(&typing.interface.module, files),
+            shared_layers: Vec::new(),
+            declared: DeclaredEnvironments::of(&typing.interface.module, files),
         }
     }
 
     /// Reads the files that Terraform loads by itself, including the files that a build still has to generate.
-    pub(crate) fn read_automatic(&mut self, guess: &EnvironmentGuess) -> Vec<InputLayer> {
+    pub(super) fn read_automatic_files(&mut self, guess: &EnvironmentGuess) -> Vec<InputLayer> {
         let mut layers = self.read_layers(&guess.automatic);
 
         let directory = self.typing.interface.directory();
@@ -69,14 +72,15 @@ impl<'a> ValueReader<'a> {
         layers
     }
 
-    /// Returns a scenario for each guessed environment. Without any, the only scenario has just the `automatic` files.
-    pub(crate) fn scenarios(
+    /// Returns a scenario for each guessed environment. If there is no environment, the only scenario has just the
+    /// `automatic_layers`.
+    pub(super) fn guessed_scenarios(
         &mut self,
         guess: &EnvironmentGuess,
-        automatic: &[InputLayer],
+        automatic_layers: &[InputLayer],
     ) -> Vec<Scenario> {
         let base = Scenario {
-            layers: automatic.to_vec(),
+            layers: automatic_layers.to_vec(),
             unset: UnsetVariables::RealDefault,
             ..Scenario::default()
         };
@@ -84,7 +88,7 @@ impl<'a> ValueReader<'a> {
             return vec![base];
         }
 
-        self.shared = self.read_layers(&guess.shared);
+        self.shared_layers = self.read_layers(&guess.shared);
 
         let mut scenarios = Vec::new();
         for environment in &guess.selected {
@@ -106,7 +110,7 @@ impl<'a> ValueReader<'a> {
         let mut values = if environment.is_doubtful {
             self.unknown_values()
         } else {
-            self.read(path, FileAssociation::Known)
+            self.read_values(path, FileAssociation::Known)
         };
 
         // The values of a sample are not the real ones, so their mistakes are not reported.
@@ -124,7 +128,7 @@ impl<'a> ValueReader<'a> {
     }
 
     pub(super) fn read_layer(&mut self, path: &Path, association: FileAssociation) -> InputLayer {
-        InputLayer::new(path.to_owned(), self.read(path, association), self.files)
+        InputLayer::new(path.to_owned(), self.read_values(path, association), self.files)
     }
 
     /// Returns the layer for a file that may set any variable.
@@ -133,14 +137,14 @@ impl<'a> ValueReader<'a> {
     }
 
     /// Returns the checked values in a file.
-    fn read(&mut self, path: &Path, association: FileAssociation) -> Vec<GivenValue> {
+    fn read_values(&mut self, path: &Path, association: FileAssociation) -> Vec<GivenValue> {
         // A file that cannot be read may set any variable.
         let file = self.files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else {
             return self.unknown_values();
         };
 
-        // No grammar checks a file with an unusual name.
+        // A block in a `*.tfvars` file is reported by its grammar. No grammar checks a file with another name.
         if Role::of_file(path) != Role::Values
             && let Some(block) = document.top_level().iter().find(|item| item.value().is_none())
         {
@@ -155,11 +159,11 @@ impl<'a> ValueReader<'a> {
             return values.clone();
         }
 
-        self.check(path, document, association)
+        self.check_values(path, document, association)
     }
 
     /// Checks the values in a file that was not checked with the module, and keeps its mistakes.
-    fn check(
+    fn check_values(
         &mut self,
         path: &Path,
         document: Document<'_>,
@@ -167,40 +171,43 @@ impl<'a> ValueReader<'a> {
     ) -> Vec<GivenValue> {
         let Self { typing, files, .. } = *self;
         let module = &typing.interface.module;
-        let is_known = association == FileAssociation::Known;
+        let is_associated = association == FileAssociation::Known;
 
-        // A guess only finds files in the repository.
-        let may_be_outside = self.declared.is_some() || !is_known;
+        // A guess only finds files in the repository, but a declaration or a flag can name any file.
+        let may_be_outside = self.declared.is_some() || !is_associated;
         let is_confidential = files.is_confidential(path)
             || (may_be_outside && is_outside(path, &files.repository(&module.directory)));
 
         // A search skips hidden and ignored files, so their mistakes are reported at the variables.
-        let is_shown = is_known
+        let is_reported_in_file = is_associated
             && (!is_confidential || files.is_requested(path))
             && parent(path) != module.directory
             && self.is_checked_in_place(path);
 
+        let placement = if is_reported_in_file {
+            MistakePlacement::OwnDirectory
+        } else {
+            MistakePlacement::Nowhere
+        };
+
         let file = ValueFile {
             path,
             is_confidential,
-            placement: if is_shown {
-                MistakePlacement::OwnDirectory
-            } else {
-                MistakePlacement::Nowhere
-            },
+            placement,
             interface: &typing.interface,
             budget: &self.budget,
             files,
         };
-        let checked = file.check(document.top_level().iter());
+        let checked_file = file.check(document.top_level().iter());
 
-        if is_known {
-            self.checked_files.insert(path.to_owned(), checked.warnings);
+        if is_associated {
+            self.checked_files.insert(path.to_owned(), checked_file.warnings);
         }
-        checked.given
+        checked_file.given
     }
 
-    /// Checks whether the check of a file in another directory asks this module for the mistakes in it.
+    /// Checks whether a variable file in another directory shows its mistakes itself. It does if `rf lint` finds the
+    /// file, and knows that this module uses it.
     fn is_checked_in_place(&self, path: &Path) -> bool {
         if self.declared.is_none() {
             return true;
@@ -212,7 +219,7 @@ impl<'a> ValueReader<'a> {
 
         Role::of_file(path) == Role::Values
             && !is_hidden
-            && declared::users_of(path, self.files).contains(directory)
+            && users_of(path, self.files).contains(directory)
     }
 
     /// Returns an unknown value for each variable of the module.

@@ -1,13 +1,13 @@
 //! The values that the expressions of a module have in each of its scenarios.
 
 use super::causes::{CauseFinder, MistakeCause};
-use super::custom::CustomRun;
+use super::custom::CustomLintState;
 use super::declaration_values::DeclarationValues;
 use super::planner::Planner;
-use super::runs::ModuleRuns;
+use super::run_search::ModuleRuns;
 use super::scenario::Scenario;
 use super::sources::{ModuleScenarios, scenarios_of};
-use super::{ScenarioResults, assertions, witnesses};
+use super::{EvaluationPurpose, ScenarioResults, assertions, witnesses};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
@@ -25,25 +25,11 @@ use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The reason for which scenarios are evaluated. It decides what happens where the inputs are not known.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum EvaluationPurpose {
-    /// Only what certainly happens counts. So a block is skipped if it is not known whether it has instances.
-    Mistakes,
-    /// Everything that may happen counts, since a fix has to be right for all of it. Each block is evaluated,
-    /// and a variable that nothing sets has its default. Without a default, it is assumed not to be `null`.
-    Proof,
-    /// A caller needs the values of outputs. They are as for [`Self::Mistakes`], but nothing is reported.
-    Outputs,
-    /// A user asks for a value, with `rf eval` or in an editor. All code is evaluated, also with assumptions that a
-    /// lint must not make, and nothing is reported.
-    Answer,
-}
-
 /// A module after its evaluation in all scenarios. It is freed with the syntax of the module.
 #[derive(Default)]
 pub(crate) struct ScenarioValues {
     pub(super) results: Arc<ScenarioResults>,
+    /// The scenarios that do not come from tests, by their ids.
     scenarios: Vec<PlannedScenario>,
     /// The evaluations of each declaration, in the order of the scenarios.
     evaluations: HashMap<DeclarationId, Vec<DeclarationValues>>,
@@ -79,15 +65,6 @@ impl Derived for ScenarioValues {
     }
 }
 
-/// The values that an editor shows.
-pub(crate) struct AnswerValues(pub(crate) ScenarioValues);
-
-impl Derived for AnswerValues {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(ScenarioValues::new(directory, EvaluationPurpose::Answer, files))
-    }
-}
-
 impl ScenarioValues {
     /// Evaluates the module in a directory in all of its scenarios.
     pub(crate) fn new(directory: &Path, purpose: EvaluationPurpose, files: Files<'_>) -> Self {
@@ -98,12 +75,16 @@ impl ScenarioValues {
         if purpose != EvaluationPurpose::Proof && is_untyped(&module, files) {
             return Self::default();
         }
+
+        // An excerpt lacks a part of its module, and a directory without configuration has nothing to evaluate.
         if module.is_excerpt || module.configuration().next().is_none() {
             return Self::default();
         }
 
         let typing = files.get::<Typing>(directory);
         let scenarios = scenarios_of(&typing, purpose, files);
+
+        // A proof has to cover all scenarios.
         if purpose == EvaluationPurpose::Proof && !scenarios.is_complete {
             return Self::default();
         }
@@ -116,7 +97,8 @@ impl ScenarioValues {
             let budget = Rc::clone(planner.budget());
             let language = FileType::TERRAFORM.language.name;
             let check = CustomCheck::new(&passes.custom, language, || budget);
-            planner.custom = check.map(|check| CustomRun::new(check, &typing, &sources, files));
+            planner.custom_lints =
+                check.map(|check| CustomLintState::new(check, &typing, &sources, files));
         }
         Self::evaluate(planner, scenarios)
     }
@@ -133,24 +115,25 @@ impl ScenarioValues {
             ..ScenarioResults::default()
         };
 
-        let mut evaluated = Vec::new();
+        let mut planned_scenarios = Vec::new();
+        // The constant inputs of each scenario. A witness does not have to repeat them.
         let mut covered_inputs = Vec::new();
         for inputs in scenarios.deployed.scenarios {
             planner.run(&inputs);
 
-            covered_inputs.push(planner.variable_values());
+            covered_inputs.push(planner.constant_inputs());
             let has_only_defaults = inputs.layers.is_empty() && inputs.workspace.is_none();
             if !has_only_defaults {
                 results.presence.push(planner.presence());
             }
-            evaluated.push(PlannedScenario { inputs, is_refined: planner.refinements() });
+            planned_scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
 
             if planner.budget().is_exhausted() {
                 break;
             }
         }
 
-        for layer in scenarios.shared {
+        for layer in scenarios.shared_layers {
             planner.report_rejections(layer);
         }
 
@@ -170,11 +153,16 @@ impl ScenarioValues {
 
         if purpose == EvaluationPurpose::Mistakes && !is_cut_short {
             let guards = GuardContext { typing, sources: facts.sources };
-            let inputs = evaluated.iter().map(|scenario| &scenario.inputs);
-            witnesses::check(guards, inputs, &covered_inputs, &mut results, facts.files);
-            assertions::check(typing, facts.sources, &mut results, facts.files);
+            let inputs = planned_scenarios.iter().map(|scenario| &scenario.inputs);
+            witnesses::report_mistakes(guards, inputs, &covered_inputs, &mut results, facts.files);
+            assertions::report_failures(typing, facts.sources, &mut results, facts.files);
         }
-        Self { results: Arc::new(results), scenarios: evaluated, evaluations, is_exhaustive }
+        Self {
+            results: Arc::new(results),
+            scenarios: planned_scenarios,
+            evaluations,
+            is_exhaustive,
+        }
     }
 
     /// Returns the evaluations of a declaration in the scenarios that change its values.
@@ -212,15 +200,16 @@ impl ScenarioValues {
         };
 
         let run_names = RunNames::default();
-        for planned in &self.scenarios[scenario.index()..end] {
-            if let Some(runs) = &planned.inputs.runs {
-                run_names.include(runs);
+        for planned_scenario in &self.scenarios[scenario.index()..end] {
+            if let Some(scenario_runs) = &planned_scenario.inputs.run_names {
+                run_names.include(scenario_runs);
             }
         }
         run_names
     }
 
-    /// Returns the name of each scenario. With an `environment`, only returns the scenarios that have its inputs.
+    /// Returns the id and the name of each scenario. If an `environment` is selected, only returns the scenarios of
+    /// its runs, under the names of these runs.
     pub(crate) fn names(
         &self,
         directory: &Path,
@@ -234,10 +223,10 @@ impl ScenarioValues {
         };
 
         let mut names = Vec::new();
-        for run in &files.get::<ModuleRuns>(directory).0 {
+        for run in &files.get::<ModuleRuns>(directory).runs {
             if run.is_selected_by(environment)
                 && let Ok(inputs) = &run.scenario
-                && let Some(id) = self.scenario_with_inputs(inputs)
+                && let Some(id) = self.find_scenario(inputs)
             {
                 names.push((id, format!("`{}`", run.label())));
             }
@@ -245,7 +234,8 @@ impl ScenarioValues {
         names
     }
 
-    fn scenario_with_inputs(&self, inputs: &Scenario) -> Option<ScenarioId> {
+    /// Returns the id of the evaluated scenario that has the same values as `inputs`.
+    fn find_scenario(&self, inputs: &Scenario) -> Option<ScenarioId> {
         self.scenarios
             .iter()
             .position(|scenario| scenario.inputs.has_same_inputs(inputs))

@@ -1,12 +1,12 @@
 //! The values of variables in a scenario: what a layer gives them, or their defaults.
 
+use super::EvaluationPurpose;
 use super::UnknownInputReason;
-use super::focus::DeclarationVisit;
-use super::instances::plan_conditions;
+use super::bodies::plan_conditions;
 use super::planner::Planner;
 use super::scenario::{Scenario, UnsetVariables};
-use super::values::EvaluationPurpose;
-use super::witnesses::VariableValues;
+use super::visit::DeclarationVisit;
+use super::witnesses::VariableAssignment;
 use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::purpose::is_placeholder;
@@ -19,7 +19,7 @@ use crate::terraform::typing::variables::DefaultValue;
 use crate::types::{Marks, Type};
 
 /// The value of a variable in a scenario.
-struct VariableValue {
+struct ResolvedValue {
     value: Type,
     /// Whether the `validation` blocks need not be evaluated for this value, usually because they were
     /// already evaluated where the value is written.
@@ -30,7 +30,9 @@ impl Planner<'_> {
     /// Gives a variable its value in a scenario, and checks its validations.
     pub(super) fn plan_variable(&mut self, visit: &mut DeclarationVisit<'_>) {
         let DeclarationVisit { declaration: variable, scenario, .. } = *visit;
-        let given = scenario.given(variable.id).map(|(given, _)| given);
+        let given = scenario.input(variable.id).map(|input| input.given);
+
+        // The value was already checked where it is written, and the variable has rejected it.
         if let Some(rejection) = given.and_then(|given| given.rejection.as_deref()) {
             visit.focus.has_secret = self.typing.interface.is_secret(variable.id);
             let finding = ValueFinding::new(rejection.file, rejection.diagnostic.clone());
@@ -41,9 +43,9 @@ impl Planner<'_> {
         // A validation that refers to other values can fail because of them.
         let mut needs_validation =
             !self.typing.interface.graph.references(variable.id).is_empty() || visit.is_affected;
-        if let Some(assignment) = self.assignment(variable, given, scenario) {
-            needs_validation |= !assignment.is_validated;
-            self.set_value(variable, assignment.value);
+        if let Some(resolved) = self.resolve_value(variable, given, scenario) {
+            needs_validation |= !resolved.is_validated;
+            self.set_value(variable, resolved.value);
         }
 
         if needs_validation
@@ -62,75 +64,79 @@ impl Planner<'_> {
     }
 
     /// Returns the primitive constants that variables have in the latest scenario.
-    pub(super) fn variable_values(&self) -> VariableValues {
+    pub(super) fn constant_inputs(&self) -> Vec<VariableAssignment> {
         let mut values = Vec::new();
         for variable in self.facts.module.symbols(SymbolKind::Variable) {
             if let Some(value) = self.refined_value(variable.id)
                 && value.is_primitive()
                 && value.is_constant()
             {
-                values.push((variable.id, value.clone()));
+                values.push(VariableAssignment { variable: variable.id, value: value.clone() });
             }
         }
         values
     }
 
     /// Returns the value of a variable, if anything is known of it.
-    fn assignment(
+    fn resolve_value(
         &self,
         variable: &Declaration,
         given: Option<&GivenValue>,
         scenario: &Scenario,
-    ) -> Option<VariableValue> {
+    ) -> Option<ResolvedValue> {
         let interface = &self.typing.interface;
-        // Of two variables with one name, callers only set the first.
+
+        // If two variables have the same name, callers only set the first.
         if interface.find(SymbolKind::Variable, variable.symbol.name()) != Some(variable.id) {
             return None;
         }
-        let declared = interface.input(variable.id)?;
+        let input = interface.input(variable.id)?;
 
         let value = match given {
-            Some(given) if !declared.selects_default(&given.value) => &given.value,
-            _ => return self.unset_value(variable, declared, scenario),
+            Some(given) if !input.selects_default(&given.value) => &given.value,
+            _ => return self.unset_value(variable, input, scenario),
         };
 
         // An unknown value that may be `null` would lose the fact that a variable with `nullable = false` never is.
         // So the variable keeps its declared type, unless the value has marks to pass on, such as `sensitive`.
         let is_less_precise =
-            !declared.is_nullable && !value.is_never_null() && value.marks() == Marks::NONE;
-        if is_less_precise || *value == Type::UNKNOWN {
+            !input.is_nullable && !value.is_never_null() && value.marks() == Marks::NONE;
+        if is_less_precise {
             return None;
         }
-        Some(VariableValue { value: value.clone(), is_validated: true })
+
+        // The declared type says more than a value of which nothing is known.
+        if *value == Type::UNKNOWN {
+            return None;
+        }
+        Some(ResolvedValue { value: value.clone(), is_validated: true })
     }
 
     /// Returns the value of a variable that no layer sets.
     fn unset_value(
         &self,
         variable: &Declaration,
-        declared: &VariableInput,
+        input: &VariableInput,
         scenario: &Scenario,
-    ) -> Option<VariableValue> {
+    ) -> Option<ResolvedValue> {
         if self.purpose == EvaluationPurpose::Proof {
-            return self.unset_value_for_proof(variable, declared);
+            return self.unset_value_for_proof(variable, input);
         }
 
         let default = self.typing.given.defaults.get(&variable.id)?;
         let applies = match scenario.unset {
             UnsetVariables::Unknown => false,
-            UnsetVariables::RealDefault if scenario.is_test && default.is_empty => false,
-            UnsetVariables::RealDefault => {
-                self.doubt_about_default(default, &declared.name).is_none()
-            }
+            UnsetVariables::RealDefault if scenario.is_made_up() && default.is_empty => false,
+            UnsetVariables::RealDefault => self.doubt_about_default(default, &input.name).is_none(),
             UnsetVariables::Default => true,
         };
         if !applies {
             return None;
         }
 
-        // The check of the declaration lets an empty default fail its validations, since that is a way to
+        // Without a scenario, an empty default may fail its validations, since that is a way to
         // require a value. In this scenario the default is really used, so a failure counts.
-        Some(VariableValue { value: default.value.clone(), is_validated: !default.is_empty })
+        Some(ResolvedValue { value: default.value.clone(), is_validated: !default.is_empty })
     }
 
     /// Returns the value that [`EvaluationPurpose::Proof`] assumes for a variable that no layer sets: its default, or
@@ -138,14 +144,14 @@ impl Planner<'_> {
     fn unset_value_for_proof(
         &self,
         variable: &Declaration,
-        declared: &VariableInput,
-    ) -> Option<VariableValue> {
-        let value = if declared.has_default {
+        input: &VariableInput,
+    ) -> Option<ResolvedValue> {
+        let value = if input.has_default {
             self.typing.given.defaults.get(&variable.id)?.value.clone()
         } else {
             self.typing.declaration_values[variable.id].clone()?.not_null()
         };
-        Some(VariableValue { value, is_validated: true })
+        Some(ResolvedValue { value, is_validated: true })
     }
 
     /// Returns the reason why a root module may not be run with the default of a variable that no file sets.
@@ -155,7 +161,7 @@ impl Planner<'_> {
         variable: &str,
     ) -> Option<UnknownInputReason> {
         // Defaults such as `""` and `"CHANGE_ME"` are meant to be replaced.
-        let is_blank = default.is_empty && !self.is_asked();
+        let is_blank = default.is_empty && !self.is_answering();
         if is_blank || default.value.as_str().is_some_and(is_placeholder) {
             return Some(UnknownInputReason::PlaceholderDefault);
         }

@@ -17,9 +17,12 @@ use crate::syntax::document::Node;
 use crate::syntax::selections::selections;
 use crate::types::{CollectionKind, PathKey, Type, convert, infer_constant};
 
-/// The keys and the attribute names that lead to a part of an input, in any order.
+/// The keys and the attribute names that lead to a part of an input, in any order. In the example above, they are
+/// `mail` and `days`.
 #[derive(Clone, Default)]
-pub(super) struct EntrySteps(Vec<String>);
+pub(super) struct EntrySteps {
+    names: Vec<String>,
+}
 
 impl EntrySteps {
     /// Adds the keys of an instance.
@@ -28,7 +31,7 @@ impl EntrySteps {
             if let Ok(key) = convert(key, &Type::STRING)
                 && let Some(text) = key.as_str()
             {
-                self.0.push(text.to_owned());
+                self.names.push(text.to_owned());
             }
         }
     }
@@ -42,17 +45,20 @@ impl EntrySteps {
         let names =
             selections.iter().flat_map(|selection| selection.steps.iter().skip(1).flatten());
 
-        // In `cidrsubnet(var.nets["b"], 4, 1)`, the mistake is reported at the `4`, so all names count.
+        // In `cidrsubnet(var.nets["b"], 4, 1)`, the mistake is reported at the `4`, which is in no name. All names
+        // count in that case.
         let has_name_in_span = names.clone().any(|name| name.span.overlaps(span));
         for name in names {
             if !has_name_in_span || name.span.overlaps(span) {
-                self.0.push(name.text.to_string());
+                self.names.push(name.text.to_string());
             }
         }
     }
 
-    /// Returns the innermost part of the value of an attribute that the steps lead to, if they lead anywhere. If only
-    /// the entry `name` of that value is meant, as in the `inputs` of Terragrunt, the steps start at that entry.
+    /// Returns the span of the innermost part of the value of an attribute that the steps lead to.
+    ///
+    /// With a `name`, the steps start at the entry with that name. In `inputs = { queues = … }` of Terragrunt, only the
+    /// entry `queues` is the value of the variable.
     pub(super) fn entry_in(&self, attribute: Node<'_>, name: Option<&str>) -> Option<Span> {
         let whole_value = infer_constant(attribute).value;
         let mut value = &whole_value;
@@ -82,7 +88,7 @@ impl EntrySteps {
             .fields()
             .unwrap_or_default()
             .iter()
-            .filter(|field| self.has(&field.name))
+            .filter(|field| self.contains(&field.name))
             .map(|field| (PathKey::Name(field.name.clone()), &field.value));
 
         // The elements of a set have no indexes.
@@ -91,18 +97,18 @@ impl EntrySteps {
         let selected_items = items
             .iter()
             .enumerate()
-            .filter(|(index, _)| self.has(&index.to_string()))
+            .filter(|(index, _)| self.contains(&index.to_string()))
             .map(|(index, item)| (PathKey::Index(index), item));
 
-        let mut selected = selected_fields.chain(selected_items);
-        let first = selected.next()?;
-        if selected.next().is_some() {
+        let mut candidates = selected_fields.chain(selected_items);
+        let first = candidates.next()?;
+        if candidates.next().is_some() {
             return None;
         }
         Some(first)
     }
 
-    fn has(&self, name: &str) -> bool {
-        self.0.iter().any(|step| step == name)
+    fn contains(&self, name: &str) -> bool {
+        self.names.iter().any(|step| step == name)
     }
 }

@@ -58,24 +58,25 @@ impl CauseFinder<'_> {
         let variables = self.variables_to_show(&dependencies);
         let uses_workspace = !self.graph.workspace_uses(declaration.id).is_empty();
 
-        let mut places = self.notes_on_values(&variables, declaration, file, span);
+        let mut notes = self.notes_on_values(&variables, declaration, file, span);
         if let Some(call) =
             dependencies.iter().find(|dependency| dependency.symbol.kind == SymbolKind::Module)
         {
-            places.push(self.note_on_call(call, file));
+            notes.push(self.note_on_call(call, file));
         }
         if uses_workspace || !dependencies.is_empty() {
-            places.extend(self.note_on_environment());
+            notes.extend(self.note_on_environment());
         }
 
+        // The environment is only named if the mistake may be absent in another environment.
         let depends_on_environment = uses_workspace
-            || variables.iter().any(|variable| self.scenario.given(variable.id).is_some())
-            || (self.scenario.declared.is_some() && !dependencies.is_empty());
+            || variables.iter().any(|variable| self.scenario.sets(variable.id))
+            || (self.scenario.declared_environment.is_some() && !dependencies.is_empty());
         let environment =
             if depends_on_environment { self.scenario.environment_name(self.files) } else { None };
 
         MistakeCause {
-            places,
+            places: notes,
             environment,
             input_files: self.scenario.input_files().cloned().collect(),
         }
@@ -86,8 +87,8 @@ impl CauseFinder<'_> {
         let mut variables = dependencies.to_vec();
         variables.retain(|dependency| dependency.symbol.kind == SymbolKind::Variable);
 
-        // A value that is written for this scenario explains more than a default.
-        sort::by_key(&mut variables, |variable| self.scenario.given(variable.id).is_none());
+        // A value that is written for this scenario explains more than a default, so the defaults come last.
+        sort::by_key(&mut variables, |variable| !self.scenario.sets(variable.id));
         variables.truncate(MAX_CAUSES);
         variables
     }

@@ -8,7 +8,8 @@ use crate::diagnostic::{Location, Related, RelatedFile};
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::evaluation::scenario::{InputLayer, quoted_path};
+use crate::terraform::evaluation::layers::{InputLayer, ScenarioInput};
+use crate::terraform::evaluation::scenario_names::quoted_path;
 use crate::terraform::model::{Declaration, Role, SymbolKind};
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::Type;
@@ -16,8 +17,10 @@ use std::path::Path;
 use std::sync::Arc;
 
 impl CauseFinder<'_> {
-    /// Returns the places where the `variables` behind the expression at a span are set, or else the entry of a local
-    /// value from which its instance comes.
+    /// Returns notes on where the `variables` behind the expression at a span are set.
+    ///
+    /// Without variables, the instance may come from a constant, as with `for_each = local.queues`. The note then
+    /// points at the entry of the local value.
     pub(super) fn notes_on_values(
         &self,
         variables: &[&Declaration],
@@ -25,7 +28,7 @@ impl CauseFinder<'_> {
         file: FileId,
         span: Span,
     ) -> Vec<Related> {
-        let steps = self.steps(file, span);
+        let steps = self.entry_steps(file, span);
         if variables.is_empty() && !self.keys.is_empty() {
             return Vec::from_iter(self.note_on_local(declaration, file, span, &steps));
         }
@@ -41,7 +44,7 @@ impl CauseFinder<'_> {
     }
 
     /// Returns the steps with which the expression at a span selects a part of an input.
-    fn steps(&self, file: FileId, span: Span) -> EntrySteps {
+    fn entry_steps(&self, file: FileId, span: Span) -> EntrySteps {
         let mut steps = EntrySteps::default();
         steps.add_keys(self.keys);
 
@@ -55,8 +58,9 @@ impl CauseFinder<'_> {
         steps
     }
 
-    /// Returns the entry of a given value that `steps` select, or else the name of the value.
-    fn entry(&self, given: &GivenValue, layer: &InputLayer, steps: &EntrySteps) -> Span {
+    /// Returns the span of the entry that `steps` select in an input, or else the span of the name of the input.
+    fn span_in_input(&self, input: ScenarioInput<'_>, steps: &EntrySteps) -> Span {
+        let ScenarioInput { given, layer } = input;
         let file = self.files.get::<ParsedFile>(&layer.path);
         let Some(attribute) = attribute_with_value(given, &file) else {
             return given.name_span;
@@ -98,15 +102,15 @@ impl CauseFinder<'_> {
 
     /// Returns the place in the configuration that declares the environment.
     pub(super) fn note_on_environment(&self) -> Option<Related> {
-        let declared = self.scenario.declared.as_ref()?;
+        let declared = self.scenario.declared_environment.as_ref()?;
         let Location { file, span } = declared.location.clone()?;
         Some(Related { file, span, message: format!("in environment `{}`", declared.name) })
     }
 
     /// Returns the place of a call whose outputs or instances are a cause.
-    pub(super) fn note_on_call(&self, call: &Declaration, reported_in: FileId) -> Related {
+    pub(super) fn note_on_call(&self, call: &Declaration, diagnostic_file: FileId) -> Related {
         let path = &self.sources.module.files[call.file].path;
-        self.note(path, call.header, "the value comes from this call".to_owned(), reported_in)
+        self.note(path, call.header, "the value comes from this call".to_owned(), diagnostic_file)
     }
 
     /// Returns the place from which a variable gets its value: where it is set, the call that does not set
@@ -115,22 +119,22 @@ impl CauseFinder<'_> {
         &self,
         variable: &Declaration,
         steps: &EntrySteps,
-        reported_in: FileId,
+        diagnostic_file: FileId,
     ) -> Related {
         let name = variable.symbol.name();
         let declared_in = &self.sources.module.files[variable.file].path;
         let note =
-            |path, span, message| self.note_with_environment(path, span, message, reported_in);
+            |path, span, message| self.note_with_environment(path, span, message, diagnostic_file);
 
-        if let Some((given, layer)) = self.scenario.given(variable.id) {
-            if layer.is_inline() {
+        if let Some(input) = self.scenario.input(variable.id) {
+            if input.layer.is_inline() {
                 let is_configured = self.note_on_environment().is_some();
                 let setting = if is_configured { "variables" } else { "--var" };
                 return note(declared_in, variable.name, format!("`{name}` is set by `{setting}`"));
             }
 
-            let entry = self.entry(given, layer, steps);
-            return note(&layer.path, entry, format!("`{name}` is set here"));
+            let entry = self.span_in_input(input, steps);
+            return note(&input.layer.path, entry, format!("`{name}` is set here"));
         }
 
         if let Some(InputLayer { path, call: Some(call), .. }) = self.scenario.layers.last() {
@@ -153,54 +157,57 @@ impl CauseFinder<'_> {
         path: &Path,
         span: Span,
         mut message: String,
-        reported_in: FileId,
+        diagnostic_file: FileId,
     ) -> Related {
         if let Some(environment) = &self.scenario.environment
             && environment != path
         {
             message = format!("{message}, with {}", quoted_path(environment, self.files));
         }
-        self.note(path, span, message, reported_in)
+        self.note(path, span, message, diagnostic_file)
     }
 
     /// Returns the inputs of the callers that are passed on to a variable, from the nearest caller to the root.
     fn notes_on_callers(&self, variable: &Declaration, steps: &EntrySteps) -> Vec<Related> {
         let mut steps = steps.clone();
-        let mut places = Vec::new();
-        let mut current = self.scenario.given(variable.id);
+        let mut notes = Vec::new();
+        let mut current_input = self.scenario.input(variable.id);
 
-        while let Some((argument, InputLayer { call: Some(call), path, .. })) = current
-            && let Some((variable, given, layer)) = call.input_behind(argument)
-            && !layer.is_inline()
+        while let Some(ScenarioInput { given: argument, layer }) = current_input
+            && let Some(call) = &layer.call
+            && let Some(caller_input) = call.input_behind(argument)
+            && !caller_input.layer.is_inline()
         {
+            // The call can select a part of the input too, as in `days = each.value.days`.
             steps.add_keys(&call.keys);
-            let caller = self.files.get::<ParsedFile>(path);
-            if let Some(attribute) = attribute_with_value(argument, &caller) {
+            let caller_file = self.files.get::<ParsedFile>(&layer.path);
+            if let Some(attribute) = attribute_with_value(argument, &caller_file) {
                 steps.add_selected(attribute, argument.value_span);
             }
 
-            places.push(Related {
-                file: Some(self.related_file(&layer.path)),
-                span: self.entry(given, layer, &steps),
-                message: format!("`{}` is set here", variable.symbol.name()),
+            let caller_variable = &call.caller.module.declarations[caller_input.given.variable];
+            notes.push(Related {
+                file: Some(self.related_file(&caller_input.layer.path)),
+                span: self.span_in_input(caller_input, &steps),
+                message: format!("`{}` is set here", caller_variable.symbol.name()),
             });
-            current = Some((given, layer));
+            current_input = Some(caller_input);
         }
-        places
+        notes
     }
 
-    /// Returns a note at a span in the file at `path`, for a diagnostic in the file `reported_in`.
-    fn note(&self, path: &Path, span: Span, message: String, reported_in: FileId) -> Related {
-        let is_elsewhere = path != self.sources.module.files[reported_in].path;
+    /// Returns a note at a span in the file at `path`, for a diagnostic in `diagnostic_file`.
+    fn note(&self, path: &Path, span: Span, message: String, diagnostic_file: FileId) -> Related {
+        let is_elsewhere = path != self.sources.module.files[diagnostic_file].path;
         Related { file: is_elsewhere.then(|| self.related_file(path)), span, message }
     }
 
     /// Returns the file of a note. Its excerpt has no values if any of them may be secret.
     fn related_file(&self, path: &Path) -> Arc<RelatedFile> {
         // The secrets in a variable file are only known if it has the usual extension.
-        let is_unusual = Role::of_file(path) != Role::Values
+        let has_unknown_format = Role::of_file(path) != Role::Values
             && self.files.engine().analyzer(path, self.files).is_none();
-        if self.has_secret || is_unusual {
+        if self.has_secret || has_unknown_format {
             Arc::clone(&self.files.get::<WithoutValues>(path).0)
         } else {
             self.files.get(path)

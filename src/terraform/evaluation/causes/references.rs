@@ -25,29 +25,31 @@ impl<'a> CauseFinder<'a> {
         }
         queue.extend(self.direct_causes(declaration, file, span));
 
-        let mut seen = HashSet::default();
-        queue.retain(|id| seen.insert(*id));
+        let mut queued_ids = HashSet::default();
+        queue.retain(|id| queued_ids.insert(*id));
 
-        let mut visited = 0;
-        while let Some(&id) = queue.get(visited) {
+        let mut position = 0;
+        while let Some(&id) = queue.get(position) {
             // A scenario only knows the instance keys of a resource, so only the references in its
             // `count` or `for_each` can be causes.
             let passes_values_on =
                 matches!(declarations[id].symbol.kind, SymbolKind::Local | SymbolKind::Module);
 
-            for reference in self.references(id) {
+            for reference in self.refined_references(id) {
                 let is_cause = passes_values_on || reference.is_in_repetition();
-                if is_cause && seen.insert(reference.target()) {
+                if is_cause && queued_ids.insert(reference.target()) {
                     queue.push(reference.target());
                 }
             }
-            visited += 1;
+            position += 1;
         }
         queue.into_iter().map(|id| &declarations[id]).collect()
     }
 
-    /// Returns the refined declarations that the expression at a span refers to. If there are none, returns
-    /// the target of the nearest reference in the same attribute, or in `count` or `for_each`.
+    /// Returns the refined declarations that the expression at a span refers to.
+    ///
+    /// An expression without such a reference still gets its value from somewhere, as `each.value` does. So the
+    /// fallback is the target of the nearest reference in the same attribute, or in `count` or `for_each`.
     fn direct_causes(
         &self,
         declaration: &Declaration,
@@ -55,7 +57,7 @@ impl<'a> CauseFinder<'a> {
         span: Span,
     ) -> Vec<DeclarationId> {
         let direct_targets: Vec<DeclarationId> = self
-            .references(declaration.id)
+            .refined_references(declaration.id)
             .filter(|reference| reference.file == file && span.covers(reference.span))
             .map(DependencyEdge::target)
             .collect();
@@ -68,7 +70,7 @@ impl<'a> CauseFinder<'a> {
                 .is_some_and(|attribute| attribute.extent().covers(span))
         };
         let nearest = self
-            .references(declaration.id)
+            .refined_references(declaration.id)
             .filter(|reference| reference.file == file)
             .filter(|reference| reference.is_in_repetition() || is_in_same_attribute(reference))
             .min_by_key(|reference| reference.span.end.abs_diff(span.start));
@@ -76,7 +78,7 @@ impl<'a> CauseFinder<'a> {
     }
 
     /// Returns the references from a declaration to refined declarations, and spends steps of the budget.
-    fn references(&self, id: DeclarationId) -> impl Iterator<Item = &DependencyEdge> {
+    fn refined_references(&self, id: DeclarationId) -> impl Iterator<Item = &DependencyEdge> {
         let references = self.graph.references(id);
         self.budget.spend(1 + references.len());
 

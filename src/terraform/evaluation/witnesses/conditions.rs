@@ -1,8 +1,13 @@
 //! The witnesses that turn on a block or a branch.
+//!
+//! ```hcl
+//! count = var.stage == "prod" ? 1 : 0 # the witness sets `stage = "prod"`
+//! size  = var.replicas > 2 ? 0 : 8    # no single value is required, so the witness assumes the condition
+//! ```
 
 use super::indexes::IndexScanner;
 use super::suspects::SuspectFinder;
-use super::{VariableValues, WitnessSearch, may_have_conditional};
+use super::{VariableAssignment, WitnessSearch, may_have_conditional};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{
     conflicting_attributes, invalid_value, missing_instance, out_of_bounds, pattern_mismatch,
@@ -11,6 +16,7 @@ use crate::messages::{
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
+use crate::terraform::evaluation::instances::InstancePresence;
 use crate::terraform::evaluation::variables::has_validations;
 use crate::terraform::guards::{Guard, GuardSource};
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -19,7 +25,7 @@ use crate::terraform::reporter::ValueFinding;
 use crate::types::convert;
 
 /// The lints of the rules that a constant in a branch can break.
-const RULES: [&str; 5] = [
+const RULE_LINTS: [&str; 5] = [
     conflicting_attributes::NAME,
     invalid_value::NAME,
     out_of_bounds::NAME,
@@ -27,15 +33,28 @@ const RULES: [&str; 5] = [
     value_not_permitted::NAME,
 ];
 
-/// What it takes to fulfill a guard.
+/// The inputs and the assumptions that fulfill a guard.
 #[derive(Default)]
 struct GuardWitness {
     /// The values that conditions such as `var.on` and `var.stage == "prod"` require.
-    inputs: VariableValues,
+    inputs: Vec<VariableAssignment>,
     /// The `inputs` as a message shows them, such as `` `on = true` ``.
     assignments: Vec<String>,
     /// The places of the conditions that do not determine a value, such as `var.size > 2`. They are assumed to hold.
-    assumed: Vec<(FileId, Span)>,
+    assumptions: Vec<(FileId, Span)>,
+}
+
+/// The code that a witness turns on: a whole block, or a branch in a declaration.
+#[derive(Clone, Copy)]
+struct GuardedCode<'a> {
+    declaration: &'a Declaration,
+    span: Span,
+}
+
+impl GuardedCode<'_> {
+    fn is_whole_block(self) -> bool {
+        self.span == self.declaration.span
+    }
 }
 
 impl WitnessSearch<'_> {
@@ -44,15 +63,20 @@ impl WitnessSearch<'_> {
         if declaration.repetition.is_none() {
             return;
         }
-        if self.results.presence.iter().any(|presence| presence[declaration.id] == Some(true)) {
+
+        // A scenario has already evaluated the block.
+        let scenarios = &self.results.presence;
+        if scenarios.iter().any(|presence| presence[declaration.id] == InstancePresence::Present) {
             return;
         }
+
+        // No input can turn the block on.
         if self.guards.typing.interface.variables_in_repetition(declaration).is_empty() {
             return;
         }
 
         let guard = self.guards.of_block(&self.guards.sources.items(declaration));
-        self.check_guarded_code(declaration, &guard, declaration.span);
+        self.check_guarded_code(GuardedCode { declaration, span: declaration.span }, &guard);
     }
 
     /// Takes each branch in a declaration that may fail.
@@ -70,6 +94,7 @@ impl WitnessSearch<'_> {
                 SuspectFinder { typing: guards.typing, block: declaration, argument, tree: &tree };
 
             visit_parts(tree.expression(), &mut |part, reach| {
+                // `try` and `can` catch a failure, and a loop may have no element.
                 if reach.is_caught || reach.is_in_loop {
                     return;
                 }
@@ -77,12 +102,16 @@ impl WitnessSearch<'_> {
                 for suspect in finder.suspects_at(part) {
                     let part_guard = argument_guard.at(source, reach, guards);
                     let guard = part_guard.and(source, suspect.condition, suspect.holds, guards);
-                    self.check_guarded_code(declaration, &guard, suspect.span);
+                    self.check_guarded_code(
+                        GuardedCode { declaration, span: suspect.span },
+                        &guard,
+                    );
                 }
             });
         }
     }
 
+    /// Checks whether a declaration has any [branch that may fail](super::suspects).
     fn has_suspect(&self, declaration: &Declaration) -> bool {
         let typing = self.guards.typing;
         let blocks =
@@ -100,36 +129,41 @@ impl WitnessSearch<'_> {
         has_suspect
     }
 
-    /// Evaluates the `code` in a declaration under its guard, if some inputs certainly fulfill the guard.
-    fn check_guarded_code(&mut self, declaration: &Declaration, guard: &Guard, code: Span) {
+    /// Evaluates the `code` under its guard, if some inputs certainly fulfill the guard.
+    fn check_guarded_code(&mut self, code: GuardedCode<'_>, guard: &Guard) {
+        let declaration = code.declaration;
         let Some(witness) = self.find_witness(guard) else { return };
-        if !self.can_show_new_mistake(&witness, declaration, code) {
+        if !self.can_show_new_mistake(&witness, code) {
             return;
         }
 
-        // Two conditions can exclude each other in ways that do not show.
-        if witness.assumed.len() > 1 || guard.is_contradictory() {
+        // Two assumptions can exclude each other in ways that do not show, as `var.size > 2` and `var.size < 1` do.
+        if witness.assumptions.len() > 1 {
+            return;
+        }
+        if guard.is_contradictory() {
             return;
         }
 
-        let change = if witness.assumed.is_empty() {
+        let message_suffix = if witness.assumptions.is_empty() {
             format!("with {}", witness.assignments.join(" and "))
         } else {
             format!("if `{guard}`")
         };
-        let mut outcome = self.evaluate(&[declaration.id].into(), &witness.inputs, guard, &change);
+        let mut outcome =
+            self.evaluate(&[declaration.id].into(), &witness.inputs, guard, &message_suffix);
         self.results.omissions.extend(&outcome.omissions);
 
-        outcome.findings.retain(|finding| self.is_due_to_code(finding, declaration, code));
+        outcome.findings.retain(|finding| self.is_due_to_code(finding, code));
         if outcome.findings.is_empty() && outcome.calls.is_empty() {
             return;
         }
-        if self.may_be_ruled_out(&witness, guard, declaration, code) {
+        if self.may_be_ruled_out(&witness, guard, code) {
             return;
         }
 
         // The child module only gets the inputs of a witness, and not its assumptions.
-        if witness.assumed.is_empty() {
+        if witness.assumptions.is_empty() {
             let calls = outcome.calls.into_iter().filter(|call| {
                 call.scenario.call_site().is_some_and(|site| site.id == declaration.id)
             });
@@ -145,7 +179,7 @@ impl WitnessSearch<'_> {
         let mut witness = GuardWitness::default();
         for requirement in guard.requirements(typing) {
             let Some((name, value)) = requirement.input else {
-                witness.assumed.push(requirement.place);
+                witness.assumptions.push(requirement.place);
                 continue;
             };
 
@@ -153,57 +187,58 @@ impl WitnessSearch<'_> {
             let input = typing.interface.input(variable)?;
             let value = convert(&value, &input.constraint).ok()?;
 
-            let is_repeated = witness.inputs.iter().any(|(other, _)| *other == variable);
-            if value.is_null() || is_repeated || !input.is_certainly_valid(&value, &self.budget) {
+            if value.is_null() {
+                return None;
+            }
+
+            // A variable cannot have two values.
+            if witness.inputs.iter().any(|assignment| assignment.variable == variable) {
+                return None;
+            }
+            if !input.is_certainly_valid(&value, &self.budget) {
                 return None;
             }
 
             witness.assignments.push(format!("`{name} = {}`", value.written()));
-            witness.inputs.push((variable, value));
+            witness.inputs.push(VariableAssignment { variable, value });
         }
         Some(witness)
     }
 
     /// Checks whether a witness can show anything in the `code` that the scenarios have not shown.
-    fn can_show_new_mistake(
-        &self,
-        witness: &GuardWitness,
-        declaration: &Declaration,
-        code: Span,
-    ) -> bool {
-        if witness.assumed.is_empty() {
-            let covers_witness = |covered: &VariableValues| {
-                witness.inputs.iter().all(|input| covered.contains(input))
+    fn can_show_new_mistake(&self, witness: &GuardWitness, code: GuardedCode<'_>) -> bool {
+        if witness.assumptions.is_empty() {
+            let covers_witness = |constants: &Vec<VariableAssignment>| {
+                witness.inputs.iter().all(|input| constants.contains(input))
             };
             return !self.covered_inputs.iter().any(covers_witness);
         }
 
-        // An assumption gives no new value to a whole block, only instances.
-        code != declaration.span || self.scan(declaration.file, code).has_later_index()
+        // An assumption gives a whole block instances, but no new values. So only an index such as `[1]` can newly
+        // fail.
+        !code.is_whole_block()
+            || self.scan_indexes(code.declaration.file, code.span).has_later_index()
     }
 
     /// Checks whether a finding is in the `code`, or is about a rule of the block that the code can break.
-    fn is_due_to_code(
-        &self,
-        finding: &ValueFinding,
-        declaration: &Declaration,
-        code: Span,
-    ) -> bool {
-        if finding.file != declaration.file {
+    fn is_due_to_code(&self, finding: &ValueFinding, code: GuardedCode<'_>) -> bool {
+        if finding.file != code.declaration.file {
             return false;
         }
 
         let lint = finding.diagnostic.lint;
         let span = finding.diagnostic.span;
-        if RULES.contains(&lint) && declaration.span.covers(span) {
+        if RULE_LINTS.contains(&lint) && code.declaration.span.covers(span) {
             return true;
         }
 
         // Whether the first instance exists is the subject of `missing-instance` itself.
-        if lint == missing_instance::NAME && self.scan(finding.file, span).ends_with_first_index() {
+        if lint == missing_instance::NAME
+            && self.scan_indexes(finding.file, span).ends_with_first_index()
+        {
             return false;
         }
-        code.covers(span)
+        code.span.covers(span)
     }
 
     /// Checks whether other code of the module may keep a witness from ever reaching the `code`.
@@ -211,25 +246,27 @@ impl WitnessSearch<'_> {
         &self,
         witness: &GuardWitness,
         guard: &Guard,
-        declaration: &Declaration,
-        code: Span,
+        code: GuardedCode<'_>,
     ) -> bool {
         let interface = &self.guards.typing.interface;
 
         // A validation may reject all values for which an assumed condition holds.
         let mut variables: Vec<DeclarationId> = witness
-            .assumed
+            .assumptions
             .iter()
             .flat_map(|&(file, span)| self.variables_at(file, span))
             .collect();
         if variables.iter().any(|id| has_validations(*id, interface)) {
             return true;
         }
-        variables.extend(witness.inputs.iter().map(|(id, _)| *id));
+        variables.extend(witness.inputs.iter().map(|assignment| assignment.variable));
 
-        // A partial guard does not say when the block has instances. It may have none when the branch is taken.
-        let is_branch = code != declaration.span;
-        if guard.is_partial && is_branch && self.may_select_instances(&variables, declaration) {
+        // A partial guard lacks the condition under which the block has instances, such as an element in `for_each`.
+        // The block may have no instance whenever the branch is taken.
+        if guard.is_partial
+            && !code.is_whole_block()
+            && self.may_select_instances(&variables, code.declaration)
+        {
             return true;
         }
         self.are_restricted(&variables)
@@ -241,11 +278,11 @@ impl WitnessSearch<'_> {
             return true;
         }
 
-        let in_repetition = self.guards.typing.interface.variables_in_repetition(block);
-        in_repetition.iter().any(|variable| variables.contains(&variable.id))
+        let repetition_variables = self.guards.typing.interface.variables_in_repetition(block);
+        repetition_variables.iter().any(|variable| variables.contains(&variable.id))
     }
 
-    fn scan(&self, file: FileId, code: Span) -> IndexScanner<'_> {
+    fn scan_indexes(&self, file: FileId, code: Span) -> IndexScanner<'_> {
         match self.guards.sources.valid_document(file) {
             Some(document) => IndexScanner::new(document, code),
             None => IndexScanner::default(),

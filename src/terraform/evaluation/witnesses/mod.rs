@@ -8,41 +8,47 @@
 //!   retention_in_days = var.is_audited ? 360 : 7 # not permitted with `is_audited = true`
 //! }
 //! ```
+//!
+//! The *guard* of some code is the set of conditions under which the code runs. Here, the guard of `360` is
+//! `var.is_audited`.
 
 mod conditions;
 mod indexes;
 mod optional_inputs;
+mod restrictions;
 mod suspects;
 
-use super::outputs::{ResourceParts, needed_declarations};
+use super::layers::InputLayer;
 use super::planner::Planner;
-use super::scenario::{InputLayer, Scenario};
+use super::scenario::{Scenario, ScenarioOrigin};
+use super::used_outputs::{ResourceParts, needed_declarations};
 use super::{EvaluationPurpose, ScenarioResults};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
-use crate::id::{DeclarationId, FileId};
+use crate::id::DeclarationId;
 use crate::messages::failed_validation;
-use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::{Guard, GuardContext};
 use crate::terraform::model::SymbolKind;
-use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::reporter::ValueFinding;
 use crate::terraform::typing::inputs::GivenValue;
-use crate::types::{StepBudget, Type, is_assertion};
+use crate::types::{StepBudget, Type};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Variables with their values.
-pub(super) type VariableValues = Vec<(DeclarationId, Type)>;
+/// A variable with a value.
+#[derive(PartialEq)]
+pub(super) struct VariableAssignment {
+    pub(super) variable: DeclarationId,
+    pub(super) value: Type,
+}
 
 /// Adds the mistakes that have a witness. The `scenarios` have already been evaluated, and `covered_inputs` has the
 /// constants in each of them.
-pub(super) fn check<'s>(
+pub(super) fn report_mistakes<'s>(
     guards: GuardContext<'_>,
     mut scenarios: impl Iterator<Item = &'s Scenario>,
-    covered_inputs: &[VariableValues],
+    covered_inputs: &[Vec<VariableAssignment>],
     results: &mut ScenarioResults,
     files: Files<'_>,
 ) {
@@ -55,7 +61,7 @@ pub(super) fn check<'s>(
         search.check_branches(declaration);
     }
 
-    // The `count` or `for_each` of a call can be the test that protects an attribute.
+    // A caller can test an optional attribute in its `count` or `for_each`, so that the module never runs without it.
     if !scenarios.any(Scenario::has_repeated_call) {
         for variable in module.symbols(SymbolKind::Variable) {
             search.check_optional_attributes(variable);
@@ -70,22 +76,22 @@ pub(super) fn check<'s>(
 /// The search for witnesses in one module.
 struct WitnessSearch<'a> {
     guards: GuardContext<'a>,
-    /// The constant inputs of each scenario, which need no witness.
-    covered_inputs: &'a [VariableValues],
+    /// The constant inputs of each scenario. A witness with the same inputs would show nothing new.
+    covered_inputs: &'a [Vec<VariableAssignment>],
     results: &'a mut ScenarioResults,
     budget: Rc<StepBudget>,
     files: Files<'a>,
 }
 
 impl WitnessSearch<'_> {
-    /// Evaluates the `wanted` declarations with some `inputs`, and assumes that the `guard` holds. The message of each
-    /// mistake ends with the `change`.
+    /// Evaluates the `targets` with some `inputs`, and assumes that the `guard` holds. The message of each
+    /// mistake ends with the `message_suffix`.
     fn evaluate(
         &self,
-        wanted: &BTreeSet<DeclarationId>,
-        inputs: &VariableValues,
+        targets: &BTreeSet<DeclarationId>,
+        inputs: &[VariableAssignment],
         guard: &Guard,
-        change: &str,
+        message_suffix: &str,
     ) -> ScenarioResults {
         let GuardContext { typing, sources } = self.guards;
         let mut results = ScenarioResults::default();
@@ -95,84 +101,34 @@ impl WitnessSearch<'_> {
             return results;
         }
 
-        let order = needed_declarations(&typing.interface, wanted, ResourceParts::InstanceKeys);
+        let order = needed_declarations(&typing.interface, targets, ResourceParts::InstanceKeys);
         let mut planner =
             Planner::with_order(typing, sources, EvaluationPurpose::Mistakes, order, self.files);
         planner.values.budget = Rc::clone(&self.budget);
+        // The outputs of child modules stay unknown.
         planner.output_budget = Rc::new(StepBudget::with_steps(0));
         planner.values.witness = Some(guard.decided.clone());
 
         // A condition that is only assumed refines no variable, so no reference leads to the code that it affects.
-        planner.needs_all =
+        planner.evaluates_all_code =
             guard.requirements(typing).any(|requirement| requirement.input.is_none());
 
         let layers = inputs
             .iter()
-            .map(|(id, value)| {
-                InputLayer::inline(GivenValue { value: value.clone(), ..GivenValue::unknown(*id) })
+            .map(|VariableAssignment { variable, value }| {
+                InputLayer::inline(GivenValue {
+                    value: value.clone(),
+                    ..GivenValue::unknown(*variable)
+                })
             })
             .collect();
         planner.run(&Scenario {
             layers,
-            is_test: true,
-            witness: Some(change.into()),
+            origin: ScenarioOrigin::Witness { message_suffix: message_suffix.into() },
             ..Scenario::default()
         });
         planner.finish(&mut results);
         results
-    }
-
-    /// Checks whether one of the variables is secret, or is used by code that may reject the witness.
-    fn are_restricted(&self, variables: &[DeclarationId]) -> bool {
-        let interface = &self.guards.typing.interface;
-        if variables.iter().any(|id| interface.is_secret(*id)) {
-            return true;
-        }
-
-        self.input_tests(variables)
-            .into_iter()
-            .flat_map(|(file, span)| self.variables_at(file, span))
-            .any(|tested| variables.contains(&tested))
-    }
-
-    /// Returns the places of the code that may reject the values of `variables`: preconditions, the validations of
-    /// other variables, and branches that are written to fail.
-    fn input_tests(&self, variables: &[DeclarationId]) -> Vec<(FileId, Span)> {
-        let sources = self.guards.sources;
-
-        // This only skips the items that cannot contain a test.
-        let may_have_test =
-            |item: &Node<'_>| may_have_conditional(*item) || item.has_name_in_code("condition");
-
-        let mut places = Vec::new();
-        for declaration in &sources.module.declarations {
-            if declaration.variable().is_some() {
-                if !variables.contains(&declaration.id) {
-                    places.push((declaration.file, declaration.span));
-                }
-                continue;
-            }
-
-            let blocks = sources.nodes(declaration).filter(may_have_test);
-            for attribute in attributes_in(blocks).filter(may_have_test) {
-                if attribute.is("condition") || fails_on_purpose(attribute) {
-                    places.push((attribute.file, attribute.value_span()));
-                }
-            }
-        }
-        places
-    }
-
-    /// Returns the variables from which the code at a span is computed.
-    fn variables_at(&self, file: FileId, span: Span) -> impl Iterator<Item = DeclarationId> {
-        let interface = &self.guards.typing.interface;
-        interface
-            .module
-            .declarations
-            .iter()
-            .filter(move |user| user.file == file && user.span.covers(span))
-            .flat_map(move |user| interface.variables_at(user, file, span))
-            .map(|variable| variable.id)
     }
 
     /// Adds the findings of a witness to the results, unless their places already have a diagnostic.
@@ -193,13 +149,4 @@ impl WitnessSearch<'_> {
 /// Checks for a `?` in the text of an item. It is only for skipping work.
 fn may_have_conditional(item: Node<'_>) -> bool {
     memchr::memchr(b'?', item.text(item.extent()).as_bytes()).is_some()
-}
-
-/// Checks whether an attribute has a part such as `tobool("no such zone")`, which fails to show a message.
-fn fails_on_purpose(attribute: Node<'_>) -> bool {
-    let Some(tree) = attribute.tree() else { return false };
-
-    let mut has_assertion = false;
-    visit_parts(tree.expression(), &mut |part, _| has_assertion |= is_assertion(part));
-    has_assertion
 }

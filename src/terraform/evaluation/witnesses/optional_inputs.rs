@@ -11,7 +11,7 @@
 //! }
 //! ```
 
-use super::WitnessSearch;
+use super::{VariableAssignment, WitnessSearch};
 use crate::id::DeclarationId;
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::Node;
@@ -35,8 +35,9 @@ impl WitnessSearch<'_> {
         let users = self.users_of(variable);
         let subject = ObjectVariable { variable, constraint: &input.constraint, users };
 
-        // If the shortest valid input passes, each attribute that fails alone is protected by a test of another.
-        if self.failures(&subject, &names, AttributeState::LeftOut).is_empty() {
+        // First leave out all attributes at once. If nothing fails then, an attribute is only used when another
+        // attribute is set, as in `var.tls.on != null ? var.tls.key : ""`. Leaving it out alone is not a mistake.
+        if self.find_failures(&subject, &names, AttributeState::LeftOut).is_empty() {
             return;
         }
         if self.are_restricted(&[variable.id]) {
@@ -53,20 +54,22 @@ impl WitnessSearch<'_> {
 
     /// Reports the code that fails if an attribute is left out, and does not fail if the attribute is set.
     fn check_optional_attribute(&mut self, subject: &ObjectVariable<'_>, name: &str) {
-        let mut findings = self.failures(subject, &[name], AttributeState::LeftOut);
+        let mut findings = self.find_failures(subject, &[name], AttributeState::LeftOut);
         if findings.is_empty() {
             return;
         }
 
-        let unrelated = self.failures(subject, &[name], AttributeState::Unknown);
+        let unrelated_findings = self.find_failures(subject, &[name], AttributeState::Unknown);
         findings.retain(|finding| {
-            !unrelated.iter().any(|other| other.overlaps(finding.file, finding.diagnostic.span))
+            !unrelated_findings
+                .iter()
+                .any(|other| other.overlaps(finding.file, finding.diagnostic.span))
         });
         self.report(findings);
     }
 
-    /// Evaluates the users of a variable with the attributes with these `names` in a `state`.
-    fn failures(
+    /// Returns the mistakes in the users of a variable, if each attribute in `names` is in the given `state`.
+    fn find_failures(
         &self,
         subject: &ObjectVariable<'_>,
         names: &[&str],
@@ -74,9 +77,13 @@ impl WitnessSearch<'_> {
     ) -> Vec<ValueFinding> {
         let ObjectVariable { variable, constraint, users } = subject;
 
-        let change = format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
-        let inputs = vec![(variable.id, example(constraint, names, state))];
-        self.evaluate(users, &inputs, &Guard::default(), &change).findings
+        let message_suffix =
+            format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
+        let inputs = [VariableAssignment {
+            variable: variable.id,
+            value: example(constraint, names, state),
+        }];
+        self.evaluate(users, &inputs, &Guard::default(), &message_suffix).findings
     }
 
     /// Returns the other declarations that are computed from a variable.
@@ -122,13 +129,13 @@ fn is_validation_about(item: Node<'_>, attribute: &str) -> bool {
 }
 
 /// Returns the names of the optional attributes without a default, at any level of a type.
-fn optional_names(declared: &Type) -> Vec<&str> {
-    if let TypeShape::Collection(_, elements) = declared.shape() {
+fn optional_names(constraint: &Type) -> Vec<&str> {
+    if let TypeShape::Collection(_, elements) = constraint.shape() {
         return optional_names(&elements.element_type);
     }
 
     let mut names = Vec::new();
-    for field in declared.fields().unwrap_or_default() {
+    for field in constraint.fields().unwrap_or_default() {
         names.extend(optional_names(&field.value));
         if is_null_by_default(field) {
             names.push(&field.name);
@@ -143,19 +150,19 @@ fn is_null_by_default(field: &ObjectField) -> bool {
 
 /// Returns a value of a type in which the attributes with these `names` are in a `state`. Each collection on the way to
 /// these attributes has one element. Nothing else is known.
-fn example(declared: &Type, names: &[&str], state: AttributeState) -> Type {
-    let value = written_example(declared, names, state);
-    convert(&value, &declared.without_defaults()).unwrap_or(value)
+fn example(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
+    let value = unconverted_example(constraint, names, state);
+    convert(&value, &constraint.without_defaults()).unwrap_or(value)
 }
 
 /// Returns an [`example`] before its conversion, with tuples and objects in place of collections.
-fn written_example(declared: &Type, names: &[&str], state: AttributeState) -> Type {
-    if !optional_names(declared).iter().any(|name| names.contains(name)) {
-        return declared.without_defaults();
+fn unconverted_example(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
+    if !optional_names(constraint).iter().any(|name| names.contains(name)) {
+        return constraint.without_defaults();
     }
 
-    if let TypeShape::Collection(kind, elements) = declared.shape() {
-        let element = written_example(&elements.element_type, names, state);
+    if let TypeShape::Collection(kind, elements) = constraint.shape() {
+        let element = unconverted_example(&elements.element_type, names, state);
         return if kind.is_keyed() {
             Type::object([ObjectField::new(UNKNOWN_TEXT, element)])
         } else {
@@ -163,14 +170,14 @@ fn written_example(declared: &Type, names: &[&str], state: AttributeState) -> Ty
         };
     }
 
-    Type::object(declared.fields().unwrap_or_default().iter().map(|field| {
+    Type::object(constraint.fields().unwrap_or_default().iter().map(|field| {
         let is_left_out = state == AttributeState::LeftOut
             && is_null_by_default(field)
             && names.contains(&&*field.name);
         field.with_value(if is_left_out {
             field.value.null()
         } else {
-            written_example(&field.value, names, state)
+            unconverted_example(&field.value, names, state)
         })
     }))
 }

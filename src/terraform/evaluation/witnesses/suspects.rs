@@ -9,10 +9,11 @@ use crate::terraform::typing::{FUNCTIONS, Typing, broken_rules};
 use crate::types::FunctionProperty;
 use hcl_edit::expr::{Conditional, Expression, FuncCall};
 
-/// Code that may fail if a condition has the value `holds`.
+/// Code that may fail if its `condition` has a certain value.
 pub(super) struct SuspectCode<'e> {
     pub(super) span: Span,
     pub(super) condition: &'e Expression,
+    /// The value of the condition with which the code may fail.
     pub(super) holds: bool,
 }
 
@@ -50,15 +51,16 @@ impl SuspectFinder<'_> {
     /// Checks for a branch such as `aws_subnet.private[1]` or `local.sizes[var.stage]`.
     fn may_select_missing_element(&self, branch: &Expression, span: Span) -> bool {
         // Whether the first instance exists is the subject of `missing-instance`.
-        let code = IndexScanner::new(self.argument.document(), span);
-        code.has_later_index() || (code.has_variable_index() && !branch.is_array())
+        let indexes = IndexScanner::new(self.argument.document(), span);
+        indexes.has_later_index() || (indexes.has_variable_index() && !branch.is_array())
     }
 
     /// Checks whether a branch is a constant that its argument may reject, or that can conflict with another argument.
     fn may_break_rule(&self, conditional: &Conditional, branch: Span) -> bool {
         let Some(member) = self.typing.argument(self.argument) else { return false };
-        let Some(fit) = self.typing.schema_fit(self.block) else { return false };
+        let Some(schema_fit) = self.typing.schema_fit(self.block) else { return false };
 
+        // The rules of the newest version of the provider apply.
         let member = member.newest.as_deref().unwrap_or(member);
         if member.rules().is_none() {
             return false;
@@ -74,8 +76,8 @@ impl SuspectFinder<'_> {
             return true;
         }
 
-        let broken = broken_rules(self.argument, &value, member, fit, &|| None);
-        broken.has_doubt || !broken.problems.is_empty()
+        let violations = broken_rules(self.argument, &value, member, schema_fit, &|| None);
+        violations.has_doubt || !violations.problems.is_empty()
     }
 }
 
@@ -83,6 +85,8 @@ impl SuspectFinder<'_> {
 /// `cidrsubnet(var.cidr, var.is_small ? 40 : 4, 1)`.
 fn suspect_arguments(call: &FuncCall, span: Span) -> Vec<SuspectCode<'_>> {
     let name = call.name.name.as_str();
+
+    // A total function accepts every value of the right type, and a passing function hands its argument on.
     if FUNCTIONS.is(name, FunctionProperty::Total) || FUNCTIONS.is(name, FunctionProperty::Passing)
     {
         return Vec::new();

@@ -1,12 +1,14 @@
-//! The evaluation for a user who asks: why an input is not known, and what the answer assumes.
+//! Explains to a user who asks for a value why an input is not known, and what the answer assumes.
 
 use super::EvaluationPurpose;
 use super::UnknownInputReason;
-use super::focus::DeclarationVisit;
-use super::outputs::{ResourceParts, needed_declarations};
+use super::layers::ScenarioInput;
 use super::planner::Planner;
 use super::runs::ModuleRun;
-use super::scenario::{Scenario, UnsetVariables, from_repository};
+use super::scenario::{Scenario, UnsetVariables};
+use super::scenario_names::from_repository;
+use super::used_outputs::{ResourceParts, needed_declarations};
+use super::visit::DeclarationVisit;
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::ValueSource;
@@ -15,25 +17,25 @@ use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, ModuleSources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::facts::ModuleFacts;
-use crate::types::{self, Type, UnknownCause};
+use crate::types::{CauseTable, Type, UnknownCause};
 use std::cell::LazyCell;
 use std::path::PathBuf;
 
 impl<'m> Planner<'m> {
-    /// Returns a planner for the `wanted` declarations and the declarations that they need.
+    /// Returns a planner for the `targets` and the declarations that they need.
     pub(super) fn for_answer(
-        wanted: &[DeclarationId],
+        targets: &[DeclarationId],
         typing: &'m Typing,
         sources: &'m ModuleSources<'m>,
         files: Files<'m>,
     ) -> Self {
-        let wanted = wanted.iter().copied().collect();
-        let order = needed_declarations(&typing.interface, &wanted, ResourceParts::Arguments);
+        let targets = targets.iter().copied().collect();
+        let order = needed_declarations(&typing.interface, &targets, ResourceParts::Arguments);
         Self::with_order(typing, sources, EvaluationPurpose::Answer, order, files)
     }
 
     /// Checks whether a user asks for the values of this module, or of a caller.
-    pub(super) const fn is_asked(&self) -> bool {
+    pub(super) const fn is_answering(&self) -> bool {
         self.values.causes.is_some()
     }
 
@@ -50,7 +52,7 @@ impl<'m> Planner<'m> {
         variable: &Declaration,
         scenario: &Scenario,
     ) -> Option<UnknownInputReason> {
-        let Some((given, layer)) = scenario.given(variable.id) else {
+        let Some(ScenarioInput { given, layer }) = scenario.input(variable.id) else {
             if scenario.unset == UnsetVariables::Unknown {
                 return Some(UnknownInputReason::UnknownKeys);
             }
@@ -64,10 +66,12 @@ impl<'m> Planner<'m> {
             return None;
         }
 
-        // A value without a name only stands for whatever its file may set.
+        // A value with a name is really written, so the value itself is the problem.
         if layer.is_inline() || !given.name_span.is_empty() {
             return Some(UnknownInputReason::UnusableValue);
         }
+
+        // A value without a name only stands for whatever its file may set.
         if scenario.environment.as_ref() == Some(&layer.path) {
             return Some(UnknownInputReason::DoubtfulFile);
         }
@@ -77,7 +81,7 @@ impl<'m> Planner<'m> {
     }
 
     /// Gives a cause to a variable whose value is not known, and to a block whose instances are not known.
-    pub(super) fn explain(&mut self, visit: &mut DeclarationVisit<'_>) {
+    pub(super) fn explain_unknown_value(&mut self, visit: &mut DeclarationVisit<'_>) {
         let Some(causes) = self.values.causes.clone() else { return };
         let declaration = visit.declaration;
         let value = self.values.by_declaration[declaration.id].clone().unwrap_or(Type::UNKNOWN);
@@ -104,18 +108,18 @@ impl<'m> Planner<'m> {
         &self,
         visit: &DeclarationVisit<'_>,
         value: Type,
-        causes: &types::CauseTable,
+        causes: &CauseTable,
     ) -> Type {
         let DeclarationVisit { declaration: variable, scenario, .. } = *visit;
         let name = self.facts.name_of(variable);
 
         let is_rejected = !visit.problems.findings.is_empty();
-        let value = match scenario.given(variable.id) {
+        let value = match scenario.input(variable.id) {
             Some(_) if is_rejected => {
                 let message = format!("the type or a validation of {name} rejects its value");
                 value.due_to(causes.add(UnknownCause::Failure(message)))
             }
-            Some((given, _)) => value.due_to(given.value.first_cause()),
+            Some(input) => value.due_to(input.given.value.first_cause()),
             None => value,
         };
 
@@ -125,12 +129,13 @@ impl<'m> Planner<'m> {
         })
     }
 
+    /// Returns the part of a note that says why a variable is unknown, and what the user can do.
     fn describe_unknown_variable(&self, variable: &Declaration, scenario: &Scenario) -> String {
         if let Some(call) = scenario.call_site() {
             return format!("the argument of `{}` is not known", call.block().symbol.address);
         }
-        if let Some((_, layer)) = scenario.given(variable.id)
-            && layer.path.extension() == Some("hcl".as_ref())
+        if let Some(input) = scenario.input(variable.id)
+            && input.layer.path.extension() == Some("hcl".as_ref())
         {
             return "Terragrunt passes a `null` or another type, which `rf` does not convert"
                 .to_owned();
@@ -146,7 +151,7 @@ impl<'m> Planner<'m> {
     }
 
     /// Returns a note for each evaluated input of a root module that the real run may set differently.
-    pub(super) fn assumptions(&self, run: &ModuleRun, scenario: &Scenario) -> Vec<String> {
+    pub(super) fn describe_assumptions(&self, run: &ModuleRun, scenario: &Scenario) -> Vec<String> {
         let ModuleFacts { module, files, .. } = self.facts;
         let is_guessed = run.origin == EnvironmentOrigin::Guessed && scenario.callers.is_empty();
         let stray_paths = LazyCell::new(|| stray_files(module, files));
@@ -159,15 +164,16 @@ impl<'m> Planner<'m> {
             }
 
             notes.extend(run.assumption_about(&declaration.symbol.address));
-            if is_guessed && scenario.given(id).is_none() {
-                notes.extend(self.note_on_unset_variable(declaration, &stray_paths));
+            if is_guessed && !scenario.sets(id) {
+                notes.extend(self.describe_unset_variable(declaration, &stray_paths));
             }
         }
         notes
     }
 
-    /// Returns a note if the real run may set a variable that a guessed environment does not set.
-    fn note_on_unset_variable(
+    /// Returns a note if the real run may set a variable that a guessed environment does not set. The
+    /// `stray_paths` are the variable files that belong to no environment.
+    fn describe_unset_variable(
         &self,
         variable: &Declaration,
         stray_paths: &[PathBuf],

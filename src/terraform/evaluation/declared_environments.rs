@@ -1,6 +1,8 @@
 //! Turns the [declared environments](crate::terraform::environments::declared) of a module into scenarios.
 
-use super::scenario::{InputLayer, Scenario, UnsetVariables, from_repository};
+use super::layers::InputLayer;
+use super::scenario::{Scenario, UnsetVariables};
+use super::scenario_names::from_repository;
 use super::value_files::{FileAssociation, ValueReader};
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
@@ -23,14 +25,15 @@ use std::sync::Arc;
 
 impl ValueReader<'_> {
     /// Returns the scenario of an environment, on top of the files that Terraform loads by itself.
-    pub(crate) fn declared_scenario(
+    pub(super) fn declared_scenario(
         &mut self,
         environment: &Arc<DeclaredEnvironment>,
-        automatic: &[InputLayer],
+        automatic_layers: &[InputLayer],
     ) -> Scenario {
-        let mut layers = automatic.to_vec();
+        let mut layers = automatic_layers.to_vec();
         layers.extend(self.read_sources(environment, FileAssociation::Known));
 
+        // Environments that only differ in a workspace which the module does not use are one scenario.
         let workspace = if self.typing.interface.graph.needs_workspace {
             environment.workspace.as_deref().map(Arc::from)
         } else {
@@ -39,7 +42,7 @@ impl ValueReader<'_> {
         Scenario {
             layers,
             unset: UnsetVariables::RealDefault,
-            declared: Some(Arc::clone(environment)),
+            declared_environment: Some(Arc::clone(environment)),
             workspace,
             ..Scenario::default()
         }
@@ -81,26 +84,34 @@ impl ValueReader<'_> {
         let sources = ModuleSources::new(&interface.module, self.files);
         let expects_expression = has_type(variable, &sources) && !input.constraint.is_primitive();
 
-        let mut is_invalid_flag = false;
-        let value = if inline.is_expression {
-            parse_value(&inline.text).unwrap_or(Type::UNKNOWN)
-        } else if expects_expression && let Some(parsed) = parse_value(&inline.text) {
-            parsed
+        let parsed_value = if inline.is_expression || expects_expression {
+            parse_value(&inline.text)
         } else {
-            is_invalid_flag = expects_expression && environment.location.is_none();
-            Type::string(inline.text.as_str())
+            None
         };
 
+        // In `--var 'zones=[a]'`, the element lacks its quotes. Only the command line has no location.
+        let is_invalid_flag = expects_expression
+            && parsed_value.is_none()
+            && !inline.is_expression
+            && environment.location.is_none();
+
+        let value = match parsed_value {
+            Some(value) => value,
+            None if inline.is_expression => Type::UNKNOWN,
+            None => Type::string(inline.text.as_str()),
+        };
         let is_secret = environment.has_secret_variables || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
-        let unchecked = GivenValue::unknown(variable);
-        let written = WrittenValue {
+        let unchecked_value = GivenValue::unknown(variable);
+        let written_value = WrittenValue {
             name: inline.name.as_str().into(),
-            span: unchecked.value_span,
+            span: unchecked_value.value_span,
             syntax: None,
         };
-        let mut given = unchecked.with_check(input.check(&written, &value, &self.budget));
+        let mut given =
+            unchecked_value.with_check(input.check(&written_value, &value, &self.budget));
 
         if is_invalid_flag && given.rejection.is_none() {
             let expected = "an expression in `--var`, where a string needs quotes";

@@ -1,21 +1,22 @@
 //! Checks the rules of a provider for the body of a resource: which arguments and blocks are required,
 //! conflict, or need each other, and how often a block can be repeated.
+//!
+//! A *member* is an argument, or a type of nested blocks, in the schema of the provider.
 
 use super::context::Occasions;
 use super::evaluator::BlockEvaluator;
+use super::provider_body::{MemberPresence, ProviderBody, infer_presence};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::OmissionKind;
-use crate::id::FileId;
 use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
-use crate::providers::{DefinitionKind, MemberRules, SchemaMember, flag};
+use crate::providers::{MemberRules, SchemaMember, flag};
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{DynamicNode, Node};
 use crate::terraform::model::Declaration;
-use crate::terraform::providers::{SchemaFit, meta_arguments};
-use crate::types::{Certainty, infer_constant};
+use crate::types::Certainty;
 
 /// Checks the body of a resource, and the blocks in it.
 pub(crate) fn check_body_rules(
@@ -23,53 +24,46 @@ pub(crate) fn check_body_rules(
     resource: &Declaration,
     items: &[Node<'_>],
 ) {
-    let Some(bound) = evaluator.facts.matches.of_resource(resource) else { return };
-    let newest_schema = bound.member.newest.as_deref().unwrap_or(bound.member);
+    let Some(definition) = evaluator.facts.schemas.of_resource(resource) else { return };
+    let newest_schema = definition.member.newest.as_deref().unwrap_or(definition.member);
     if !newest_schema.contains(flag::BODY_RULES) {
         return;
     }
 
-    // `items` is not the whole body if there are overrides in other files, or an escaping block
-    // `_ { … }` with further arguments.
-    if !resource.overrides.is_empty() || items.iter().any(|item| item.is("_")) {
+    // `items` is not the whole body if other files override the resource.
+    if !resource.overrides.is_empty() {
+        return;
+    }
+
+    // An escaping block `_ { … }` has further arguments.
+    if items.iter().any(|item| item.is("_")) {
         return;
     }
 
     let body = ProviderBody {
         items,
-        dynamic: &dynamic_blocks(items),
-        schema: bound.member,
-        schema_fit: bound.schema_fit,
+        dynamic_blocks: &find_dynamic_blocks(items),
+        schema: definition.member,
+        schema_fit: definition.schema_fit,
         file: resource.file,
         header: resource.header,
         is_generated: false,
     };
-    let count_before = evaluator.mistakes_so_far();
+    let count_before = evaluator.mistake_count();
     check_body(evaluator, &body);
-    let reported_count = evaluator.mistakes_so_far() - count_before;
+    let reported_count = evaluator.mistake_count() - count_before;
 
     // Of several major versions, the newest can have rules that the older versions lack.
-    if bound.member.newest.is_some() {
+    if definition.member.newest.is_some() {
         let newest_body = ProviderBody { schema: newest_schema, ..body };
-        if evaluator.count_mistakes(|inner| check_body(inner, &newest_body)) > reported_count {
-            let reason = bound.schema_fit.unchecked_value_reason();
+        let newest_count =
+            evaluator.count_unreported_mistakes(|inner| check_body(inner, &newest_body));
+        if newest_count > reported_count {
+            let reason = definition.schema_fit.unchecked_value_reason();
             let address = resource.symbol.address.to_string();
             evaluator.omissions().add(OmissionKind::Values, reason, [address]);
         }
     }
-}
-
-/// The state of an argument or a nested block in a body.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum MemberPresence {
-    /// It is not written, or is `null`.
-    Absent,
-    /// Its value is not known, and can be `null`.
-    Unknown,
-    /// It depends on a `dynamic` block.
-    Dynamic,
-    /// It is set. A mistake that depends on it being set has this certainty.
-    Set(Certainty),
 }
 
 /// The number of members of a group that have to be set.
@@ -85,61 +79,7 @@ struct SetMember {
     certainty: Certainty,
 }
 
-/// The body of a resource or of a nested block, with its schema.
-struct ProviderBody<'a, 'm> {
-    items: &'a [Node<'m>],
-    /// The `dynamic` blocks among the items.
-    dynamic: &'a [DynamicNode<'m>],
-    schema: &'a SchemaMember,
-    schema_fit: &'a SchemaFit,
-    file: FileId,
-    header: Span,
-    /// Whether it is in a `dynamic` block, whose iterator is not in scope.
-    is_generated: bool,
-}
-
-impl<'m> ProviderBody<'_, 'm> {
-    fn item(&self, name: &str) -> Option<Node<'m>> {
-        self.items.iter().copied().find(|item| item.is(name))
-    }
-
-    fn has_dynamic(&self, name: &str) -> bool {
-        self.dynamic.iter().any(|dynamic| dynamic.label.text == name)
-    }
-
-    fn may_have(&self, name: &str) -> bool {
-        self.item(name).is_some() || self.has_dynamic(name)
-    }
-
-    /// Returns the nested blocks with a name, without the blocks that `dynamic` blocks generate.
-    fn written_blocks(&self, name: &str) -> impl Iterator<Item = Node<'m>> {
-        self.items
-            .iter()
-            .filter(move |item| item.is(name) && item.is_block())
-            .flat_map(|item| item.blocks(0))
-    }
-
-    /// Checks whether the rules of the member `name` list `other` as a conflict.
-    fn lists_conflict(&self, name: &str, other: &str) -> bool {
-        let Some(member) = self.schema.get(name) else { return false };
-        let Some(rules) = member.rules() else { return false };
-        rules.conflicts.iter().any(|conflict| conflict == other)
-    }
-
-    /// Checks whether the body has a name that the rules lack. Such a name can be a typo for what seems to be
-    /// missing, or an alternative of a later version.
-    fn has_unknown_item(&self) -> bool {
-        let written_names =
-            self.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
-        let generated_names = self.dynamic.iter().map(|dynamic| dynamic.label.text.clone());
-
-        written_names.chain(generated_names).any(|name| {
-            self.schema.get(&name).is_none_or(|member| member.is(flag::NEW))
-                && !meta_arguments(DefinitionKind::Resource).contains(&&*name)
-        })
-    }
-}
-
+/// Checks the rules for the groups of members in a body, and then the rules of each member.
 fn check_body(evaluator: &mut BlockEvaluator<'_>, body: &ProviderBody<'_, '_>) {
     if let Some(rules) = body.schema.rules()
         && body.schema.is(flag::BODY_RULES)
@@ -174,13 +114,14 @@ fn check_nested_blocks(
     body: &ProviderBody<'_, '_>,
     member: &SchemaMember,
 ) {
-    for block in body.written_blocks(&member.name) {
+    for block in body.static_blocks(&member.name) {
         if evaluator.needs(block) {
             check_nested_block(evaluator, body, block, member);
         }
     }
 
-    let dynamic_blocks = body.dynamic.iter().filter(|dynamic| *dynamic.label.text == *member.name);
+    let dynamic_blocks =
+        body.dynamic_blocks.iter().filter(|dynamic| *dynamic.label.text == *member.name);
     for content in dynamic_blocks.flat_map(DynamicNode::generated) {
         if evaluator.needs(content) {
             evaluator.with_saved_context(|evaluator| {
@@ -192,6 +133,7 @@ fn check_nested_blocks(
     }
 }
 
+/// Checks the body of one nested block in `parent`.
 fn check_nested_block(
     evaluator: &mut BlockEvaluator<'_>,
     parent: &ProviderBody<'_, '_>,
@@ -201,7 +143,7 @@ fn check_nested_block(
     let items: Vec<_> = block.items().iter().collect();
     let body = ProviderBody {
         items: &items,
-        dynamic: &dynamic_blocks(&items),
+        dynamic_blocks: &find_dynamic_blocks(&items),
         schema,
         schema_fit: parent.schema_fit,
         file: parent.file,
@@ -229,7 +171,7 @@ fn check_member(
     check_companions(evaluator, body, item, name, rules);
 }
 
-/// Reports a member that is not written if only the rules require it, and the schema does not.
+/// Reports a missing member that the rules require.
 fn check_missing_member(
     evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
@@ -237,13 +179,22 @@ fn check_missing_member(
     rules: &MemberRules,
 ) {
     let name = &*member.name;
-    let is_required_by_schema = member.is(flag::REQUIRED) || member.min != 0;
-    if !rules.is_required || is_required_by_schema || body.has_dynamic(name) {
+    if !rules.is_required {
         return;
     }
 
-    let rest = if member.is(flag::ATTRIBUTE) { "= …" } else { "{ … }" };
-    let example = format!("{name} {rest}");
+    // The check against the schema already reports the members that the schema requires.
+    if member.is(flag::REQUIRED) || member.min != 0 {
+        return;
+    }
+
+    // A `dynamic` block may generate the member.
+    if body.has_dynamic(name) {
+        return;
+    }
+
+    let placeholder = if member.is(flag::ATTRIBUTE) { "= …" } else { "{ … }" };
+    let example = format!("{name} {placeholder}");
     let diagnostic =
         missing_attribute::missing(body.header, name, Some(&body.schema.name), &example);
     report_broken_rule(evaluator, body, Certainty::Always, diagnostic);
@@ -288,6 +239,8 @@ fn check_companions(
         if infer_presence(evaluator, body, companion) != MemberPresence::Absent {
             continue;
         }
+
+        // An unknown name may be a typo for the companion.
         if body.has_unknown_item() {
             continue;
         }
@@ -297,7 +250,7 @@ fn check_companions(
             // `terraform validate` also demands the companion of an unknown value. In a called module,
             // it knows the arguments of the call, so the value may turn out to be `null`.
             MemberPresence::Unknown if !evaluator.facts.has_callers() => Certainty::Possible,
-            _ => continue,
+            MemberPresence::Unknown | MemberPresence::Absent | MemberPresence::Dynamic => continue,
         };
         let diagnostic = missing_companion::missing(item.name_span(), name, companion);
         report_broken_rule(evaluator, body, certainty, diagnostic);
@@ -316,7 +269,7 @@ fn check_number_of_blocks(
         return;
     }
 
-    let blocks: Vec<_> = body.written_blocks(&member.name).collect();
+    let blocks: Vec<_> = body.static_blocks(&member.name).collect();
     let allowed_count =
         (0..blocks.len()).take_while(|index| f64::from(*index as u32) < max).count();
     let Some(first_excess) = blocks.get(allowed_count) else { return };
@@ -338,17 +291,17 @@ fn check_group(
     group: &[String],
     rule: GroupRule,
 ) {
-    let written_names: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
+    let names_in_body: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
 
-    // A scenario has nothing new to report if it does not affect any member of the group.
-    let mut items = written_names.iter().filter_map(|name| body.item(name));
+    // A plan has nothing new to report if its inputs do not affect any member of the group.
+    let mut items = names_in_body.iter().filter_map(|name| body.item(name));
     if evaluator.walk.has_inputs() && !items.any(|item| evaluator.needs(item)) {
         return;
     }
 
     let mut are_all_absent = true;
     let mut set_members = Vec::new();
-    for name in &written_names {
+    for name in &names_in_body {
         let presence = infer_presence(evaluator, body, name);
         are_all_absent &= presence == MemberPresence::Absent;
         if let MemberPresence::Set(certainty) = presence
@@ -360,9 +313,9 @@ fn check_group(
 
     if are_all_absent && !body.has_unknown_item() {
         let diagnostic = attribute_group::missing(body.header, group, Some(&body.schema.name));
-        // Members that are written are absent because they evaluate to `null`.
+        // If the body names members of the group, they are only absent because they evaluate to `null`.
         let certainty =
-            if written_names.is_empty() { Certainty::Always } else { Certainty::Evaluated };
+            if names_in_body.is_empty() { Certainty::Always } else { Certainty::Evaluated };
         report_broken_rule(evaluator, body, certainty, diagnostic);
         return;
     }
@@ -376,53 +329,7 @@ fn check_group(
     }
 }
 
-/// Finds out whether the member `name` is set in a body. An argument that is `null` does not count as set.
-fn infer_presence(
-    evaluator: &mut BlockEvaluator<'_>,
-    body: &ProviderBody<'_, '_>,
-    name: &str,
-) -> MemberPresence {
-    let Some(item) = body.item(name) else {
-        return if body.has_dynamic(name) {
-            MemberPresence::Dynamic
-        } else {
-            MemberPresence::Absent
-        };
-    };
-
-    let is_block =
-        body.schema.get(name).is_some_and(|member| member.is(flag::BLOCK)) && item.is_block();
-    if is_block && !item.blocks(0).is_empty() {
-        return MemberPresence::Set(Certainty::Always);
-    }
-
-    // In a generated body, only constants are inferred, and a template in JSON would be taken for plain text.
-    if body.is_generated && item.is_json() {
-        return MemberPresence::Dynamic;
-    }
-
-    let value = if body.is_generated {
-        infer_constant(item).value
-    } else {
-        evaluator.infer_without_reporting(item)
-    };
-
-    if value.is_null() {
-        MemberPresence::Absent
-    } else if !value.is_present() {
-        if value.is_never_null() {
-            MemberPresence::Set(Certainty::Possible)
-        } else {
-            MemberPresence::Unknown
-        }
-    } else if !value.is_constant() && !evaluator.walk.has_inputs() {
-        // `terraform validate` assumes that a string whose text is unknown may be `null`.
-        MemberPresence::Set(Certainty::Possible)
-    } else {
-        MemberPresence::Set(Certainty::of(&value))
-    }
-}
-
+/// Reports a broken rule, adjusted to how well the schema fits the provider version in use.
 fn report_broken_rule(
     evaluator: &mut BlockEvaluator<'_>,
     body: &ProviderBody<'_, '_>,
@@ -433,6 +340,6 @@ fn report_broken_rule(
     evaluator.fail(certainty, body.schema_fit.adjust_rule_violation(diagnostic));
 }
 
-fn dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<DynamicNode<'m>> {
+fn find_dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<DynamicNode<'m>> {
     items.iter().flat_map(|item| item.dynamic_blocks()).collect()
 }

@@ -35,7 +35,10 @@ pub(super) fn resolve_built_in(
         ("path", "cwd") => working_directory(evaluator),
         ("terraform" | "tofu", "workspace") => resolve_workspace(evaluator, span),
         ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
-        _ => report_invalid(evaluator, unknown_built_in(root, name, reference.steps[0].span)),
+        _ => report_invalid(
+            evaluator,
+            diagnose_unknown_attribute(root, name, reference.steps[0].span),
+        ),
     }
 }
 
@@ -66,6 +69,7 @@ fn resolve_each(evaluator: &mut BlockEvaluator<'_>, name: &str, span: Span) -> T
         return value.clone().marked(each.marks());
     }
 
+    // Suggest the name that is available in place of `each`.
     let alternative = match iterators.last() {
         Some(iterator) => Some(&*iterator.name),
         None if index.is_some() => Some("count.index"),
@@ -98,7 +102,7 @@ fn resolve_workspace(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
 }
 
 /// Returns the diagnostic for an attribute that `each`, `count`, `path` or `terraform` does not have.
-fn unknown_built_in(root: &str, name: &str, span: Span) -> Diagnostic {
+fn diagnose_unknown_attribute(root: &str, name: &str, span: Span) -> Diagnostic {
     let attributes: &[&str] = match root {
         "each" => &["key", "value"],
         "count" => &["index"],
@@ -108,9 +112,9 @@ fn unknown_built_in(root: &str, name: &str, span: Span) -> Diagnostic {
     let diagnostic =
         unknown_attribute::of_object(span, name, attributes).given(Assumptions::KNOWN_RELEASE);
 
-    // Newer versions add attributes to `terraform` and `tofu`, so an unknown name is only a warning. It stays
-    // an error if it is a typo, which has a fix, or is `env`, which was removed.
-    let may_be_new =
-        matches!(root, "terraform" | "tofu") && diagnostic.fix.is_none() && name != "env";
+    // Newer versions add attributes to `terraform` and `tofu`, so a name that may be new is only a warning.
+    let is_typo = diagnostic.fix.is_some();
+    let is_removed = name == "env";
+    let may_be_new = matches!(root, "terraform" | "tofu") && !is_typo && !is_removed;
     diagnostic.at_most(Severity::warning_if(may_be_new))
 }

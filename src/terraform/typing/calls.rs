@@ -24,22 +24,32 @@ use std::sync::Arc;
 pub(crate) const META_ARGUMENTS: [&str; 7] =
     ["source", "version", "providers", "count", "for_each", "lifecycle", "depends_on"];
 
-/// Returns for each declaration the interface of the module that it calls, and the calls that cannot be checked.
-pub(super) fn called_modules(
-    module: &Module,
-    files: Files<'_>,
-) -> (Vec<Option<Arc<ModuleInterface>>>, Omissions) {
-    let mut called = vec![None; module.declarations.len()];
+/// The modules that the `module` blocks of a module call.
+pub(super) struct CalledModules {
+    /// For each declaration, the interface of the module that it calls, if the module is known.
+    pub(super) interfaces: Vec<Option<Arc<ModuleInterface>>>,
+    /// The calls that cannot be checked, with the reasons.
+    pub(super) omissions: Omissions,
+}
+
+/// Finds the module that each `module` block calls.
+pub(super) fn find_called_modules(module: &Module, files: Files<'_>) -> CalledModules {
+    let mut interfaces = vec![None; module.declarations.len()];
     let mut omissions = Omissions::default();
 
     for call in &module.declarations {
-        if call.symbol.kind != SymbolKind::Module || module.lacks_base(call) {
+        if call.symbol.kind != SymbolKind::Module {
+            continue;
+        }
+
+        // A block in an override file is incomplete without the block that it overrides.
+        if module.lacks_base(call) {
             continue;
         }
 
         let reason = match module.target(call, files) {
             Ok(directory) if has_finite_calls(&directory, files) => {
-                called[call.id] = Some(ModuleInterface::of(&directory, files));
+                interfaces[call.id] = Some(ModuleInterface::of(&directory, files));
                 continue;
             }
             Ok(_) => OmissionReason::Call(UncheckedCall::EndlessCalls),
@@ -47,7 +57,8 @@ pub(super) fn called_modules(
         };
         omissions.add(OmissionKind::ModuleCall, reason, [call.symbol.address.to_string()]);
     }
-    (called, omissions)
+
+    CalledModules { interfaces, omissions }
 }
 
 /// Checks a `module` block, and returns its arguments.
@@ -71,7 +82,7 @@ pub(crate) fn check_arguments(
     call: &Declaration,
     items: &[Node<'_>],
 ) -> Vec<GivenValue> {
-    let called = &evaluator.facts.called[call.id];
+    let called_module = evaluator.facts.called[call.id].as_ref();
     let mut arguments = Vec::new();
 
     for &item in items {
@@ -80,23 +91,28 @@ pub(crate) fn check_arguments(
             continue;
         }
 
-        let variable = called.as_ref().and_then(|called| called.find(SymbolKind::Variable, &name));
-        evaluator.context.carrier = ReferringPart::Argument { variable };
-        if let Some(called) = called
+        let variable =
+            called_module.and_then(|interface| interface.find(SymbolKind::Variable, &name));
+        evaluator.context.referring_part = ReferringPart::Argument { variable };
+
+        if let Some(interface) = called_module
             && let Some(variable) = variable
         {
-            let value = check_argument(evaluator, item, called, variable);
+            let value = check_argument(evaluator, item, interface, variable);
             arguments.push(GivenValue::new(variable, item, value));
-        } else {
-            evaluator.infer_unless_literal(item);
-            // A variable stays secret if its file has a syntax error, or if its name is misspelled.
-            if called.as_ref().is_some_and(|called| called.may_mean_secret_variable(&name)) {
-                evaluator.walk.note(WalkEvent::Secret);
-            }
+            continue;
+        }
+
+        // The value is not needed. Inferring it reports its mistakes, and records its references.
+        evaluator.infer_unless_literal(item);
+
+        // A variable stays secret if its file has a syntax error, or if its name is misspelled.
+        if called_module.is_some_and(|interface| interface.may_mean_secret_variable(&name)) {
+            evaluator.walk.note(WalkEvent::Secret);
         }
     }
 
-    evaluator.context.carrier = ReferringPart::Whole;
+    evaluator.context.referring_part = ReferringPart::Whole;
     arguments
 }
 
@@ -105,11 +121,11 @@ pub(crate) fn check_arguments(
 fn check_argument(
     evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
-    called: &Arc<ModuleInterface>,
+    interface: &Arc<ModuleInterface>,
     variable: DeclarationId,
 ) -> Type {
     let mut value = evaluator.infer(argument);
-    let Some(input) = called.input(variable) else { return Type::UNKNOWN };
+    let Some(input) = interface.input(variable) else { return Type::UNKNOWN };
 
     // In an example, `name = ""` is a blank for the reader to fill in.
     if value.as_str() == Some("")
@@ -117,7 +133,7 @@ fn check_argument(
     {
         value = Type::STRING;
     }
-    if called.is_secret(variable) {
+    if interface.is_secret(variable) {
         evaluator.walk.note(WalkEvent::Secret);
         value = value.hidden();
     }
@@ -129,22 +145,24 @@ fn check_argument(
         evaluator.fail(Certainty::of(&value), diagnostic);
     }
 
-    let written = WrittenValue::of(argument);
-    let mut checked = input.check(&written, &value, &evaluator.values.budget);
-    // A plan goes on into the called module, and meets the other variables there.
+    let site = WrittenValue::of(argument);
+    let mut result = input.check(&site, &value, &evaluator.values.budget);
+
+    // The called module may pass the value on to further modules. A plan evaluates these modules anyway, so only
+    // the validation has to check their variables here.
     if !evaluator.walk.has_inputs() {
-        checked.follow_forwards(input, &written, &evaluator.values.budget);
+        result.follow_forwards(input, &site, &evaluator.values.budget);
     }
 
     // With `name = var.name`, the values that callers give `var.name` also have to fit `input`.
-    let is_valid = checked.problems.is_empty() && !is_exposed;
+    let is_valid = result.problems.is_empty() && !is_exposed;
     if is_valid && evaluator.context.occasions == Occasions::Always {
-        let forward = ForwardTarget { module: Arc::clone(called), variable };
-        evaluator.walk.note(WalkEvent::Passed(argument, forward));
+        let forward = ForwardTarget { module: Arc::clone(interface), variable };
+        evaluator.walk.note(WalkEvent::ForwardedArgument(argument, forward));
     }
 
-    for problem in checked.problems {
+    for problem in result.problems {
         evaluator.report_in_argument(argument, problem);
     }
-    if is_valid { checked.value.unwrap_or(Type::UNKNOWN) } else { Type::UNKNOWN }
+    if is_valid { result.value.unwrap_or(Type::UNKNOWN) } else { Type::UNKNOWN }
 }

@@ -8,26 +8,25 @@ use std::rc::Rc;
 /// The surroundings of the value that is being checked.
 #[derive(Clone, Default)]
 pub(crate) struct ValueContext {
-    /// The part of the owner through which the value makes it depend on other declarations, such as one argument
-    /// of a call.
-    pub(crate) carrier: ReferringPart,
+    /// The part of the declaration that contains the value, such as one argument of a call.
+    pub(crate) referring_part: ReferringPart,
     pub(crate) section: BlockSection,
     pub(crate) occasions: Occasions,
     /// The type of `each`, if there is a `for_each`.
     pub(crate) each: Option<Type>,
     /// The value of `count.index`, if there is a `count`.
     pub(crate) index: Option<Type>,
-    /// Whether it is in an action, which can refer to its `caller`.
+    /// Whether the value is in an action, which can refer to its `caller`.
     pub(crate) is_in_action: bool,
-    /// Whether it is in a `run` block of a test file that runs this module.
-    pub(crate) is_in_own_run: bool,
-    /// Whether it is in a `provider` block that nothing uses.
+    /// Whether the value is in a `run` block of a test file that runs this module.
+    pub(crate) is_in_run_of_module: bool,
+    /// Whether the value is in a `provider` block that nothing uses.
     pub(crate) is_in_unused_provider: bool,
-    /// The iterators of the `dynamic` blocks around it.
+    /// The iterators of the `dynamic` blocks around the value.
     pub(crate) iterators: Vec<BlockIterator>,
-    /// The number of nested blocks around it.
+    /// The number of nested blocks around the value.
     pub(crate) depth: usize,
-    /// The span of the value, if it is the `value` of an output.
+    /// The span of the `value` argument, while an output is checked.
     pub(crate) output_value: Option<Span>,
 }
 
@@ -44,7 +43,8 @@ impl ValueContext {
             .collect()
     }
 
-    /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.
+    /// Records that Terraform evaluates the following values at most on these `occasions`. An earlier limit
+    /// stays in effect if it is stricter.
     pub(super) fn limit(&mut self, occasions: Occasions) {
         self.occasions = self.occasions.max(occasions);
     }
@@ -81,11 +81,17 @@ pub(crate) enum BlockSection {
     Test,
 }
 
-/// The occasions on which Terraform evaluates a value, ordered from the most to the fewest. The fewer they are,
-/// the less certain is a failure of the value.
+/// The occasions on which Terraform evaluates a value. A failure of the value is less certain if Terraform rarely
+/// evaluates it.
 ///
-/// A *guard* is a condition with a function such as `can` or `fileexists`, whose purpose may be to avoid that
-/// failure.
+/// A *guard* is a condition that calls a function such as `can` or `fileexists`, probably to avoid a failure:
+///
+/// ```hcl
+/// count   = fileexists("key.pem") ? 1 : 0
+/// content = file("key.pem")
+/// ```
+///
+/// The variants are ordered from the most occasions to the fewest, which [`ValueContext::limit`] relies on.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Occasions {
     /// In `validate` and in every plan.

@@ -1,4 +1,4 @@
-//! The blocks of a module that custom lints can be about.
+//! Finds the blocks of a module that custom lints check.
 
 use super::Typing;
 use crate::id::{FileId, Id};
@@ -8,7 +8,7 @@ use crate::terraform::grammar;
 use crate::terraform::model::{Declaration, ModuleSources, Role};
 use foldhash::HashMap;
 
-/// A top-level block that a custom lint may be about.
+/// A top-level block that the pattern of a custom lint may match.
 pub(crate) struct CustomLintSubject<'m> {
     pub(crate) block: BlockWithSchema<'m>,
     /// The declaration of the block. Blocks such as `moved` have none.
@@ -24,7 +24,7 @@ impl Typing {
         sources: &'m ModuleSources<'m>,
     ) -> Vec<CustomLintSubject<'m>> {
         let module = sources.module;
-        let by_header: HashMap<_, _> = module
+        let declarations_by_header: HashMap<_, _> = module
             .declarations
             .iter()
             .map(|declaration| ((declaration.file, declaration.header), declaration))
@@ -32,14 +32,20 @@ impl Typing {
 
         let mut subjects = Vec::new();
         for (file_id, file) in FileId::enumerate(&module.files) {
-            if !file.is_own() || file.role == Role::Override {
+            if !file.is_own() {
+                continue;
+            }
+
+            // The items of an override file are merged into the blocks that they override.
+            if file.role == Role::Override {
                 continue;
             }
             let Some(document) = sources.valid_document(file_id) else { continue };
 
             let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
             for mut block in check.blocks(document.top_level_of_file(file_id), schema) {
-                let declaration = by_header.get(&(file_id, block.node.header())).copied();
+                let declaration =
+                    declarations_by_header.get(&(file_id, block.node.header())).copied();
                 if let Some(declaration) = declaration {
                     block.schema.member = self.schema(declaration);
                     if !declaration.overrides.is_empty() {

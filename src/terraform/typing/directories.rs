@@ -1,7 +1,11 @@
 //! The directories in which paths start.
 //!
 //! The text of `path.module` depends on how the module is run. So it is a [gap](Type::gap) in a partly known
-//! string, which is only resolved when a file is read.
+//! string: a character that stands for a directory, and is only resolved when a file is read.
+//!
+//! - [`MODULE_GAP`] stands for the directory of the current module.
+//! - [`ROOT_GAP`] stands for the directory of the root module.
+//! - [`CALLER_GAPS`] stand for the directories of the calling modules, starting with the outermost.
 
 use super::evaluator::BlockEvaluator;
 use crate::path::{absolute, relative_path, with_slashes};
@@ -25,22 +29,39 @@ pub(crate) fn into_caller(output: &Type, depth: usize) -> Type {
     }
 }
 
-/// Splits a path into the gap for the directory that it starts in, and the rest. A relative path starts in
-/// [`ROOT_GAP`]. Returns `None` if the path is not known or has a backslash, and for lints if it is absolute.
+/// A path that is split after the directory in which it starts.
+pub(super) struct AnchoredPath<'p> {
+    /// The gap that stands for the directory.
+    pub(super) gap: char,
+    /// The rest of the path, such as `files/a.json` in `"${path.module}/files/a.json"`.
+    pub(super) relative: &'p Path,
+}
+
+/// Splits a path after the directory in which it starts. A constant path starts in [`ROOT_GAP`].
+///
+/// Returns `None` if the path is not known, or if its meaning depends on the machine.
 pub(super) fn split_path<'p>(
     evaluator: &BlockEvaluator<'_>,
     path: &'p Type,
-) -> Option<(char, &'p Path)> {
+) -> Option<AnchoredPath<'p>> {
     let text = path.as_path()?;
+
+    // A backslash is only a separator on Windows.
     if text.contains('\\') {
         return None;
     }
 
     if path.is_constant() {
-        let is_absolute = text.starts_with('~')
-            || (text.starts_with('/') && !evaluator.values.is_answering())
-            || text.contains(':');
-        return if is_absolute { None } else { Some((ROOT_GAP, Path::new(text))) };
+        // `~/.ssh/id_rsa` or `C:/keys/id_rsa`
+        if text.starts_with('~') || text.contains(':') {
+            return None;
+        }
+
+        // `rf eval` follows an absolute path, but lints do not.
+        if text.starts_with('/') && !evaluator.values.is_answering() {
+            return None;
+        }
+        return Some(AnchoredPath { gap: ROOT_GAP, relative: Path::new(text) });
     }
 
     let gap = text.chars().next()?;
@@ -50,11 +71,11 @@ pub(super) fn split_path<'p>(
     if !rest.is_empty() && !rest.starts_with('/') {
         return None;
     }
-    Some((gap, Path::new(rest.trim_start_matches('/'))))
+    Some(AnchoredPath { gap, relative: Path::new(rest.trim_start_matches('/')) })
 }
 
-/// Returns the directory that a gap stands for, if that is certain.
-pub(super) fn directory_of(evaluator: &mut BlockEvaluator<'_>, gap: char) -> Option<PathBuf> {
+/// Returns the directory that a gap stands for, if the directory is certain.
+pub(super) fn resolve_gap(evaluator: &mut BlockEvaluator<'_>, gap: char) -> Option<PathBuf> {
     let module_directory = &evaluator.facts.module.directory;
     if gap == MODULE_GAP {
         return Some(module_directory.clone());
@@ -66,7 +87,8 @@ pub(super) fn directory_of(evaluator: &mut BlockEvaluator<'_>, gap: char) -> Opt
         return call_chain.get(depth).cloned();
     }
 
-    // A module with callers can be run from the directory of any of them.
+    // A module with callers can be run from the directory of any caller. Only `rf eval` assumes that the
+    // outermost module is the root module.
     let outermost = call_chain.first().unwrap_or(module_directory);
     if !evaluator.values.is_answering() && !callers(outermost, evaluator.facts.files).is_empty() {
         return None;
@@ -94,7 +116,7 @@ pub(super) fn working_directory(evaluator: &mut BlockEvaluator<'_>) -> Type {
     absolute_path(evaluator, ".").unwrap_or_else(|| evaluator.explain(Type::STRING, &reason))
 }
 
-/// Applies `abspath`, for the answer to the question of a user.
+/// Applies `abspath` for `rf eval`. Returns `None` for lints, which do not know the working directory.
 pub(super) fn absolute_path(evaluator: &mut BlockEvaluator<'_>, path: &str) -> Option<Type> {
     let files = evaluator.facts.files;
     let root = assumed_working_directory(evaluator)?;
@@ -106,8 +128,8 @@ pub(super) fn absolute_path(evaluator: &mut BlockEvaluator<'_>, path: &str) -> O
     Some(Type::string(with_slashes(&absolute(&root, path.as_ref()))))
 }
 
-/// Returns the directory in which Terraform runs. The answer to the question of a user assumes that this is the
-/// root module. Lints assume nothing.
+/// Returns the directory in which Terraform runs. `rf eval` assumes that Terraform runs in the root
+/// module. Lints assume nothing.
 fn assumed_working_directory(evaluator: &mut BlockEvaluator<'_>) -> Option<PathBuf> {
-    if evaluator.values.is_answering() { directory_of(evaluator, ROOT_GAP) } else { None }
+    if evaluator.values.is_answering() { resolve_gap(evaluator, ROOT_GAP) } else { None }
 }

@@ -1,4 +1,5 @@
-//! The evaluation of one declaration. The checks of each kind of block are functions that drive an [`BlockEvaluator`].
+//! The evaluation of one declaration. The checks for each kind of block are functions that take a
+//! [`BlockEvaluator`].
 
 use super::context::{BlockSection, ValueContext};
 use super::facts::{ModuleFacts, ModuleValues};
@@ -18,7 +19,7 @@ pub(crate) struct BlockEvaluator<'a> {
     pub(super) facts: &'a ModuleFacts<'a>,
     pub(super) values: &'a ModuleValues,
     pub(super) walk: &'a mut dyn ModuleWalk,
-    /// The declaration that is evaluated.
+    /// The declaration that is evaluated. Blocks such as `import` are not declarations.
     pub(super) owner: Option<&'a Declaration>,
     /// The file of the current value.
     pub(super) file: FileId,
@@ -74,8 +75,11 @@ impl<'a> BlockEvaluator<'a> {
     }
 
     /// Evaluates code whose mistakes are reported by another check, and only returns its value.
-    pub(super) fn peek<T>(&mut self, check: impl FnOnce(&mut BlockEvaluator<'_>) -> T) -> T {
-        let (value, _) =
+    pub(super) fn without_reporting<T>(
+        &mut self,
+        check: impl FnOnce(&mut BlockEvaluator<'_>) -> T,
+    ) -> T {
+        let (value, _problems) =
             BlockEvaluator::run(self.facts, self.values, self.walk, self.owner, |inner| {
                 inner.file = self.file;
                 inner.context = self.context.clone();
@@ -85,25 +89,30 @@ impl<'a> BlockEvaluator<'a> {
     }
 
     /// Runs a check, and returns the number of its mistakes without reporting them.
-    pub(super) fn count_mistakes(&mut self, check: impl FnOnce(&mut BlockEvaluator<'_>)) -> usize {
-        self.peek(|inner| {
+    pub(super) fn count_unreported_mistakes(
+        &mut self,
+        check: impl FnOnce(&mut BlockEvaluator<'_>),
+    ) -> usize {
+        self.without_reporting(|inner| {
             check(inner);
             inner.problems.findings.len()
         })
     }
 
-    pub(super) const fn mistakes_so_far(&self) -> usize {
+    /// Returns the number of mistakes that this evaluator has reported.
+    pub(super) const fn mistake_count(&self) -> usize {
         self.problems.findings.len()
     }
 
-    /// Returns the declaration that names refer to in the current file, if that is certain.
+    /// Returns the declaration that an address such as `["aws_vpc", "main"]` refers to in the current file.
+    /// Returns `None` if the address is ambiguous, or the walk does not [trust](ModuleWalk::trusts) its target.
     pub(super) fn declaration(&self, kind: SymbolKind, names: &[&str]) -> Option<&'a Declaration> {
         let declaration = self.facts.resolve(self.file, kind, names)?;
         if self.walk.trusts(declaration, self.facts.module) { Some(declaration) } else { None }
     }
 
     /// Checks whether `declaration` is the declaration that is evaluated.
-    pub(super) fn is_in(&self, declaration: &Declaration) -> bool {
+    pub(super) fn is_owner(&self, declaration: &Declaration) -> bool {
         self.owner.is_some_and(|owner| owner.id == declaration.id)
     }
 
@@ -119,7 +128,7 @@ impl<'a> BlockEvaluator<'a> {
 
     /// Like [`Self::infer`], for an attribute whose mistakes are reported by another check.
     pub(crate) fn infer_without_reporting(&mut self, attribute: Node<'_>) -> Type {
-        self.peek(|evaluator| evaluator.infer(attribute))
+        self.without_reporting(|evaluator| evaluator.infer(attribute))
     }
 
     /// Like [`Self::infer`], for an attribute that is in no file of the module.
@@ -142,7 +151,7 @@ impl<'a> BlockEvaluator<'a> {
         if self.walk.needs_value(attribute) { self.try_infer(attribute) } else { None }
     }
 
-    /// Like [`Self::infer`], but returns `None` if the value has no tree.
+    /// Like [`Self::infer`], but returns `None` if the attribute has no value that can be parsed.
     pub(crate) fn try_infer(&mut self, attribute: Node<'_>) -> Option<Type> {
         self.file = attribute.file;
         self.walk.note(WalkEvent::Attribute {
@@ -153,7 +162,7 @@ impl<'a> BlockEvaluator<'a> {
 
         let inferred = infer_attribute(self, attribute)?;
         if attribute.is_json() {
-            // Inference only observes the expressions inside of its strings.
+            // Inference only observes the expressions inside of JSON strings, and not the whole value.
             self.walk.observe(attribute.file, attribute.value_span(), &inferred.value);
         }
         Some(self.finish_inference(attribute, inferred))
@@ -169,7 +178,7 @@ impl<'a> BlockEvaluator<'a> {
         for problem in inferred.problems {
             self.report_problem(problem);
         }
-        if self.facts.is_confidential[attribute.file] {
+        if self.facts.confidential_files[attribute.file] {
             inferred.value.hidden()
         } else {
             inferred.value
@@ -186,10 +195,11 @@ impl<'a> BlockEvaluator<'a> {
         };
 
         // A value that is not constant may only fail once Terraform has all inputs.
-        let limit = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
+        let max_certainty =
+            if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
         let diagnostic =
             wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
-        self.fail(Certainty::of(value).min(limit), diagnostic);
+        self.fail(Certainty::of(value).min(max_certainty), diagnostic);
     }
 
     /// Runs `visit` in a section, and restores the context afterwards.
@@ -202,9 +212,9 @@ impl<'a> BlockEvaluator<'a> {
 
     /// Runs `visit`, and undoes its changes to the context afterwards.
     pub(super) fn with_saved_context(&mut self, visit: impl FnOnce(&mut Self)) {
-        let outer = self.context.clone();
+        let saved_context = self.context.clone();
         visit(self);
-        self.context = outer;
+        self.context = saved_context;
     }
 
     /// Reports that the current value fails when it is evaluated.
@@ -217,20 +227,22 @@ impl<'a> BlockEvaluator<'a> {
         self.report_problem(TypeProblem::mistake(diagnostic));
     }
 
-    /// Reports a mistake that only a root module can make.
+    /// Reports code that is only a mistake in a root module, such as an ephemeral output.
     pub(super) fn report_in_root(&mut self, file: FileId, diagnostic: Diagnostic) {
         let finding = ValueFinding { only_in_root: true, ..ValueFinding::new(file, diagnostic) };
         self.problems.findings.push(finding);
     }
 
-    /// Reports a problem in an argument whose value was checked with its marks. The argument is the subject, unless
-    /// the problem is only about a part of its value.
+    /// Reports a problem in an argument. The caller has to hide a secret value before it checks the value, so that
+    /// the message cannot quote a secret.
+    ///
+    /// The argument becomes the subject of the diagnostic, unless the problem is only in a part of its value.
     pub(super) fn report_in_argument(&mut self, argument: Node<'_>, mut problem: TypeProblem) {
         problem.diagnostic.text_mut().mark_as_quoting_no_secret();
 
-        let is_about_whole =
+        let is_about_whole_argument =
             [argument.name_span(), argument.value_span()].contains(&problem.diagnostic.span);
-        if is_about_whole && let Some((block, path)) = self.path_to(argument) {
+        if is_about_whole_argument && let Some((block, path)) = self.path_to(argument) {
             problem.diagnostic =
                 problem.diagnostic.with_subject((block.file, block.header()), &path);
         }
@@ -261,13 +273,16 @@ impl<'a> BlockEvaluator<'a> {
         }
 
         let occasions = self.context.occasions;
-        if self.walk.keeps(&problem, occasions)
-            && let Some(finding) = ValueFinding::for_problem(self.file, problem, occasions)
-        {
+        if !self.walk.keeps(&problem, occasions) {
+            return;
+        }
+
+        if let Some(finding) = ValueFinding::for_problem(self.file, problem, occasions) {
             self.problems.findings.push(ValueFinding { keys: self.context.keys(), ..finding });
         }
     }
 
+    /// Returns the record of what could not be checked.
     pub(super) const fn omissions(&mut self) -> &mut Omissions {
         &mut self.problems.omissions
     }
@@ -285,7 +300,7 @@ impl<'a> BlockEvaluator<'a> {
         self.problems.omissions.add(OmissionKind::Values, reason, [address]);
     }
 
-    /// Gives a reason to the unknown parts of a value, if a user asks for it.
+    /// Attaches a reason to the unknown parts of a value, for `rf eval` to show. Does nothing for lints.
     pub(super) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
         match &self.values.causes {
             Some(causes) => causes.explain(value, reason),
@@ -299,7 +314,7 @@ impl<'a> BlockEvaluator<'a> {
     }
 }
 
-/// Returns the item with a name.
+/// Returns the first attribute or block called `name`.
 pub(crate) fn item_named<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
     items.iter().find(|item| item.is(name)).copied()
 }

@@ -1,4 +1,4 @@
-//! What an evaluation reads: the [`ModuleFacts`] of a module, and the [`ModuleValues`] of one scenario.
+//! What an evaluation reads: the [`ModuleFacts`] of a module, and its [`ModuleValues`].
 
 use super::ModuleInterface;
 use crate::db::Files;
@@ -22,11 +22,11 @@ pub(crate) struct ModuleFacts<'m> {
     pub(crate) sources: &'m ModuleSources<'m>,
     pub(crate) files: Files<'m>,
     /// The schemas of the resources and their arguments.
-    pub(super) matches: &'m SchemaBindings,
+    pub(super) schemas: &'m SchemaBindings,
     /// For each declaration of a call, the interface of the called module if that is known.
     pub(crate) called: &'m [Option<Arc<ModuleInterface>>],
     /// For each file, whether all its values are secret.
-    pub(super) is_confidential: &'m [bool],
+    pub(super) confidential_files: &'m [bool],
     /// The variables and local values that are secret.
     pub(super) secrets: &'m HashSet<DeclarationId>,
 }
@@ -37,12 +37,13 @@ impl<'m> ModuleFacts<'m> {
         EvalRequest::qualified(&declaration.symbol.address, &self.module.directory, self.files)
     }
 
-    /// Checks whether another module calls this module. Searches the repository.
+    /// Checks whether another module calls this module. This is slow, since it searches the repository.
     pub(super) fn has_callers(&self) -> bool {
         !callers(&self.module.directory, self.files).is_empty()
     }
 
-    /// Returns the declaration that names refer to in a file, unless they are ambiguous.
+    /// Returns the declaration that an address such as `["aws_vpc", "main"]` refers to in a file, unless the
+    /// address is ambiguous.
     pub(super) fn resolve(
         &self,
         file: FileId,
@@ -54,16 +55,16 @@ impl<'m> ModuleFacts<'m> {
     }
 }
 
-/// The values of a module in one scenario, or for all inputs.
+/// The values of a module, either for all inputs or in a *scenario*, which is one set of inputs.
 pub(crate) struct ModuleValues {
     /// For each declaration, its value once it is evaluated.
     pub(crate) by_declaration: Vec<Option<Type>>,
     /// The reasons why values are unknown. They are only collected if a user asks for a value, as with `rf eval`.
-    /// The value of a resource then has its written arguments, and not only its instance keys.
+    /// In this case, the value of a resource also has the arguments of its block, and not only its instance keys.
     pub(crate) causes: Option<Arc<CauseTable>>,
-    /// Values by their addresses. For the question of a user, they take precedence over the values of the module.
+    /// Values by their addresses, such as `var.region`, that replace the values of the module in references.
     pub(crate) in_question: HashMap<String, Type>,
-    /// See [`crate::types::Scope::witness`].
+    /// The results to assume for unknown conditions. See [`crate::types::InferenceScope::witness`].
     pub(crate) witness: Option<Vec<(Fingerprint, bool)>>,
     /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<Arc<str>>,
@@ -74,9 +75,9 @@ pub(crate) struct ModuleValues {
 }
 
 impl ModuleValues {
-    pub(crate) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
+    pub(crate) fn new(by_declaration: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
         Self {
-            by_declaration: of,
+            by_declaration,
             causes: None,
             witness: None,
             in_question: HashMap::default(),
@@ -86,7 +87,8 @@ impl ModuleValues {
         }
     }
 
-    /// Checks whether the values answer the question of a user. Otherwise they are computed for lints.
+    /// Checks whether the values are for a user who asks for them, as with `rf eval`. Otherwise they are
+    /// computed for lints.
     pub(super) const fn is_answering(&self) -> bool {
         self.causes.is_some()
     }
@@ -94,11 +96,14 @@ impl ModuleValues {
     /// Returns how certain a type error with `value` is. The type may come from the schema of a
     /// provider version that is not in use.
     pub(super) fn certainty(&self, value: &Type) -> Certainty {
-        // The origin of a type is not tracked. After any guess, a type can come from a schema unless its
-        // value is known, or it is a collection that is not certainly a list, a set or a map.
-        let is_guess = self.has_guess.get()
-            && !value.is_present()
-            && value.kind().is_none_or(CollectionKind::is_exact);
-        if is_guess { Certainty::of(value) } else { Certainty::Always }
+        if !self.has_guess.get() {
+            return Certainty::Always;
+        }
+
+        // The origin of a type is not tracked, so its form has to tell. A schema only gives unknown values, and
+        // each of its collections is exactly a list, a set or a map.
+        let may_come_from_schema =
+            !value.is_present() && value.kind().is_none_or(CollectionKind::is_exact);
+        if may_come_from_schema { Certainty::of(value) } else { Certainty::Always }
     }
 }

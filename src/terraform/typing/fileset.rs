@@ -1,44 +1,54 @@
 //! The result of `fileset`: the files in a directory that match a pattern.
 
 use super::context::BlockSection;
-use super::directories::{directory_of, split_path};
+use super::directories::{AnchoredPath, resolve_gap, split_path};
 use super::evaluator::BlockEvaluator;
 use crate::db::{AllEntries, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::types::{CollectionKind, Marks, Type, convert};
 use globset::GlobBuilder;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Maximum number of files and directories that are listed for one call.
 const MAX_ENTRIES: usize = 20_000;
 
-/// The steps of the budget for compiling a pattern, and for each file that is compared with it.
+/// The steps of the budget that compiling a pattern costs.
 const STEPS_PER_PATTERN: usize = 2_000;
+
+/// The steps of the budget that comparing one file with a pattern costs.
 const STEPS_PER_FILE: usize = 16;
 
 /// The parts of a pattern that Terraform may read differently: negated classes, escapes and empty alternatives.
 const DOUBTFUL_SYNTAX: [&str; 6] = ["[!", "[^", "\\", "{,", ",,", ",}"];
 
-/// Returns the names of the matching files. Lints get `None` if there are none, since a build probably creates them.
+/// Returns the names of the matching files. Returns `None` if they are not known.
 pub(super) fn evaluate_fileset(
     evaluator: &mut BlockEvaluator<'_>,
     directory: &Type,
     pattern: &Type,
 ) -> Option<Type> {
+    // The names of the files would show a part of a confidential argument.
     let marks = directory.marks() | pattern.marks();
-    if marks.has(Marks::CONFIDENTIAL)
-        || evaluator.context.section == BlockSection::Test
-        || evaluator.values.budget.is_exhausted()
-    {
+    if marks.has(Marks::CONFIDENTIAL) {
         return None;
     }
 
-    let (gap, relative) = split_path(evaluator, directory)?;
-    let start = directory_of(evaluator, gap)?;
+    // Paths in test files are not resolved.
+    if evaluator.context.section == BlockSection::Test {
+        return None;
+    }
+    if evaluator.values.budget.is_exhausted() {
+        return None;
+    }
+
+    let AnchoredPath { gap, relative } = split_path(evaluator, directory)?;
+    let start = resolve_gap(evaluator, gap)?;
     let directory = evaluator.facts.files.directory(&start, relative)?;
     let pattern = FilePattern::parse(pattern.as_str()?)?;
 
     let names = matching_files(evaluator, &directory, &pattern)?;
+
+    // If no file matches, lints assume that a build creates the files.
     if names.is_empty() && !evaluator.values.is_answering() {
         return None;
     }
@@ -99,28 +109,46 @@ impl<'a> FilePattern<'a> {
     }
 
     /// Returns the paths, relative to `directory`, of the files that may match. Returns `None` if there are too
-    /// many, or if an entry is neither a file nor a directory.
+    /// many entries, or if an entry cannot be read.
     fn candidates(&self, directory: &Path, files: Files<'_>) -> Option<Vec<String>> {
         let Some(start) = files.directory(directory, self.prefix) else { return Some(Vec::new()) };
-        let mut pending = vec![(start, self.prefix.to_owned(), self.depth)];
+        let mut pending = vec![PendingDirectory {
+            directory: start,
+            prefix: self.prefix.to_owned(),
+            depth: self.depth,
+        }];
         let mut entries_left = MAX_ENTRIES;
 
         let mut paths = Vec::new();
-        while let Some((directory, prefix, depth)) = pending.pop() {
-            for (name, kind) in &files.get::<AllEntries>(&directory).0 {
+        while let Some(PendingDirectory { directory, prefix, depth }) = pending.pop() {
+            let AllEntries(entries) = &*files.get::<AllEntries>(&directory);
+            for (name, kind) in entries {
                 entries_left = entries_left.checked_sub(1)?;
                 let path = format!("{prefix}{}", name.to_str()?);
                 match kind {
                     EntryKind::File => paths.push(path),
                     EntryKind::Directory if depth == 1 => {}
-                    // The content of `.git` is never read.
                     EntryKind::Directory if name != ".git" => {
-                        pending.push((directory.join(name), path + "/", depth - 1));
+                        pending.push(PendingDirectory {
+                            directory: directory.join(name),
+                            prefix: path + "/",
+                            depth: depth - 1,
+                        });
                     }
+                    // The content of `.git` is never read, so the list would be incomplete.
                     EntryKind::Directory | EntryKind::Unreadable => return None,
                 }
             }
         }
         Some(paths)
     }
+}
+
+/// A directory that [`FilePattern::candidates`] still has to list.
+struct PendingDirectory {
+    directory: PathBuf,
+    /// The start of the relative paths of its entries, such as `policies/dev/`.
+    prefix: String,
+    /// The number of levels in which files can still match, including this directory.
+    depth: usize,
 }

@@ -1,4 +1,10 @@
 //! Checks that the paths in `ignore_changes` exist in the schema of their resource.
+//!
+//! ```hcl
+//! lifecycle {
+//!   ignore_changes = [tags["owner"], "ami"]
+//! }
+//! ```
 
 use super::evaluator::BlockEvaluator;
 use crate::diagnostic::Severity;
@@ -11,11 +17,11 @@ use crate::types::{
     InferenceScope, StepAccess, TraversalStep, Type, TypeProblem, ValueReference, infer_tree,
 };
 
-/// Checks the paths in `ignore_changes`, which can be quoted: `[tags["owner"], "ami"]`.
+/// Checks the paths in `ignore_changes`. Each path can be in quotes.
 pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {
     evaluator.file = list.file;
     let paths = list.elements().unwrap_or_default();
-    let resource = evaluator.owner.and_then(|owner| evaluator.facts.matches.of_resource(owner));
+    let resource = evaluator.owner.and_then(|owner| evaluator.facts.schemas.of_resource(owner));
     let unquoted = |span| list.text(span).trim_matches('"');
 
     // The keyword `all` cannot be in a list, but a few resources have an attribute with this name.
@@ -33,11 +39,13 @@ pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: No
 
     let mut scope = ResourceScope { declaration, resource, diagnostics: Vec::new() };
     for path in paths {
-        let is_attribute = resource.member.get(unquoted(path.span())).is_some();
-        if !is_attribute
-            && let Some(tree) = list.document().unquoted_tree(path)
-            && (tree.expression().is_variable() || tree.expression().is_traversal())
-        {
+        // A plain attribute name is valid, and needs no parsing.
+        if resource.member.get(unquoted(path.span())).is_some() {
+            continue;
+        }
+
+        let Some(tree) = list.document().unquoted_tree(path) else { continue };
+        if tree.expression().is_variable() || tree.expression().is_traversal() {
             // The type does not matter. Resolving the path collects its mistakes in the scope.
             infer_tree(&mut scope, &tree);
         }
@@ -62,9 +70,9 @@ impl InferenceScope for ResourceScope<'_> {
         _: &mut Vec<TypeProblem>,
     ) -> (Type, usize) {
         // The root of the reference is the first attribute of the resource.
-        let first =
+        let first_step =
             TraversalStep { access: StepAccess::Attribute(reference.root), span: reference.span };
-        let steps = [&[first], reference.steps].concat();
+        let steps = [&[first_step], reference.steps].concat();
 
         let BoundMember { schema_fit, member } = self.resource;
         let outcome = schema_fit.follow(self.declaration, member, None, None, &steps);

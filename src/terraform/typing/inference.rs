@@ -1,11 +1,12 @@
 //! Infers the [`Typing`] of a module: matches its blocks with schemas, validates it, and builds its interface.
 
-use super::calls::called_modules;
+use super::calls::{CalledModules, find_called_modules};
+use super::confidential_files::find_confidential_files;
 use super::cycles::DeclarationGraph;
 use super::facts::ModuleFacts;
 use super::inputs::check_own_files;
 use super::recorder::validate_and_record;
-use super::secrets::{ModuleSecrets, confidential_files};
+use super::secrets::ModuleSecrets;
 use super::validation::ValidatedModule;
 use super::{ModuleInterface, Typing};
 use crate::db::Files;
@@ -26,12 +27,14 @@ const MAX_VERSIONS: usize = 6;
 
 /// Infers the types of a module. The result does not borrow the syntax.
 pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
-    let (mut typing, stricter_versions) = infer_for(None, module, files);
+    let InferenceResult { mut typing, stricter_versions } =
+        infer_for_versions(VersionScope::All, module, files);
 
-    // A mistake for the provider version of one root module breaks that root, even if all other roots accept the code.
+    // Several root modules can run this module, each with its own version of a provider. Code that one version
+    // rejects breaks one root module, even if all other versions accept the code.
     for version in stricter_versions.iter().take(MAX_VERSIONS) {
-        let (for_version, _) = infer_for(Some(version), module, files);
-        add_mistakes_for_version(&mut typing.findings, for_version.findings, version);
+        let result = infer_for_versions(VersionScope::Single(version), module, files);
+        add_mistakes_for_version(&mut typing.findings, result.typing.findings, version);
     }
 
     if stricter_versions.len() > MAX_VERSIONS {
@@ -41,52 +44,77 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
     typing
 }
 
-/// Infers the types for one version of a provider, or for all versions at once. Also returns the single versions
-/// that reject more code.
-fn infer_for(
-    version: Option<&SingleVersion>,
+/// The provider versions that an inference is for.
+#[derive(Clone, Copy)]
+enum VersionScope<'a> {
+    /// All versions that the module is run with.
+    All,
+    Single(&'a SingleVersion),
+}
+
+/// The result of [`infer_for_versions`].
+struct InferenceResult {
+    typing: Typing,
+    /// The single provider versions that reject more code, and so need an inference of their own.
+    stricter_versions: Vec<SingleVersion>,
+}
+
+/// Infers the types of a module once, with the schemas of some provider versions.
+fn infer_for_versions(
+    versions: VersionScope<'_>,
     module: &Arc<Module>,
     files: Files<'_>,
-) -> (Typing, Vec<SingleVersion>) {
+) -> InferenceResult {
+    let single_version = match versions {
+        VersionScope::All => None,
+        VersionScope::Single(version) => Some(version),
+    };
     let sources = &ModuleSources::new(module, files);
-    let providers = ModuleProviders::new(module, files).with_only(version);
-    let mut bindings = SchemaBinder::new(sources, providers, files);
-    let (called, mut omissions) = called_modules(module, files);
-    let is_confidential = confidential_files(module, files);
-    let secrets = ModuleSecrets::find(mem::take(&mut bindings.secrets), &called, sources);
+    let providers = ModuleProviders::new(module, files).with_only(single_version);
+    let mut binder = SchemaBinder::new(sources, providers, files);
+
+    let CalledModules { interfaces, mut omissions } = find_called_modules(module, files);
+    let confidential_files = find_confidential_files(module, files);
+    let secrets = ModuleSecrets::find(mem::take(&mut binder.secrets), &interfaces, sources);
+
     let facts = ModuleFacts {
         module,
         sources,
         files,
-        matches: &bindings.matches,
-        called: &called,
-        is_confidential: &is_confidential,
+        schemas: &binder.matches,
+        called: &interfaces,
+        confidential_files: &confidential_files,
         secrets: &secrets.declarations,
     };
-
     let (validated, records) = validate_and_record(&facts);
-    let ValidatedModule { values, problems, inputs, mut given, unmarked_sensitive_outputs } =
-        validated;
+
+    let ValidatedModule {
+        values,
+        problems,
+        inputs,
+        given: mut given_values,
+        unmarked_sensitive_outputs,
+    } = validated;
     let interface = ModuleInterface::new(
         Arc::clone(module),
         inputs,
         &values.by_declaration,
         unmarked_sensitive_outputs,
-        DeclarationGraph::new(&records.edges, records.workspace_uses, called.clone()),
+        DeclarationGraph::new(&records.edges, records.workspace_uses, interfaces.clone()),
         secrets.declarations.clone(),
     );
 
     let mut findings = problems.findings;
-    given.files = check_own_files(&facts, &interface, &values.budget, &mut findings);
-    bindings.review_suggestions(sources, &records.types);
-    add_schema_errors(&mut findings, bindings.diagnostics, records.guarded);
-    findings.extend(interface.graph.cycle_findings(module));
+    given_values.files = check_own_files(&facts, &interface, &values.budget, &mut findings);
+    binder.review_suggestions(sources, &records.types);
+    add_schema_diagnostics(&mut findings, binder.diagnostics, records.guarded_contents);
+    findings.extend(interface.graph.find_cycle_mistakes(module));
 
     omissions.extend(&problems.omissions);
     if values.budget.is_exhausted() {
         omissions.add(OmissionKind::Values, UncheckedValues::InferenceBudget, None);
     }
-    omissions.extend(&bindings.omissions);
+    omissions.extend(&binder.omissions);
 
     let typing = Typing {
         interface: Arc::new(interface),
@@ -96,31 +124,33 @@ fn infer_for(
         read_files: records.read_files,
         omissions,
         findings,
-        optional: records.optional.into_iter().map(Areas::of).collect(),
+        optional_values: records.optional_values.into_iter().map(Areas::of).collect(),
         declaration_values: values.by_declaration,
-        given,
+        given: given_values,
         with_known_instances: records.with_known_instances,
         known_elements: records.known_elements,
-        matches: bindings.matches,
-        is_confidential,
+        schemas: binder.matches,
+        confidential_files,
         steps_left: values.budget.remaining_steps(),
     };
-    (typing, bindings.providers.stricter)
+    InferenceResult { typing, stricter_versions: binder.providers.stricter }
 }
 
-/// Adds the diagnostics for blocks that do not fit their schemas. They are only warnings in the `guarded` spans of
-/// each file, which are the contents of `dynamic` blocks that may never produce a block.
-fn add_schema_errors(
+/// Adds the diagnostics for blocks that do not fit their schemas.
+///
+/// `guarded_contents` has, for each file, the contents of the `dynamic` blocks that may never produce a block.
+/// A diagnostic in such a content is only a warning.
+fn add_schema_diagnostics(
     findings: &mut Vec<ValueFinding>,
-    errors: Vec<UnitDiagnostic>,
-    guarded: Vec<Vec<Span>>,
+    diagnostics: Vec<UnitDiagnostic>,
+    guarded_contents: Vec<Vec<Span>>,
 ) {
-    let guarded: Vec<Areas> = guarded.into_iter().map(Areas::of).collect();
+    let guarded_areas: Vec<Areas> = guarded_contents.into_iter().map(Areas::of).collect();
 
-    for UnitDiagnostic { file, diagnostic } in errors {
-        let is_guarded = guarded[file].around(diagnostic.span).is_some();
-        findings
-            .push(ValueFinding::new(file, diagnostic.at_most(Severity::warning_if(is_guarded))));
+    for UnitDiagnostic { file, diagnostic } in diagnostics {
+        let is_guarded = guarded_areas[file].around(diagnostic.span).is_some();
+        let diagnostic = diagnostic.at_most(Severity::warning_if(is_guarded));
+        findings.push(ValueFinding::new(file, diagnostic));
     }
 }
 
@@ -130,7 +160,7 @@ fn add_mistakes_for_version(
     candidates: Vec<ValueFinding>,
     version: &SingleVersion,
 ) {
-    // Deprecations are left out on both sides: what one version has deprecated, another may have removed.
+    // A deprecation does not count as a mistake, since another version may have removed the deprecated argument.
     let reported_places: HashSet<_> = findings
         .iter()
         .filter(|finding| !is_deprecation(finding))

@@ -6,7 +6,8 @@ use crate::terraform::model::{Module, ModuleRequirements, callers, pinned_versio
 use crate::terraform::reporter::ValueFinding;
 use crate::version::{Version, VersionClause, VersionOperator};
 
-/// Checks whether a module is written for Terraform before 1.0. It is if it, or a module that calls it:
+/// Checks whether a module is written for Terraform before 1.0. This is the case if the module, or a
+/// module that calls it:
 ///
 /// - requires or pins such a version, as in `required_version = "~> 0.13"`, or
 /// - has a minimum version before 0.15, and `findings` show a call of a function that 0.15 removed.
@@ -14,35 +15,42 @@ pub(crate) fn is_legacy(module: &Module, findings: &[ValueFinding], files: Files
     let uses_removed_function =
         findings.iter().any(|finding| is_removed_function(finding, module, files));
 
-    let is_old = |clause: &VersionClause| {
-        if clause.version.major > 0 {
-            false
-        } else if is_lower_bound(clause) {
-            uses_removed_function && clause.version.minor < 15
-        } else {
-            is_upper_bound(clause)
-        }
+    let requires_legacy = |requirements: &ModuleRequirements| {
+        let constraint = requirements.required_version();
+        let clauses = &constraint.clauses;
+        clauses.iter().any(excludes_stable_releases)
+            || (uses_removed_function && clauses.iter().any(allows_removed_functions))
     };
-    let requires_old = |requirements: &ModuleRequirements| {
-        requirements.required_version().clauses.iter().any(is_old)
-    };
-    if requires_old(&module.requirements) {
+    if requires_legacy(&module.requirements) {
         return true;
     }
 
-    reachable(&module.directory, |called| callers(called, files)).any(|directory| {
-        pinned_version(&directory, files).is_some_and(|pinned| pinned.major == 0)
-            || requires_old(&ModuleRequirements::of(&directory, files))
+    reachable(&module.directory, |directory| callers(directory, files)).any(|directory| {
+        pinned_version(&directory, files).is_some_and(|version| version.major == 0)
+            || requires_legacy(&ModuleRequirements::of(&directory, files))
     })
 }
 
 /// Checks whether a module asks for a version before 0.12, in which all primitive values are strings.
 pub(crate) fn is_untyped(module: &Module, files: Files<'_>) -> bool {
-    let is_old = |version: &Version| version.major == 0 && version.minor < 12;
+    let is_before_0_12 = |version: &Version| version.major == 0 && version.minor < 12;
 
-    let required = module.requirements.required_version();
-    required.clauses.iter().any(|clause| is_upper_bound(clause) && is_old(&clause.version))
-        || pinned_version(&module.directory, files).is_some_and(|pinned| is_old(&pinned))
+    let constraint = module.requirements.required_version();
+    constraint
+        .clauses
+        .iter()
+        .any(|clause| is_upper_bound(clause) && is_before_0_12(&clause.version))
+        || pinned_version(&module.directory, files).is_some_and(|version| is_before_0_12(&version))
+}
+
+/// Checks whether a clause ends before Terraform 1.0, as `~> 0.13` does.
+fn excludes_stable_releases(clause: &VersionClause) -> bool {
+    clause.version.major == 0 && is_upper_bound(clause)
+}
+
+/// Checks whether a clause is a minimum version that still has the functions `list` and `map`, as `>= 0.12` is.
+fn allows_removed_functions(clause: &VersionClause) -> bool {
+    clause.version.major == 0 && clause.version.minor < 15 && is_lower_bound(clause)
 }
 
 /// Checks whether a clause only rules out earlier versions, as `>= 0.12` does.
@@ -67,6 +75,7 @@ fn is_removed_function(finding: &ValueFinding, module: &Module, files: Files<'_>
         return false;
     }
 
+    // The span of the diagnostic is the name of the function.
     let text = module.files[finding.file].text(files);
     matches!(text.get(finding.diagnostic.span.range()), Some("list" | "map"))
 }

@@ -1,29 +1,42 @@
 //! Types of the values of a module, and the rules of the language that depend on values or scopes.
 //!
 //! As in `terraform validate`, a module is analyzed once, whoever calls it: its variables are
-//! unknown values of their types. Callers only read its [`ModuleInterface`]. After that, it is evaluated
-//! with its inputs, by [`super::evaluation`].
+//! unknown values of their types. Callers only read its [`ModuleInterface`].
+//!
+//! [`super::evaluation`] later runs the same checks in two other ways:
+//!
+//! - A *scenario* evaluates the module with one set of inputs, as `terraform plan` does.
+//! - A *question* computes a value that a user asks for, as with `rf eval`.
 
+mod bare_names;
 pub(super) mod block_references;
 pub(super) mod bodies;
 pub(super) mod body_rules;
 mod built_in_names;
 pub(super) mod calls;
+mod confidential_files;
 pub(super) mod context;
 pub(super) mod custom;
 pub(super) mod cycles;
+mod dependency_queries;
 pub(super) mod directories;
 pub(super) mod evaluator;
 pub(super) mod facts;
 mod fileset;
 mod flags;
+mod functions;
 mod ignored_changes;
 mod inference;
 pub(super) mod input;
 pub(crate) mod inputs;
+mod instance_keys;
+mod instance_types;
 mod interface;
 pub(super) mod legacy;
+mod local_order;
 mod named_attributes;
+mod primitive_rules;
+mod provider_body;
 mod provider_schemas;
 mod query;
 mod read_files;
@@ -36,12 +49,14 @@ mod scope;
 pub(super) mod secrets;
 pub(super) mod template_source;
 mod test_files;
+mod unknown_arguments;
 mod validation;
+mod validation_blocks;
 mod value_rules;
 pub(super) mod variables;
 pub(super) mod walk;
 
-pub(crate) use crate::types::STANDARD_FUNCTIONS as FUNCTIONS;
+pub(crate) use functions::{FUNCTIONS, OLDER_FUNCTIONS};
 pub(crate) use inputs::WrittenValue;
 pub(crate) use interface::ModuleInterface;
 pub(crate) use query::{ModulePosition, type_at, type_of};
@@ -59,22 +74,12 @@ use crate::providers::SchemaMember;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
 use crate::terraform::providers::{BoundMember, SchemaFit};
-use crate::types::{FunctionTable, STANDARD_TABLE, Type, TypeTable, infer_constant};
+use crate::types::{Type, TypeTable, infer_constant};
 use facts::ModuleFacts;
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 use validation::GivenValues;
-
-/// The [`FUNCTIONS`] with a `contains` that rejects `null`, as before Terraform 1.16 and OpenTofu 1.13.
-pub(crate) static OLDER_FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
-    FunctionTable::new(&[STANDARD_TABLE, "contains(list: any, value: any) -> bool"])
-});
-
-/// The [`FUNCTIONS`] with `defaults`, which an experiment added until Terraform 1.3.
-static EXPERIMENTAL_FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
-    FunctionTable::new(&[STANDARD_TABLE, "defaults(value: any?, defaults: any) -> any"])
-});
 
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {
@@ -88,23 +93,25 @@ pub(crate) struct Typing {
     /// The data files and templates that were read, each with the id of the declaration that reads it.
     pub(crate) read_files: Vec<(DeclarationId, PathBuf)>,
     pub(crate) omissions: Omissions,
+    /// The mistakes that do not depend on the inputs of the module.
     pub(crate) findings: Vec<ValueFinding>,
     /// For each file, the values that Terraform may never look at. They are in `dynamic` blocks that may
     /// have no elements, or in unused providers.
-    optional: Vec<Areas>,
+    optional_values: Vec<Areas>,
 
     // The evaluation of scenarios starts from the following fields.
     /// For each declaration, what is known about its value for all inputs.
     pub(crate) declaration_values: Vec<Option<Type>>,
+    /// The defaults, the arguments of calls, and the values in variable files.
     pub(crate) given: GivenValues,
     /// The declarations whose `count` or `for_each` is known without any input.
     pub(crate) with_known_instances: HashSet<DeclarationId>,
     /// For each declaration, the `for_each` values of its `dynamic` blocks that are the same for all inputs.
     pub(crate) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
     /// The schemas of the resources and their arguments.
-    matches: SchemaBindings,
+    schemas: SchemaBindings,
     /// For each file, whether all its values are secret.
-    is_confidential: Vec<bool>,
+    confidential_files: Vec<bool>,
     /// The part of the step budget that inference has not spent.
     pub(crate) steps_left: usize,
 }
@@ -125,7 +132,7 @@ impl Typing {
         self.steps_left > 0
     }
 
-    /// Returns the types of a module, which are shared unless Terragrunt adds files to it.
+    /// Returns the types of a module. They come from the cache, unless Terragrunt adds files to the module.
     pub(crate) fn of(module: &Arc<Module>, files: Files<'_>) -> Arc<Self> {
         if module.files.iter().all(ModuleFile::is_own) {
             files.get(&module.directory)
@@ -144,9 +151,9 @@ impl Typing {
             module: sources.module,
             sources,
             files,
-            matches: &self.matches,
+            schemas: &self.schemas,
             called: &self.interface.graph.called,
-            is_confidential: &self.is_confidential,
+            confidential_files: &self.confidential_files,
             secrets: &self.interface.secrets,
         }
     }
@@ -164,12 +171,12 @@ impl Typing {
         if is_secret { value.hidden() } else { value }
     }
 
-    /// Checks whether a mistake is reported at a place, whatever the inputs are.
+    /// Checks whether a span has a mistake that does not depend on the inputs of the module.
     pub(crate) fn has_mistake_at(&self, file: FileId, span: Span) -> bool {
         self.findings.iter().any(|finding| finding.overlaps(file, span))
     }
 
-    /// Checks whether the module has a reference whose target is not clear.
+    /// Checks whether the module has an invalid reference, such as `var` without a name.
     pub(crate) fn has_invalid_reference(&self) -> bool {
         self.findings.iter().any(|finding| finding.diagnostic.lint == invalid_reference::NAME)
     }
@@ -186,33 +193,33 @@ impl Typing {
 
     /// Returns the definition of an argument in the schema of its provider, if the schema is known.
     pub(crate) fn argument(&self, argument: Node<'_>) -> Option<&SchemaMember> {
-        Some(self.matches.of_argument(argument)?.member)
+        Some(self.schemas.of_argument(argument)?.member)
     }
 
     /// Returns the schema of a resource, if its provider is known.
     pub(crate) fn schema(&self, resource: &Declaration) -> Option<&SchemaMember> {
-        Some(self.matches.of_resource(resource)?.member)
+        Some(self.schemas.of_resource(resource)?.member)
     }
 
     /// Returns the definition of a resource or a `provider` block, with its schema.
     pub(crate) fn definition(&self, declaration: &Declaration) -> Option<BoundMember<'_>> {
-        self.matches.of_declaration(declaration)
+        self.schemas.of_declaration(declaration)
     }
 
     /// Returns how well the schema for a declaration fits the version of the provider in use.
     pub(crate) fn schema_fit(&self, declaration: &Declaration) -> Option<&SchemaFit> {
-        self.matches.schema_fit(declaration)
+        self.schemas.schema_fit(declaration)
     }
 
     /// Returns the identity of the type of a resource, if its provider defines one.
     pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<SchemaMember>> {
-        let bound = self.matches.of_resource(resource)?;
-        bound.schema_fit.provider.identity_in_any_version(&bound.member.name)
+        let definition = self.schemas.of_resource(resource)?;
+        definition.schema_fit.provider.identity_in_any_version(&definition.member.name)
     }
 
     /// Returns the severity of an unknown name at a span. It is a warning in a value that Terraform may never
     /// look at, such as an argument of an unused provider.
     pub(crate) fn severity_at(&self, file: FileId, span: Span) -> Severity {
-        Severity::warning_if(self.optional[file].around(span).is_some())
+        Severity::warning_if(self.optional_values[file].around(span).is_some())
     }
 }

@@ -7,25 +7,25 @@ use super::evaluator::BlockEvaluator;
 use crate::messages::unknown_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
+use crate::terraform::providers::BoundMember;
 use crate::types::{Certainty, InferenceScope, Type, TypeProblem, ValueReference, infer_tree};
 
 /// Returns the problem of a reference that selects an attribute that its resource does not have, such as
 /// `aws_instance.web.nmae`.
-pub(super) fn unknown_attribute_in(
+pub(super) fn find_unknown_attribute(
     evaluator: &BlockEvaluator<'_>,
     reference: &ValueReference<'_>,
 ) -> Option<TypeProblem> {
-    let first = reference.name(0)?;
+    let first_name = reference.name(0)?;
     let (resource, address_steps) = match reference.root {
-        "data" => (evaluator.declaration(SymbolKind::Data, &[first, reference.name(1)?])?, 2),
-        type_name => (evaluator.declaration(SymbolKind::Resource, &[type_name, first])?, 1),
+        "data" => (evaluator.declaration(SymbolKind::Data, &[first_name, reference.name(1)?])?, 2),
+        type_name => (evaluator.declaration(SymbolKind::Resource, &[type_name, first_name])?, 1),
     };
 
-    let bound = evaluator.facts.matches.of_resource(resource)?;
-    let instances = resource.repetition.map(collection_of);
+    let BoundMember { schema_fit, member } = evaluator.facts.schemas.of_resource(resource)?;
+    let collection = resource.repetition.map(collection_of);
     let steps = &reference.steps[address_steps..];
-    let diagnostic =
-        bound.schema_fit.follow(resource, bound.member, instances, None, steps).mistake?;
+    let diagnostic = schema_fit.follow(resource, member, collection, None, steps).mistake?;
     if diagnostic.lint != unknown_attribute::NAME {
         return None;
     }
@@ -39,14 +39,18 @@ pub(super) fn check_triggers(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>)
 
     for address in list.elements().unwrap_or_default() {
         if let Some(tree) = list.document().unquoted_tree(address) {
-            let inferred = infer_tree(&mut TriggerScope(evaluator), &tree);
+            let inferred = infer_tree(&mut TriggerScope { evaluator }, &tree);
+
+            // The type does not matter. This call reports the problems.
             evaluator.finish_inference(list, inferred);
         }
     }
 }
 
 /// The scope for `replace_triggered_by`, which only checks the attributes of resources.
-struct TriggerScope<'a, 'm>(&'a BlockEvaluator<'m>);
+struct TriggerScope<'a, 'm> {
+    evaluator: &'a BlockEvaluator<'m>,
+}
 
 impl InferenceScope for TriggerScope<'_, '_> {
     fn resolve(
@@ -54,7 +58,7 @@ impl InferenceScope for TriggerScope<'_, '_> {
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
     ) -> (Type, usize) {
-        problems.extend(unknown_attribute_in(self.0, reference));
+        problems.extend(find_unknown_attribute(self.evaluator, reference));
         (Type::UNKNOWN, 0)
     }
 }

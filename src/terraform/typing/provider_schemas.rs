@@ -4,12 +4,11 @@ use super::evaluator::BlockEvaluator;
 use super::inputs::WrittenValue;
 use super::value_rules::broken_rules;
 use super::walk::WalkEvent;
-use crate::diagnostic::Diagnostic;
 use crate::messages::{exposed_value, invalid_value, missing_attribute, unknown_attribute};
 use crate::providers::{DefinitionKind, MemberLeaf, SchemaMember, flag};
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
-use crate::terraform::providers::{BoundMember, SchemaFit};
+use crate::terraform::providers::BoundMember;
 use crate::types::{Certainty, CollectionKind, Marks, Type, TypeProblem};
 use std::mem;
 
@@ -19,8 +18,8 @@ pub(super) fn check_against_provider_schema(
     evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
 ) -> bool {
-    let Some(bound) = evaluator.facts.matches.of_argument(argument) else { return false };
-    let member = bound.member;
+    let Some(definition) = evaluator.facts.schemas.of_argument(argument) else { return false };
+    let member = definition.member;
 
     let is_sensitive = member.contains(flag::SECRET);
     let value = if accepts_literal(member, argument) {
@@ -34,7 +33,7 @@ pub(super) fn check_against_provider_schema(
 
     if let Some(value) = value {
         let value = if is_sensitive { value.hidden() } else { value };
-        check_argument_value(evaluator, argument, &value, bound);
+        check_argument_value(evaluator, argument, &value, definition);
     }
     true
 }
@@ -44,16 +43,16 @@ fn check_argument_value(
     evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
-    bound: BoundMember<'_>,
+    definition: BoundMember<'_>,
 ) {
-    let BoundMember { schema_fit, member } = bound;
+    let BoundMember { schema_fit, member } = definition;
     if is_plainly_valid(member, value) {
         return;
     }
 
-    let mut problems = adjusted_value_problems(evaluator, argument, value, bound);
+    let mut problems = find_adjusted_problems(evaluator, argument, value, definition);
     if problems.is_empty() {
-        problems = rule_problems(evaluator, argument, value, bound);
+        problems = find_rule_problems(evaluator, argument, value, definition);
     }
     for problem in problems {
         evaluator.report_in_argument(argument, problem);
@@ -67,55 +66,56 @@ fn check_argument_value(
     }
 }
 
-/// Returns the rules of the provider that a value of the right type breaks. Records an omission if the value breaks a
+/// Returns a problem for each rule that a value of the right type breaks. Records an omission if the value breaks a
 /// rule that the version in use may not have.
-fn rule_problems(
+fn find_rule_problems(
     evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
     BoundMember { schema_fit, member }: BoundMember<'_>,
 ) -> Vec<TypeProblem> {
     let path = || schema_path(evaluator, argument, schema_fit.kind);
-    let broken = broken_rules(argument, value, member, schema_fit, &path);
+    let result = broken_rules(argument, value, member, schema_fit, &path);
 
     // Of several major versions, the newest can have rules that the older versions lack.
-    let mut has_doubt = broken.has_doubt;
-    if !has_doubt
-        && broken.problems.is_empty()
+    let mut has_unchecked_rule = result.has_doubt;
+    if !has_unchecked_rule
+        && result.problems.is_empty()
         && let Some(newest) = &member.newest
     {
-        let in_newest = broken_rules(argument, value, newest, schema_fit, &path);
-        has_doubt = in_newest.has_doubt || !in_newest.problems.is_empty();
+        let newest_result = broken_rules(argument, value, newest, schema_fit, &path);
+        has_unchecked_rule = newest_result.has_doubt || !newest_result.problems.is_empty();
     }
 
-    if has_doubt {
+    if has_unchecked_rule {
         evaluator.omit_argument(argument, schema_fit.unchecked_value_reason());
     }
-    broken.problems
+    result.problems
 }
 
-/// Returns the name of the definition that has an argument, and the names that lead from there to the argument.
+/// Returns the path of an argument in the schema of its provider, such as `["aws_instance", "ami"]`. The schema of
+/// a `provider` block has an empty name.
 fn schema_path(
     evaluator: &BlockEvaluator<'_>,
     argument: Node<'_>,
     kind: DefinitionKind,
 ) -> Option<Vec<String>> {
     let (block, mut path) = evaluator.path_to(argument)?;
-    let definition =
+    let type_name =
         if kind == DefinitionKind::Configuration { "".into() } else { block.label()?.text };
-    path.insert(0, definition.into_owned());
+    path.insert(0, type_name.into_owned());
     Some(path)
 }
 
-/// Returns the [`value_problems`] of an argument, adjusted to how certain it is that the schema
+/// Returns the [`find_value_problems`] of an argument, adjusted to how certain it is that the schema
 /// matches the provider version in use.
-fn adjusted_value_problems(
+fn find_adjusted_problems(
     evaluator: &BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
-    bound: BoundMember<'_>,
+    definition: BoundMember<'_>,
 ) -> Vec<TypeProblem> {
-    let BoundMember { schema_fit, member } = bound;
+    let BoundMember { schema_fit, member } = definition;
 
     // The argument may be settable in the version in use. A module that supports several versions can
     // pass it a variable that is `null` by default.
@@ -123,45 +123,73 @@ fn adjusted_value_problems(
         return Vec::new();
     }
 
-    let mut problems = value_problems(evaluator, argument, value, member);
+    let mut problems = find_value_problems(evaluator, argument, value, member);
     // Keep one problem for each place, since an object can lack dozens of attributes.
     problems.dedup_by_key(|problem| problem.diagnostic.span);
 
     let has_wrong_shape = !problems.is_empty()
         && !member.is(flag::READ_ONLY)
         && differs_in_shape(value, &member.constraint());
-    let adjust =
-        if has_wrong_shape { SchemaFit::adjust_shape_error } else { SchemaFit::adjust_error };
+
+    let adjust = |diagnostic| {
+        if has_wrong_shape {
+            schema_fit.adjust_shape_error(diagnostic)
+        } else {
+            schema_fit.adjust_error(diagnostic)
+        }
+    };
     problems
         .into_iter()
-        .map(|problem| TypeProblem {
-            diagnostic: adjust(schema_fit, problem.diagnostic),
-            ..problem
-        })
+        .map(|problem| TypeProblem { diagnostic: adjust(problem.diagnostic), ..problem })
         .collect()
 }
 
-/// Returns the problems in the value of an argument: a required argument is `null`, a read-only argument
-/// is set, an ephemeral value would be stored, or the type is wrong.
-fn value_problems(
+/// Returns the problems in the value of an argument: a misuse of the argument, or else the parts of the value that
+/// have the wrong type.
+fn find_value_problems(
     evaluator: &BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
     member: &SchemaMember,
 ) -> Vec<TypeProblem> {
+    if let Some(problem) = find_misuse(evaluator, argument, value, member) {
+        return vec![problem];
+    }
+
+    // These values fit every type.
+    if value.is_null() || value.is_unknown() {
+        return Vec::new();
+    }
+
+    let marked_value =
+        value.clone().marked(Marks::SENSITIVE.when(member.contains(flag::SENSITIVE)));
+    WrittenValue::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
+}
+
+/// Returns a problem that is not about the type of a value: a required argument is `null`, a read-only argument is
+/// set, an ephemeral value would be stored, or a list contains `null`.
+fn find_misuse(
+    evaluator: &BlockEvaluator<'_>,
+    argument: Node<'_>,
+    value: &Type,
+    member: &SchemaMember,
+) -> Option<TypeProblem> {
     // Providers only look into nested blocks once all their values are known.
-    let limit = if evaluator.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
-    let certainty = Certainty::of(value).min(limit);
-    let failure =
-        |certainty, diagnostic: Diagnostic| vec![TypeProblem::failure(certainty, diagnostic)];
+    let max_certainty =
+        if evaluator.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
+    let certainty = Certainty::of(value).min(max_certainty);
     let owner_kind = evaluator.owner.map(|owner| owner.symbol.kind);
 
     if value.is_null() {
-        if !member.is(flag::REQUIRED) || matches!(owner_kind, None | Some(SymbolKind::Provider)) {
-            return Vec::new();
+        if !member.is(flag::REQUIRED) {
+            return None;
         }
+        if matches!(owner_kind, None | Some(SymbolKind::Provider)) {
+            return None;
+        }
+
         let diagnostic = missing_attribute::null(argument.value_span(), &member.name);
-        return failure(certainty, diagnostic);
+        return Some(TypeProblem::failure(certainty, diagnostic));
     }
 
     if member.is(flag::READ_ONLY) {
@@ -172,39 +200,34 @@ fn value_problems(
 
         let certainty = if may_be_null { Certainty::Possible } else { certainty };
         let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
-        return failure(certainty, diagnostic);
+        return Some(TypeProblem::failure(certainty, diagnostic));
     }
 
     let is_stored = matches!(owner_kind, Some(SymbolKind::Resource | SymbolKind::Data))
         && !member.contains(flag::WRITE_ONLY);
     if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
         let place = "an argument that is not write-only";
-        return failure(certainty, exposed_value::ephemeral(argument.value_span(), place));
+        let diagnostic = exposed_value::ephemeral(argument.value_span(), place);
+        return Some(TypeProblem::failure(certainty, diagnostic));
     }
 
-    if value.is_unknown() {
-        return Vec::new();
-    }
-    if value.is_sequence()
-        && !member.layers.is_empty()
-        && value.parts().any(Type::is_null)
-        && rejects_null_elements(evaluator)
-    {
+    // security_groups = ["sg-1", null]
+    let has_null_element =
+        value.is_sequence() && !member.layers.is_empty() && value.parts().any(Type::is_null);
+    if has_null_element && rejects_null_elements(evaluator) {
         let diagnostic =
             invalid_value::expected(argument.value_span(), &member.name, "a list without `null`")
                 .help("remove such elements with `compact`");
-        return failure(certainty, diagnostic.warning());
+        return Some(TypeProblem::failure(certainty, diagnostic.warning()));
     }
-
-    let marked_value =
-        value.clone().marked(Marks::SENSITIVE.when(member.contains(flag::SENSITIVE)));
-    WrittenValue::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
+    None
 }
 
-/// Checks for a resource of the older SDK, which rejects `null` in any list. That SDK exports `id` as optional.
+/// Checks whether the current resource is built with the older provider SDK, which rejects `null` in any list.
+/// Such a resource can be recognized by its `id`, which the older SDK exports as optional.
 fn rejects_null_elements(evaluator: &BlockEvaluator<'_>) -> bool {
     let Some(owner) = evaluator.owner else { return false };
-    let Some(resource) = evaluator.facts.matches.of_resource(owner) else { return false };
+    let Some(resource) = evaluator.facts.schemas.of_resource(owner) else { return false };
     let Some(id) = resource.member.get("id") else { return false };
 
     id.is(flag::COMPUTED) && (id.is(flag::ADDED_BY_SDK) || !id.is(flag::READ_ONLY))
@@ -217,7 +240,8 @@ fn needs_more_checks(member: &SchemaMember) -> bool {
 
 /// Checks whether the value of an argument is certainly valid if it only consists of literals.
 fn accepts_literal(member: &SchemaMember, argument: Node<'_>) -> bool {
-    let holds_strings = matches!(&member.leaf, MemberLeaf::Value(of) if *of == Type::STRING);
+    let holds_strings =
+        matches!(&member.leaf, MemberLeaf::Value(leaf_type) if *leaf_type == Type::STRING);
     if !holds_strings || needs_more_checks(member) {
         return false;
     }

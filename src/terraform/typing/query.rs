@@ -1,11 +1,12 @@
-//! Types at a position in a module, for editors. They also work in files with syntax errors.
+//! Types at a position in a module, for editors. The queries also work in files with syntax errors.
 
-use super::calls::called_modules;
+use super::calls::{CalledModules, find_called_modules};
+use super::confidential_files::find_confidential_files;
 use super::context::ValueContext;
 use super::evaluator::BlockEvaluator;
 use super::facts::ModuleFacts;
-use super::secrets::{ModuleSecrets, confidential_files};
-use super::validation::{ValidatedModule, validate};
+use super::secrets::ModuleSecrets;
+use super::validation::validate;
 use super::walk::{ModuleWalk, WalkEvent};
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
@@ -30,8 +31,8 @@ pub(crate) fn type_at(
     files: Files<'_>,
     position: ModulePosition,
 ) -> Option<(Span, Type)> {
-    let (validated, walk) =
-        validate_for_editor(module, files, position, |_, validated, walk| (validated, walk));
+    let mut walk = PositionWalk::new(position);
+    let validated = with_facts(module, files, |facts| validate(facts, &mut walk));
 
     let declaration_at_position = module.declarations.iter().find(|declaration| {
         declaration.file == position.file && declaration.name.contains(position.offset)
@@ -56,10 +57,18 @@ pub(crate) fn type_of(
     source: &str,
 ) -> Option<Type> {
     let tree = ValueTree::of_text(source)?;
-    validate_for_editor(module, files, position, |facts, validated, mut walk| {
-        let owner = walk.owner.map(|id| &module.declarations[id]);
-        let context = walk.context.clone();
-        let (value, _) =
+
+    with_facts(module, files, |facts| {
+        let mut walk = PositionWalk::new(position);
+        let validated = validate(facts, &mut walk);
+
+        let (owner, context) = match walk.enclosing_attribute.take() {
+            Some(EnclosingAttribute { owner, context, .. }) => (owner, context),
+            None => (None, ValueContext::default()),
+        };
+        let owner = owner.map(|id| &module.declarations[id]);
+
+        let (value, _problems) =
             BlockEvaluator::run(facts, &validated.values, &mut walk, owner, |evaluator| {
                 evaluator.file = position.file;
                 evaluator.context = context;
@@ -69,35 +78,50 @@ pub(crate) fn type_of(
     })
 }
 
-/// Validates a module with a [`PositionWalk`], and passes the results to `answer`.
-fn validate_for_editor<T>(
+/// Collects the facts about a module, and lends them to `query`.
+fn with_facts<T>(
     module: &Module,
     files: Files<'_>,
-    position: ModulePosition,
-    answer: impl FnOnce(&ModuleFacts<'_>, ValidatedModule, PositionWalk) -> T,
+    query: impl FnOnce(&ModuleFacts<'_>) -> T,
 ) -> T {
-    let sources = &ModuleSources::new(module, files);
-    let bindings = SchemaBinder::new(sources, ModuleProviders::new(module, files), files);
-    let matches = &bindings.matches;
-    let (called, _) = &called_modules(module, files);
-    let is_confidential = &confidential_files(module, files);
-    let secrets = &ModuleSecrets::find(bindings.secrets, called, sources).declarations;
-    let facts = ModuleFacts { module, sources, files, matches, called, is_confidential, secrets };
+    let sources = ModuleSources::new(module, files);
+    let binder = SchemaBinder::new(&sources, ModuleProviders::new(module, files), files);
+    let CalledModules { interfaces, .. } = find_called_modules(module, files);
 
-    let mut walk = PositionWalk { position, ..PositionWalk::default() };
-    let validated = validate(&facts, &mut walk);
-    answer(&facts, validated, walk)
+    let confidential_files = find_confidential_files(module, files);
+    let secrets = ModuleSecrets::find(binder.secrets, &interfaces, &sources);
+
+    query(&ModuleFacts {
+        module,
+        sources: &sources,
+        files,
+        schemas: &binder.matches,
+        called: &interfaces,
+        confidential_files: &confidential_files,
+        secrets: &secrets.declarations,
+    })
 }
 
-/// The walk that finds the types and the [`ValueContext`] at a position.
-#[derive(Default)]
+/// The walk that records the type of each expression, and finds the attribute at a position.
 struct PositionWalk {
     position: ModulePosition,
     types: TypeTable,
-    /// The start of the last attribute that starts before the position, with its owner and its context.
+    enclosing_attribute: Option<EnclosingAttribute>,
+}
+
+/// The last attribute that starts at or before a position.
+struct EnclosingAttribute {
+    /// The offset of the name of the attribute.
     start: usize,
+    /// The declaration that contains the attribute. Blocks such as `import` are not declarations.
     owner: Option<DeclarationId>,
     context: ValueContext,
+}
+
+impl PositionWalk {
+    fn new(position: ModulePosition) -> Self {
+        Self { position, types: TypeTable::default(), enclosing_attribute: None }
+    }
 }
 
 impl ModuleWalk for PositionWalk {
@@ -105,17 +129,27 @@ impl ModuleWalk for PositionWalk {
         self.types.record(file, span, value);
     }
 
-    fn note(&mut self, note: WalkEvent<'_>) {
-        let WalkEvent::Attribute { attribute, owner, context } = note else { return };
-        let ModulePosition { file, offset } = self.position;
+    fn note(&mut self, event: WalkEvent<'_>) {
+        let WalkEvent::Attribute { attribute, owner, context } = event else { return };
+
         let start = attribute.name_span().start as usize;
-        if attribute.file == file && (self.start..=offset).contains(&start) {
-            self.start = start;
-            self.owner = owner.map(|owner| owner.id);
-            self.context = context.clone();
+        if attribute.file != self.position.file || start > self.position.offset {
+            return;
         }
+
+        // Attributes are not evaluated in source order, so a closer attribute may be known already.
+        if self.enclosing_attribute.as_ref().is_some_and(|closest| closest.start > start) {
+            return;
+        }
+
+        self.enclosing_attribute = Some(EnclosingAttribute {
+            start,
+            owner: owner.map(|owner| owner.id),
+            context: context.clone(),
+        });
     }
 
+    /// An editor also shows the types of literals.
     fn needs_value(&self, _: Node<'_>) -> bool {
         true
     }
@@ -125,6 +159,7 @@ impl ModuleWalk for PositionWalk {
         !module.lacks_base(declaration)
     }
 
+    /// For an editor, the schema of a different provider version is better than no schema.
     fn guess_instance(&self, schema: &SchemaMember) -> Option<Type> {
         Some(schema.value())
     }

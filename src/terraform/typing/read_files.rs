@@ -2,7 +2,7 @@
 //! does not exist is reported as missing.
 
 use super::context::BlockSection;
-use super::directories::{directory_of, split_path};
+use super::directories::{AnchoredPath, resolve_gap, split_path};
 use super::evaluator::BlockEvaluator;
 use super::facts::ModuleFacts;
 use super::walk::WalkEvent;
@@ -26,26 +26,32 @@ pub(super) fn find_file(
     path: &Type,
     request: FileRequest,
 ) -> Option<FileLookup> {
-    let (gap, relative) = split_path(evaluator, path)?;
+    let AnchoredPath { gap, relative } = split_path(evaluator, path)?;
+
+    // Paths in test files are not resolved.
     if evaluator.context.section == BlockSection::Test {
         return None;
     }
 
-    // In a called module, a path without `path.module` starts in the directory of whichever root module
-    // runs it. Without a scenario, that directory is not known, so the file cannot be read.
-    let Some(directory) = directory_of(evaluator, gap) else {
-        // A scenario only reports a missing file in a directory that is known to exist; see `missing_file`.
-        let is_missing = gap == ROOT_GAP
-            && !evaluator.walk.has_inputs()
-            && is_missing_in_all_roots(evaluator, relative);
-        return if is_missing { Some(FileLookup::Missing) } else { None };
+    // In a called module, a path without `path.module` starts in the directory of whichever root module runs it.
+    // If this directory is not known, the file cannot be read. It can still be missing in every root module.
+    let Some(directory) = resolve_gap(evaluator, gap) else {
+        // With inputs, a file is only reported if its directory is known to exist. See `classify_absent_file`.
+        if gap != ROOT_GAP || evaluator.walk.has_inputs() {
+            return None;
+        }
+        return if is_missing_in_all_roots(evaluator, relative) {
+            Some(FileLookup::Missing)
+        } else {
+            None
+        };
     };
 
     let files = evaluator.facts.files;
     let file = match files.locate(&directory, relative) {
         Some((file, EntryKind::File)) => file,
         Some(_) => return None,
-        None => return missing_file(evaluator, &directory, relative, request),
+        None => return classify_absent_file(evaluator, &directory, relative, request),
     };
 
     let is_name_secret = path.marks().has(Marks::HIDDEN);
@@ -65,7 +71,7 @@ pub(super) fn find_file(
 }
 
 /// Returns [`FileLookup::Missing`] for a file that does not exist, unless the file may exist when Terraform runs.
-fn missing_file(
+fn classify_absent_file(
     evaluator: &mut BlockEvaluator<'_>,
     directory: &Path,
     relative: &Path,
@@ -73,7 +79,7 @@ fn missing_file(
 ) -> Option<FileLookup> {
     let files = evaluator.facts.files;
 
-    // A scenario only reports a missing file if its directory exists. Otherwise a build may create
+    // With inputs, lints only report a missing file if its directory exists. Otherwise a build may create
     // the directory, or the module may be run from a different working directory.
     if evaluator.walk.has_inputs()
         && !evaluator.values.is_answering()
@@ -106,7 +112,7 @@ fn read_text(evaluator: &mut BlockEvaluator<'_>, path: &Path) -> Option<Arc<str>
         evaluator.omit(UncheckedValues::UnreadableDataFile);
         return None;
     };
-    if files.get::<IsBrokenJson>(path).0 {
+    if files.get::<JsonValidity>(path).is_broken {
         evaluator.omit(UncheckedValues::InvalidJson);
     }
     Some(text)
@@ -117,8 +123,13 @@ fn read_text(evaluator: &mut BlockEvaluator<'_>, path: &Path) -> Option<Arc<str>
 fn is_only_passed_on(evaluator: &BlockEvaluator<'_>) -> bool {
     let Some(owner) = evaluator.owner else { return false };
 
-    // A user may ask for the text, and a local value may be decoded elsewhere.
-    if evaluator.values.is_answering() || owner.symbol.kind == SymbolKind::Local {
+    // `rf eval` may have to show the text.
+    if evaluator.values.is_answering() {
+        return false;
+    }
+
+    // Another block may decode a local value.
+    if owner.symbol.kind == SymbolKind::Local {
         return false;
     }
 
@@ -140,7 +151,9 @@ fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> b
         files.locate(&root, relative).is_none() && !is_created_later(&root, relative, files)
     };
 
-    reachable(&module.directory, |called| callers(called, files)).filter(is_root).all(is_missing)
+    reachable(&module.directory, |directory| callers(directory, files))
+        .filter(is_root)
+        .all(is_missing)
 }
 
 /// Checks whether a file that does not exist comes from a build, `terraform init` or a Git submodule.
@@ -150,16 +163,20 @@ fn is_created_later(directory: &Path, relative: &Path, files: Files<'_>) -> bool
         || files.is_in_missing_submodule(directory, relative)
 }
 
-/// Whether a file is named like JSON, but has a syntax error.
-struct IsBrokenJson(bool);
+/// The cached result of parsing a data file as JSON.
+struct JsonValidity {
+    /// Whether the file is named `*.json`, but has a syntax error.
+    is_broken: bool,
+}
 
-impl Derived for IsBrokenJson {
+impl Derived for JsonValidity {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         if path.extension() != Some("json".as_ref()) {
-            return Self(false);
+            return Self { is_broken: false };
         }
 
         let text = files.text_up_to(path, FileLookup::MAX_TEXT_SIZE);
-        Self(text.is_some_and(|text| serde_json::from_str::<IgnoredAny>(&text).is_err()))
+        let is_broken = text.is_some_and(|text| serde_json::from_str::<IgnoredAny>(&text).is_err());
+        Self { is_broken }
     }
 }

@@ -14,22 +14,25 @@ use crate::types::{Type, TypeTable};
 use foldhash::{HashMap, HashSet};
 use std::path::PathBuf;
 
-/// Validates a module, and completes its variables with the variables that they are passed on to.
+/// Validates a module, and records the types and the events.
+///
+/// Also links each variable to the variables of called modules that receive it unchanged, as with
+/// `name = var.name`.
 pub(super) fn validate_and_record(facts: &ModuleFacts<'_>) -> (ValidatedModule, ValidationRecords) {
     let module = facts.module;
     let records = ValidationRecords {
         edges: vec![Vec::new(); module.declarations.len()],
-        optional: vec![Vec::new(); module.files.len()],
-        guarded: vec![Vec::new(); module.files.len()],
+        optional_values: vec![Vec::new(); module.files.len()],
+        guarded_contents: vec![Vec::new(); module.files.len()],
         ..ValidationRecords::default()
     };
     let mut walk = RecordingWalk { facts, records, forwards: Vec::new() };
     let mut validated = validate(facts, &mut walk);
 
-    for (variable, forward) in walk.forwards {
+    for ForwardedVariable { variable, target } in walk.forwards {
         if let Some(input) = &mut validated.inputs[variable] {
-            input.is_secret |= forward.input().is_some_and(|receiver| receiver.is_secret);
-            input.forwards.push(forward);
+            input.is_secret |= target.input().is_some_and(|receiver| receiver.is_secret);
+            input.forwards.push(target);
         }
     }
     (validated, walk.records)
@@ -45,9 +48,9 @@ pub(super) struct ValidationRecords {
     /// The data files and templates, each with the declaration that reads it.
     pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
     /// For each file, the values that Terraform may never look at.
-    pub(super) optional: Vec<Vec<Span>>,
+    pub(super) optional_values: Vec<Vec<Span>>,
     /// For each file, the contents of the `dynamic` blocks that may never produce a block.
-    pub(super) guarded: Vec<Vec<Span>>,
+    pub(super) guarded_contents: Vec<Vec<Span>>,
     /// The declarations whose `count` or `for_each` is known.
     pub(super) with_known_instances: HashSet<DeclarationId>,
     /// For each declaration, the known `for_each` values of its `dynamic` blocks.
@@ -58,8 +61,14 @@ pub(super) struct ValidationRecords {
 struct RecordingWalk<'m> {
     facts: &'m ModuleFacts<'m>,
     records: ValidationRecords,
-    /// The variables that are passed on unchanged, each with the variable that receives it.
-    forwards: Vec<(DeclarationId, ForwardTarget)>,
+    forwards: Vec<ForwardedVariable>,
+}
+
+/// A variable that a call passes on unchanged.
+struct ForwardedVariable {
+    variable: DeclarationId,
+    /// The variable of the called module that receives the value.
+    target: ForwardTarget,
 }
 
 impl ModuleWalk for RecordingWalk<'_> {
@@ -67,9 +76,9 @@ impl ModuleWalk for RecordingWalk<'_> {
         self.records.types.record(file, span, value);
     }
 
-    fn note(&mut self, note: WalkEvent<'_>) {
+    fn note(&mut self, event: WalkEvent<'_>) {
         let Self { facts, records, forwards } = self;
-        match note {
+        match event {
             WalkEvent::Attribute { .. } | WalkEvent::Secret => {}
             WalkEvent::Dependency(dependency) => {
                 records.edges[dependency.owner].push(DependencyEdge::new(dependency, facts));
@@ -78,8 +87,12 @@ impl ModuleWalk for RecordingWalk<'_> {
                 records.workspace_uses.entry(owner).or_default().push((file, span));
             }
             WalkEvent::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
-            WalkEvent::Optional(item) => records.optional[item.file].push(item.value_span()),
-            WalkEvent::Guarded(content) => records.guarded[content.file].push(content.extent()),
+            WalkEvent::OptionalValue(item) => {
+                records.optional_values[item.file].push(item.value_span());
+            }
+            WalkEvent::GuardedContent(content) => {
+                records.guarded_contents[content.file].push(content.extent());
+            }
             WalkEvent::KnownInstances(block) => {
                 records.with_known_instances.insert(block);
             }
@@ -87,9 +100,9 @@ impl ModuleWalk for RecordingWalk<'_> {
                 let place = (for_each.file, for_each.value_span());
                 records.known_elements.entry(block).or_default().push(place);
             }
-            WalkEvent::Passed(argument, forward) => {
-                if let Some(variable) = passed_variable(argument, facts) {
-                    forwards.push((variable, forward));
+            WalkEvent::ForwardedArgument(argument, target) => {
+                if let Some(variable) = forwarded_variable(argument, facts) {
+                    forwards.push(ForwardedVariable { variable, target });
                 }
             }
         }
@@ -97,7 +110,7 @@ impl ModuleWalk for RecordingWalk<'_> {
 }
 
 /// Returns the variable that an argument passes on unchanged, as in `name = var.name`.
-fn passed_variable(argument: Node<'_>, facts: &ModuleFacts<'_>) -> Option<DeclarationId> {
+fn forwarded_variable(argument: Node<'_>, facts: &ModuleFacts<'_>) -> Option<DeclarationId> {
     // Avoid parsing the many arguments that do not refer to a variable.
     if !argument.has_name_in_code("var") {
         return None;

@@ -1,23 +1,22 @@
 //! Resolves the references in the expressions of a module, such as `var.name` and `aws_vpc.main.id`.
 
+use super::bare_names::diagnose_bare_name;
 use super::block_references::resolve_block;
 use super::built_in_names::{resolve_built_in, resolve_self};
 use super::context::BlockSection;
 use super::cycles::ReferringPart;
 use super::evaluator::BlockEvaluator;
 use super::facts::ModuleFacts;
-use super::test_files::problem_in_test;
+use super::test_files::check_test_reference;
 use super::walk::{DeclarationUse, WalkEvent};
 use crate::diagnostic::Diagnostic;
-use crate::messages::invalid_reference::terraform::{self as invalid_reference, IntendedCode};
+use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::reference_cycle;
-use crate::span::Span;
-use crate::suggest::similar_name;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::types::{Certainty, Type, TypeProblem, ValueReference};
 
 /// Returns the value that a reference starts with, and the number of steps that lead to this value. See
-/// [`Scope::resolve`](crate::types::Scope::resolve).
+/// [`InferenceScope::resolve`](crate::types::InferenceScope::resolve).
 pub(super) fn resolve_reference(
     evaluator: &mut BlockEvaluator<'_>,
     reference: &ValueReference<'_>,
@@ -32,7 +31,7 @@ pub(super) fn resolve_reference(
     }
 
     if evaluator.context.section == BlockSection::Test {
-        problems.extend(problem_in_test(evaluator, reference));
+        problems.extend(check_test_reference(evaluator, reference));
         return (Type::UNKNOWN, 0);
     }
 
@@ -45,6 +44,7 @@ pub(super) fn resolve_reference(
         "ephemeral" => (SymbolKind::Ephemeral, 2),
         "resource" => (SymbolKind::Resource, 2),
         "caller" | "self" if evaluator.context.is_in_action => return (Type::UNKNOWN, 0),
+        // The values from a `symbols` block of OpenTofu, such as `symbols.library.name`, are not known.
         "symbols" if reference.name(1).is_some() => return (Type::UNKNOWN, 0),
         // Without a `provider` block of this name, `unknown-symbol` reports the reference.
         "provider" if names_provider_block(evaluator, reference) => {
@@ -59,10 +59,10 @@ pub(super) fn resolve_reference(
         _ => (SymbolKind::Resource, 1),
     };
 
-    // The map is nearly always empty, and the address then need not be built.
-    let in_question = &evaluator.values.in_question;
-    if !in_question.is_empty()
-        && let Some(value) = in_question.get(&address_text(reference, address_steps))
+    // The map is nearly always empty, so avoid building the address.
+    let replacements = &evaluator.values.in_question;
+    if !replacements.is_empty()
+        && let Some(value) = replacements.get(&address_text(reference, address_steps))
     {
         return (value.clone(), address_steps);
     }
@@ -109,13 +109,15 @@ fn resolve_symbol(
     problems: &mut Vec<TypeProblem>,
 ) -> Option<Type> {
     let declaration = referenced_declaration(evaluator, kind, reference, address_steps)?;
+
+    // A provisioner with `when = destroy` cannot refer to any declaration.
     if evaluator.context.section == BlockSection::BeforeDestroy {
         let address = reference.span_to(address_steps);
         evaluator.report(invalid_reference::in_destroy_provisioner(address));
         return None;
     }
 
-    if evaluator.is_in(declaration) {
+    if evaluator.is_owner(declaration) {
         evaluator.reference_counts.to_owner += 1;
     }
     record_dependency(evaluator, declaration, reference, address_steps);
@@ -126,11 +128,16 @@ fn resolve_symbol(
     } else {
         resolve_block(evaluator, declaration, reference, address_steps, problems)
     };
-    Some(evaluator.explain(value, &|| why_unknown(kind, declaration, evaluator.facts)))
+    Some(evaluator.explain(value, &|| describe_unknown_value(kind, declaration, evaluator.facts)))
 }
 
-/// Describes why parts of the value of a declaration are unknown, for the parts that have no reason yet.
-fn why_unknown(kind: SymbolKind, declaration: &Declaration, facts: &ModuleFacts<'_>) -> String {
+/// Describes why the value of a declaration is unknown. The text is only used for the parts of the value that
+/// have no reason yet.
+fn describe_unknown_value(
+    kind: SymbolKind,
+    declaration: &Declaration,
+    facts: &ModuleFacts<'_>,
+) -> String {
     let name = facts.name_of(declaration);
     match kind {
         SymbolKind::Variable | SymbolKind::Local => format!("{name} refers to itself"),
@@ -160,13 +167,14 @@ fn record_dependency(
         return;
     }
 
-    // A resource that refers to itself is reported here, and needs no edge. Provisioners and lists of addresses
-    // are exempt.
+    // A resource that refers to itself is reported here, so the graph needs no edge for the reference.
     if is_self_reference && target.resource().is_some() {
-        if matches!(
+        // Provisioners and lists such as `depends_on` are not reported.
+        let is_cycle = matches!(
             section,
             BlockSection::Arguments | BlockSection::Condition | BlockSection::Postcondition
-        ) {
+        );
+        if is_cycle {
             let span = reference.span_to(address_steps);
             let diagnostic = reference_cycle::cycle(span, &[target.symbol.address.to_string()]);
             evaluator.fail(Certainty::Evaluated, diagnostic);
@@ -174,14 +182,14 @@ fn record_dependency(
         return;
     }
 
-    let carrier = if section == BlockSection::Addresses {
+    let referring_part = if section == BlockSection::Addresses {
         ReferringPart::Addresses
     } else {
-        evaluator.context.carrier
+        evaluator.context.referring_part
     };
     evaluator.walk.note(WalkEvent::Dependency(&DeclarationUse {
         owner: owner.id,
-        carrier,
+        referring_part,
         target,
         file: evaluator.file,
         reference,
@@ -208,54 +216,13 @@ fn referenced_declaration<'a>(
         (Some(name), _) if root_is_type => evaluator.declaration(kind, &[root, name]),
         (Some(name), _) if !has_type_step => evaluator.declaration(kind, &[name]),
         _ if root_is_type => {
-            evaluator.report(bare_name_diagnostic(evaluator, reference));
+            evaluator.report(diagnose_bare_name(evaluator, reference));
             None
         }
         _ => {
-            let missing = if has_type_step { "TYPE.NAME" } else { "NAME" };
-            evaluator.report(invalid_reference::incomplete(reference.span, root, missing));
+            let missing_steps = if has_type_step { "TYPE.NAME" } else { "NAME" };
+            evaluator.report(invalid_reference::incomplete(reference.span, root, missing_steps));
             None
         }
     }
-}
-
-/// Returns the diagnostic for a single name that is not defined. For `region`, it suggests a
-/// declaration such as `var.region`, or else a similar name that is in scope.
-fn bare_name_diagnostic(
-    evaluator: &BlockEvaluator<'_>,
-    reference: &ValueReference<'_>,
-) -> Diagnostic {
-    let ValueReference { root, span, .. } = *reference;
-
-    let namesake = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module]
-        .into_iter()
-        .filter_map(|kind| evaluator.declaration(kind, &[root]))
-        .find(|declaration| !evaluator.is_in(declaration));
-    let suggestion = match namesake {
-        Some(declaration) => Some(&*declaration.symbol.address),
-        None => similar_name(root, &names_in_scope(evaluator, reference)),
-    };
-
-    let intended = match suggestion {
-        Some(suggestion) => IntendedCode::Reference(suggestion),
-        None if starts_interpolation(evaluator, span) => IntendedCode::LiteralInterpolation,
-        None => IntendedCode::String,
-    };
-    invalid_reference::bare_name(span, root, intended)
-}
-
-/// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.
-fn starts_interpolation(evaluator: &BlockEvaluator<'_>, span: Span) -> bool {
-    let text = evaluator.facts.sources.text(evaluator.file);
-    text.get(..span.start as usize).is_some_and(|before| before.trim_end().ends_with("${"))
-}
-
-/// Returns the names that are valid without any step: loop variables, iterators and keywords.
-fn names_in_scope<'a>(
-    evaluator: &'a BlockEvaluator<'_>,
-    reference: &ValueReference<'a>,
-) -> Vec<&'a str> {
-    let loop_variables = reference.loop_variables.iter().map(|(name, _)| *name);
-    let iterators = evaluator.context.iterators.iter().map(|iterator| &*iterator.name);
-    loop_variables.chain(iterators).chain(["true", "false", "null"]).collect()
 }

@@ -35,6 +35,7 @@ pub(crate) fn check_remote_state(evaluator: &mut BlockEvaluator<'_>, items: &[No
     }
 }
 
+/// Reports a known value that is not an object or a map.
 fn expect_object(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) {
     let value = evaluator.infer_without_reporting(attribute);
     if !value.is_present() || value.is_keyed() {
@@ -53,26 +54,25 @@ fn check_backend(evaluator: &mut BlockEvaluator<'_>, backend: Node<'_>, config: 
 
     let value = evaluator.infer_without_reporting(backend);
     let Some(name) = value.as_str() else { return };
+
+    // The diagnostics would quote the name of the backend.
     if value.marks().has(Marks::CONFIDENTIAL) {
         return;
     }
 
-    let Some((schema, body)) = backends.named(name) else {
+    let Some((schema, body_id)) = backends.named(name) else {
         if let Some(suggestion) = similar_name(name, &backends.names()) {
-            let span = backend.value_span();
-            let diagnostic = invalid_value::unknown_word(
-                span,
-                "backend",
-                name,
-                AcceptedWords::Words(&[suggestion]),
-            );
+            let accepted = AcceptedWords::Words(&[suggestion]);
+            let diagnostic =
+                invalid_value::unknown_word(backend.value_span(), "backend", name, accepted);
             evaluator.file = backend.file;
             evaluator.fail(Certainty::of(&value), diagnostic.warning());
         }
         return;
     };
 
-    let body = schema.body(body);
+    // An open body accepts settings with any name.
+    let body = schema.body(body_id);
     if let Some(config) = config
         && !body.open
     {
@@ -91,6 +91,8 @@ fn check_config(
 ) {
     let value = evaluator.infer_without_reporting(config);
     let Some(fields) = value.fields() else { return };
+
+    // The diagnostics would quote the keys.
     if value.marks().has(Marks::CONFIDENTIAL) {
         return;
     }

@@ -9,6 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::eval::Number;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition};
+use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::TokenKind;
@@ -19,11 +20,11 @@ use crate::types::{
 /// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
 /// it defines `count.index` and `each`, and limits when they are evaluated.
 pub(super) fn check_repetition(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) {
-    evaluator.context.carrier = ReferringPart::Repetition;
+    evaluator.context.referring_part = ReferringPart::Repetition;
     let count = item_named(items, "count").map(|count| check_count(evaluator, count));
     let collection =
         item_named(items, "for_each").map(|for_each| check_for_each(evaluator, for_each));
-    evaluator.context.carrier = ReferringPart::Whole;
+    evaluator.context.referring_part = ReferringPart::Whole;
 
     for value in count.iter().chain(&collection) {
         if value.is_present()
@@ -43,18 +44,18 @@ pub(super) fn check_repetition(evaluator: &mut BlockEvaluator<'_>, items: &[Node
         collection.map(|collection| iterator_type(Type::STRING.not_null(), &collection));
 }
 
-/// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
+/// Checks a `count`, and returns it as a number. An invalid `count` gives an unknown value.
 pub(crate) fn check_count(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Type {
     let value = evaluator.infer(attribute);
     let span = attribute.value_span();
-    let is_invalid =
+    let is_negative_or_fraction =
         |count: &Type| count.as_number().is_some_and(|number| number.as_index().is_none());
 
     let diagnostic = match convert(&value, &Type::NUMBER) {
         _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
-        Err(_) if matches!(value.shape(), TypeShape::Bool(_)) => boolean_count(attribute),
+        Err(_) if matches!(value.shape(), TypeShape::Bool(_)) => diagnose_boolean_count(attribute),
         Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
-        Ok(count) if is_invalid(&count) => {
+        Ok(count) if is_negative_or_fraction(&count) => {
             invalid_repetition::count(span, "expected a whole number of at least 0")
         }
         Ok(_) if value.marks().has(Marks::EPHEMERAL) => exposed_value::ephemeral(span, "`count`"),
@@ -67,7 +68,7 @@ pub(crate) fn check_count(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_
 }
 
 /// Returns the diagnostic for `count = var.on`.
-fn boolean_count(attribute: Node<'_>) -> Diagnostic {
+fn diagnose_boolean_count(attribute: Node<'_>) -> Diagnostic {
     let span = attribute.value_span();
     let diagnostic = invalid_repetition::boolean_count(span);
 
@@ -79,18 +80,19 @@ fn boolean_count(attribute: Node<'_>) -> Diagnostic {
     diagnostic
 }
 
-/// Checks that a `for_each` is a map or a set of strings, and returns its value. It is unknown if it
-/// is invalid.
+/// Checks that a `for_each` is a map or a set of strings, and returns its value. An invalid value
+/// gives an unknown value.
 pub(crate) fn check_for_each(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Type {
     let value = evaluator.infer(attribute);
-    let Some(problem) = for_each_problem(evaluator, attribute, &value) else { return value };
+    let Some(problem) = find_for_each_problem(evaluator, attribute, &value) else { return value };
 
-    evaluator.fail(problem.certainty.min(evaluator.values.certainty(&value)), problem.diagnostic);
+    let certainty = problem.certainty.min(evaluator.values.certainty(&value));
+    evaluator.fail(certainty, problem.diagnostic);
     Type::UNKNOWN
 }
 
 /// Returns the reason why `value` cannot be the `for_each` of a resource or a call.
-fn for_each_problem(
+fn find_for_each_problem(
     evaluator: &BlockEvaluator<'_>,
     attribute: Node<'_>,
     value: &Type,
@@ -124,6 +126,16 @@ fn for_each_problem(
         return Some(TypeProblem::failure(Certainty::Always, wrong_value("a set with `null`")));
     }
 
+    find_mark_problem(evaluator, span, value)
+}
+
+/// Returns the problem of a `for_each` that has the right type, but is sensitive, ephemeral or only known after
+/// the apply.
+fn find_mark_problem(
+    evaluator: &BlockEvaluator<'_>,
+    span: Span,
+    value: &Type,
+) -> Option<TypeProblem> {
     if value.marks().has(Marks::SENSITIVE) {
         let certainty =
             if evaluator.walk.has_inputs() { Certainty::Always } else { Certainty::of(value) };
@@ -135,6 +147,7 @@ fn for_each_problem(
     }
 
     // The elements of a set are its keys, so they have to be known in the plan too.
+    let is_set = value.kind() == Some(CollectionKind::Set);
     let key_marks = if is_set { value.all_marks() } else { value.marks() };
     if key_marks.has(Marks::LATE) {
         return Some(TypeProblem::failure(Certainty::Always, late_repetition::keys(span)));
@@ -158,27 +171,33 @@ pub(crate) fn check_collection(evaluator: &mut BlockEvaluator<'_>, for_each: Nod
 pub(super) fn check_iteration(evaluator: &mut BlockEvaluator<'_>, for_each: Node<'_>) -> Type {
     let value = check_collection(evaluator, for_each);
 
-    let occasions = if is_guard(&value) {
-        // `for_each = try(var.rules, [])` only hides failures in its arguments. Unless it is known to
-        // be empty, failures in the content of the block are still reported.
-        if value.length() != Some(0) && is_try(for_each) {
-            Occasions::ForSomeInputs
-        } else {
-            Occasions::BehindGuard
-        }
-    } else if value.is_present() && Certainty::of(&value) == Certainty::Always {
-        if let Some(owner) = evaluator.owner
-            && value.length().is_some_and(|length| length > 0)
-        {
-            evaluator.walk.note(WalkEvent::KnownElements(owner.id, for_each));
-        }
-        Occasions::InSomePlans
-    } else {
-        Occasions::ForSomeInputs
-    };
+    let occasions = occasions_of_content(for_each, &value);
     evaluator.context.limit(occasions);
 
+    let is_same_for_all_inputs = occasions == Occasions::InSomePlans;
+    if is_same_for_all_inputs
+        && let Some(owner) = evaluator.owner
+        && value.length().is_some_and(|length| length > 0)
+    {
+        evaluator.walk.note(WalkEvent::KnownElements(owner.id, for_each));
+    }
+
     iterator_type(value.key().marked(Marks::DEFERRED), &value)
+}
+
+/// Returns when Terraform evaluates the content of a `dynamic` or `import` block whose `for_each` has this `value`.
+fn occasions_of_content(for_each: Node<'_>, value: &Type) -> Occasions {
+    if is_guard(value) {
+        // `for_each = try(var.rules, [])` only hides failures in its arguments. Unless it is known to
+        // be empty, failures in the content of the block are still reported.
+        if value.length() != Some(0) && is_try_call(for_each) {
+            return Occasions::ForSomeInputs;
+        }
+        return Occasions::BehindGuard;
+    }
+
+    let is_same_for_all_inputs = value.is_present() && Certainty::of(value) == Certainty::Always;
+    if is_same_for_all_inputs { Occasions::InSomePlans } else { Occasions::ForSomeInputs }
 }
 
 /// Returns the object with the `key` and the `value` of an element of `collection`.
@@ -197,7 +216,7 @@ fn is_guard(value: &Type) -> bool {
 }
 
 /// Checks whether the value of an attribute is a call of `try`.
-fn is_try(attribute: Node<'_>) -> bool {
+fn is_try_call(attribute: Node<'_>) -> bool {
     let Some(tree) = attribute.tree() else { return false };
     unwrapped(tree.expression()).as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
 }

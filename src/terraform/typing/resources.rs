@@ -10,10 +10,9 @@ use super::named_attributes::check_triggers;
 use super::remote_state::check_remote_state;
 use super::repetition::check_repetition;
 use super::template_source::check_template_source;
-use crate::messages::exposed_value;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::types::{Certainty, CollectionKind, Marks, ObjectField, Type, ValueReference};
+use crate::terraform::model::Declaration;
+use crate::types::Type;
 
 /// Checks the arguments and nested blocks of a resource.
 pub(super) fn check_resource(evaluator: &mut BlockEvaluator<'_>, resource: &Declaration) {
@@ -32,7 +31,7 @@ pub(super) fn check_resource(evaluator: &mut BlockEvaluator<'_>, resource: &Decl
             "provisioner" => {
                 for provisioner in item.blocks(1) {
                     let section = section_of_provisioner(provisioner);
-                    check_provisioner(evaluator, provisioner, section);
+                    check_provisioner_or_connection(evaluator, provisioner, section);
 
                     // All provisioners use the connection of the resource, so the rules for `when = destroy`
                     // also apply to the connection.
@@ -47,42 +46,9 @@ pub(super) fn check_resource(evaluator: &mut BlockEvaluator<'_>, resource: &Decl
     }
 
     if let Some(connection) = connection {
-        check_provisioner(evaluator, connection, connection_section);
+        check_provisioner_or_connection(evaluator, connection, connection_section);
     }
     check_body_rules(evaluator, resource, items);
-}
-
-/// Checks an argument that no schema defines, such as an argument of a provisioner or of an unknown provider.
-/// Reports an ephemeral value that Terraform would store.
-pub(super) fn check_unknown_argument(evaluator: &mut BlockEvaluator<'_>, argument: Node<'_>) {
-    let Some(value) = evaluator.infer_unless_literal(argument) else { return };
-    let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
-
-    let is_stored = evaluator.context.section == BlockSection::Arguments
-        && !matches!(owner.kind, SymbolKind::Ephemeral | SymbolKind::Provider);
-    if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
-        return;
-    }
-
-    let is_nested = evaluator.context.depth > 0;
-    let is_never_write_only = owner.kind == SymbolKind::Data
-        || (owner.type_name() == Some("terraform_data") && !is_nested);
-
-    // A write-only argument accepts ephemeral values, and only the provider knows which arguments are write-only.
-    // Nested arguments are not reported.
-    if !is_never_write_only && (is_nested || has_write_only_name(argument)) {
-        return;
-    }
-
-    let certainty = if is_never_write_only { Certainty::of(&value) } else { Certainty::Possible };
-    let place = "an argument that is not write-only";
-    evaluator.fail(certainty, exposed_value::ephemeral(argument.value_span(), place));
-}
-
-/// Checks whether the name of an argument has the word `wo`, as `password_wo` does. That is the convention for
-/// write-only arguments.
-fn has_write_only_name(argument: Node<'_>) -> bool {
-    argument.name().split('_').any(|word| word == "wo")
 }
 
 /// Checks the `lifecycle` block among the items of a block.
@@ -95,9 +61,9 @@ pub(super) fn check_lifecycle(evaluator: &mut BlockEvaluator<'_>, items: &[Node<
             "ignore_changes" => check_ignored_changes(evaluator, item),
             "replace_triggered_by" => check_triggers(evaluator, item),
             "enabled" => {
-                evaluator.context.carrier = ReferringPart::Repetition;
+                evaluator.context.referring_part = ReferringPart::Repetition;
                 let value = evaluator.infer(item);
-                evaluator.context.carrier = ReferringPart::Whole;
+                evaluator.context.referring_part = ReferringPart::Whole;
 
                 evaluator.expect_type(item, &value, &Type::BOOL);
                 // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
@@ -108,6 +74,7 @@ pub(super) fn check_lifecycle(evaluator: &mut BlockEvaluator<'_>, items: &[Node<
     }
 }
 
+/// Returns the section of a provisioner, which depends on whether it has `when = destroy`.
 fn section_of_provisioner(provisioner: Node<'_>) -> BlockSection {
     match provisioner.attribute("when") {
         Some(when) if when.word() == "destroy" => BlockSection::BeforeDestroy,
@@ -116,54 +83,13 @@ fn section_of_provisioner(provisioner: Node<'_>) -> BlockSection {
 }
 
 /// Checks a `provisioner` or a `connection` block.
-fn check_provisioner(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>, section: BlockSection) {
+fn check_provisioner_or_connection(
+    evaluator: &mut BlockEvaluator<'_>,
+    block: Node<'_>,
+    section: BlockSection,
+) {
     evaluator.in_section(section, |evaluator| {
         evaluator.context.limit(Occasions::InSomePlans);
         check_items_except(evaluator, block.items().iter(), &["when", "on_failure"]);
     });
-}
-
-thread_local! {
-    /// Object with unknown attributes. Each thread has its own copy, since every use changes its reference count.
-    static OBJECT: Type = Type::collection(CollectionKind::Mapping, Type::UNKNOWN).unmarked(Marks::DEFERRED);
-}
-
-/// Returns the type of an object with unknown attributes.
-pub(super) fn open_object() -> Type {
-    OBJECT.with(Type::clone)
-}
-
-/// The attributes of the `random` provider that are only known after the apply, besides `id`.
-const RANDOM_RESULTS: [&str; 5] = ["result", "hex", "dec", "b64_std", "b64_url"];
-
-/// Marks the parts of an instance that are only known after the apply, if the plan creates it.
-pub(super) fn as_created(
-    instance: Type,
-    resource: &Declaration,
-    reference: &ValueReference<'_>,
-) -> Type {
-    if resource.symbol.kind != SymbolKind::Resource {
-        return instance;
-    }
-
-    let address = &resource.symbol.address;
-    if address.starts_with("random_") && selects_random_result(reference) {
-        instance.marked(Marks::LATE)
-    } else if address.starts_with("terraform_data.")
-        && let Some(fields) = instance.fields()
-    {
-        // Unlike providers, Terraform knows that the `id` will not be `null`.
-        let id = ObjectField::new("id", Type::some_string());
-        Type::object(fields.iter().cloned().chain([id]))
-            .or_null()
-            .marked(instance.marks() | Marks::CREATED)
-    } else {
-        instance.marked(Marks::CREATED)
-    }
-}
-
-/// Checks whether the last name in a reference is one of [`RANDOM_RESULTS`], as in `random_id.a.hex`.
-fn selects_random_result(reference: &ValueReference<'_>) -> bool {
-    let mut names = (1..reference.steps.len()).filter_map(|step| reference.name(step));
-    names.next_back().is_some_and(|name| RANDOM_RESULTS.contains(&name))
 }

@@ -4,9 +4,9 @@ use super::context::BlockSection;
 use super::directories::absolute_path;
 use super::evaluator::BlockEvaluator;
 use super::fileset::evaluate_fileset;
+use super::functions::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use super::read_files::find_file;
 use super::references::resolve_reference;
-use super::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
@@ -57,7 +57,10 @@ impl InferenceScope for BlockEvaluator<'_> {
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         match (call.name.name.as_str(), arguments) {
             ("fileset", [directory, pattern]) => evaluate_fileset(self, directory, pattern),
-            ("abspath", [path]) => Some(absolute_path(self, path.as_str()?)?.marked(path.marks())),
+            ("abspath", [path]) => {
+                let absolute = absolute_path(self, path.as_str()?)?;
+                Some(absolute.marked(path.marks()))
+            }
             _ => None,
         }
     }
@@ -83,9 +86,9 @@ impl InferenceScope for BlockEvaluator<'_> {
     }
 
     fn marks_conditionals(&self, is_condition_known: bool) -> bool {
-        let since =
+        let first_release =
             if is_condition_known { MARKED_KNOWN_CONDITIONALS } else { MARKED_CONDITIONALS };
-        !Toolchain::of(self.facts.module, self.facts.files).is_before(since)
+        !Toolchain::of(self.facts.module, self.facts.files).is_before(first_release)
     }
 
     fn is_planning(&self) -> bool {
@@ -110,7 +113,7 @@ impl InferenceScope for BlockEvaluator<'_> {
             });
         };
 
-        let is_secret = self.facts.is_confidential[owner.file]
+        let is_secret = self.facts.confidential_files[owner.file]
             || self.facts.secrets.contains(&owner.id)
             || self.walk.is_at_secret();
         Some(AnswerSettings { causes, place: self.facts.name_of(owner), is_secret })

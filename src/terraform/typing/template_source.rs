@@ -1,4 +1,11 @@
 //! Checks the data source `template_file`, which renders a file as the function `templatefile` does.
+//!
+//! ```hcl
+//! data "template_file" "init" {
+//!   template = file("${path.module}/init.tpl")
+//!   vars     = { port = 8080 }
+//! }
+//! ```
 
 use super::evaluator::{BlockEvaluator, item_named};
 use crate::syntax::document::Node;
@@ -15,13 +22,13 @@ pub(crate) fn check_template_source(evaluator: &mut BlockEvaluator<'_>, items: &
     }
 
     let Some(template) = item_named(items, "template") else { return };
-    let Some(path) = path_of_read_file(evaluator, template) else { return };
+    let Some(path) = infer_template_path(evaluator, template) else { return };
 
     let variables = item_named(items, "vars");
     let values = match variables {
-        // A mistake is reported in one file, but an override can be in another.
+        // A diagnostic has one file, but an override file can set `vars` apart from `template`.
         Some(variables) if variables.file != template.file => return,
-        Some(variables) => as_strings(&evaluator.infer_without_reporting(variables)),
+        Some(variables) => with_string_values(&evaluator.infer_without_reporting(variables)),
         None => Type::object([]),
     };
 
@@ -30,15 +37,16 @@ pub(crate) fn check_template_source(evaluator: &mut BlockEvaluator<'_>, items: &
         path: template.value_span(),
         variables: variables.unwrap_or(template).value_span(),
     };
-    // The provider renders the template, and old versions of it have a different syntax.
+
+    // The mistakes are only warnings, since old versions of the provider have a different template syntax.
     for problem in check_template_file(evaluator, &path, &values, spans) {
-        evaluator
-            .report_problem(TypeProblem { diagnostic: problem.diagnostic.warning(), ..problem });
+        let diagnostic = problem.diagnostic.warning();
+        evaluator.report_problem(TypeProblem { diagnostic, ..problem });
     }
 }
 
-/// Returns the path in a value that is a call of `file`.
-fn path_of_read_file(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Option<Type> {
+/// Returns the value of `PATH` in `template = file(PATH)`.
+fn infer_template_path(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Option<Type> {
     let tree = attribute.document().template_tree(attribute.value()?)?;
     let call = unwrapped(tree.expression()).as_func_call()?;
     if call.name.name.as_str() != "file" || call.name.is_namespaced() {
@@ -48,14 +56,14 @@ fn path_of_read_file(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) ->
     // The mistakes in the path are reported when the attribute itself is checked.
     evaluator.file = attribute.file;
     let path = call.args.get(0)?;
-    Some(
-        evaluator
-            .peek(|inner| infer(inner, path, tree.source(), &|span| tree.span_in_file(span)).value),
-    )
+    let inferred = evaluator.without_reporting(|inner| {
+        infer(inner, path, tree.source(), &|span| tree.span_in_file(span))
+    });
+    Some(inferred.value)
 }
 
 /// Returns `vars` as the provider receives it: with a string for each name.
-fn as_strings(variables: &Type) -> Type {
+fn with_string_values(variables: &Type) -> Type {
     match variables.fields() {
         Some(fields) if variables.is_present() => {
             let strings = Type::object(fields.iter().map(|field| field.with_value(Type::STRING)));

@@ -4,13 +4,13 @@
 use super::bodies::check_item;
 use super::context::{BlockSection, Occasions};
 use super::evaluator::BlockEvaluator;
-use super::named_attributes::unknown_attribute_in;
+use super::named_attributes::find_unknown_attribute;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::messages::{reference_cycle, unknown_symbol};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::document::BodyItems;
+use crate::syntax::document::{BodyItems, Node};
 use crate::terraform::model::SymbolKind;
 use crate::terraform::test_run::is_of_own_module;
 use crate::types::{Certainty, TypeProblem, ValueReference};
@@ -21,23 +21,23 @@ pub(super) fn check_test_file(evaluator: &mut BlockEvaluator<'_>, file: FileId) 
     evaluator.context.limit(Occasions::ForSomeInputs);
 
     for item in evaluator.facts.sources.top_level(file).filter(|item| !item.is("variable")) {
-        evaluator.context.is_in_own_run = item.is("run") && is_of_own_module(item);
+        evaluator.context.is_in_run_of_module = item.is("run") && is_of_own_module(item);
         check_item(evaluator, item);
     }
 }
 
 /// Returns the problem of a reference in a test: a `run` block that is unknown or comes later, or an
 /// unknown output or attribute.
-pub(super) fn problem_in_test(
+pub(super) fn check_test_reference(
     evaluator: &BlockEvaluator<'_>,
     reference: &ValueReference<'_>,
 ) -> Option<TypeProblem> {
     let diagnostic = match reference.root {
         "run" => check_run_reference(evaluator, reference)?,
         // A `run` block with a `module` block refers to the objects of that module.
-        _ if !evaluator.context.is_in_own_run => return None,
+        _ if !evaluator.context.is_in_run_of_module => return None,
         "output" => check_output_name(evaluator, reference, 0)?,
-        _ => return unknown_attribute_in(evaluator, reference),
+        _ => return find_unknown_attribute(evaluator, reference),
     };
     Some(TypeProblem::failure(Certainty::Possible, diagnostic))
 }
@@ -58,18 +58,35 @@ fn check_run_reference(
         return Some(unknown_name(span, "run", name, &labels));
     };
 
-    // A reference outside of the runs, as in a `provider` block, is evaluated when it is needed.
-    let is_in_run = || runs().any(|other| other.extent().covers(reference.span));
-    let is_unfinished = !run.is_json() && reference.span.start < run.extent().end && is_in_run();
-    let is_self_reference = run.extent().covers(reference.span);
-    if is_unfinished && (is_self_reference || !may_be_parallel(top_level)) {
+    if is_unfinished_at(reference.span, run, top_level) {
         return Some(reference_cycle::unfinished_run(reference.span_to(1), name));
     }
 
+    // Only the outputs of this module are known.
     if is_of_own_module(run) { check_output_name(evaluator, reference, 1) } else { None }
 }
 
-/// Checks that a step of a reference is the name of an output of this module.
+/// Checks whether a `run` block has not finished yet when the reference at `span` is evaluated.
+fn is_unfinished_at(span: Span, run: Node<'_>, top_level: BodyItems<'_>) -> bool {
+    // The order of the runs is only checked in native syntax.
+    if run.is_json() {
+        return false;
+    }
+    if span.start >= run.extent().end {
+        return false;
+    }
+
+    // A reference outside of the runs, as in a `provider` block, is evaluated when it is needed.
+    if !top_level.blocks("run", 1).any(|other| other.extent().covers(span)) {
+        return false;
+    }
+
+    let is_self_reference = run.extent().covers(span);
+    is_self_reference || !may_be_parallel(top_level)
+}
+
+/// Checks that a step of a reference is the name of an output of this module. It is step 0 in `output.id`, and
+/// step 1 in `run.setup.id`.
 fn check_output_name(
     evaluator: &BlockEvaluator<'_>,
     reference: &ValueReference<'_>,
@@ -77,7 +94,12 @@ fn check_output_name(
 ) -> Option<Diagnostic> {
     let name = reference.name(step)?;
     let module = evaluator.facts.module;
-    if module.may_hide(&[name]) || module.named(SymbolKind::Output, &[name]).is_some() {
+
+    // The output may be in a part of the module that cannot be read.
+    if module.may_hide(&[name]) {
+        return None;
+    }
+    if module.named(SymbolKind::Output, &[name]).is_some() {
         return None;
     }
 

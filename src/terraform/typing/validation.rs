@@ -6,18 +6,15 @@ use super::evaluator::{BlockEvaluator, EvaluationProblems};
 use super::facts::{ModuleFacts, ModuleValues};
 use super::input::VariableInput;
 use super::inputs::GivenValue;
+use super::local_order::locals_in_order;
 use super::resources::check_resource;
 use super::test_files::check_test_file;
 use super::variables::{DefaultValue, check_validations, declare_variable};
 use super::walk::ModuleWalk;
-use crate::analysis::cycles::dependencies_first;
 use crate::id::{DeclarationId, FileId, Id};
-use crate::sort;
-use crate::span::Span;
-use crate::terraform::model::{Declaration, ModuleReferences, Reference, Role, SymbolKind};
+use crate::terraform::model::{Declaration, Role, SymbolKind};
 use crate::types::StepBudget;
 use foldhash::HashMap;
-use std::cell::LazyCell;
 use std::rc::Rc;
 
 /// The result of validating a module.
@@ -34,23 +31,23 @@ pub(super) struct ValidatedModule {
 /// The values for variables that are written in the module, converted to the types of the variables.
 #[derive(Default)]
 pub(crate) struct GivenValues {
-    /// By the id of the variable.
+    /// The valid default of each variable.
     pub(crate) defaults: HashMap<DeclarationId, DefaultValue>,
-    /// By the id of the call.
+    /// The arguments of each module call.
     pub(crate) arguments: HashMap<DeclarationId, Vec<GivenValue>>,
-    /// By the id of the `*.tfvars` file.
+    /// The values in each variable file.
     pub(crate) files: HashMap<FileId, Vec<GivenValue>>,
 }
 
 /// Evaluates all code of a module.
 pub(super) fn validate(facts: &ModuleFacts<'_>, walk: &mut dyn ModuleWalk) -> ValidatedModule {
     let module = facts.module;
-    let count = module.declarations.len();
+    let declaration_count = module.declarations.len();
     let budget = Rc::new(StepBudget::for_size(facts.sources.size()));
     let result = ValidatedModule {
-        values: ModuleValues::new(vec![None; count], budget),
+        values: ModuleValues::new(vec![None; declaration_count], budget),
         problems: EvaluationProblems::default(),
-        inputs: vec![None; count],
+        inputs: vec![None; declaration_count],
         given: GivenValues::default(),
         unmarked_sensitive_outputs: Vec::new(),
     };
@@ -62,7 +59,7 @@ pub(super) fn validate(facts: &ModuleFacts<'_>, walk: &mut dyn ModuleWalk) -> Va
 
     // Only variables and local values give their values to other declarations, so they come first.
     for variable in declarations.clone().filter(|declaration| declaration.variable().is_some()) {
-        validator.declare(variable);
+        validator.read_variable(variable);
     }
     for local in locals_in_order(facts).filter(has_base) {
         validator.infer_local(local);
@@ -101,7 +98,8 @@ impl ModuleValidator<'_> {
         value
     }
 
-    fn declare(&mut self, variable: &Declaration) {
+    /// Reads a `variable` block, and records its requirements, its value and its default.
+    fn read_variable(&mut self, variable: &Declaration) {
         let (input, default) =
             self.evaluate(None, |evaluator| declare_variable(evaluator, variable));
         self.result.values.by_declaration[variable.id] = Some(input.any_value());
@@ -111,9 +109,11 @@ impl ModuleValidator<'_> {
         }
     }
 
+    /// Infers and records a local value. If override files set it, the last attribute applies.
     fn infer_local(&mut self, local: &Declaration) {
         let Some(attribute) = self.facts.sources.nodes(local).last() else { return };
         let value = self.evaluate(Some(local), |evaluator| evaluator.infer(attribute));
+
         let is_secret = self.facts.secrets.contains(&local.first);
         self.result.values.by_declaration[local.id] =
             Some(if is_secret { value.hidden_except_names() } else { value });
@@ -151,57 +151,5 @@ impl ModuleValidator<'_> {
             }
             SymbolKind::Local | SymbolKind::Provider => {}
         }
-    }
-}
-
-/// Returns the local values, each after the local values that it refers to.
-fn locals_in_order<'m>(facts: &ModuleFacts<'m>) -> impl Iterator<Item = &'m Declaration> {
-    let module = facts.module;
-
-    // A module without local values does not need its references.
-    let references = LazyCell::new(|| ModuleReferences::of(module, facts.files));
-    let local_references = LazyCell::new(|| LocalReferences::new(&references));
-
-    let dependencies_of = |id: DeclarationId| {
-        let local = &module.declarations[id];
-        let (file, span) = match local.overrides.last() {
-            Some(replacement) => (replacement.file, replacement.span),
-            None => (local.file, local.span),
-        };
-        local_references.within(file, span).iter().filter_map(move |(_, reference)| {
-            Some(facts.resolve(file, SymbolKind::Local, &[reference.symbol.name()])?.id)
-        })
-    };
-
-    let locals = module
-        .declarations
-        .iter()
-        .filter(|declaration| declaration.symbol.kind == SymbolKind::Local)
-        .map(|local| local.id);
-    let order = dependencies_first(module.declarations.len(), locals, dependencies_of);
-    order.vertices.into_iter().map(|id| &module.declarations[id])
-}
-
-/// The references to local values in a module, sorted by file and position.
-struct LocalReferences<'a>(Vec<(FileId, &'a Reference)>);
-
-impl<'a> LocalReferences<'a> {
-    fn new(references: &'a ModuleReferences) -> Self {
-        let mut to_locals: Vec<_> = references
-            .all()
-            .filter(|(_, reference)| reference.symbol.kind == SymbolKind::Local)
-            .collect();
-        sort::by_key(&mut to_locals, |(file, reference)| (*file, reference.span.start));
-        Self(to_locals)
-    }
-
-    /// Returns the references that start in a span.
-    fn within(&self, file: FileId, span: Span) -> &[(FileId, &'a Reference)] {
-        let count_before = |offset| {
-            self.0.partition_point(|(other_file, reference)| {
-                (*other_file, reference.span.start) < (file, offset)
-            })
-        };
-        &self.0[count_before(span.start)..count_before(span.end)]
     }
 }

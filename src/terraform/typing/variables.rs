@@ -4,19 +4,21 @@ use super::bodies::check_conditions;
 use super::context::BlockSection;
 use super::evaluator::{BlockEvaluator, item_named};
 use super::flags::FlagValue;
-use super::input::{ValidationBlock, ValidationRejection, VariableInput};
-use super::{FUNCTIONS, OLDER_FUNCTIONS};
+use super::functions::{FUNCTIONS, OLDER_FUNCTIONS};
+use super::input::VariableInput;
+use super::validation_blocks::{ConditionOutcome, ValidationBlock};
 use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::syntax::document::Node;
-use crate::terraform::model::Declaration;
-use crate::types::{CollectionKind, Marks, Type, declared_type, infer_constant};
+use crate::terraform::model::{Declaration, Module};
+use crate::types::{CollectionKind, FunctionTable, Marks, Type, declared_type, infer_constant};
 use crate::version::MinorRelease;
 use std::sync::Arc;
 
 /// The valid default of a variable, converted to its type.
 pub(crate) struct DefaultValue {
     pub(crate) value: Type,
-    /// Whether it is written as `null` or is empty. Validations may then reject it on purpose.
+    /// Whether the default is `null`, `""` or an empty collection. A validation may reject such a default on
+    /// purpose.
     pub(crate) is_empty: bool,
 }
 
@@ -39,7 +41,7 @@ fn read_input(
     items: &[Node<'_>],
 ) -> VariableInput {
     let constraint = match item_named(items, "type") {
-        Some(declared) => read_constraint(evaluator, declared),
+        Some(attribute) => read_constraint(evaluator, attribute),
         None => Type::UNKNOWN,
     };
 
@@ -80,7 +82,7 @@ pub(super) fn read_constraint(evaluator: &mut BlockEvaluator<'_>, attribute: Nod
     } else {
         attribute.text(attribute.value_span())
     };
-    if let Some(constraint) = shorthand(source) {
+    if let Some(constraint) = single_word_type(source) {
         return constraint;
     }
 
@@ -102,7 +104,7 @@ pub(super) fn read_constraint(evaluator: &mut BlockEvaluator<'_>, attribute: Nod
 }
 
 /// Returns the type for a single word such as `string`. Most types have this form, and need no parsing.
-fn shorthand(word: &str) -> Option<Type> {
+fn single_word_type(word: &str) -> Option<Type> {
     match word {
         "list" => Some(Type::collection(CollectionKind::List, Type::UNKNOWN)),
         "map" => Some(Type::collection(CollectionKind::Map, Type::UNKNOWN)),
@@ -116,37 +118,41 @@ fn check_default(
     default: Node<'_>,
     input: &VariableInput,
 ) -> Option<DefaultValue> {
-    let given = input.marked(&evaluator.finish_inference(default, infer_constant(default)));
-    if given.is_null() && !input.is_nullable {
+    let inferred = evaluator.finish_inference(default, infer_constant(default));
+    let unconverted = input.marked(&inferred);
+    if unconverted.is_null() && !input.is_nullable {
         evaluator.report(wrong_type::not_nullable(default.value_span(), &input.name));
         return None;
     }
 
-    let value = evaluator.convert_or_report(default, &given, &input.constraint)?;
+    let value = evaluator.convert_or_report(default, &unconverted, &input.constraint)?;
 
-    // Since Terraform 1.16, `contains` accepts `null`. The version only matters if there is a validation.
-    let contains_accepts_null = !input.validations.is_empty()
-        && evaluator
-            .facts
-            .module
-            .requirements
-            .required_version()
-            .is_at_least(MinorRelease::new(1, 16));
-    let functions = if contains_accepts_null { &FUNCTIONS } else { &OLDER_FUNCTIONS };
+    let is_empty = unconverted.is_null()
+        || unconverted.as_str() == Some("")
+        || unconverted.length() == Some(0);
 
-    // An empty default that a validation rejects is a way to require a value. So it is only reported if
-    // the condition cannot be evaluated at all.
-    let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
-    if let Some(ValidationRejection { message, is_failure, .. }) =
-        input.find_rejection(&value, functions, &evaluator.values.budget)
-        && (is_failure || !is_empty)
-    {
-        let diagnostic = failed_validation::failed(default.value_span(), &input.name, &message);
-        evaluator.report(diagnostic.warning());
-        return None;
+    let functions = validation_functions(input, evaluator.facts.module);
+    if let Some(violation) = input.find_violation(&value, functions, &evaluator.values.budget) {
+        // Modules use an empty default that fails a validation to force their callers to set a value.
+        let is_intended = is_empty && violation.outcome == ConditionOutcome::False;
+        if !is_intended {
+            let diagnostic =
+                failed_validation::failed(default.value_span(), &input.name, &violation.message);
+            evaluator.report(diagnostic.warning());
+            return None;
+        }
     }
 
     Some(DefaultValue { value, is_empty })
+}
+
+/// Returns the functions with which the validations of a variable are evaluated for its default.
+fn validation_functions(input: &VariableInput, module: &Module) -> &'static FunctionTable {
+    // Since Terraform 1.16, `contains` accepts `null`. The version only matters if there is a validation.
+    let contains_accepts_null = !input.validations.is_empty()
+        && module.requirements.required_version().is_at_least(MinorRelease::new(1, 16));
+
+    if contains_accepts_null { &FUNCTIONS } else { &OLDER_FUNCTIONS }
 }
 
 /// Checks the conditions and messages in the `validation` blocks of a variable.

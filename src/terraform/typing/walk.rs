@@ -1,6 +1,8 @@
-//! A *walk* is one pass over the declarations of a module. There are three: the validation for all inputs, the
-//! plan of a scenario, and the query of an editor. They evaluate code in the same way, but need different
-//! parts of it, and keep different things.
+//! A *walk* is one pass over the declarations of a module.
+//!
+//! There are three walks: the validation for all inputs, the plan for one set of inputs, and the query of an
+//! editor. All three evaluate code in the same way. They differ in which code they evaluate, and in which
+//! results they keep.
 
 use super::context::{Occasions, ValueContext};
 use super::cycles::ReferringPart;
@@ -14,13 +16,15 @@ use crate::terraform::model::{Declaration, Module};
 use crate::types::{Type, TypeProblem, ValueReference};
 use std::path::{Path, PathBuf};
 
-/// What a walk needs from an evaluation. The default methods behave as a validation needs.
+/// The hooks through which a walk steers an evaluation and receives its results.
+///
+/// The default methods are right for the validation.
 pub(crate) trait ModuleWalk {
     /// Receives the value of each expression.
     fn observe(&mut self, file: FileId, span: Span, value: &Type);
 
     /// Receives all other events of the evaluation.
-    fn note(&mut self, note: WalkEvent<'_>);
+    fn note(&mut self, event: WalkEvent<'_>);
 
     /// Checks whether an argument or a nested block has to be evaluated.
     fn needs(&self, _item: Node<'_>, _context: &ValueContext) -> bool {
@@ -33,12 +37,12 @@ pub(crate) trait ModuleWalk {
         !attribute.value().is_some_and(is_literal)
     }
 
-    /// Checks whether a problem is of interest, in a value that is evaluated on these occasions.
+    /// Checks whether to report a problem in a value that Terraform evaluates on these occasions.
     fn keeps(&self, _problem: &TypeProblem, _occasions: Occasions) -> bool {
         true
     }
 
-    /// Checks whether references to a declaration get its value.
+    /// Checks whether references to a declaration resolve to its value. Otherwise their value is unknown.
     fn trusts(&self, declaration: &Declaration, module: &Module) -> bool {
         module.is_reliable(declaration)
     }
@@ -53,7 +57,7 @@ pub(crate) trait ModuleWalk {
         false
     }
 
-    /// Checks whether the code that is evaluated has a secret.
+    /// Checks whether the current code contains a secret value.
     fn is_at_secret(&self) -> bool {
         false
     }
@@ -67,42 +71,36 @@ pub(crate) trait ModuleWalk {
 /// An event in an evaluation, other than a value or a problem.
 pub(crate) enum WalkEvent<'a> {
     /// An attribute is about to be inferred.
-    Attribute {
-        attribute: Node<'a>,
-        owner: Option<&'a Declaration>,
-        context: &'a ValueContext,
-    },
+    Attribute { attribute: Node<'a>, owner: Option<&'a Declaration>, context: &'a ValueContext },
+    /// A declaration refers to another declaration.
     Dependency(&'a DeclarationUse<'a>),
     /// A declaration refers to `terraform.workspace`.
-    Workspace {
-        owner: DeclarationId,
-        file: FileId,
-        span: Span,
-    },
+    Workspace { owner: DeclarationId, file: FileId, span: Span },
     /// The value of the current attribute is secret.
     Secret,
     /// A declaration reads a data file or a template.
     ReadFile(DeclarationId, &'a Path),
-    /// Terraform may never look at the value of an item.
-    Optional(Node<'a>),
+    /// Terraform may never look at the value of an item, such as an argument of an unused provider.
+    OptionalValue(Node<'a>),
     /// A `dynamic` block may never produce this content.
-    Guarded(Node<'a>),
+    GuardedContent(Node<'a>),
     /// The `count` or `for_each` of a declaration is known.
     KnownInstances(DeclarationId),
     /// The `for_each` of a `dynamic` block in a declaration is known.
     KnownElements(DeclarationId, Node<'a>),
-    /// An argument of a call always goes to this variable.
-    Passed(Node<'a>, ForwardTarget),
+    /// Every plan passes an argument of a call to this variable of the called module.
+    ForwardedArgument(Node<'a>, ForwardTarget),
 }
 
 /// A reference from the `owner` of a value to another declaration.
 pub(crate) struct DeclarationUse<'a> {
     pub(super) owner: DeclarationId,
-    pub(super) carrier: ReferringPart,
+    pub(super) referring_part: ReferringPart,
     pub(super) target: &'a Declaration,
     pub(super) file: FileId,
     pub(super) reference: &'a ValueReference<'a>,
-    /// The number of steps of the reference that belong to the address of the target.
+    /// The number of steps of the reference that belong to the address of the target: 1 in `var.a.b`, and
+    /// 2 in `data.aws_ami.main.id`.
     pub(super) address_steps: usize,
 }
 

@@ -20,14 +20,15 @@ use crate::terraform::typing::inputs::WrittenValue;
 use crate::terraform::typing::repetition::check_iteration;
 use crate::types::{Certainty, Marks, Type, TypeProblem};
 
+/// Checks one `import` block.
 pub(super) fn check_import(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
     // With `for_each`, the import can be turned off where its target does not exist.
     if let Some(for_each) = block.attribute("for_each") {
         evaluator.context.each = Some(check_iteration(evaluator, for_each));
-    } else if let Some(to) = block.attribute("to")
-        && let Some(diagnostic) = missing_target_key(evaluator, to)
+    } else if let Some(target) = block.attribute("to")
+        && let Some(diagnostic) = check_target_key(evaluator, target)
     {
-        evaluator.file = to.file;
+        evaluator.file = target.file;
         evaluator.fail(Certainty::Possible, diagnostic);
     }
 
@@ -35,11 +36,12 @@ pub(super) fn check_import(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) 
         check_import_id(evaluator, id);
     }
 
-    let skipped = ["for_each", "to", "provider", "id", "identity"];
-    check_items_except(evaluator, block.items().iter(), &skipped);
+    let meta_arguments = ["for_each", "to", "provider", "id", "identity"];
+    check_items_except(evaluator, block.items().iter(), &meta_arguments);
     check_identity(evaluator, block);
 }
 
+/// Checks that the `id` of an import is a string that is not empty, and is known in the plan.
 fn check_import_id(evaluator: &mut BlockEvaluator<'_>, id: Node<'_>) {
     let value = evaluator.infer(id);
     evaluator.expect_type(id, &value, &Type::STRING);
@@ -54,15 +56,15 @@ fn check_import_id(evaluator: &mut BlockEvaluator<'_>, id: Node<'_>) {
     }
 }
 
-/// Checks whether the module has a stored state. Imports adopt what exists, so the state probably has the
-/// resources that their IDs are from.
+/// Checks whether the module has a stored state. An `id` such as `aws_vpc.main.id` is then probably known in the
+/// plan, since the state has the resource that it refers to.
 fn has_state(&ModuleFacts { module, files, .. }: &ModuleFacts<'_>) -> bool {
     module.has_backend() || !orchestrator(files).deployments_of(&module.directory, files).is_empty()
 }
 
 /// Returns the diagnostic for a target that starts with a literal key which a constant `count` or `for_each` does
 /// not have, such as `aws_instance.web[2]` with `count = 2`.
-fn missing_target_key(evaluator: &mut BlockEvaluator<'_>, to: Node<'_>) -> Option<Diagnostic> {
+fn check_target_key(evaluator: &mut BlockEvaluator<'_>, to: Node<'_>) -> Option<Diagnostic> {
     let ModuleFacts { module, sources, .. } = *evaluator.facts;
 
     let address = ObjectAddress::of(to.document().text(), to.value()?)?;
@@ -70,7 +72,14 @@ fn missing_target_key(evaluator: &mut BlockEvaluator<'_>, to: Node<'_>) -> Optio
     let AddressStep::Key(key) = address.key_of(object)? else { return None };
 
     let target = module.symbol(&address.symbol_of(object))?;
-    if module.may_be_overridden() || !target.alternatives.is_empty() {
+
+    // An override may change the `count` or `for_each`.
+    if module.may_be_overridden() {
+        return None;
+    }
+
+    // Another declaration with this address may have the key.
+    if !target.alternatives.is_empty() {
         return None;
     }
 
@@ -92,7 +101,8 @@ fn check_identity(evaluator: &mut BlockEvaluator<'_>, import: Node<'_>) {
     let Some(resource) = imported_resource(import, evaluator.facts) else { return };
     let Some(identity) = resource.identity() else { return };
 
-    for problem in WrittenValue::of(attribute).convert(&value, &identity.constraint()).problems {
+    let conversion = WrittenValue::of(attribute).convert(&value, &identity.constraint());
+    for problem in conversion.problems {
         let diagnostic = resource.schema_fit.adjust_error(problem.diagnostic);
         evaluator.report_problem(TypeProblem { diagnostic, ..problem });
     }
@@ -109,5 +119,5 @@ fn imported_resource<'m>(import: Node<'_>, facts: &ModuleFacts<'m>) -> Option<Bo
     }
 
     let resource = facts.module.symbol(&address.symbol_of(object))?;
-    facts.matches.of_resource(resource)
+    facts.schemas.of_resource(resource)
 }

@@ -8,7 +8,7 @@ use super::context::{BlockIterator, BlockSection, Occasions};
 use super::evaluator::BlockEvaluator;
 use super::provider_schemas::check_against_provider_schema;
 use super::repetition::check_iteration;
-use super::resources::check_unknown_argument;
+use super::unknown_arguments::check_unknown_argument;
 use super::walk::WalkEvent;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::syntax::document::{DynamicNode, Node};
@@ -30,7 +30,7 @@ pub(super) fn check_item(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
         return;
     }
 
-    note_if_optional(evaluator, item);
+    record_if_optional(evaluator, item);
     check_argument_or_enter(evaluator, item, |evaluator| {
         if item.is("dynamic") {
             for dynamic in item.dynamic_blocks() {
@@ -42,13 +42,14 @@ pub(super) fn check_item(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
     });
 }
 
-/// Checks an item that is an argument. For a nested block, runs `check_block` inside of it.
+/// Checks an item if it is an argument. If the item is a nested block, runs `check_block` one level deeper.
 pub(crate) fn check_argument_or_enter(
     evaluator: &mut BlockEvaluator<'_>,
     item: Node<'_>,
     check_block: impl FnOnce(&mut BlockEvaluator<'_>),
 ) {
-    if check_against_provider_schema(evaluator, item) {
+    let has_schema = check_against_provider_schema(evaluator, item);
+    if has_schema {
         return;
     }
 
@@ -63,11 +64,11 @@ pub(crate) fn check_argument_or_enter(
 
 /// Records the value of an item if Terraform may never look at it: in a
 /// `dynamic` block that may have no elements, or in an unused provider.
-fn note_if_optional(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
+fn record_if_optional(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
     let may_have_no_elements =
         !evaluator.context.iterators.is_empty() && evaluator.context.occasions.may_be_skipped();
     if may_have_no_elements || evaluator.context.is_in_unused_provider {
-        evaluator.walk.note(WalkEvent::Optional(item));
+        evaluator.walk.note(WalkEvent::OptionalValue(item));
     }
 }
 
@@ -87,14 +88,14 @@ fn check_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) 
     evaluator.with_saved_context(|evaluator| {
         let element = match dynamic.for_each() {
             Some(for_each) => {
-                note_if_optional(evaluator, for_each);
+                record_if_optional(evaluator, for_each);
                 check_iteration(evaluator, for_each)
             }
             None => Type::UNKNOWN,
         };
         if evaluator.context.occasions == Occasions::BehindGuard {
             for content in dynamic.generated() {
-                evaluator.walk.note(WalkEvent::Guarded(content));
+                evaluator.walk.note(WalkEvent::GuardedContent(content));
             }
         }
 
@@ -110,7 +111,8 @@ pub(super) fn add_dependencies(evaluator: &mut BlockEvaluator<'_>, list: Node<'_
     evaluator.in_section(BlockSection::Addresses, |evaluator| {
         for address in list.elements().unwrap_or_default() {
             if let Some(tree) = list.document().unquoted_tree(address) {
-                // A cycle is reported at the whole address.
+                // The type does not matter: resolving the address records the dependency. Each span is mapped to
+                // the whole address, which is where a cycle is reported.
                 infer(evaluator, tree.expression(), tree.source(), &|_| address.span());
             }
         }
@@ -132,6 +134,7 @@ pub(super) fn check_conditions(
     }
 }
 
+/// Checks that an `error_message` is a string.
 fn check_error_message(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) {
     evaluator.context.limit(Occasions::InSomePlans);
     if let Some(message) = evaluator.try_infer(attribute) {
@@ -161,9 +164,9 @@ fn check_condition(evaluator: &mut BlockEvaluator<'_>, condition: Node<'_>, bloc
     }
 }
 
-/// Checks whether the name of a declaration resolves to this very declaration in the current file. It
-/// does not if the file has syntax errors, for example, and references to it are then not counted.
+/// Checks whether the name of a declaration resolves to the declaration in the current file. A syntax error
+/// can prevent this, and references to the declaration are then not counted.
 fn resolves_to_itself(evaluator: &BlockEvaluator<'_>, declaration: &Declaration) -> bool {
-    let named = evaluator.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
-    named.is_some_and(|named| named.id == declaration.id)
+    let target = evaluator.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
+    target.is_some_and(|target| target.id == declaration.id)
 }

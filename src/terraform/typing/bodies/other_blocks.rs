@@ -39,6 +39,7 @@ fn check_each_block(
     }
 }
 
+/// Checks the `assert` blocks of a `check` block.
 fn check_assertions(evaluator: &mut BlockEvaluator<'_>, check: Node<'_>) {
     evaluator.context.limit(Occasions::InSomePlans);
     for assertion in check.items().iter().filter(|item| item.is("assert")) {
@@ -46,32 +47,34 @@ fn check_assertions(evaluator: &mut BlockEvaluator<'_>, check: Node<'_>) {
     }
 }
 
+/// Checks the arguments of a `provider` block.
 fn check_provider(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
     let ModuleFacts { module, files, .. } = *evaluator.facts;
     let definitions = &module.files[block.file].definitions;
     let definition = definitions.iter().find(|definition| definition.node == Some(block.id()));
-    let is_used =
-        definition.is_some_and(|definition| providers::is_used(definition, module, files));
 
-    // Terraform may never look at the arguments of an unused provider.
-    if !is_used {
+    if let Some(definition) = definition
+        && providers::is_used(definition, module, files)
+    {
+        // With an owner, the references in the block are recorded, so that each plan evaluates the block too.
+        // Only the first block with an address is its declaration.
+        if let Some(declaration) = module.symbol(&definition.symbol.address)
+            && declaration.file == block.file
+            && block.extent().covers(declaration.header)
+        {
+            evaluator.owner = Some(declaration);
+        }
+    } else {
+        // Terraform may never look at the arguments of an unused provider.
         evaluator.context.is_in_unused_provider = true;
         evaluator.context.limit(Occasions::ForSomeInputs);
     }
 
-    // With an owner, the references in the block are recorded, so that it is evaluated in each scenario too.
-    if is_used
-        && let Some(definition) = definition
-        && let Some(first) = module.symbol(&definition.symbol.address)
-        && first.file == block.file
-        && block.extent().covers(first.header)
-    {
-        evaluator.owner = Some(first);
-    }
     check_provider_or_action_body(evaluator, block);
     evaluator.owner = None;
 }
 
+/// Checks the arguments of an `action` block.
 fn check_action(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
     evaluator.context.is_in_action = true;
     check_provider_or_action_body(evaluator, block);

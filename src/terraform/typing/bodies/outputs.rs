@@ -15,7 +15,7 @@ use crate::types::{Certainty, Marks, Type};
 pub(crate) struct OutputValue {
     /// The value as callers see it before a plan: only with the marks that the output declares.
     pub(crate) value: Type,
-    /// Whether it is sensitive although the output has no `sensitive = true`.
+    /// Whether the value is sensitive although the output has no `sensitive = true`.
     pub(crate) is_unmarked: bool,
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn output_value(
     items: &[Node<'_>],
 ) -> Option<OutputValue> {
     let attribute = item_named(items, "value")?;
-    let target = item_named(items, "type").map(|declared| read_constraint(evaluator, declared));
+    let constraint = item_named(items, "type").map(|item| read_constraint(evaluator, item));
     evaluator.context.output_value = Some(attribute.value_span());
     let value = evaluator.infer(attribute);
 
@@ -62,18 +62,21 @@ pub(crate) fn output_value(
     report_exposed_output(evaluator, output, attribute, &value, flags);
 
     let marks = value.all_marks();
-    let converted = match target {
-        Some(target) => {
-            evaluator.convert_or_report(attribute, &value, &target).unwrap_or(Type::UNKNOWN)
+    let converted = match constraint {
+        Some(constraint) => {
+            evaluator.convert_or_report(attribute, &value, &constraint).unwrap_or(Type::UNKNOWN)
         }
         None => value,
     };
 
-    // Marks on parts do not count here, since the plans of callers mark such an output as a whole.
+    // The plan of a caller marks the whole value of such an output as sensitive. So a value that only has
+    // sensitive parts does not count.
     let is_unmarked = converted.marks().has(Marks::SENSITIVE) && !flags.sensitive.may_be_true();
 
-    let declared_marks = Marks::SENSITIVE.when(flags.sensitive.is_true())
-        | (marks & Marks::EPHEMERAL.when(flags.ephemeral.is_true()));
+    // `sensitive = true` makes any value sensitive, but `ephemeral = true` only permits an ephemeral value.
+    let is_ephemeral = flags.ephemeral.is_true() && marks.has(Marks::EPHEMERAL);
+    let declared_marks =
+        Marks::SENSITIVE.when(flags.sensitive.is_true()) | Marks::EPHEMERAL.when(is_ephemeral);
     let value = converted.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(declared_marks);
     Some(OutputValue { value, is_unmarked })
 }

@@ -19,7 +19,8 @@ pub(crate) struct WrittenValue<'a> {
     /// The name of the variable or the argument that gets the value.
     pub(crate) name: Cow<'a, str>,
     pub(crate) span: Span,
-    /// The text of the file and the syntax of the value, in which its parts can be found.
+    /// The text of the file and the syntax of the value, which give the spans of its parts. Without them, each
+    /// diagnostic points at the whole value.
     pub(crate) syntax: Option<(&'a str, ValueRef<'a>)>,
 }
 
@@ -38,7 +39,8 @@ impl<'a> WrittenValue<'a> {
         let mut problems = Vec::new();
         if !is_secret {
             for (path, suggestion) in misspelled_attributes(value, target) {
-                problems.push(TypeProblem::mistake(self.misspelled_key(&path, &suggestion)));
+                problems
+                    .push(TypeProblem::mistake(self.diagnose_misspelled_key(&path, &suggestion)));
             }
         }
 
@@ -50,8 +52,9 @@ impl<'a> WrittenValue<'a> {
         };
 
         for TypeMismatch { path, reason, is_certain, .. } in &mismatches {
-            let name = self.name_of(if is_secret { &[] } else { path });
-            let diagnostic = wrong_type::mismatch(self.span_of(path), &name, reason, None);
+            let shown_path: &[PathKey] = if is_secret { &[] } else { path };
+            let name = self.name_of_part(shown_path);
+            let diagnostic = wrong_type::mismatch(self.span_of_part(path), &name, reason, None);
             let certainty = if *is_certain { Certainty::Always } else { Certainty::Possible };
 
             let mut problem = TypeProblem::failure(certainty, diagnostic);
@@ -64,22 +67,24 @@ impl<'a> WrittenValue<'a> {
     }
 
     /// Returns the diagnostic for an attribute that the conversion drops, and that was probably meant as `suggestion`.
-    fn misspelled_key(&self, path: &[PathKey], suggestion: &str) -> Diagnostic {
+    fn diagnose_misspelled_key(&self, path: &[PathKey], suggestion: &str) -> Diagnostic {
         match self.syntax {
-            Some((text, whole)) => dropped_key(&self.name, text, whole, path, suggestion),
-            None => unknown_attribute::dropped_in_value(self.span, &self.name_of(path), suggestion),
+            Some((text, syntax)) => dropped_key(&self.name, text, syntax, path, suggestion),
+            None => {
+                unknown_attribute::dropped_in_value(self.span, &self.name_of_part(path), suggestion)
+            }
         }
     }
 
     /// Returns the name of a part of the value, such as `tags.owner`.
-    fn name_of(&self, path: &[PathKey]) -> String {
+    fn name_of_part(&self, path: &[PathKey]) -> String {
         format!("{}{}", self.name, PathKey::format_path(path))
     }
 
     /// Returns the span of a part of the value.
-    fn span_of(&self, path: &[PathKey]) -> Span {
+    fn span_of_part(&self, path: &[PathKey]) -> Span {
         match self.syntax {
-            Some((text, whole)) => place(text, whole, &Step::path(path)),
+            Some((text, syntax)) => place(text, syntax, &Step::path(path)),
             None => self.span,
         }
     }

@@ -62,6 +62,7 @@ impl DroppedAttributeSearch<'_> {
         }
     }
 
+    /// Reports the keys of an object literal that are not among the `fields` of its type, which are sorted by name.
     fn check_object(&mut self, object: &Object, fields: &[ObjectField]) {
         let is_unset = |field: &&ObjectField| {
             object.iter().all(|(key, _)| key_name(key) != Some(&*field.name))
@@ -75,18 +76,20 @@ impl DroppedAttributeSearch<'_> {
                 continue;
             }
 
-            // `wrong-type` reports a missing attribute, and `unknown-attribute` a misspelled optional attribute.
-            let names: Vec<&str> = unset_fields.iter().map(|field| &*field.name).collect();
-            let lacks_required = unset_fields.iter().any(|field| field.default.is_none());
-            if !lacks_required && similar_name(name, &names).is_none() {
-                let span = self.tree.span_of(key);
-                self.diagnostics.push(dropped_attribute::dropped(
-                    span,
-                    self.variable,
-                    name,
-                    &names,
-                ));
+            // `wrong-type` reports a missing required attribute, and this key may be meant for it.
+            if unset_fields.iter().any(|field| field.default.is_none()) {
+                continue;
             }
+
+            // `unknown-attribute` reports a misspelled optional attribute.
+            let unset_names: Vec<&str> = unset_fields.iter().map(|field| &*field.name).collect();
+            if similar_name(name, &unset_names).is_some() {
+                continue;
+            }
+
+            let span = self.tree.span_of(key);
+            let diagnostic = dropped_attribute::dropped(span, self.variable, name, &unset_names);
+            self.diagnostics.push(diagnostic);
         }
     }
 }

@@ -1,11 +1,15 @@
 //! The values that come into a module.
 //!
-//! A variable file, a call, a Terragrunt unit and a test run all take the same steps: a value is [`WrittenValue`]
-//! somewhere, [`VariableInput::check`] compares it with its variable, and it is then [`GivenValue`] to a scenario.
+//! A value can come from a variable file, a call, a Terragrunt unit or a test run. It always takes the same steps:
+//!
+//! 1. A [`WrittenValue`] describes the place of the value in its file.
+//! 2. [`VariableInput::check`] checks the value against its variable, and returns a [`CheckedValue`].
+//! 3. A [`GivenValue`] carries the result into the evaluation of the module.
 
 mod conversion;
 mod dropped;
 mod files;
+mod load_order;
 
 use super::input::{ForwardTarget, VariableInput};
 use crate::db::Files;
@@ -22,7 +26,8 @@ use std::sync::Arc;
 
 pub(crate) use conversion::WrittenValue;
 pub(crate) use dropped::dropped_attributes;
-pub(crate) use files::{MistakePlacement, ValueFile, check_own_files, load_order};
+pub(crate) use files::{MistakePlacement, ValueFile, check_own_files};
+pub(crate) use load_order::load_order;
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;
@@ -32,9 +37,9 @@ const MAX_FORWARDS: usize = 32;
 pub(crate) struct CheckedValue {
     /// The converted value, unless it is invalid.
     pub(crate) value: Option<Type>,
-    /// The mistakes, at the value.
+    /// The mistakes, with spans in the value.
     pub(crate) problems: Vec<TypeProblem>,
-    /// The reason why a variable rejects the value, at the declaration of that variable.
+    /// The reason why a variable rejects the value, with a span in the declaration of the variable.
     pub(super) rejection: Option<Arc<UnitDiagnostic>>,
 }
 
@@ -44,14 +49,18 @@ impl CheckedValue {
     pub(super) fn follow_forwards(
         &mut self,
         input: &VariableInput,
-        written: &WrittenValue<'_>,
+        site: &WrittenValue<'_>,
         budget: &Rc<StepBudget>,
     ) {
-        // The module that forwards the variable has already checked its declared type against the variables
-        // that receive it. Only a value that is more precise than that type can show a new mistake.
         let Some(value) = &self.value else { return };
-        let is_more_precise = || value.is_present() || input.constraint.is_open();
-        if input.forwards.is_empty() || !is_more_precise() {
+        if input.forwards.is_empty() {
+            return;
+        }
+
+        // The module has already checked the declared type of its variable against the variables that receive it.
+        // Only a value that is more precise than the declared type can show a new mistake.
+        let is_more_precise = value.is_present() || input.constraint.is_open();
+        if !is_more_precise {
             return;
         }
 
@@ -62,16 +71,15 @@ impl CheckedValue {
                 continue;
             }
 
-            for receiver in
-                input.forwards.iter().filter_map(ForwardTarget::input).take(forwards_left)
-            {
+            let receivers = input.forwards.iter().filter_map(ForwardTarget::input);
+            for receiver in receivers.take(forwards_left) {
                 forwards_left -= 1;
 
-                let checked = receiver.check(written, &value, budget);
-                if let Some(converted) = checked.value {
+                let result = receiver.check(site, &value, budget);
+                if let Some(converted) = result.value {
                     stack.push((receiver, converted));
                 }
-                for problem in checked.problems {
+                for problem in result.problems {
                     let diagnostic = problem.diagnostic.warning();
                     self.problems.push(TypeProblem { diagnostic, ..problem });
                     self.value = None;
@@ -94,8 +102,8 @@ impl CheckedValue {
                 && !problem.is_reported_in_try
             {
                 let file = Some(files.get(&module.files[*file].path));
-                let variable = Location { file, span: diagnostic.span };
-                warning = warning.superseding(variable, "required here");
+                let variable_location = Location { file, span: diagnostic.span };
+                warning = warning.superseding(variable_location, "required here");
             }
             warnings.push(warning);
         }
@@ -106,12 +114,13 @@ impl CheckedValue {
         warnings
     }
 
-    /// Records that the mistake is reported at the value. See [`DiagnosticPrecedence::Superseded`].
-    fn supersede_rejection(&mut self, by: Vec<(PathBuf, Span)>) {
+    /// Records that the mistake is reported at the value, so the rejection need not be shown. `places` are the
+    /// places of the diagnostics at the value. See [`DiagnosticPrecedence::Superseded`].
+    fn supersede_rejection(&mut self, places: Vec<(PathBuf, Span)>) {
         if let Some(rejection) = &mut self.rejection {
             Arc::make_mut(rejection)
                 .diagnostic
-                .set_precedence(DiagnosticPrecedence::Superseded { by });
+                .set_precedence(DiagnosticPrecedence::Superseded { by: places });
         }
     }
 }
@@ -130,7 +139,7 @@ pub(crate) struct GivenValue {
     pub(crate) value: Type,
     pub(crate) name_span: Span,
     pub(crate) value_span: Span,
-    /// The [rejection](CheckedValue::rejection), which each scenario with this value reports.
+    /// The [rejection](CheckedValue::rejection), which each evaluation with this value reports.
     pub(crate) rejection: Option<Arc<UnitDiagnostic>>,
 }
 

@@ -49,15 +49,15 @@ impl AddressStep {
             // `[*]` is a splat, which is not valid in an address.
             (TokenKind::OpenBracket, kind) if kind != TokenKind::Star => {
                 let length = group(tokens)?;
-                let inside = tokens.get(1..length - 1)?;
-                Some((Self::index(text, inside), &tokens[length..]))
+                let key_tokens = tokens.get(1..length - 1)?;
+                Some((Self::parse_index(text, key_tokens), &tokens[length..]))
             }
             _ => None,
         }
     }
 
     /// Returns the step for the tokens between `[` and `]`.
-    fn index(text: &str, tokens: &[Token]) -> Self {
+    fn parse_index(text: &str, tokens: &[Token]) -> Self {
         if let [token] = tokens {
             let literal = token.text(text);
             if token.kind == TokenKind::Number || matches!(literal, "true" | "false" | "null") {
@@ -112,17 +112,17 @@ impl ObjectAddress {
         }
     }
 
-    /// Checks whether all of its indexes are literals.
+    /// Checks whether all indexes in the address are literals.
     pub(crate) fn is_constant(&self) -> bool {
         !self.steps.contains(&AddressStep::Computed)
     }
 
-    /// Checks whether it has an index anywhere, as `module.a[0].aws_vpc.b` does.
+    /// Checks whether the address has an index anywhere, as `module.a[0].aws_vpc.b` does.
     pub(crate) fn has_keys(&self) -> bool {
         self.steps.iter().any(|step| !matches!(step, AddressStep::Name(_)))
     }
 
-    /// Checks whether it ends with an index, as `aws_instance.a[0]` does.
+    /// Checks whether the address ends with an index, as `aws_instance.a[0]` does.
     pub(crate) fn is_instance(&self) -> bool {
         !matches!(self.steps.last(), Some(AddressStep::Name(_)))
     }
@@ -132,24 +132,24 @@ impl ObjectAddress {
         self.object_at(0)
     }
 
-    /// Returns the object that starts at the step `from`.
-    fn object_at(&self, from: usize) -> Option<AddressedObject> {
-        let (kind, name_count) = match self.name(from)? {
+    /// Returns the object that starts at the step `start`.
+    fn object_at(&self, start: usize) -> Option<AddressedObject> {
+        let (kind, name_count) = match self.name(start)? {
             "module" => (SymbolKind::Module, 2),
             "data" => (SymbolKind::Data, 3),
             "ephemeral" => (SymbolKind::Ephemeral, 3),
             // These words are only a prefix if a type and a name follow, as in `resource.aws_instance.a`.
-            "resource" | "action" if self.name(from + 2).is_some() => (SymbolKind::Resource, 3),
+            "resource" | "action" if self.name(start + 2).is_some() => (SymbolKind::Resource, 3),
             _ => (SymbolKind::Resource, 2),
         };
 
-        let end = from + name_count;
-        if (from..end).any(|position| self.name(position).is_none()) {
+        let end = start + name_count;
+        if (start..end).any(|position| self.name(position).is_none()) {
             return None;
         }
 
         let has_key = end < self.steps.len() && self.name(end).is_none();
-        Some(AddressedObject { kind, start: from, end: end + usize::from(has_key) })
+        Some(AddressedObject { kind, start, end: end + usize::from(has_key) })
     }
 
     /// Returns the calls that the address leads through, followed by the object that it names.
@@ -162,7 +162,7 @@ impl ObjectAddress {
     /// Returns the kind of the object that the whole address names, which can be inside of module calls.
     pub(crate) fn kind(&self) -> Option<SymbolKind> {
         let object = self.objects().last()?;
-        self.ends_with(object).then_some(object.kind)
+        if self.ends_with(object) { Some(object.kind) } else { None }
     }
 
     /// Checks whether no step follows an object of the address.
@@ -191,8 +191,11 @@ pub(super) fn is_string_key(key: &str) -> bool {
     key.starts_with('"')
 }
 
-/// Checks whether the value of `count` or `for_each` lacks a key, which is written as in an address. Returns `None`
-/// if that is not known, or if the key has the wrong type, which is reported elsewhere.
+/// Checks whether the value of `count` or `for_each` creates no instance with a `key`. The key is written as in
+/// an address: `0` or `"a"`.
+///
+/// Returns `None` if the instances are not known. It also returns `None` if the key has the wrong type, which is
+/// reported elsewhere.
 pub(super) fn lacks_key(instances: &Type, repetition: Repetition, key: &str) -> Option<bool> {
     if repetition == Repetition::Count {
         let index: usize = key.parse().ok()?;

@@ -1,4 +1,7 @@
 //! A module with the files that Terragrunt adds to it.
+//!
+//! A unit copies its own `*.tf` files into the module that it runs, and writes the files of its `generate` blocks
+//! there. If some of these files cannot be known, the module gets a [`ModuleGap`].
 
 use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
@@ -12,28 +15,31 @@ use std::sync::Arc;
 pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Module> {
     let directory = &module.directory;
     let deployments = orchestrator(files).deployments_of(directory, files);
-    let unit_here = orchestrator(files).deployment_in(directory, files);
+    let local_unit = orchestrator(files).deployment_in(directory, files);
 
     // If the directory is a Terragrunt unit that runs a different module, its files are copied there.
-    let is_copied = !unit_here.configs.is_empty() && unit_here.modules != [directory.as_path()];
+    let is_copied = !local_unit.configs.is_empty() && local_unit.modules != [directory.as_path()];
     if !is_copied && deployments.is_empty() {
         return None;
     }
 
-    let UnitAdditions { added, mut gaps } = UnitAdditions::of(module, &deployments, files);
+    let UnitAdditions { added_files, mut gaps } = UnitAdditions::of(module, &deployments, files);
 
     if is_copied {
         gaps.push(ModuleGap::unknown(GapReason::CopiedByUnit));
     }
-    let mut definitions = added.iter().flat_map(|file| &file.definitions);
+
+    // A generated file can have a name that is computed, as in `variable "${local.name}" {}`.
+    let mut definitions = added_files.iter().flat_map(|file| &file.definitions);
     if definitions.any(|definition| definition.symbol.address.contains(UNKNOWN_NAME)) {
         gaps.push(ModuleGap::unknown(GapReason::UnknownGeneratedNames));
     }
+
     if deployments.iter().any(|deployment| deployment.is_partial) {
         gaps.push(ModuleGap::unknown(GapReason::UnknownAddedFiles));
     }
 
-    let mut extended = module.with_files(module.files.iter().cloned().chain(added).collect());
+    let mut extended = module.with_files(module.files.iter().cloned().chain(added_files).collect());
     extended.is_deployed =
         deployments.iter().any(|deployment| deployment.modules.contains(directory));
     for gap in gaps {
@@ -45,30 +51,30 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
 /// The parts that Terragrunt units add to a module.
 struct UnitAdditions {
     /// The configuration files that the units generate, or copy from their own directories.
-    added: Vec<ModuleFile>,
+    added_files: Vec<ModuleFile>,
     /// The files that would be copied too, but that a build still has to create, such as from `main.tf.j2`.
     gaps: Vec<ModuleGap>,
 }
 
 impl UnitAdditions {
     fn of(module: &Module, deployments: &[Arc<Deployment>], files: Files<'_>) -> Self {
-        let mut added = Vec::new();
+        let mut added_files = Vec::new();
         let mut gaps = Vec::new();
-        // Several units can generate the same file, or lack the same one.
+        // Several units can generate the same file, or lack the same file.
         let mut seen_texts = HashSet::default();
         let mut seen_gaps = HashSet::default();
 
         for deployment in deployments {
             for generated in &deployment.generated {
                 if seen_texts.insert(&generated.text) {
-                    added.push(ModuleFile::generated(generated, files));
+                    added_files.push(ModuleFile::generated(generated, files));
                 }
             }
 
             if deployment.directory != module.directory {
-                let copied = files.get::<Module>(&deployment.directory);
-                added.extend(copied.files.iter().map(ModuleFile::copied));
-                for gap in copied.missing_files() {
+                let unit_module = files.get::<Module>(&deployment.directory);
+                added_files.extend(unit_module.files.iter().map(ModuleFile::copied));
+                for gap in unit_module.missing_files() {
                     if seen_gaps.insert(gap.reason.clone()) {
                         gaps.push(gap.clone());
                     }
@@ -76,7 +82,7 @@ impl UnitAdditions {
             }
         }
 
-        added.retain(|file| file.role.is_configuration());
-        Self { added, gaps }
+        added_files.retain(|file| file.role.is_configuration());
+        Self { added_files, gaps }
     }
 }

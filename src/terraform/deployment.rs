@@ -22,15 +22,15 @@ pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Deployment {
     pub(crate) directory: PathBuf,
-    /// Its own configuration, followed by those that it includes. Empty if the directory is not a unit.
+    /// The unit's own configuration file, followed by the files that it includes. Empty if the directory is not a unit.
     pub(crate) configs: Vec<PathBuf>,
-    /// The directories of the local modules that it runs; several if that depends on a condition.
+    /// The directories of the local modules that the unit runs. There are several if `source` has a condition.
     pub(crate) modules: Vec<PathBuf>,
-    /// The files that its `generate` blocks write.
+    /// The files that the `generate` blocks of the unit write.
     pub(crate) generated: Vec<GeneratedSource>,
-    /// Whether it may generate further files.
+    /// Whether the unit may generate files that are not in `generated`.
     pub(crate) is_partial: bool,
-    /// The files whose text it reads.
+    /// The files whose text the unit reads, as with `file("provider.tf")`.
     pub(crate) templates: Vec<PathBuf>,
 }
 
@@ -46,27 +46,30 @@ pub(crate) struct GeneratedSource {
     pub(crate) text: Arc<str>,
 }
 
-/// The values of a deployment.
+/// The inputs and other values of a Terragrunt unit.
 #[derive(Default)]
 pub(crate) struct UnitValues {
-    /// The objects that are merged into its inputs. Later ones take precedence.
+    /// The objects that are merged into `inputs`. Later objects take precedence.
     pub(crate) inputs: Arc<[InputsObject]>,
-    /// The variable files and the variables that it passes as arguments. They take precedence over the inputs.
+    /// The variable files and the variables that the unit passes on the command line. They take precedence
+    /// over the inputs.
     pub(crate) arguments: DeclaredEnvironment,
-    /// Its local values. They are only collected to answer a question, as `rf eval` does.
+    /// The local values of the unit. They are only collected to answer a question, as `rf eval` does.
     pub(crate) locals: Vec<ObjectField>,
-    /// The notes on the values that an answer only assumes, by their addresses.
+    /// A note for each value that `rf eval` assumes and does not know, by the address of the value.
     pub(crate) assumptions: HashMap<String, String>,
 }
 
 /// An object that is merged into the `inputs` of a deployment.
 pub(crate) struct InputsObject {
-    /// The file in which its keys are written.
+    /// The file in which the keys of the object are written.
     pub(crate) path: PathBuf,
+    /// The entries whose names are known.
     pub(crate) values: Vec<InputEntry>,
-    /// Whether it sets no other variables.
+    /// Whether the object sets no variables besides `values`.
     pub(crate) is_complete: bool,
-    /// The value of any other variable that it may set. It can carry the reason why it is unknown.
+    /// The value of any other variable that an incomplete object may set. The value can carry the reason why
+    /// it is unknown.
     pub(crate) other: Type,
 }
 
@@ -114,7 +117,7 @@ pub(crate) trait Orchestrator: Sync {
     /// Returns the generated files that are added to a module, or may call it. Searches the repository.
     fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>>;
 
-    /// Returns the values of a deployment, or the reason why something unknown may replace any of its inputs.
+    /// Returns the values of a deployment. Fails if something that cannot be known may replace any input.
     fn values_of(
         &self,
         deployment: &Deployment,

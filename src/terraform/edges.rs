@@ -1,4 +1,7 @@
 //! The [`UnitEdge`]s of a module: to the modules that it calls, to its inputs, and to the files that it reads.
+//!
+//! An edge says that a change of its target can affect the module. A path can be known in part: it then has a
+//! *gap*, a control character, in place of each unknown part.
 
 use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use super::editor::owning_module;
@@ -40,7 +43,7 @@ pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> 
     edges
 }
 
-/// Returns the edges to the modules of the repository that a module calls, also to those that are removed.
+/// Returns the edges to the modules of the repository that a module calls, including modules that no longer exist.
 pub(crate) fn call_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let calls = files.get::<LocalCalls>(directory);
 
@@ -60,7 +63,7 @@ pub(crate) fn source_edges(
     files: Files<'_>,
 ) -> Vec<UnitEdge> {
     if path.contains(is_gap) {
-        return possible_sources(reason, start, path, files);
+        return edges_to_matching_directories(reason, start, path, files);
     }
 
     let target = absolute(start, path.as_ref());
@@ -68,25 +71,27 @@ pub(crate) fn source_edges(
         // A change can replace a symlink, or edit its target.
         Some((real_path, EntryKind::Directory)) => UnitEdge::all(reason, [real_path, target]),
         Some(_) => Vec::new(),
+        // The change may have removed the directory.
         None => vec![UnitEdge::new(reason, target)],
     }
 }
 
 /// Returns the edges to the directories that fit a source with gaps, such as `../modules/${local.name}`.
-fn possible_sources(
+fn edges_to_matching_directories(
     reason: EdgeReason,
     start: &Path,
     path: &str,
     files: Files<'_>,
 ) -> Vec<UnitEdge> {
+    // A path that starts with a gap, such as `${local.root}/../modules`, can start in any directory.
     let pattern = if path.starts_with(is_gap) {
         path.replace("/..", "").replace("//", "/").into()
     } else {
         absolute(start, path.as_ref())
     };
-    let pattern = UnitEdge::new(reason, pattern);
+    let pattern_edge = UnitEdge::new(reason, pattern);
 
-    // Other roots are only candidates if a part of the path is known.
+    // A source that is completely unknown fits every directory, but it probably does not name a root module.
     let has_known_part = path.contains(char::is_alphanumeric);
     let is_root = |directory: &Path| {
         files.get::<Module>(directory).has_backend() || orchestrator(files).plans(directory, files)
@@ -94,14 +99,24 @@ fn possible_sources(
 
     let mut edges = Vec::new();
     for (directory, _) in &files.tree(start).directories {
-        if pattern.fits(directory) && (has_known_part || !is_root(directory)) {
+        if pattern_edge.fits(directory) && (has_known_part || !is_root(directory)) {
             edges.push(UnitEdge::new(reason, directory).possible());
         }
     }
     edges
 }
 
-/// Returns the calls among the `edges` of a module whose arguments depend on an output of one of the `sources`.
+/// Returns the edges to the child modules that get an output of one of the `sources` as an argument. `edges` are the
+/// edges of the module in `directory`.
+///
+/// In this example, `./app` receives an output of the module that `module.db` calls:
+///
+/// ```hcl
+/// module "app" {
+///   source = "./app"
+///   host   = module.db.host
+/// }
+/// ```
 pub(crate) fn receivers_of_outputs(
     directory: &Path,
     edges: &[UnitEdge],
@@ -110,7 +125,12 @@ pub(crate) fn receivers_of_outputs(
 ) -> Vec<UnitEdge> {
     let calls_source =
         |edge: &UnitEdge| edge.reason == EdgeReason::Calls && sources.contains(&*edge.to);
-    if !edges.iter().any(calls_source) || !has_finite_calls(directory, files) {
+    if !edges.iter().any(calls_source) {
+        return Vec::new();
+    }
+
+    // The interface of a module cannot be computed if modules may call each other in a cycle.
+    if !has_finite_calls(directory, files) {
         return Vec::new();
     }
     UnitEdge::all(
@@ -125,10 +145,10 @@ pub(crate) fn root_input_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEd
     let mut edges = vec![UnitEdge::new(EdgeReason::Runs, directory)];
     let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut edges };
 
-    let mut loaded = collect_inputs(&module, &mut collector, files);
+    let mut loaded_files = collect_inputs(&module, &mut collector, files);
 
     // The values in variable files can name further paths.
-    for path in loaded.iter().filter_map(|path| files.file(directory, path)) {
+    for path in loaded_files.iter().filter_map(|path| files.file(directory, path)) {
         let file = files.get::<ParsedFile>(&path);
         let Some(document) = file.document() else { continue };
         for value in document.top_level().iter() {
@@ -137,8 +157,8 @@ pub(crate) fn root_input_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEd
     }
 
     // A configuration that `rf-lint.toml` extends can declare the environments.
-    loaded.extend(files.config_in(directory).inputs.iter().cloned());
-    edges.extend(UnitEdge::all(EdgeReason::Loads, loaded));
+    loaded_files.extend(files.config_in(directory).inputs.iter().cloned());
+    edges.extend(UnitEdge::all(EdgeReason::Loads, loaded_files));
     edges
 }
 
@@ -149,36 +169,37 @@ fn collect_inputs(
     collector: &mut PathCollector<'_>,
     files: Files<'_>,
 ) -> Vec<PathBuf> {
-    let EnvironmentGuess { automatic: mut loaded, shared, selected, .. } =
+    let EnvironmentGuess { automatic: mut loaded_files, shared, selected, .. } =
         EnvironmentGuess::of(module, files);
 
     if let Some(environments) = DeclaredEnvironments::of(module, files) {
-        loaded.extend(environments.absent.iter().map(|(_, missing)| missing.clone()));
+        loaded_files.extend(environments.absent.iter().map(|(_, missing)| missing.clone()));
         for source in environments.sources() {
             match source {
                 ValueSource::Variable(inline) => collector.add_words(&inline.text),
-                _ => loaded.extend(source.path().map(Path::to_owned)),
+                _ => loaded_files.extend(source.path().map(Path::to_owned)),
             }
         }
     } else {
-        loaded.extend(selected.into_iter().map(|environment| environment.path));
-        loaded.extend(shared);
+        loaded_files.extend(selected.into_iter().map(|environment| environment.path));
+        loaded_files.extend(shared);
 
-        let to_module_above =
+        let edges_to_parent_module =
             UnitEdge::all(EdgeReason::Reads, files_of_module_above(module, files));
-        collector.edges.extend(to_module_above.into_iter().map(UnitEdge::possible));
+        collector.edges.extend(edges_to_parent_module.into_iter().map(UnitEdge::possible));
     }
-    loaded
+    loaded_files
 }
 
 /// Returns the calls and the paths in the files that a Terragrunt unit generates, or copies into its module.
 pub(crate) fn generated_file_edges(unit: &Deployment, files: Files<'_>) -> Vec<UnitEdge> {
     let directory = unit.modules.first().unwrap_or(&unit.directory);
-    let generated = unit.generated.iter().map(|file| ModuleFile::generated(file, files));
-    let copied = files.get::<Module>(&unit.directory).files.clone();
-    let module = Module::new(directory.clone(), generated.chain(copied).collect(), Vec::new());
+    let generated_files = unit.generated.iter().map(|file| ModuleFile::generated(file, files));
+    let copied_files = files.get::<Module>(&unit.directory).files.clone();
+    let module =
+        Module::new(directory.clone(), generated_files.chain(copied_files).collect(), Vec::new());
 
-    let mut edges = paths_in(&module, files);
+    let mut edges = path_edges(&module, files);
     for source in module.call_blocks().filter_map(|block| block.call.source.as_ref()) {
         let path = source.text.replace(UNKNOWN_NAME, UNKNOWN_TEXT);
         edges.extend(source_edges(EdgeReason::Calls, directory, &path, files));
@@ -195,12 +216,12 @@ impl Derived for ModulePaths {
     }
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(paths_in(&files.get(directory), files))
+        Self(path_edges(&files.get(directory), files))
     }
 }
 
 /// Returns the edges to the paths that the expressions of a module name, as in `file("init.sh")`.
-fn paths_in(module: &Module, files: Files<'_>) -> Vec<UnitEdge> {
+fn path_edges(module: &Module, files: Files<'_>) -> Vec<UnitEdge> {
     let sources = ModuleSources::new(module, files);
     let mut edges = Vec::new();
     let mut collector = PathCollector {

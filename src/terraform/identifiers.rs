@@ -15,26 +15,26 @@ const IDENTIFIERS: [&str; 5] = ["account_id", "arn", "bucket", "id", "name"];
 /// The data sources whose attributes are whole documents.
 const DOCUMENT_SOURCES: [&str; 2] = ["aws_iam_policy_document", "template_file"];
 
-/// The ends of the names of values that are one field of an ARN.
-const FIELD_NAMES: [&str; 3] = ["account_id", "partition", "region"];
+/// The suffixes that show that a value is one field of an ARN, as in `var.aws_region`.
+const ARN_FIELD_SUFFIXES: [&str; 3] = ["account_id", "partition", "region"];
 
 /// Checks whether a reference is certainly a string that is not empty. This holds for an identifier of a
 /// resource, such as `aws_vpc.a.id`, and for a document that a data source renders.
 pub(super) fn is_always_set(root: &str, steps: &[TraversalStep<'_>]) -> bool {
     let [first, .., last] = steps else { return false };
-    let (StepAccess::Attribute(first), StepAccess::Attribute(last)) = (first.access, last.access)
-    else {
-        return false;
-    };
+    let StepAccess::Attribute(first_name) = first.access else { return false };
+    let StepAccess::Attribute(last_name) = last.access else { return false };
 
     // Unlike `var` or `local`, the type of a resource contains a `_`, as in `aws_vpc`.
     let is_resource = root == "data" || root.contains('_');
-    let is_document = root == "data" && DOCUMENT_SOURCES.contains(&first);
+    let is_identifier = is_resource && IDENTIFIERS.contains(&last_name);
+    let is_document = root == "data" && DOCUMENT_SOURCES.contains(&first_name);
+    if !is_identifier && !is_document {
+        return false;
+    }
+
     // A splat gives a list, not a string.
-    let has_splat = || {
-        steps.iter().any(|step| matches!(step.access, StepAccess::Splat | StepAccess::LegacySplat))
-    };
-    (is_document || (is_resource && IDENTIFIERS.contains(&last))) && !has_splat()
+    !steps.iter().any(|step| matches!(step.access, StepAccess::Splat | StepAccess::LegacySplat))
 }
 
 /// Returns the text, with gaps, of a reference to an ARN or to one field of an ARN.
@@ -45,7 +45,9 @@ pub(super) fn arn_form(expression: &Expression) -> Option<&'static str> {
         ["aws_s3_bucket", _, "id" | "bucket"] | [.., "aws_region", "current", "name" | "id"] => {
             Some(ONE_FIELD)
         }
-        [.., last] if FIELD_NAMES.iter().any(|end| last.ends_with(end)) => Some(ONE_FIELD),
+        [.., last] if ARN_FIELD_SUFFIXES.iter().any(|suffix| last.ends_with(suffix)) => {
+            Some(ONE_FIELD)
+        }
         _ => None,
     }
 }
@@ -69,5 +71,9 @@ pub(crate) fn reference_names(expression: &Expression) -> Option<SmallVec<[&str;
 /// Like [`reference_names`], but returns `None` if the reference has an index.
 pub(crate) fn plain_reference(expression: &Expression) -> Option<SmallVec<[&str; 6]>> {
     let step_count = unwrapped(expression).as_traversal()?.operators.len();
-    reference_names(expression).filter(|names| names.len() == 1 + step_count)
+    let names = reference_names(expression)?;
+
+    // The names are the root and one name for each step that is not an index.
+    let has_index = names.len() != 1 + step_count;
+    if has_index { None } else { Some(names) }
 }

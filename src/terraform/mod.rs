@@ -6,6 +6,7 @@
 
 pub(crate) mod address;
 pub(crate) mod analyzer;
+mod assignments;
 mod checks;
 mod deployed;
 pub(crate) mod deployment;

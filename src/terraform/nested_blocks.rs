@@ -14,6 +14,7 @@ use std::iter;
 /// }
 /// ```
 pub(crate) struct NestedBlock<'t> {
+    /// The block with the arguments: `ingress` or `content`.
     pub(crate) node: Node<'t>,
     pub(crate) is_dynamic: bool,
 }

@@ -21,24 +21,25 @@ pub(crate) fn provider_calls(document: Document<'_>) -> Vec<ProviderCall> {
         if !has_namespace {
             return Vec::new();
         }
-        return calls_in(text, tokens, |span| span);
+        return find_calls(text, tokens, |span| span);
     }
 
     // In JSON, calls are in templates. The search for `::` only avoids parsing the templates without any.
     let mut calls = Vec::new();
-    document.visit_trees(
-        |template| template.contains("::"),
-        |tree| {
-            calls.extend(calls_in(tree.source(), &lex(tree.source()), |span| {
-                tree.span_in_file(span)
-            }));
-        },
-    );
+    let may_have_call = |template: &str| template.contains("::");
+    document.visit_trees(may_have_call, |tree| {
+        let tokens = lex(tree.source());
+        calls.extend(find_calls(tree.source(), &tokens, |span| tree.span_in_file(span)));
+    });
     calls
 }
 
-/// Returns the calls in the `tokens` of `text`. `place` converts a span in `text` to one in the file.
-fn calls_in(text: &str, tokens: &[Token], place: impl Fn(Span) -> Span) -> Vec<ProviderCall> {
+/// Returns the calls in the `tokens` of `text`. `span_in_file` converts a span in `text` to a span in the file.
+fn find_calls(
+    text: &str,
+    tokens: &[Token],
+    span_in_file: impl Fn(Span) -> Span,
+) -> Vec<ProviderCall> {
     let is_code = |token: &&Token| !is_trivia(token.kind);
 
     let mut calls = Vec::new();
@@ -48,8 +49,12 @@ fn calls_in(text: &str, tokens: &[Token], place: impl Fn(Span) -> Span) -> Vec<P
             && keyword.text(text) == "provider"
             && let Some(name) = tokens[index + 1..].iter().find(is_code)
         {
-            let provider = Name { text: name.text(text).to_owned().into(), span: place(name.span) };
-            calls.push(ProviderCall { namespace: place(keyword.span.to(colons.span)), provider });
+            let provider =
+                Name { text: name.text(text).to_owned().into(), span: span_in_file(name.span) };
+            calls.push(ProviderCall {
+                namespace: span_in_file(keyword.span.to(colons.span)),
+                provider,
+            });
         }
     }
     calls

@@ -1,5 +1,9 @@
 //! Collects the diagnostics of a module: decides their severity, merges repeats, and adds the inputs that
 //! cause them.
+//!
+//! A module is evaluated once for all inputs, and again for each *scenario*, which is one set of inputs such as
+//! `prod.tfvars`. One mistake can therefore be found many times. Each time gives a *finding*, and the findings of one
+//! mistake are merged into one diagnostic.
 
 use super::evaluation::{MistakeCause, ScenarioResults};
 use super::typing::context::Occasions;
@@ -19,7 +23,7 @@ use indexmap::map::Entry;
 use std::cell::LazyCell;
 use std::sync::Arc;
 
-/// A diagnostic with this many related places gets no further ones.
+/// A diagnostic with this many related places gets no further places.
 pub(crate) const ENOUGH_RELATED: usize = 10;
 
 /// A mistake in a value.
@@ -28,7 +32,7 @@ pub(crate) struct ValueFinding {
     pub(super) diagnostic: FullDiagnostic,
     /// The [keys](super::typing::context::Context::keys) of the instance with the mistake.
     pub(super) keys: Vec<Type>,
-    /// Whether it is only a mistake in a root module.
+    /// Whether the value is only a mistake in a root module.
     pub(super) only_in_root: bool,
 }
 
@@ -37,20 +41,21 @@ impl ValueFinding {
         Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), only_in_root: false }
     }
 
-    /// Returns the finding for a problem in a value that Terraform evaluates on these occasions. It is a
-    /// warning, or there is none, if Terraform may not get to the problem.
+    /// Returns the finding for a problem in a value. The `occasions` say when Terraform evaluates the value.
+    ///
+    /// If Terraform may not get to the problem, the finding is a warning, or there is no finding.
     pub(super) fn for_problem(
         file: FileId,
         problem: TypeProblem,
         occasions: Occasions,
     ) -> Option<Self> {
         // A test such as `fileexists` can keep Terraform from evaluating the value when it would fail.
-        let is_guarded = match occasions {
+        let is_prevented_by_guard = match occasions {
             Occasions::InGuardedPlans => problem.certainty < Certainty::Always,
             Occasions::BehindGuard => true,
             _ => false,
         };
-        if is_guarded && !problem.is_reported_in_try {
+        if is_prevented_by_guard && !problem.is_reported_in_try {
             return None;
         }
 
@@ -72,6 +77,7 @@ pub(crate) struct InstanceId {
     pub(super) declaration: DeclarationId,
     /// Without a scenario, the values hold for all inputs.
     pub(crate) scenario: Option<ScenarioId>,
+    /// The position among the instances that `count` or `for_each` creates.
     pub(super) index: usize,
 }
 
@@ -80,7 +86,8 @@ pub(crate) struct InstanceId {
 pub(crate) struct ModuleReporter {
     /// The findings by their site and their message, in the order in which they were reported.
     findings: IndexMap<(FindingSite, String), ValueFinding, foldhash::fast::RandomState>,
-    first_at: HashMap<FindingSite, FirstFinding>,
+    /// The first finding at each site, whatever its message is.
+    first_findings: HashMap<FindingSite, FirstFinding>,
 }
 
 /// A span at which a lint reports something. Findings with the same site are candidates for merging.
@@ -89,6 +96,7 @@ struct FindingSite {
     file: FileId,
     span: Span,
     lint: &'static str,
+    /// Whether another diagnostic reports the same mistake in a better place.
     is_superseded: bool,
 }
 
@@ -102,7 +110,7 @@ impl FindingSite {
 /// The first finding at a [`FindingSite`].
 #[derive(Clone, Copy)]
 struct FirstFinding {
-    /// Its index in [`ModuleReporter::findings`].
+    /// The index of the finding in [`ModuleReporter::findings`].
     position: usize,
     origin: FindingOrigin,
 }
@@ -112,10 +120,18 @@ struct FirstFinding {
 pub(super) enum FindingOrigin {
     /// The mistake is there whatever the inputs are.
     AllInputs,
-    /// It shows in the plan of a scenario.
+    /// The mistake shows in the plan of a scenario.
     Plan,
-    /// A lint has found it in one instance, which can have several mistakes at one place.
+    /// A lint has found the mistake in one instance, which can have several mistakes at one place.
     Instance(InstanceId),
+}
+
+impl FindingOrigin {
+    /// Checks whether a finding from this evaluation repeats the `first` finding at its site. Only the findings of
+    /// one instance can be different mistakes.
+    fn repeats(self, first: Self) -> bool {
+        self != first || self == Self::Plan
+    }
 }
 
 impl ModuleReporter {
@@ -125,7 +141,8 @@ impl ModuleReporter {
         self.insert(ValueFinding::new(file, diagnostic), FindingOrigin::AllInputs);
     }
 
-    /// Reports the first of several mistakes with one cause. It refers to the others, which it supersedes.
+    /// Reports several mistakes with one cause as one diagnostic. The first diagnostic lists the other mistakes as
+    /// related places, and supersedes their diagnostics.
     pub(crate) fn report_together(
         &mut self,
         mistakes: Vec<UnitDiagnostic>,
@@ -186,11 +203,10 @@ impl ModuleReporter {
         origin: FindingOrigin,
         causes: impl FnOnce() -> MistakeCause,
     ) {
-        let position = match self.first_at.get(&FindingSite::of(&finding)).copied() {
+        let position = match self.first_findings.get(&FindingSite::of(&finding)).copied() {
             // No input is the cause of a mistake that is there for all inputs.
             Some(first) if first.origin == FindingOrigin::AllInputs => return,
-            // Another scenario or another instance repeats the mistake.
-            Some(first) if first.origin != origin || origin == FindingOrigin::Plan => {
+            Some(first) if origin.repeats(first.origin) => {
                 let reported = &mut self.findings[first.position].diagnostic;
                 reported.add_superseders(&finding.diagnostic);
                 reported.add_failing_runs(&finding.diagnostic);
@@ -205,8 +221,8 @@ impl ModuleReporter {
         }
     }
 
-    /// Reports the mistakes that inference has found, also those in scenarios. Their levels depend on how the
-    /// module is run.
+    /// Reports the mistakes that inference has found for all inputs and in the scenarios. Their levels depend on
+    /// how the module is run.
     pub(crate) fn report_type_errors(
         &mut self,
         typing: &Typing,
@@ -222,15 +238,16 @@ impl ModuleReporter {
         });
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &typing.findings, files));
 
-        let earlier_count = self.findings.len();
+        let lint_finding_count = self.findings.len();
         for finding in typing.findings.iter().chain(&scenarios.findings) {
             let file = &module.files[finding.file];
             if !file.is_own() || file.is_broken() {
                 continue;
             }
 
-            let first = self.first_at.get(&FindingSite::of(finding));
-            let is_reported_by_lint = first.is_some_and(|first| first.position < earlier_count);
+            let first = self.first_findings.get(&FindingSite::of(finding));
+            let is_reported_by_lint =
+                first.is_some_and(|first| first.position < lint_finding_count);
             if is_reported_by_lint {
                 continue;
             }
@@ -241,11 +258,12 @@ impl ModuleReporter {
                 continue;
             }
 
-            // A mistake that only a root module can make is a warning unless the module has a backend or
-            // is deployed, since it may still be called from elsewhere. All mistakes in a legacy module
-            // are warnings, since its version of Terraform has different rules.
+            // Without a backend or a deployment, the module may still be called from another repository.
+            let may_be_valid_in_child = finding.only_in_root && !is_root;
+
+            // The version of Terraform that runs a legacy module has different rules.
             let is_error = finding.diagnostic.severity() == Severity::Error
-                && (is_root || !finding.only_in_root)
+                && !may_be_valid_in_child
                 && !*is_legacy;
             let diagnostic = finding.diagnostic.clone().at_most(Severity::error_if(is_error));
             self.report(finding.file, diagnostic);
@@ -263,7 +281,7 @@ impl ModuleReporter {
 
     /// Checks whether the lint of a finding has a diagnostic at exactly its span.
     pub(super) fn has_place_of(&self, finding: &ValueFinding) -> bool {
-        self.first_at.contains_key(&FindingSite::of(finding))
+        self.first_findings.contains_key(&FindingSite::of(finding))
     }
 
     /// Adds a finding, or merges it into an earlier one with the same site and message. Returns its position.
@@ -281,7 +299,7 @@ impl ModuleReporter {
             }
         }
 
-        self.first_at.entry(site).or_insert(FirstFinding { position, origin });
+        self.first_findings.entry(site).or_insert(FirstFinding { position, origin });
         position
     }
 
@@ -334,10 +352,10 @@ fn add_related(diagnostic: &mut Diagnostic, places: Vec<Related>) {
         return;
     }
 
-    let identity =
+    let location =
         |place: &Related| (place.span, place.file.as_ref().map(|file| file.path.clone()));
     for place in places {
-        if diagnostic.related.iter().all(|earlier| identity(earlier) != identity(&place)) {
+        if diagnostic.related.iter().all(|earlier| location(earlier) != location(&place)) {
             diagnostic.related.push(place);
         }
     }

@@ -15,12 +15,12 @@ use std::path::{Path, PathBuf};
 pub(super) struct TestRun<'a> {
     pub(super) block: Node<'a>,
     pub(super) top_level: BodyItems<'a>,
-    /// The `variables` block of its file.
-    shared: Option<Node<'a>>,
+    /// The `variables` block at the top of the file, which applies to all runs.
+    file_variables: Option<Node<'a>>,
 }
 
 impl<'a> TestRun<'a> {
-    /// Returns the runs of a module. Those in JSON are left out, since their values are not inferred.
+    /// Returns the runs of a module. Runs in JSON are left out, since their values are not inferred.
     pub(super) fn all(sources: &'a ModuleSources<'a>) -> Vec<Self> {
         // Tests in a directory of their own belong to a module that is not known.
         if !sources.module.has_primary_file() {
@@ -32,13 +32,14 @@ impl<'a> TestRun<'a> {
         for file_blocks in blocks.chunk_by(|a, b| a.file == b.file) {
             let first = file_blocks[0];
             let top_level = first.document().top_level_of_file(first.file);
-            let shared = top_level.blocks("variables", 0).next();
-            runs.extend(file_blocks.iter().map(|&block| Self { block, top_level, shared }));
+            let file_variables = top_level.blocks("variables", 0).next();
+            runs.extend(file_blocks.iter().map(|&block| Self { block, top_level, file_variables }));
         }
         runs
     }
 
-    /// Returns the directory of the module that it runs, if that is local. `owner` is the module of its file.
+    /// Returns the directory of the module that is run, if the module is local. `owner` is the module that the
+    /// test file belongs to.
     pub(super) fn directory(self, owner: &Module, files: Files<'_>) -> Option<PathBuf> {
         let Some(module) = self.block.items().find("module") else {
             return Some(owner.directory.clone());
@@ -51,26 +52,27 @@ impl<'a> TestRun<'a> {
         files.directory(&owner.directory, &*source)
     }
 
-    /// Checks whether it has `command = plan`. Otherwise it applies the module.
+    /// Checks whether the run has `command = plan`. Otherwise the run applies the module.
     pub(super) fn is_plan(self) -> bool {
         self.block.attribute("command").is_some_and(|command| command.word() == "plan")
     }
 
-    /// Returns the attributes in its own `variables` block.
+    /// Returns the attributes in the `variables` block of the run.
     pub(super) fn own_values(self) -> impl Iterator<Item = Node<'a>> {
-        self.block.items().blocks("variables", 0).flat_map(attributes_in)
+        self.block.items().blocks("variables", 0).flat_map(direct_attributes)
     }
 
-    /// Returns the attributes that set variables for all runs of its file.
+    /// Returns the attributes that set variables for all runs of the file.
     pub(super) fn shared_values(self) -> impl Iterator<Item = Node<'a>> {
-        self.shared.into_iter().flat_map(attributes_in)
+        self.file_variables.into_iter().flat_map(direct_attributes)
     }
 
-    /// Returns the attributes that set variables: its own, and the shared attributes that it does not replace.
+    /// Returns the attributes that set variables for the run. Its own attributes replace shared attributes.
     pub(super) fn values(self) -> Vec<Node<'a>> {
-        let replaced: HashSet<_> = self.own_values().map(Node::name).collect();
-        let shared = self.shared_values().filter(|value| !replaced.contains(&value.name()));
-        self.own_values().chain(shared).collect()
+        let replaced_names: HashSet<_> = self.own_values().map(Node::name).collect();
+        let inherited_values =
+            self.shared_values().filter(|value| !replaced_names.contains(&value.name()));
+        self.own_values().chain(inherited_values).collect()
     }
 
     /// Returns the addresses in `expect_failures`.
@@ -85,19 +87,21 @@ impl<'a> TestRun<'a> {
         target.map(addresses_in).unwrap_or_default()
     }
 
-    /// Checks whether something besides its [values](Self::values) and the files of `owner` may set a variable:
-    /// a `variable` block in its file, a variable file in its directory of tests, or a script that runs the tests.
+    /// Checks whether something besides [`Self::values`] and the files of `owner` may set a variable.
     pub(super) fn has_other_input(self, variable: &str, owner: &Module, files: Files<'_>) -> bool {
+        // The test file can declare the variable itself.
         let mut declared_names = self.top_level.blocks("variable", 1).filter_map(Node::label);
         if declared_names.any(|name| name.text == variable) {
             return true;
         }
 
+        // A directory of tests can have variable files of its own.
         let directory = parent(&owner.files[self.block.file].path);
         if directory != owner.directory && variable_file_may_set(directory, variable, files) {
             return true;
         }
 
+        // A script that runs the tests can pass the variable.
         may_pass_to_tests(variable, &owner.directory, files)
     }
 }
@@ -113,13 +117,13 @@ fn variable_file_may_set(directory: &Path, variable: &str, files: Files<'_>) -> 
         .any(|path| ValueSource::File(path).may_set(variable, files))
 }
 
-/// Checks whether a `run` block certainly runs the module that its file belongs to, and not one in a `module`
-/// block.
+/// Checks whether a `run` block certainly runs the module that its file belongs to, and not the module in a
+/// `module` block.
 pub(super) fn is_of_own_module(run: Node<'_>) -> bool {
     !run.is_json() && run.items().find("module").is_none()
 }
 
-fn attributes_in(block: Node<'_>) -> impl Iterator<Item = Node<'_>> {
+fn direct_attributes(block: Node<'_>) -> impl Iterator<Item = Node<'_>> {
     block.items().iter().filter(|item| !item.is_block())
 }
 

@@ -1,23 +1,18 @@
 //! Finds the places in a repository that can set the variables of a module: calls, Terragrunt units,
 //! stacks, tests, scripts and variable files. In doubt, a variable counts as set.
 
+use super::assignments::{RepositoryAssignments, ValueReceiver, argument_names};
 use super::deployment::orchestrator;
-use super::editor::{follow_module_step, owning_module};
 use super::environments::declared::DeclaredEnvironments;
 use super::environments::value_files::hidden_value_files;
-use super::model::{
-    CallDetails, CallingFiles, FileDefinitions, FileReferences, Module, Role, SymbolKind,
-    VariableArgument, callers,
-};
+use super::model::{Module, SymbolKind, callers};
 use super::scripts::RepositoryScripts;
-use crate::db::{Derived, Files, Listing};
+use crate::db::{Derived, Files};
 use crate::diagnostic::refusal::VariableSetter;
-use crate::languages::{FileType, Semantics};
 use crate::syntax::comments::without_comments;
 use crate::text::find_word;
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
-use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -27,6 +22,7 @@ pub(crate) struct VariableSetters<'a> {
     files: Files<'a>,
     /// Whether another module of the repository calls the module.
     is_called: bool,
+    /// The arguments in the local calls of the module.
     arguments: Arc<ReceivedArguments>,
     /// The files whose assignments are not read, so that any word in them may be a variable that is set.
     unread_texts: Vec<Arc<str>>,
@@ -53,7 +49,7 @@ impl<'a> VariableSetters<'a> {
 
     /// Returns what in the repository may set the variable `name`.
     pub(crate) fn setter_of(&self, name: &str) -> Option<VariableSetter> {
-        if self.arguments.0.contains(name) {
+        if self.arguments.names.contains(name) {
             Some(VariableSetter::Caller)
         } else if self.may_set_in_code(name) {
             Some(VariableSetter::Code)
@@ -68,16 +64,17 @@ impl<'a> VariableSetters<'a> {
 
     /// Checks whether a call, a test or a variable file may set a variable.
     pub(crate) fn may_set_in_code(&self, name: &str) -> bool {
-        self.arguments.0.contains(name)
+        self.arguments.names.contains(name)
             || self.receivers(name).next().is_some()
             || self.is_in_unread_text(name)
             || self.is_set_by_environment(name)
     }
 
-    /// Like [`Self::may_set_in_code`], without the local calls of the module and the given variable files.
-    pub(crate) fn may_set_outside(&self, name: &str, value_files: &BTreeSet<PathBuf>) -> bool {
+    /// Checks whether a test, an unresolved call or a variable file may set a variable. The local calls of the
+    /// module and the variable files in `ignored_files` do not count.
+    pub(crate) fn may_set_outside(&self, name: &str, ignored_files: &BTreeSet<PathBuf>) -> bool {
         let is_outside = |receiver: &ValueReceiver| match receiver {
-            ValueReceiver::Nearest { file, .. } => !value_files.contains(&**file),
+            ValueReceiver::VariableFile { file, .. } => !ignored_files.contains(&**file),
             _ => true,
         };
         self.receivers(name).any(is_outside) || self.is_in_unread_text(name)
@@ -86,7 +83,7 @@ impl<'a> VariableSetters<'a> {
     /// Checks whether a script, or a variable file outside of the module, may set a variable.
     pub(crate) fn may_set_from_outside(&self, name: &str) -> bool {
         let is_other_file = |receiver: &ValueReceiver| match receiver {
-            ValueReceiver::Nearest { module, .. } => module.as_deref() != Some(self.directory),
+            ValueReceiver::VariableFile { module, .. } => module.as_deref() != Some(self.directory),
             _ => false,
         };
         self.receivers(name).any(is_other_file) || self.scripts.passes(name)
@@ -114,12 +111,14 @@ impl<'a> VariableSetters<'a> {
     /// Checks whether a declared environment of the module may set a variable.
     fn is_set_by_environment(&self, name: &str) -> bool {
         let Self { directory, files, .. } = *self;
-        let configured = DeclaredEnvironments::configured(directory, files);
-        let in_this_run = DeclaredEnvironments::of(&files.get(directory), files);
 
-        configured
+        // Flags on the command line can replace the environments of the configuration, so both count.
+        let configured_environments = DeclaredEnvironments::configured(directory, files);
+        let active_environments = DeclaredEnvironments::of(&files.get(directory), files);
+
+        configured_environments
             .iter()
-            .chain(&in_this_run)
+            .chain(&active_environments)
             .flat_map(|environments| environments.sources())
             .any(|source| source.may_set(name, files))
     }
@@ -139,190 +138,62 @@ impl<'a> VariableSetters<'a> {
         match receiver {
             ValueReceiver::Any => true,
             ValueReceiver::Module(directory) => directory == self.directory,
-            ValueReceiver::Named(directory_name) => self.directory.ends_with(directory_name),
-            ValueReceiver::Nearest { module: Some(directory), .. }
+            ValueReceiver::DirectoryName(directory_name) => {
+                self.directory.ends_with(directory_name)
+            }
+            ValueReceiver::VariableFile { module: Some(directory), .. }
                 if directory == self.directory =>
             {
                 true
             }
             // With `-var-file`, a root module can be given any variable file. The value is assumed to be
             // meant for this module, unless the module nearest to the file declares the variable.
-            ValueReceiver::Nearest { module, .. } => {
+            ValueReceiver::VariableFile { module, .. } => {
                 !self.is_called && !module.as_ref().is_some_and(has_variable)
             }
         }
     }
 }
 
-fn argument_names(arguments: &[VariableArgument]) -> impl Iterator<Item = Box<str>> {
-    arguments.iter().map(|argument| argument.name.name.clone())
-}
-
 /// The names of the arguments in the local calls of a module.
-struct ReceivedArguments(HashSet<Box<str>>);
+struct ReceivedArguments {
+    names: HashSet<Box<str>>,
+}
 
 impl Derived for ReceivedArguments {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut names = HashSet::default();
         for caller in callers(directory, files).iter() {
             let passed = files.get::<PassedArguments>(caller);
-            if let Some(arguments) = passed.0.get(directory) {
+            if let Some(arguments) = passed.names_by_module.get(directory) {
                 names.extend(arguments.iter().cloned());
             }
         }
-        Self(names)
+        Self { names }
     }
 }
 
 /// The names of the arguments that a module passes, by the directory of the called module. They are a
 /// query of their own, so that most edits of a caller do not invalidate [`ReceivedArguments`].
 #[derive(PartialEq, Eq)]
-struct PassedArguments(HashMap<PathBuf, HashSet<Box<str>>>);
+struct PassedArguments {
+    names_by_module: HashMap<PathBuf, HashSet<Box<str>>>,
+}
 
 impl Derived for PassedArguments {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
-        let mut passed: HashMap<PathBuf, HashSet<_>> = HashMap::default();
+        let mut names_by_module: HashMap<PathBuf, HashSet<_>> = HashMap::default();
         for block in module.call_blocks() {
             if let Ok(target) = module.target(block.merged, files) {
-                passed.entry(target).or_default().extend(argument_names(&block.call.arguments));
+                names_by_module
+                    .entry(target)
+                    .or_default()
+                    .extend(argument_names(&block.call.arguments));
             }
         }
-        Self(passed)
-    }
-}
-
-/// The module that gets a value.
-#[derive(Clone, PartialEq, Eq)]
-enum ValueReceiver {
-    /// The module in this directory.
-    Module(PathBuf),
-    /// The module at or above a variable file, if there is one. The file is probably meant for it.
-    Nearest { file: Arc<Path>, module: Option<PathBuf> },
-    /// Any module whose directory has this name. It is used for a local `source` that does not exist, as in
-    /// a template whose paths only work after it is copied.
-    Named(OsString),
-    /// Any module, because the `source` of the call is computed.
-    Any,
-}
-
-impl ValueReceiver {
-    /// Returns the receiver of the arguments of a call. Returns `None` for an existing local module, which
-    /// [`ReceivedArguments`] covers, and for a remote source without a subdirectory.
-    fn of_call(call: &CallDetails, directory: &Path, files: Files<'_>) -> Option<Self> {
-        let Some(source) = &call.source else { return Some(Self::Any) };
-        match source.local_path() {
-            Some(path) if files.directory(directory, &*path).is_some() => None,
-            Some(path) => Some(Self::Named(Path::new(&*path).file_name()?.to_owned())),
-            // A remote source such as `git::…//modules/vpc` may be a copy of this repository.
-            None => Some(Self::Module(files.repository(directory).join(source.subdirectory()?))),
-        }
-    }
-}
-
-/// The variables that the files in a directory set, besides the arguments of local calls.
-#[derive(Default, PartialEq, Eq)]
-struct DirectoryAssignments {
-    /// The name of each variable that is set, with the module that gets its value.
-    named: Vec<(Box<str>, ValueReceiver)>,
-    /// The files whose assignments are not read: stacks, and values or tests with syntax errors.
-    unread: Vec<PathBuf>,
-}
-
-impl Derived for DirectoryAssignments {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut assignments = Self::default();
-        for path in &files.get::<CallingFiles>(directory).0 {
-            if Role::of_file(path).is_configuration() {
-                assignments.add_unresolved_calls(directory, path, files);
-            }
-        }
-
-        for entry in &files.get::<Listing>(directory).entries {
-            let Some(file_type) = entry.file_type else { continue };
-            if file_type.language.name != FileType::TERRAFORM.language.name {
-                continue;
-            }
-
-            if file_type.semantics() == Semantics::Terraform {
-                assignments.add_values(&entry.path, files);
-            } else {
-                assignments.unread.push(entry.path.clone());
-            }
-        }
-        assignments
-    }
-}
-
-impl DirectoryAssignments {
-    /// Adds the assignments in a variable file or a test.
-    fn add_values(&mut self, path: &Path, files: Files<'_>) {
-        match Role::of_file(path) {
-            Role::Terraform | Role::OpenTofu | Role::Override => {}
-            Role::Values | Role::Test if files.get::<FileDefinitions>(path).is_broken() => {
-                self.unread.push(path.to_owned());
-            }
-            Role::Values => {
-                let receiver = ValueReceiver::Nearest {
-                    file: path.into(),
-                    module: owning_module(path, files),
-                };
-                self.add(argument_names(&files.get::<FileDefinitions>(path).values), &receiver);
-            }
-            Role::Test => self.add_test(path, files),
-        }
-    }
-
-    fn add(&mut self, names: impl Iterator<Item = Box<str>>, receiver: &ValueReceiver) {
-        self.named.extend(names.map(|name| (name, receiver.clone())));
-    }
-
-    /// Adds the calls whose source is computed, leads nowhere, or may be a remote copy of this repository.
-    fn add_unresolved_calls(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
-        let file = files.get::<FileDefinitions>(path);
-        for call in file.definitions.iter().filter_map(|definition| definition.call()) {
-            if let Some(receiver) = ValueReceiver::of_call(call, directory, files) {
-                self.add(argument_names(&call.arguments), &receiver);
-            }
-        }
-    }
-
-    /// Adds the variables of a test, for each module that it runs.
-    fn add_test(&mut self, path: &Path, files: Files<'_>) {
-        let Some(owner) = owning_module(path, files) else { return };
-        let references = files.get::<FileReferences>(path);
-
-        let other_modules =
-            references.runs.iter().filter_map(|run| follow_module_step(&owner, &run.source, files));
-        for module in other_modules.chain([owner.clone()]) {
-            let symbols = references.mentions.iter().map(|mention| &mention.symbol);
-            let variables = symbols.filter(|symbol| symbol.kind == SymbolKind::Variable);
-            self.add(variables.map(|symbol| symbol.name().into()), &ValueReceiver::Module(module));
-        }
-    }
-}
-
-/// The [`DirectoryAssignments`] of all directories of a repository.
-#[derive(Default)]
-struct RepositoryAssignments {
-    by_name: HashMap<Box<str>, Vec<ValueReceiver>>,
-    unread: Vec<PathBuf>,
-}
-
-impl Derived for RepositoryAssignments {
-    fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut merged = Self::default();
-        for assignments in files.tree(root).get_all(files) {
-            let DirectoryAssignments { named, unread } = &*assignments;
-            for (name, receiver) in named {
-                merged.by_name.entry(name.clone()).or_default().push(receiver.clone());
-            }
-            merged.unread.extend_from_slice(unread);
-        }
-        merged
+        Self { names_by_module }
     }
 }

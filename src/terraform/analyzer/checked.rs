@@ -2,7 +2,7 @@
 //!
 //! A module is first checked with its own files. Files elsewhere can refute a diagnostic, that is, show that
 //! it is wrong: a Terragrunt unit can generate a variable that seems undefined, and a module that shares a
-//! file can use a variable that seems unused. The repository is only searched for these if there is a
+//! file can use a variable that seems unused. The repository is only searched for such files if there is a
 //! diagnostic that they could change.
 
 use super::module_check::ModuleCheck;
@@ -31,7 +31,7 @@ pub(super) struct CheckedModule {
     /// For each file, the spans of its secret values, if the check has inferred the types.
     pub(super) secrets: Option<Vec<Vec<Span>>>,
     /// The lints whose diagnostics nothing outside of the module can refute.
-    self_contained: Vec<&'static str>,
+    self_contained_lints: Vec<&'static str>,
 }
 
 impl Derived for CheckedModule {
@@ -42,17 +42,9 @@ impl Derived for CheckedModule {
             check_callers(&module, files);
         }
 
-        let checked = Self::with_or_without_added_files(&module, &passes, files);
+        let checked = Self::check_with_relevant_files(&module, &passes, files);
 
-        // The syntax is freed below, so everything else that needs it has to run now.
-        for file in module.files.iter().filter(|file| files.is_requested(&file.path)) {
-            files.engine().file_report(&file.path, files);
-        }
-        let has_inferred_types = checked.secrets.is_some();
-        if has_inferred_types && may_need_interface(&module, files) {
-            // Cache the interface now, or its users would have to infer the types again.
-            ModuleInterface::of(directory, files);
-        }
+        checked.cache_results_that_need_syntax(&module, files);
         module.release(files);
 
         checked
@@ -61,19 +53,19 @@ impl Derived for CheckedModule {
 
 impl CheckedModule {
     /// Checks a module, and only searches for files that Terragrunt adds if they could change the result.
-    fn with_or_without_added_files(
+    fn check_with_relevant_files(
         module: &Arc<Module>,
         passes: &EnabledPasses,
         files: Files<'_>,
     ) -> Self {
         // Terragrunt may generate the definition of an undefined name. The search is then needed in any case,
         // so a first check without the added files could be wasted.
-        let has_undefined = passes.need_analysis_of(Family::Terraform)
+        let has_undefined_name = passes.need_analysis_of(Family::Terraform)
             && ModuleReferences::of(module, files).undefined(module).next().is_some();
 
         let mut without_added_files = None;
-        if !has_undefined {
-            let checked = Self::new(module, passes, files);
+        if !has_undefined_name {
+            let checked = Self::check(module, passes, files);
             if !checked.diagnostics().any(|diagnostic| checked.may_depend_on_others(diagnostic)) {
                 return checked;
             }
@@ -81,18 +73,19 @@ impl CheckedModule {
         }
 
         match deployed::with_added_files(module, files) {
-            Some(extended) => Self::new(&Arc::new(extended), passes, files),
-            None => without_added_files.unwrap_or_else(|| Self::new(module, passes, files)),
+            Some(extended) => Self::check(&Arc::new(extended), passes, files),
+            None => without_added_files.unwrap_or_else(|| Self::check(module, passes, files)),
         }
     }
 
-    fn new(module: &Arc<Module>, passes: &EnabledPasses, files: Files<'_>) -> Self {
+    /// Checks a module with exactly the files that it has.
+    fn check(module: &Arc<Module>, passes: &EnabledPasses, files: Files<'_>) -> Self {
         let mut checked = Self {
             module: Arc::clone(module),
             members: vec![MemberReport::default(); module.files.len()],
             omissions: Omissions::default(),
             secrets: None,
-            self_contained: passes.self_contained(),
+            self_contained_lints: passes.self_contained(),
         };
         if module.files.is_empty() {
             return checked;
@@ -116,12 +109,25 @@ impl CheckedModule {
         checked
     }
 
-    /// Checks whether files outside of the module may show that a diagnostic is wrong.
-    pub(super) fn is_refutable(&self, diagnostic: &Diagnostic) -> bool {
-        !self.self_contained.contains(&diagnostic.lint)
+    /// Computes and caches the other results that need the syntax of a module, before that syntax is freed.
+    fn cache_results_that_need_syntax(&self, module: &Module, files: Files<'_>) {
+        for file in module.files.iter().filter(|file| files.is_requested(&file.path)) {
+            files.engine().file_report(&file.path, files);
+        }
+
+        // Without a cached interface, its users would have to infer the types again.
+        let has_inferred_types = self.secrets.is_some();
+        if has_inferred_types && may_need_interface(module, files) {
+            ModuleInterface::of(&module.directory, files);
+        }
     }
 
-    /// Like [`Self::is_refutable`], for the diagnostic or its fix.
+    /// Checks whether files outside of the module may show that a diagnostic is wrong.
+    pub(super) fn is_refutable(&self, diagnostic: &Diagnostic) -> bool {
+        !self.self_contained_lints.contains(&diagnostic.lint)
+    }
+
+    /// Checks whether files outside of the module may show that a diagnostic or its fix is wrong.
     pub(super) fn may_depend_on_others(&self, diagnostic: &Diagnostic) -> bool {
         self.is_refutable(diagnostic) || diagnostic.fix.is_some()
     }
@@ -133,11 +139,21 @@ impl CheckedModule {
 
 /// Checks whether a caller, a Terragrunt unit, a test or a variable file may ask for the interface of a module.
 fn may_need_interface(module: &Module, files: Files<'_>) -> bool {
-    !module.has_backend()
-        || module.files.iter().any(|file| !file.role.is_configuration())
+    // A module without a backend may have callers.
+    if !module.has_backend() {
+        return true;
+    }
+
+    let has_tests_or_variable_files = module.files.iter().any(|file| !file.role.is_configuration());
+    if has_tests_or_variable_files
         || ScenarioResults::of(&module.directory, files).has_other_files()
-        || (module.has_variables()
-            && !orchestrator(files).deployments_of(&module.directory, files).is_empty())
+    {
+        return true;
+    }
+
+    // A Terragrunt unit compares its inputs with the variables.
+    module.has_variables()
+        && !orchestrator(files).deployments_of(&module.directory, files).is_empty()
 }
 
 /// Checks the requested callers of a module before the module itself. The module is evaluated with the
@@ -145,6 +161,7 @@ fn may_need_interface(module: &Module, files: Files<'_>) -> bool {
 fn check_callers(module: &Module, files: Files<'_>) {
     for caller in evaluated_callers(module, files) {
         if files.get::<Module>(&caller).files.iter().any(|file| files.is_requested(&file.path)) {
+            // The result is cached, and not needed here.
             files.get::<CheckedModule>(&caller);
         }
     }

@@ -1,4 +1,6 @@
-//! The code of a module in which other inputs can cause diagnostics that this run does not have.
+//! Finds the code of a module that depends on its inputs: the variables and the workspace.
+//!
+//! With other inputs, such code can have diagnostics that this run does not report.
 
 use crate::analysis::cycles::dependencies_first;
 use crate::db::Files;
@@ -9,12 +11,20 @@ use crate::terraform::typing::ModuleInterface;
 use crate::terraform::typing::cycles::DependencyEdge;
 use std::path::Path;
 
+/// The span of a whole file, whatever its length is.
+const WHOLE_FILE: Span = Span { start: 0, end: u32::MAX };
+
 /// Returns the sorted spans of the code in a file that depends on a variable or on the workspace.
 pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
     // A variable file or a test is checked together with other inputs.
+    if !Role::of_file(path).is_configuration() {
+        return vec![WHOLE_FILE];
+    }
+
+    // The interface of a module cannot be computed if modules may call each other in a cycle.
     let directory = module_directory(path, files);
-    if !Role::of_file(path).is_configuration() || !has_finite_calls(directory, files) {
-        return vec![Span { start: 0, end: u32::MAX }];
+    if !has_finite_calls(directory, files) {
+        return vec![WHOLE_FILE];
     }
 
     let interface = ModuleInterface::of(directory, files);
@@ -36,17 +46,18 @@ pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Sp
 fn declarations_depending_on_inputs(interface: &ModuleInterface) -> Vec<&Declaration> {
     let ModuleInterface { module, graph, .. } = interface;
     let count = module.declarations.len();
-    let targets_of = |id| graph.references(id).iter().map(DependencyEdge::target);
-    let order = dependencies_first(count, DeclarationId::all(count), targets_of);
+    let dependencies_of = |id| graph.references(id).iter().map(DependencyEdge::target);
+    let order = dependencies_first(count, DeclarationId::all(count), dependencies_of);
 
     // In a cycle, a declaration can be visited before its dependency, so all declarations count as dependent.
     let mut depends_on_inputs = vec![order.has_cycle; count];
     for id in order.vertices {
-        let called = graph.called[id].as_ref();
-        let is_input = module.declarations[id].symbol.kind == SymbolKind::Variable
+        let child_module = graph.called[id].as_ref();
+        let reads_input = module.declarations[id].symbol.kind == SymbolKind::Variable
             || !graph.workspace_uses(id).is_empty()
-            || called.is_some_and(|called| called.graph.needs_workspace);
-        depends_on_inputs[id] |= is_input || targets_of(id).any(|target| depends_on_inputs[target]);
+            || child_module.is_some_and(|child| child.graph.needs_workspace);
+        depends_on_inputs[id] |=
+            reads_input || dependencies_of(id).any(|dependency| depends_on_inputs[dependency]);
     }
 
     // Some lints compare resources, so the inputs of one resource can cause a diagnostic in another.

@@ -6,27 +6,28 @@ mod module_check;
 mod omissions;
 mod queries;
 mod roots;
+mod secret_names;
 mod secrets;
-mod shared;
+mod shared_files;
+mod unknown_code;
 
 pub(crate) use input_dependence::spans_depending_on_inputs;
 pub(super) use roots::RootModules;
-pub(crate) use secrets::{
-    SecretNames, in_other_file as secrets_in_other_file, in_shared_file as secrets_in_shared_file,
-};
+pub(crate) use secret_names::SecretNames;
+pub(crate) use secrets::{secrets_in_other_file, secrets_in_shared_file};
+pub(crate) use unknown_code::{may_concern_other_units, may_lack_values};
 
 use super::deployed::with_added_files;
-use super::deployment::orchestrator;
 use super::editor::owning_module;
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, callers, is_hidden_code,
-    local_calls, module_directory, module_paths, reachable,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, is_hidden_code, local_calls,
+    module_directory, module_paths,
 };
 use super::providers::{self, LOCK_FILE, LockedProviders};
 use crate::analysis::editor::LanguageEditor;
-use crate::analysis::{Analyzer, FileReport, SingleFile, UnitEdge, UnitReport};
-use crate::db::{Files, parent};
+use crate::analysis::{Analyzer, FileReport, MemberReport, SingleFile, UnitEdge, UnitReport};
+use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -36,7 +37,6 @@ use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::terraform::tool::Toolchain;
-use crate::text::find_word;
 use crate::version::MinorRelease;
 use checked::CheckedModule;
 use std::path::{Path, PathBuf};
@@ -82,13 +82,13 @@ impl Analyzer for Terraform {
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
-        secrets::of_file(path, files)
+        secrets::secrets_in_file(path, files)
     }
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<UsedProvider> {
         let module = files.get::<Module>(unit);
-        let deployed = with_added_files(&module, files);
-        providers::provider_usage(deployed.as_ref().unwrap_or(&module), files)
+        let extended = with_added_files(&module, files);
+        providers::provider_usage(extended.as_ref().unwrap_or(&module), files)
     }
 
     fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
@@ -120,30 +120,39 @@ impl Analyzer for Terraform {
         }
 
         for (file, member) in module.files.iter().zip(members) {
-            if !file.is_own() {
-                continue;
+            if file.is_own() {
+                add_file_report(&checked, file, member.clone(), &mut report, files);
             }
-
-            let is_unreadable = file.role.is_configuration()
-                && file.is_broken()
-                && files.text(&file.path).is_none();
-            if is_unreadable {
-                report.unread.push(file.path.clone());
-            }
-
-            // Finding the other modules with this file searches the repository, so it is only done if needed.
-            let mut member = member.clone();
-            let diagnostics = &mut member.diagnostics;
-            if diagnostics.iter().any(|diagnostic| checked.may_depend_on_others(diagnostic)) {
-                shared::reconcile(&checked, file, diagnostics, &mut report.omissions, files);
-            }
-            if has_error_of_later_release(file, diagnostics, files) {
-                member.refuted = member.refuted.and(Assumptions::TERRAFORM_1_7);
-            }
-            report.set_member(&file.path, member);
         }
         report
     }
+}
+
+/// Adds the result of checking one `file` of a module to the `report` of the module.
+fn add_file_report(
+    checked: &CheckedModule,
+    file: &ModuleFile,
+    mut member: MemberReport,
+    report: &mut UnitReport,
+    files: Files<'_>,
+) {
+    let is_unreadable =
+        file.role.is_configuration() && file.is_broken() && files.text(&file.path).is_none();
+    if is_unreadable {
+        report.unread.push(file.path.clone());
+    }
+
+    // Finding the other modules with this file searches the repository, so it is only done if needed.
+    let diagnostics = &mut member.diagnostics;
+    if diagnostics.iter().any(|diagnostic| checked.may_depend_on_others(diagnostic)) {
+        shared_files::reconcile(checked, file, diagnostics, &mut report.omissions, files);
+    }
+
+    // Finding the release can search the repository too, so it comes last.
+    if assumes_terraform_1_7(file, diagnostics, files) && runs_before_terraform_1_7(file, files) {
+        member.refuted = member.refuted.and(Assumptions::TERRAFORM_1_7);
+    }
+    report.set_member(&file.path, member);
 }
 
 /// Caches the definitions and references of a file, so that the files of a large module can be read in parallel.
@@ -154,56 +163,25 @@ pub(crate) fn index_terraform_file(path: &Path, files: Files<'_>) {
     }
 }
 
-/// Checks whether the check of the file at `path` may lack values although its report lists no omission.
-/// `has_broken_files` says whether any file of the run cannot be read.
-pub(crate) fn may_lack_values(path: &Path, has_broken_files: bool, files: Files<'_>) -> bool {
-    // A test can run any module.
-    if has_broken_files && Role::of_file(path) == Role::Test {
-        return true;
-    }
-
-    // Outputs can come from a module that is not known, through other calls.
-    let modules = reachable(module_directory(path, files), |caller| local_calls(caller, files));
-    modules.skip(1).any(|directory| {
-        let module = files.get::<Module>(&directory);
-        let mut calls = module.symbols(SymbolKind::Module);
-        !module.is_complete || calls.any(|call| module.called(call, files).is_none())
-    })
-}
-
-/// Checks whether other units may depend on a Terraform file that cannot be read.
-pub(crate) fn may_concern_other_units(broken: &Path, files: Files<'_>) -> bool {
-    if Role::of_file(broken) == Role::Values {
-        return false;
-    }
-
-    // A broken file has no tree to ask, and any call in it needs the word `source`.
-    let may_have_call = files.text(broken).is_none_or(|text| find_word(&text, "source").is_some());
-    let directory = parent(broken);
-    may_have_call
-        || !callers(directory, files).is_empty()
-        || !orchestrator(files).deployments_of(directory, files).is_empty()
-}
-
-/// Checks whether a diagnostic in a file assumes Terraform 1.7, but an earlier release runs its module.
-fn has_error_of_later_release(
+/// Checks whether a file has a diagnostic that only holds from Terraform 1.7 on.
+fn assumes_terraform_1_7(
     file: &ModuleFile,
     module_diagnostics: &[FullDiagnostic],
     files: Files<'_>,
 ) -> bool {
     let assumes_release =
         |diagnostic: &Diagnostic| diagnostic.assumptions.meet(Assumptions::TERRAFORM_1_7);
-
-    let mut is_assumed = module_diagnostics.iter().any(|diagnostic| assumes_release(diagnostic));
-    if !is_assumed && file.role == Role::Test {
-        let file_report = files.engine().file_report(&file.path, files);
-        is_assumed = file_report.diagnostics.iter().any(assumes_release);
-    }
-    if !is_assumed {
-        return false;
+    if module_diagnostics.iter().any(|diagnostic| assumes_release(diagnostic)) {
+        return true;
     }
 
-    // Finding the release can search the repository, so it comes last.
+    // A test can also get such a diagnostic from the check of the single file.
+    file.role == Role::Test
+        && files.engine().file_report(&file.path, files).diagnostics.iter().any(assumes_release)
+}
+
+/// Checks whether a release before Terraform 1.7 runs the module of a file.
+fn runs_before_terraform_1_7(file: &ModuleFile, files: Files<'_>) -> bool {
     let Some(directory) = owning_module(&file.path, files) else { return false };
     let module = files.get::<Module>(&directory);
     Toolchain::of(&module, files).is_before(MinorRelease::new(1, 7))

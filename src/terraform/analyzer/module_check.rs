@@ -1,8 +1,11 @@
 //! The steps of the check of one module: passes, built-in checks, types, custom lints and fixes.
+//!
+//! A *pass* is the check of one lint. A *scenario* is one set of inputs for the module, such as `prod.tfvars`.
 
 use super::omissions;
 use super::queries::CachedQueries;
 use crate::analysis::{EnabledPass, EnabledPasses, LintOptions, UnitFile};
+use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{GapReason, Omissions};
@@ -78,38 +81,31 @@ impl<'a> ModuleCheck<'a> {
 
     /// Runs the enabled passes and built-in checks that need the model of the module.
     fn run_semantic_checks(&mut self) {
-        let needs_built_in = self.passes.need_analysis_of(Family::Terraform);
-        if !needs_built_in && self.passes.of_type::<ModulePass>().next().is_none() {
+        let needs_built_in_checks = self.passes.need_analysis_of(Family::Terraform);
+        if !needs_built_in_checks && self.passes.of_type::<ModulePass>().next().is_none() {
             return;
         }
 
-        let fragment = self.recognize_fragment();
+        let fragment = self.check_fragment();
         let module = fragment.as_ref().unwrap_or(self.analysis.module);
 
         self.run_module_passes(module);
-        if needs_built_in {
+        if needs_built_in_checks {
             self.run_built_in_checks(module);
             self.add_type_errors();
         }
-        omissions::add_all(module, &self.queries, self.omissions);
+        omissions::add_module_omissions(module, &self.queries, self.omissions);
     }
 
-    /// Recognizes a fragment: a directory that uses variables but defines none, probably because another
-    /// program combines it with other files.
+    /// Reports the module once if it is a fragment: a directory that uses variables but defines none, probably because
+    /// another program combines it with other files.
     ///
-    /// Reports the fragment once. Returns a copy of the module that is marked as incomplete, so that its
-    /// undefined names are not reported one by one.
-    fn recognize_fragment(&mut self) -> Option<Module> {
+    /// Returns a copy of a fragment that is marked as incomplete, so that its undefined names are not reported one
+    /// by one.
+    fn check_fragment(&mut self) -> Option<Module> {
         let ModuleAnalysis { module, files, .. } = *self.analysis;
         let (file, reference) = self.queries.references().sign_of_fragment(module)?;
-
-        // The missing variables are probably in a file that is generated here, not in another directory.
-        if !module.may_be_overridden() && module.absence("variable") == NameAbsence::Unlikely {
-            return None;
-        }
-
-        // A directory that Terragrunt runs or that a module calls is used as a whole module.
-        if module.is_deployed || !callers(&module.directory, files).is_empty() {
+        if is_whole_module(module, files) {
             return None;
         }
 
@@ -123,6 +119,7 @@ impl<'a> ModuleCheck<'a> {
         Some(fragment)
     }
 
+    /// Runs the passes that need the model of the module.
     fn run_module_passes(&mut self, module: &Module) {
         let settings_by_file = self.settings_by_file(module);
 
@@ -130,7 +127,7 @@ impl<'a> ModuleCheck<'a> {
             if let Some(settings_by_file) = &settings_by_file
                 && !enabled.option_entries.is_empty()
             {
-                self.run_for_each_set_of_options(enabled, pass, module, settings_by_file);
+                self.run_pass_per_option_set(enabled, pass, module, settings_by_file);
             } else {
                 let diagnostics = self.run_module_pass(enabled, pass, module, self.passes);
                 self.reporter.extend(diagnostics);
@@ -151,7 +148,7 @@ impl<'a> ModuleCheck<'a> {
     }
 
     /// Runs a pass once for each distinct set of options. Each run only reports in the files that have its options.
-    fn run_for_each_set_of_options(
+    fn run_pass_per_option_set(
         &mut self,
         enabled: &'a EnabledPass,
         pass: &ModulePass,
@@ -201,29 +198,32 @@ impl<'a> ModuleCheck<'a> {
         let typing = self.analysis.typing();
         let scenarios = ScenarioResults::of(&module.directory, files);
 
-        // `unknown-symbol` reports the outputs that a local module does not have.
-        let output_starts = LazyCell::new(|| uses_of_unknown_outputs(module, &self.queries));
+        // If a local module lacks the output in `module.db.hots`, `unknown-symbol` has reported the name.
+        // Inference must not report it again as an unknown attribute.
+        let unknown_outputs = LazyCell::new(|| find_unknown_outputs(module, &self.queries));
         let is_wanted = |file: FileId, diagnostic: &Diagnostic| {
+            if !matches!(diagnostic.lint, unknown_attribute::NAME | invalid_index::NAME) {
+                return true;
+            }
             let Span { start, end } = diagnostic.span;
-            let is_about_access =
-                matches!(diagnostic.lint, unknown_attribute::NAME | invalid_index::NAME);
-            !is_about_access || output_starts.range((file, start)..(file, end)).next().is_none()
+            unknown_outputs.range((file, start)..(file, end)).next().is_none()
         };
         self.reporter.report_type_errors(typing, &scenarios, module, files, is_wanted);
     }
 
-    /// Adds the diagnostics of custom lints. A lint reports each place once: a diagnostic that holds for all
-    /// inputs is preferred, and otherwise the one from the first scenario.
+    /// Adds the diagnostics of custom lints.
     fn run_custom_lints(&mut self) {
         let ModuleAnalysis { module, sources, files, .. } = *self.analysis;
         let language = FileType::TERRAFORM.language.name;
         let budget = || StepBudget::for_size(sources.size()).into();
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
 
-        let for_all_inputs = self.analysis.typing().check_custom(&check, sources, files);
+        let general_diagnostics = self.analysis.typing().check_custom(&check, sources, files);
         let scenarios = ScenarioResults::of(&module.directory, files);
-        let in_scenarios = scenarios.custom_diagnostics.iter().cloned();
-        for diagnostic in for_all_inputs.into_iter().chain(in_scenarios) {
+        let scenario_diagnostics = scenarios.custom_diagnostics.iter().cloned();
+
+        // A lint reports each span once. A diagnostic that holds for all inputs comes first, so it is preferred.
+        for diagnostic in general_diagnostics.into_iter().chain(scenario_diagnostics) {
             self.reporter.report_once(diagnostic);
         }
 
@@ -264,18 +264,25 @@ impl<'a> ModuleCheck<'a> {
     }
 }
 
+/// Checks whether a directory that defines no variables is still meant to be run as it is.
+fn is_whole_module(module: &Module, files: Files<'_>) -> bool {
+    // The missing variables are probably in a file that is generated here, not in another directory.
+    if !module.may_be_overridden() && module.absence("variable") == NameAbsence::Unlikely {
+        return true;
+    }
+
+    module.is_deployed || !callers(&module.directory, files).is_empty()
+}
+
 /// Returns the file and the start of each `output` in `module.name.output` that a local module lacks.
-fn uses_of_unknown_outputs(
-    module: &Module,
-    queries: &CachedQueries<'_>,
-) -> BTreeSet<(FileId, u32)> {
+fn find_unknown_outputs(module: &Module, queries: &CachedQueries<'_>) -> BTreeSet<(FileId, u32)> {
     let mut starts = BTreeSet::new();
     for required in queries.references().required_outputs(module) {
         if let Some(call) = module.named(SymbolKind::Module, &[required.call])
             && let Some(source) = call.source()
             && source.local_path().is_some()
-            && let Some(called) = queries.called(call)
-            && called.named(SymbolKind::Output, &[&required.output.name]).is_none()
+            && let Some(child) = queries.called(call)
+            && child.named(SymbolKind::Output, &[&required.output.name]).is_none()
         {
             starts.insert((required.file, required.output.span.start));
         }

@@ -1,5 +1,9 @@
 //! The names, values and calls of a module that could not be checked.
+//!
+//! An *omission* is a note in the report about such a part. A *gap* is a part of a module that cannot be read, such
+//! as a file with a syntax error.
 
+use crate::db::Files;
 use crate::diagnostic::omission::{
     GapReasons, OmissionKind, OmissionReason, Omissions, UncheckedCall, UncheckedEnvironment,
     UncheckedInputs, UncheckedValues,
@@ -14,16 +18,21 @@ use crate::terraform::pass::ModuleQueries;
 use crate::terraform::purpose::has_backend_settings;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
 /// Adds everything in a module that goes unchecked to `omissions`.
-pub(super) fn add_all(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
-    add_names(module, queries.references(), omissions);
-    add_values(module, queries, omissions);
-    add_calls(module, queries, omissions);
+pub(super) fn add_module_omissions(
+    module: &Module,
+    queries: &dyn ModuleQueries,
+    omissions: &mut Omissions,
+) {
+    add_unchecked_names(module, queries.references(), omissions);
+    add_unchecked_values(module, queries, omissions);
+    add_unchecked_calls(module, queries, omissions);
 }
 
 /// Adds the parts of the module that cannot be read, with the undefined names that they may define.
-fn add_names(module: &Module, references: &ModuleReferences, omissions: &mut Omissions) {
+fn add_unchecked_names(module: &Module, references: &ModuleReferences, omissions: &mut Omissions) {
     if module.is_complete && module.gaps.is_empty() {
         return;
     }
@@ -50,12 +59,12 @@ fn add_names(module: &Module, references: &ModuleReferences, omissions: &mut Omi
 }
 
 /// Adds the files with values that the parser rejects, or that set the variables of an unknown module.
-fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
+fn add_unchecked_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let files = queries.analysis().files;
     let mut seen_users = HashSet::default();
 
     for (file, references) in module.files.iter().zip(&queries.references().files) {
-        // A broken configuration file is a gap of the module.
+        // A broken configuration file is a gap of the module, which `add_unchecked_names` covers.
         if file.is_broken() && !file.role.is_configuration() {
             omissions.add_unreadable(&file.path);
         }
@@ -63,19 +72,29 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
             continue;
         }
 
-        // A value is not checked if a file that cannot be read may replace it.
         if file.role == Role::Values {
-            for user in users_of(&file.path, files).iter() {
-                if seen_users.insert(user.clone())
-                    && let Some(environments) = DeclaredEnvironments::configured(user, files)
-                {
-                    add_declared_omissions(&environments, omissions, files);
-                }
-            }
+            add_omissions_of_users(&file.path, &mut seen_users, omissions, files);
         }
 
         if let Some(reason) = why_values_are_unchecked(file, references, module, queries) {
             omissions.add(OmissionKind::Values, reason, [file.name()]);
+        }
+    }
+}
+
+/// Adds the omissions in the environments of the modules that load a variable file. A value in the file is not
+/// checked if another file of an environment cannot be read, since that file may replace the value.
+fn add_omissions_of_users(
+    variable_file: &Path,
+    seen_users: &mut HashSet<PathBuf>,
+    omissions: &mut Omissions,
+    files: Files<'_>,
+) {
+    for user in users_of(variable_file, files).iter() {
+        if seen_users.insert(user.clone())
+            && let Some(environments) = DeclaredEnvironments::configured(user, files)
+        {
+            add_declared_omissions(&environments, omissions, files);
         }
     }
 }
@@ -110,15 +129,15 @@ fn why_values_are_unchecked(
 }
 
 /// Adds the calls of modules that cannot be read completely.
-fn add_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
+fn add_unchecked_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let mut calls: Vec<_> = module.symbols(SymbolKind::Module).collect();
     sort::by_key(&mut calls, |call| &call.symbol.address);
 
     for call in calls {
-        if let Some(called) = queries.called(call)
-            && !called.is_complete
+        if let Some(child) = queries.called(call)
+            && !child.is_complete
         {
-            let reason = UncheckedCall::IncompleteModule { gaps: gap_reasons(&called) };
+            let reason = UncheckedCall::IncompleteModule { gaps: gap_reasons(&child) };
             omissions.add(OmissionKind::ModuleCall, reason, [call.symbol.address.to_string()]);
         }
     }

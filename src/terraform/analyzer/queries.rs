@@ -1,4 +1,4 @@
-//! The answers to what passes ask about a module. Each is computed when it is first needed.
+//! Answers the queries of lints about a module. Each answer is computed when it is first needed.
 
 use super::RootModules;
 use crate::analysis::TypedUnit;
@@ -27,10 +27,10 @@ pub(super) struct CachedQueries<'a> {
     analysis: &'a ModuleAnalysis<'a>,
     references: OnceCell<ModuleReferences>,
     roots: RootModules<'a>,
-    /// The called modules, by the id of the declaration of their call.
-    called: RefCell<HashMap<DeclarationId, Option<Arc<Module>>>>,
+    /// The module that each `module` block calls, if it can be found.
+    child_modules: RefCell<HashMap<DeclarationId, Option<Arc<Module>>>>,
     /// The expressions that the module compares with `null`.
-    tested_for_null: OnceCell<HashSet<Fingerprint>>,
+    null_test_operands: OnceCell<HashSet<Fingerprint>>,
 }
 
 impl<'a> CachedQueries<'a> {
@@ -42,15 +42,15 @@ impl<'a> CachedQueries<'a> {
             analysis,
             references: OnceCell::new(),
             roots: RootModules::of(analysis.module, analysis.files),
-            called: RefCell::default(),
-            tested_for_null: OnceCell::new(),
+            child_modules: RefCell::default(),
+            null_test_operands: OnceCell::new(),
         }
     }
 
     /// Checks whether the module compares an expression with `null`, and so expects that value.
     fn is_tested_for_null(&self, expression: &Expression) -> bool {
-        let tested = self.tested_for_null.get_or_init(|| self.find_null_tests());
-        tested.contains(&Fingerprint::of(expression))
+        let operands = self.null_test_operands.get_or_init(|| self.find_null_tests());
+        operands.contains(&Fingerprint::of(expression))
     }
 
     /// Returns the operands of all comparisons such as `var.a == null` in the module.
@@ -79,8 +79,8 @@ impl ModuleQueries for CachedQueries<'_> {
     }
 
     fn called(&self, call: &Declaration) -> Option<Arc<Module>> {
-        let mut called = self.called.borrow_mut();
-        called.entry(call.id).or_insert_with(|| self.module.called(call, self.files)).clone()
+        let mut child_modules = self.child_modules.borrow_mut();
+        child_modules.entry(call.id).or_insert_with(|| self.module.called(call, self.files)).clone()
     }
 
     fn is_passed_on_all_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
@@ -97,11 +97,13 @@ impl ModuleQueries for CachedQueries<'_> {
     }
 
     fn related(&self, file: FileId) -> Arc<RelatedFile> {
-        let source = &self.module.files[file];
-        if source.is_own() {
-            return self.files.get(&source.path);
+        let module_file = &self.module.files[file];
+        if module_file.is_own() {
+            return self.files.get(&module_file.path);
         }
-        Arc::new(RelatedFile::new(self.files.shown(&source.path), self.sources.text(file)))
+
+        // The file is added by Terragrunt, so its text is taken from the module.
+        Arc::new(RelatedFile::new(self.files.shown(&module_file.path), self.sources.text(file)))
     }
 
     fn severity_at(&self, file: FileId, span: Span) -> Severity {
@@ -116,6 +118,7 @@ impl ModuleQueries for CachedQueries<'_> {
             return None;
         }
 
+        // The file is not next to any module, so it is for the first module whose environments load it.
         let users = users_of(&file.path, self.files);
         Some(self.files.get(users.first()?))
     }
@@ -142,6 +145,7 @@ impl TypedUnit for CachedQueries<'_> {
         }
 
         let mut undefined = self.references().undefined(self.module);
+        // An undefined name may be defined in any way in a file that is missing.
         if undefined.any(|(_, reference)| *reference.symbol.address == *address) {
             return None;
         }

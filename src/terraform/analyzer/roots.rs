@@ -1,4 +1,6 @@
 //! The root modules that run a module.
+//!
+//! A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
 
 use crate::db::Files;
 use crate::terraform::deployed::with_added_files;
@@ -12,7 +14,7 @@ use std::sync::Arc;
 pub(crate) struct RootModules<'a> {
     directory: &'a Path,
     files: Files<'a>,
-    /// The results of [`root_in`], by directory.
+    /// The results of [`read_root`], by directory.
     cache: RefCell<HashMap<PathBuf, Option<Arc<Module>>>>,
 }
 
@@ -27,57 +29,61 @@ impl<'a> RootModules<'a> {
 
     /// Returns the roots. Each root is only read when the iterator gets to it.
     pub(crate) fn iter(&self) -> impl Iterator<Item = Arc<Module>> {
-        let users = reachable(self.directory, |called| callers(called, self.files));
-        users.filter_map(|directory| self.root(directory))
+        let module_and_callers = reachable(self.directory, |child| callers(child, self.files));
+        module_and_callers.filter_map(|directory| self.root(directory))
     }
 
-    /// Checks whether there is a root, and each root passes the test.
-    pub(crate) fn all(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+    /// Checks whether there is at least one root, and the `predicate` holds for each root.
+    pub(crate) fn all(&self, predicate: &dyn Fn(&Module) -> bool) -> bool {
         let mut roots = self.iter().peekable();
-        roots.peek().is_some() && roots.all(|root| test(&root))
+        roots.peek().is_some() && roots.all(|root| predicate(&root))
     }
 
-    /// Checks whether each chain of calls from a root to the module has a module that passes the test. A chain
-    /// from an excluded root does not count, since such a root must not cause diagnostics.
-    pub(crate) fn is_passed_on_all_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
-        let passes = |directory: &Path| match self.root(directory.to_owned()) {
-            Some(root) => test(&root),
-            None => test(&self.files.get(directory)),
+    /// Checks whether the `predicate` holds for at least one module on each chain of calls from a root to this module.
+    ///
+    /// For example, if `prod` calls `network`, which calls this module, it has to hold for one of these three.
+    pub(crate) fn is_passed_on_all_chains(&self, predicate: &dyn Fn(&Module) -> bool) -> bool {
+        let matches_predicate = |directory: &Path| match self.root(directory.to_owned()) {
+            Some(root) => predicate(&root),
+            None => predicate(&self.files.get(directory)),
         };
 
-        // The search does not go beyond a module that passes. So if it reaches a root that fails, no module on the
-        // chain from that root passes.
-        let callers_to_search = |called: &Path| {
-            if passes(called) { ModuleDirectories::default() } else { callers(called, self.files) }
+        // The search goes from a module to its callers, and stops at a module that matches. So if it reaches a root
+        // that does not match, no module on the chain from that root matches.
+        let callers_to_search = |child: &Path| {
+            if matches_predicate(child) {
+                ModuleDirectories::default()
+            } else {
+                callers(child, self.files)
+            }
         };
 
-        let mut has_chain = false;
+        let mut has_matching_chain = false;
         for directory in reachable(self.directory, callers_to_search) {
+            // An excluded caller must not cause diagnostics.
             if directory != self.directory && self.files.is_excluded(&directory) {
                 continue;
             }
 
-            if passes(&directory) {
-                has_chain = true;
+            if matches_predicate(&directory) {
+                has_matching_chain = true;
             } else if self.root(directory).is_some() {
                 return false;
             }
         }
-        has_chain
+        has_matching_chain
     }
 
     /// Returns the module in a directory, if it is a root.
     pub(crate) fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
         let mut cache = self.cache.borrow_mut();
-        let root = cache.entry(directory).or_insert_with_key(|path| root_in(path, self.files));
+        let root = cache.entry(directory).or_insert_with_key(|path| read_root(path, self.files));
         root.clone()
     }
 }
 
 /// Returns the module in `directory` with the files that Terragrunt adds to it, if it is a root.
-///
-/// A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
-fn root_in(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
+fn read_root(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
     let module = files.get::<Module>(directory);
     if let Some(extended) = with_added_files(&module, files)
         && extended.is_deployed

@@ -1,4 +1,6 @@
-//! The names that only the other tool has, such as `encryption` in a module that Terraform runs.
+//! Finds the names that completion must not offer, because the tool that runs the module lacks them.
+//!
+//! For example, only OpenTofu has `encryption`, so that name is *foreign* in a module that Terraform runs.
 
 use crate::analysis::editor::{EditorCursor, ForeignNames};
 use crate::config::terraform::TerraformTool;
@@ -7,11 +9,11 @@ use crate::terraform::tool::Toolchain;
 use crate::terraform::tool::features::{self, FeatureKind};
 
 /// Returns the items at the cursor and the functions that the tool of the module lacks, if that tool is known.
-pub(super) fn at_cursor(cursor: &EditorCursor<'_>) -> ForeignNames {
+pub(super) fn find_foreign_names(cursor: &EditorCursor<'_>) -> ForeignNames {
     let Some(tool) = known_tool(cursor) else { return ForeignNames::default() };
 
-    // The table names an item after the blocks around it, as in `terraform.encryption`, and a setting of a backend
-    // after the label of its block.
+    // In the table of features, the name of an item starts with the blocks around it, as in `terraform.encryption`.
+    // The name of a backend setting starts with the label of the backend, such as `s3`.
     let (kind, path_at_cursor) = match cursor.blocks.last() {
         Some(block) if block.block_type == "backend" => {
             (FeatureKind::Backend, block.labels.join("."))
@@ -49,6 +51,6 @@ fn known_tool(cursor: &EditorCursor<'_>) -> Option<TerraformTool> {
 fn missing_features(tool: TerraformTool, kind: FeatureKind) -> impl Iterator<Item = &'static str> {
     features::TABLE
         .iter()
-        .filter(move |row| row.kind == kind && row.since.for_tool(tool).is_none())
-        .flat_map(|row| row.names.iter().copied())
+        .filter(move |feature| feature.kind == kind && feature.since.for_tool(tool).is_none())
+        .flat_map(|feature| feature.names.iter().copied())
 }

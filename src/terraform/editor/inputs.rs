@@ -27,6 +27,7 @@ fn describe_variable(variable: &Declaration, sources: &ModuleSources<'_>) -> Att
         match &*item.name() {
             "type" => rules.of = schema_type(item).unwrap_or_default(),
             "default" => rules.default = Some(shorten(item.text(item.value_span()))),
+            // A value that cannot be evaluated may be `true`.
             "sensitive" => rules.sensitive = constant_bool(item) != Some(false),
             "description" => {
                 rules.description = infer_constant(item).value.as_str().map(str::to_owned);
@@ -57,7 +58,13 @@ fn describe_variable(variable: &Declaration, sources: &ModuleSources<'_>) -> Att
     }
 }
 
-/// Returns the list in a validation whose condition is `contains([…], var.NAME)`.
+/// Returns the values that a `validation` block lists for its variable.
+///
+/// ```hcl
+/// validation {
+///   condition = contains(["dev", "prod"], var.stage)
+/// }
+/// ```
 fn permitted_values(validation: Node<'_>, variable: &Declaration) -> Option<Vec<eval::Value>> {
     let tree = validation.attribute("condition")?.tree()?;
     let call = unwrapped(tree.expression()).as_func_call()?;
@@ -80,9 +87,9 @@ fn permitted_values(validation: Node<'_>, variable: &Declaration) -> Option<Vec<
 /// Converts the `type` attribute of a variable to the type of a schema.
 fn schema_type(attribute: Node<'_>) -> Option<schema::types::Type> {
     let tree = attribute.document().unquoted_tree(attribute.value()?)?;
-    let declared = declared_type(&tree, &mut Vec::new());
+    let constraint = declared_type(&tree, &mut Vec::new());
 
     // Printing the type removes the defaults of optional attributes, which schemas do not have.
-    let printed = expression(&declared.to_string())?;
-    schema::types::Type::read(&printed).ok()
+    let type_expression = expression(&constraint.to_string())?;
+    schema::types::Type::read(&type_expression).ok()
 }

@@ -4,17 +4,20 @@ mod foreign_names;
 mod inputs;
 mod moved;
 mod occurrences;
+mod owners;
 mod policies;
 mod providers;
 mod rename;
+mod resource_schema;
+mod schema_hover;
 mod symbols;
 mod value_list;
 mod values;
 
 pub(crate) use inputs::variables_as_attributes;
 pub(crate) use occurrences::occurrences;
+pub(crate) use owners::{follow_module_step, nearest_module, owning_module};
 pub(crate) use rename::{RenameVerdict, UseSearch};
-pub(crate) use symbols::{follow_module_step, nearest_module, owning_module};
 
 use super::analyzer::Terraform;
 use super::deployed::with_added_files;
@@ -38,7 +41,7 @@ const TYPE_KEYWORDS: [&str; 10] =
 
 impl LanguageEditor for Terraform {
     fn items(&self, cursor: &EditorCursor<'_>) -> Vec<Item> {
-        if let Some(items) = providers::items(cursor) {
+        if let Some(items) = providers::complete_items(cursor) {
             return items;
         }
 
@@ -66,7 +69,7 @@ impl LanguageEditor for Terraform {
     }
 
     fn labels(&self, cursor: &EditorCursor<'_>, header: &CursorBlock) -> Vec<String> {
-        if let Some(labels) = providers::labels(cursor, header) {
+        if let Some(labels) = providers::complete_label(cursor, header) {
             return labels;
         }
 
@@ -79,36 +82,44 @@ impl LanguageEditor for Terraform {
     fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
         use SymbolKind::{Data, Ephemeral, Module, Provider, Resource};
 
-        if let Some(actions) = policies::actions(cursor, attribute) {
+        if let Some(actions) = policies::complete_action(cursor, attribute) {
             return Some(actions);
         }
 
-        // `None` allows any expression. An empty list offers nothing, for values that are literals.
+        // For an attribute that only takes a literal, neither references nor functions are offered.
+        let no_completions = Some(Vec::new());
+
+        // With `None`, the editor offers any expression.
         match (&cursor.block_types()[..], attribute) {
             (["locals"], _) => None,
             ([.., "module"], "source") => cursor.directories(),
-            ([], _) | (["variable"], "default") => Some(Vec::new()),
+            ([], _) | (["variable"], "default") => no_completions,
             (["variable" | "output"], "type") => Some(to_strings(&TYPE_KEYWORDS)),
-            ([_], "depends_on") => other_addresses(cursor, &[Resource, Data, Ephemeral, Module]),
-            ([_], "provider" | "providers") => other_addresses(cursor, &[Provider]),
-            (["moved" | "import"], "to") => other_addresses(cursor, &[Resource, Module]),
-            ([_, "lifecycle"], "replace_triggered_by") => other_addresses(cursor, &[Resource]),
+            ([_], "depends_on") => {
+                addresses_of_other_symbols(cursor, &[Resource, Data, Ephemeral, Module])
+            }
+            ([_], "provider" | "providers") => addresses_of_other_symbols(cursor, &[Provider]),
+            (["moved" | "import"], "to") => addresses_of_other_symbols(cursor, &[Resource, Module]),
+            ([_, "lifecycle"], "replace_triggered_by") => {
+                addresses_of_other_symbols(cursor, &[Resource])
+            }
             ([_, "lifecycle"], "ignore_changes") => Some(providers::ignore_changes_values(cursor)),
             (["variable"], _) | ([_, "lifecycle"], "create_before_destroy" | "prevent_destroy") => {
-                Some(Vec::new())
+                no_completions
             }
             ([.., block_type], _) => grammar::keywords(block_type, attribute).map(to_strings),
         }
     }
 
     fn roots(&self, cursor: &EditorCursor<'_>) -> Vec<&'static str> {
-        let types = cursor.block_types();
+        let block_types = cursor.block_types();
         let mut roots = vec!["path", "terraform"];
-        if let ["action" | "data" | "ephemeral" | "import" | "module" | "resource", ..] = types[..]
+        if let ["action" | "data" | "ephemeral" | "import" | "module" | "resource", ..] =
+            block_types[..]
         {
             roots.extend(["count", "each"]);
         }
-        if let [.., "connection" | "postcondition" | "provisioner"] = types[..] {
+        if let [.., "connection" | "postcondition" | "provisioner"] = block_types[..] {
             roots.push("self");
         }
         roots
@@ -123,7 +134,7 @@ impl LanguageEditor for Terraform {
     }
 
     fn plugin_functions(&self, cursor: &EditorCursor<'_>) -> Vec<PluginFunction> {
-        providers::functions(cursor)
+        providers::provider_functions(cursor)
     }
 
     fn type_at(&self, cursor: &EditorCursor<'_>) -> Option<(Span, Type)> {
@@ -145,13 +156,17 @@ impl LanguageEditor for Terraform {
             _ => return type_of(source),
         };
 
-        let field =
-            |name: &&str| Some(ObjectField::new(*name, type_of(&format!("{source}.{name}"))?));
-        Some(Type::object(names.iter().filter_map(field)))
+        let mut fields = Vec::new();
+        for name in names {
+            if let Some(field_type) = type_of(&format!("{source}.{name}")) {
+                fields.push(ObjectField::new(*name, field_type));
+            }
+        }
+        Some(Type::object(fields))
     }
 
     fn values_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Vec<Type> {
-        values::of_symbol(cursor, source)
+        values::symbol_values(cursor, source)
     }
 
     fn hints(
@@ -164,11 +179,11 @@ impl LanguageEditor for Terraform {
     }
 
     fn foreign_names(&self, cursor: &EditorCursor<'_>) -> ForeignNames {
-        foreign_names::at_cursor(cursor)
+        foreign_names::find_foreign_names(cursor)
     }
 
     fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
-        values::hover(cursor).or_else(|| providers::hover(cursor))
+        values::hover(cursor).or_else(|| schema_hover::hover(cursor))
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
@@ -210,17 +225,20 @@ fn cursor_position(cursor: &EditorCursor<'_>, module: &Module) -> Option<ModuleP
 }
 
 /// Returns the addresses of the symbols of some kinds, except for the symbol around the cursor.
-fn other_addresses(cursor: &EditorCursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
+fn addresses_of_other_symbols(
+    cursor: &EditorCursor<'_>,
+    kinds: &[SymbolKind],
+) -> Option<Vec<String>> {
     let module = module_of(cursor);
     let ModulePosition { file, offset } = cursor_position(cursor, &module)?;
 
-    let others = kinds
+    let declarations = kinds
         .iter()
         .flat_map(|kind| module.symbols(*kind))
         .filter(|declaration| declaration.file != file || !declaration.span.contains(offset));
 
     // A provider is referred to without a prefix, as in `provider = aws.west`.
-    let mut addresses: Vec<String> = others
+    let mut addresses: Vec<String> = declarations
         .map(|declaration| declaration.symbol.address.trim_start_matches("provider.").to_owned())
         .collect();
     addresses.sort();

@@ -18,63 +18,93 @@ use crate::syntax::json::Value;
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::{FileReferences, Role, SymbolKind};
 
+/// The addresses in a new `moved` block.
+struct MovedBlock {
+    from: String,
+    to: String,
+}
+
 /// Adds a `moved` block after the definition, if the symbol is a resource or a module call. The uses in
 /// existing `moved` blocks are taken out of the rename.
 ///
 /// Fails if a `moved` or `removed` block already has the new address, or if a `removed` block has the old address.
-pub(super) fn add(rename: &mut SymbolRename<'_>, files: Files<'_>) -> Result<(), String> {
+pub(super) fn add_moved_block(
+    rename: &mut SymbolRename<'_>,
+    files: Files<'_>,
+) -> Result<(), String> {
     let symbol = rename.symbol;
     if ![SymbolKind::Resource.noun(), SymbolKind::Module.noun()].contains(&symbol.kind) {
         return Ok(());
     }
 
     let prefix = symbol.type_name.as_deref().unwrap_or("module");
-    let from = format!("{prefix}.{}", symbol.name);
-    let to = format!("{prefix}.{}", rename.name);
+    let block = MovedBlock {
+        from: format!("{prefix}.{}", symbol.name),
+        to: format!("{prefix}.{}", rename.name),
+    };
+    check_earlier_addresses(rename, &block, files)?;
 
+    for (path, occurrence) in rename.uses.all() {
+        let Some(definition) = occurrence.role.definition() else { continue };
+
+        // An override file cannot contain a `moved` block.
+        if Role::of_file(path) == Role::Override {
+            continue;
+        }
+
+        let file = files.get::<ParsedFile>(path);
+        let edits = match &file.json {
+            Some(tree) => insert_in_json(&file.text, &tree.value, &block),
+            None => vec![insert_in_native(&file, definition, &block)],
+        };
+        rename.edits.extend(edits.into_iter().map(|edit| (path.to_owned(), edit)));
+    }
+
+    // Existing `moved` blocks keep the old name, so that the new block extends their chain.
+    for (path, occurrences) in &mut rename.uses.occurrences_by_path {
+        let references = files.get::<FileReferences>(path);
+        occurrences.retain(|occurrence| !is_in_any_span(&references.moved, occurrence));
+    }
+    Ok(())
+}
+
+/// Refuses the rename if the new block would conflict with an existing `moved` or `removed` block.
+fn check_earlier_addresses(
+    rename: &SymbolRename<'_>,
+    block: &MovedBlock,
+    files: Files<'_>,
+) -> Result<(), String> {
     for (path, occurrence) in rename.uses_of_new_name(files).all() {
         let references = files.get::<FileReferences>(path);
-        if is_in(&references.moved, occurrence) || is_in(&references.removed, occurrence) {
-            let reason = format!("`{to}` is an earlier address in the block");
+        if is_in_any_span(&references.moved, occurrence)
+            || is_in_any_span(&references.removed, occurrence)
+        {
+            let reason = format!("`{}` is an earlier address in the block", block.to);
             return Err(rename.refusal(&reason, path, occurrence.name, files));
         }
     }
 
     for (path, occurrence) in rename.uses.all() {
         let references = files.get::<FileReferences>(path);
-        if is_in(&references.removed, occurrence) {
+        if is_in_any_span(&references.removed, occurrence) {
             let reason = "its address is used by the `removed` block";
             return Err(rename.refusal(reason, path, occurrence.name, files));
         }
-
-        // An override file cannot contain a `moved` block.
-        if let Some(definition) = occurrence.role.definition()
-            && Role::of_file(path) != Role::Override
-        {
-            let file = files.get::<ParsedFile>(path);
-            let edits = match &file.json {
-                Some(tree) => insert_in_json(&file.text, &tree.value, &from, &to),
-                None => vec![insert_after(&file, definition, &from, &to)],
-            };
-            rename.edits.extend(edits.into_iter().map(|edit| (path.to_owned(), edit)));
-        }
-    }
-
-    // Existing `moved` blocks keep the old name, so that the new block extends their chain.
-    for (path, occurrences) in &mut rename.uses.occurrences_by_path {
-        let references = files.get::<FileReferences>(path);
-        occurrences.retain(|occurrence| !is_in(&references.moved, occurrence));
     }
     Ok(())
 }
 
-fn is_in(spans: &[Span], occurrence: &Occurrence) -> bool {
+fn is_in_any_span(spans: &[Span], occurrence: &Occurrence) -> bool {
     spans.iter().any(|span| span.covers(occurrence.name))
 }
 
 /// Returns the edit that inserts the block at the end of the last line of `definition`, after any
 /// comment.
-fn insert_after(file: &ParsedFile, definition: Span, from: &str, to: &str) -> Edit {
+fn insert_in_native(
+    file: &ParsedFile,
+    definition: Span,
+    MovedBlock { from, to }: &MovedBlock,
+) -> Edit {
     let line_end = file
         .native
         .iter()
@@ -95,7 +125,7 @@ fn insert_after(file: &ParsedFile, definition: Span, from: &str, to: &str) -> Ed
 }
 
 /// Returns the edits that add the block to a JSON file, whose `root` is an object or an array of them.
-fn insert_in_json(text: &str, root: &Value, from: &str, to: &str) -> Vec<Edit> {
+fn insert_in_json(text: &str, root: &Value, MovedBlock { from, to }: &MovedBlock) -> Vec<Edit> {
     let block = format!("{{ \"from\": \"{from}\", \"to\": \"{to}\" }}");
     let append = |value: &Value, text| Edit::insert(value.span.end as usize, text);
 
@@ -117,6 +147,7 @@ fn insert_in_json(text: &str, root: &Value, from: &str, to: &str) -> Vec<Edit> {
 
     let existing = &moved.value;
     if let Some([.., last]) = existing.as_array() {
+        // "moved": [{ … }]
         vec![append(last, format!(", {block}"))]
     } else if existing.as_object().is_some() {
         // A single block becomes an array of two.

@@ -10,8 +10,8 @@ use crate::terraform::model::{
 /// Returns the definitions and references in a file of `module`, sorted by position. Provider
 /// configurations are left out.
 ///
-/// If a symbol belongs to another module, its `owner` is the path to that module: sources and names of
-/// calls, one per line. For example, the owner of `id` in `module.db.id` is `db`.
+/// If a symbol belongs to another module, its `owner` lists the steps to that module, one per line. A step is a
+/// source or the name of a call. For example, the owner of `id` in `module.db.id` is `db`.
 pub(crate) fn occurrences(
     file: &FileDefinitions,
     references: &FileReferences,
@@ -22,7 +22,7 @@ pub(crate) fn occurrences(
         |symbol: Symbol, name: Span, role| occurrences.push(Occurrence { symbol, name, role });
 
     for definition in &file.definitions {
-        add(own_symbol(&definition.symbol), definition.name, Role::Definition(definition.span));
+        add(convert_symbol(&definition.symbol), definition.name, Role::Definition(definition.span));
 
         // The arguments of a call refer to the variables of the called module.
         let Some(call) = definition.call() else { continue };
@@ -33,15 +33,18 @@ pub(crate) fn occurrences(
         }
     }
 
+    // stage = "dev", in a variable file
     for value in &file.values {
         let variable = new_symbol(SymbolKind::Variable, &value.name.name, None);
         add(variable, value.name.span, Role::Reference);
     }
 
+    // var.stage
     for reference in &references.references {
-        add(own_symbol(&reference.symbol), reference.name, Role::Reference);
+        add(convert_symbol(&reference.symbol), reference.name, Role::Reference);
     }
 
+    // module.db.id
     for call_use in &references.call_uses {
         if let Some(CallSelector::Name(name)) = call_use.output(module) {
             let output = new_symbol(SymbolKind::Output, &name.name, Some(&call_use.call.name));
@@ -49,11 +52,12 @@ pub(crate) fn occurrences(
         }
     }
 
+    // Names that are not evaluated as references, such as the keys in the `variables` block of a test
     for mention in &references.mentions {
         let steps: Vec<&str> =
             mention.source.iter().chain(&mention.calls).map(|step| &**step).collect();
         let owner = if steps.is_empty() { None } else { Some(steps.join("\n")) };
-        add(Symbol { owner, ..own_symbol(&mention.symbol) }, mention.name, Role::Reference);
+        add(Symbol { owner, ..convert_symbol(&mention.symbol) }, mention.name, Role::Reference);
     }
 
     occurrences.retain(|occurrence| occurrence.symbol.kind != SymbolKind::Provider.noun());
@@ -63,7 +67,7 @@ pub(crate) fn occurrences(
 }
 
 /// Converts a symbol of the module itself to the form that all languages share.
-fn own_symbol(symbol: &model::Symbol) -> Symbol {
+fn convert_symbol(symbol: &model::Symbol) -> Symbol {
     let type_name = symbol.type_name().map(str::to_owned);
     Symbol { type_name, ..new_symbol(symbol.kind, symbol.name(), None) }
 }

@@ -3,25 +3,27 @@
 use crate::analysis::editor::EditorCursor;
 use crate::terraform::policies::IamService;
 
-/// Returns the completions, in quotes, if the cursor is in the string of an action. These are the prefixes
-/// of the services, such as `"s3:"`, or after a prefix the actions of that service.
-pub(super) fn actions(cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
+/// Returns the completions, in quotes, if the cursor is in the string of an action.
+///
+/// Before the colon, these are the prefixes of services, such as `"s3:"`. After it, they are the actions of the
+/// service, such as `"s3:GetObject"`.
+pub(super) fn complete_action(cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
     let text = cursor.files.text(&cursor.path)?;
-    let (before_quote, typed) = text.get(..cursor.offset)?.rsplit_once('"')?;
+    let (before_quote, typed_text) = text.get(..cursor.offset)?.rsplit_once('"')?;
     let can_be_action =
-        typed.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":-".contains(&byte));
+        typed_text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":-".contains(&byte));
     if !can_be_action {
         return None;
     }
 
     // data "aws_iam_policy_document" "a" { statement { actions = ["s3:
-    let is_in_document = matches!(attribute, "actions" | "not_actions")
+    let is_in_policy_document = matches!(attribute, "actions" | "not_actions")
         && cursor.blocks.first()?.labels.first()? == "aws_iam_policy_document";
-    if !is_in_document && !follows_action_key(before_quote) {
+    if !is_in_policy_document && !follows_action_key(before_quote) {
         return None;
     }
 
-    let mut completions: Vec<String> = match typed.split_once(':') {
+    let mut completions: Vec<String> = match typed_text.split_once(':') {
         Some((prefix, _)) => {
             let actions = IamService::get(prefix)?.actions();
             actions.iter().map(|action| format!("\"{}\"", action.name)).collect()

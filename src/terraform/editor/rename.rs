@@ -3,7 +3,7 @@
 //! A use can be hidden by a syntax error, by a computed `source`, or in a file whose module is not known.
 //! Any place that may be such a use prevents the rename.
 
-use super::symbols::{follow_module_step, owning_module};
+use super::owners::{follow_module_step, owning_module};
 use crate::analysis::symbols::SymbolRename;
 use crate::db::{Files, ParsedFile};
 use crate::languages::{FileType, Semantics};
@@ -65,7 +65,7 @@ impl UseSearch<'_> {
         self.is(SymbolKind::Variable) || self.is(SymbolKind::Output)
     }
 
-    /// Returns the old name.
+    /// Returns the name of the symbol before the rename.
     pub(crate) fn name(&self) -> &str {
         &self.rename.symbol.name
     }
@@ -76,7 +76,7 @@ impl UseSearch<'_> {
         paths.filter(|path| self.files.may_contain(path, self.name()))
     }
 
-    /// Refuses the rename if there is a `span`.
+    /// Refuses the rename at `span` in the file at `path`. Without a span, nothing was found and the rename can go on.
     pub(crate) fn refuse(&self, reason: &str, path: &Path, span: Option<Span>) -> RenameVerdict {
         match span {
             Some(span) => Err(self.rename.refusal(reason, path, span, self.files)),
@@ -106,11 +106,11 @@ impl UseSearch<'_> {
 
         for path in self.candidates() {
             let file_type = FileType::of(path);
+            let is_terraform_language =
+                file_type.language.name == FileType::TERRAFORM.language.name;
             if file_type.semantics() == Semantics::Terraform {
                 self.check_file(path)?;
-            } else if self.is_in_interface()
-                && file_type.language.name == FileType::TERRAFORM.language.name
-            {
+            } else if is_terraform_language && self.is_in_interface() {
                 // The files of stacks count as Terraform, but are not analyzed, so any mention may be a use.
                 self.refuse_word("a stack may use it", path, self.name())?;
             }
@@ -150,9 +150,10 @@ impl UseSearch<'_> {
 
     /// Checks whether the rename edits the file at `path`.
     fn changes_file(&self, path: &Path) -> bool {
-        self.rename.uses.all().any(|(changed, _)| changed == path)
+        self.rename.uses.all().any(|(edited_path, _)| edited_path == path)
     }
 
+    /// Refuses the rename if any file of the module in `directory` may hide a use.
     fn check_module_is_readable(&self, directory: &Path) -> RenameVerdict {
         for path in module_paths(directory, self.files) {
             self.check_file_is_readable(&path)?;
@@ -185,15 +186,20 @@ impl UseSearch<'_> {
 
         let module = self.files.get::<Module>(caller);
         for (file, call_use) in ModuleReferences::of(&module, self.files).call_uses() {
-            let may_use_any = match call_use.output(&module) {
+            let may_use_any_output = match call_use.output(&module) {
+                // module.db.host
                 Some(CallSelector::Name(_)) => false,
+                // module.db[var.output]
                 Some(CallSelector::Element | CallSelector::Splat) => true,
+                // module.db
                 None => call_use.escapes,
             };
-            if may_use_any
-                && follow_module_step(caller, &call_use.call.name, self.files).as_deref()
-                    == Some(self.home)
-            {
+            if !may_use_any_output {
+                continue;
+            }
+
+            let child_module = follow_module_step(caller, &call_use.call.name, self.files);
+            if child_module.as_deref() == Some(self.home) {
                 let reason = format!("any output of `module.{}` may be used", call_use.call.name);
                 self.refuse(&reason, &module.files[file].path, Some(call_use.call.span))?;
             }
@@ -201,6 +207,7 @@ impl UseSearch<'_> {
         Ok(())
     }
 
+    /// Checks whether the module in `directory` has a variable with the old name.
     fn declares_variable(&self, directory: &Path) -> bool {
         self.files.get::<Module>(directory).named(SymbolKind::Variable, &[self.name()]).is_some()
     }
@@ -220,7 +227,7 @@ impl UseSearch<'_> {
                 self.refuse_word("an environment sets it for another module", path, self.name())?;
             }
         } else {
-            self.check_foreign_file(path, owner.as_deref())?;
+            self.check_file_of_other_module(path, owner.as_deref())?;
         }
 
         if self.is(SymbolKind::Variable) {
@@ -230,7 +237,7 @@ impl UseSearch<'_> {
     }
 
     /// Checks a file that belongs to another module, or to none.
-    fn check_foreign_file(&self, path: &Path, owner: Option<&Path>) -> RenameVerdict {
+    fn check_file_of_other_module(&self, path: &Path, owner: Option<&Path>) -> RenameVerdict {
         let file = self.files.get::<FileDefinitions>(path);
         let directory_name = self.home.file_name().unwrap_or_default().to_string_lossy();
 
@@ -251,7 +258,7 @@ impl UseSearch<'_> {
             self.check_remote_state(path)?;
         }
         if is_root_module && self.is(SymbolKind::Variable) {
-            self.check_foreign_values(path, &file, owner)?;
+            self.check_values_outside_module(path, &file, owner)?;
         }
         Ok(())
     }
@@ -280,13 +287,14 @@ impl UseSearch<'_> {
     }
 
     /// Refuses to rename a variable of a root module if a file elsewhere sets it, since any file can be
-    /// passed with `-var-file`. The value does not count if the `owner` of the file has such a variable.
-    fn check_foreign_values(
+    /// passed with `-var-file`.
+    fn check_values_outside_module(
         &self,
         path: &Path,
         file: &FileDefinitions,
         owner: Option<&Path>,
     ) -> RenameVerdict {
+        // The value is meant for the module that owns the file, if that module has such a variable.
         if owner.is_some_and(|owner| self.declares_variable(owner)) {
             return Ok(());
         }
@@ -312,7 +320,7 @@ impl UseSearch<'_> {
             mention.symbol.kind == SymbolKind::Variable && mention.symbol.name() == self.name()
         });
 
-        // A mention has a source if it is in a `run` block with a module of its own.
+        // A mention is a name in a `variables` block. It has a source if its `run` block has a `module` block.
         let is_set_for_other_module = mentions.clone().any(|mention| mention.source.is_some());
         let is_own_test = owner == Some(self.home);
 
@@ -322,7 +330,7 @@ impl UseSearch<'_> {
                 continue;
             }
 
-            let is_shared = match module {
+            let is_set_for_both_modules = match module {
                 // The test belongs to the module with the variable. The other module may use the value too.
                 Some(module) if is_own_test => {
                     self.declares_variable(&module) || is_set_for_other_module
@@ -332,9 +340,9 @@ impl UseSearch<'_> {
                 // A module that cannot be found may have any variable.
                 None => is_own_test,
             };
-            if is_shared {
-                let shared = mentions.clone().find(|mention| mention.source.is_none());
-                let span = shared.map(|mention| mention.name);
+            if is_set_for_both_modules {
+                let top_level_mention = mentions.clone().find(|mention| mention.source.is_none());
+                let span = top_level_mention.map(|mention| mention.name);
                 return self.refuse("a test sets it for several modules", path, span);
             }
         }

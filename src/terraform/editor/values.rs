@@ -37,18 +37,17 @@ pub(super) fn hints(
     let is_in_range = |argument: Node<'_>| range.reaches(argument.value_span().end as usize);
 
     let mut hints = Vec::new();
-    for ComputedArgument { value, values, .. } in
-        computed_arguments(cursor, environment, &is_in_range)
-    {
-        if let Some(tooltip) = values.markdown() {
-            hints.push(EditorHint { offset: value.end as usize, label: values.label(), tooltip });
+    for argument in computed_arguments(cursor, environment, &is_in_range) {
+        if let Some(tooltip) = argument.values.markdown() {
+            let offset = argument.value_span.end as usize;
+            hints.push(EditorHint { offset, label: argument.values.label(), tooltip });
         }
     }
     hints
 }
 
 /// Returns the values that the variable or local value at `address` has in the scenarios.
-pub(super) fn of_symbol(
+pub(super) fn symbol_values(
     EditorCursor { path, files, .. }: &EditorCursor<'_>,
     address: &str,
 ) -> Vec<Type> {
@@ -63,10 +62,12 @@ fn symbol_hover(
     let definitions = files.get::<FileDefinitions>(path);
     let references = files.get::<FileReferences>(path);
 
-    let defined =
+    let defined_names =
         definitions.definitions.iter().map(|definition| (&definition.symbol, definition.name));
-    let uses = references.references.iter().map(|reference| (&reference.symbol, reference.name));
-    let (symbol, span) = defined.chain(uses).find(|(_, name)| name.contains(*offset))?;
+    let used_names =
+        references.references.iter().map(|reference| (&reference.symbol, reference.name));
+    let (symbol, span) =
+        defined_names.chain(used_names).find(|(_, name)| name.contains(*offset))?;
     if !matches!(symbol.kind, SymbolKind::Variable | SymbolKind::Local) {
         return None;
     }
@@ -83,17 +84,19 @@ fn symbol_hover(
 fn argument_hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     let is_at_cursor = |argument: Node<'_>| argument.name_span().contains(cursor.offset);
     let argument = computed_arguments(cursor, None, &is_at_cursor).pop()?;
-    Some((argument.values.markdown()?, argument.name))
+    Some((argument.values.markdown()?, argument.name_span))
 }
 
 /// An argument or a local value that refers to other values.
 struct ComputedArgument {
-    name: Span,
-    value: Span,
+    name_span: Span,
+    value_span: Span,
     values: ValueList,
 }
 
-/// Returns the wanted arguments in the file of the cursor, sorted by position.
+/// Returns the computed arguments in the file of the cursor for which `is_wanted` holds, sorted by position.
+///
+/// With an `environment`, only its scenarios are shown.
 fn computed_arguments(
     cursor: &EditorCursor<'_>,
     environment: Option<&str>,
@@ -109,11 +112,12 @@ fn computed_arguments(
     };
 
     let sources = ModuleSources::new(module, *files);
-    let planned = &files.get::<AnswerValues>(directory).0;
-    let scenarios = planned.names(directory, environment, *files);
-    let lookup = ValueLookup { typing: &typing, planned, scenarios };
+    let scenario_values = &files.get::<AnswerValues>(directory).0;
+    let scenarios = scenario_values.names(directory, environment, *files);
+    let lookup = ValueLookup { typing: &typing, scenario_values, scenarios };
 
-    let has_arguments = |declaration: &&Declaration| {
+    // An override file can replace an argument, so the value that is written here may not apply.
+    let shows_values = |declaration: &&Declaration| {
         declaration.file == file
             && declaration.variable().is_none()
             && declaration.overrides.is_empty()
@@ -121,18 +125,18 @@ fn computed_arguments(
     };
 
     let mut arguments = Vec::new();
-    for declaration in module.declarations.iter().filter(has_arguments) {
+    for declaration in module.declarations.iter().filter(shows_values) {
         for attribute in attributes_in(sources.nodes(declaration)) {
             if is_wanted(attribute) && has_reference(attribute) {
                 arguments.push(ComputedArgument {
-                    name: attribute.name_span(),
-                    value: attribute.value_span(),
+                    name_span: attribute.name_span(),
+                    value_span: attribute.value_span(),
                     values: lookup.values(declaration, attribute),
                 });
             }
         }
     }
-    sort::by_key(&mut arguments, |argument| argument.name);
+    sort::by_key(&mut arguments, |argument| argument.name_span);
     arguments
 }
 
@@ -145,7 +149,7 @@ fn has_reference(argument: Node<'_>) -> bool {
 /// The values that the evaluation of a module has computed.
 struct ValueLookup<'a> {
     typing: &'a Typing,
-    planned: &'a ScenarioValues,
+    scenario_values: &'a ScenarioValues,
     /// The scenarios that are shown, with their names.
     scenarios: Vec<(ScenarioId, String)>,
 }
@@ -166,12 +170,13 @@ impl ValueLookup<'_> {
         }
     }
 
+    /// Lists the number of instances of a declaration in each scenario.
     fn instance_counts(&self, declaration: &Declaration) -> ValueList {
         let mut list = ValueList::default();
         let mut has_known_count = false;
 
         for (scenario, name) in &self.scenarios {
-            let evaluation = self.planned.evaluation_in(declaration, *scenario);
+            let evaluation = self.scenario_values.evaluation_in(declaration, *scenario);
             let count = evaluation.and_then(DeclarationValues::instance_count);
             has_known_count |= count.is_some();
             list.add(describe_count(count), name);
@@ -179,23 +184,26 @@ impl ValueLookup<'_> {
         if has_known_count { list } else { ValueList::default() }
     }
 
+    /// Lists the values of an argument in each instance of each scenario.
     fn values_in_instances(&self, declaration: &Declaration, argument: Node<'_>) -> ValueList {
         let span = argument.value_span();
-        let for_all_inputs = self.typing.types.get(argument.file, span).unwrap_or(Type::UNKNOWN);
+        let inferred_value = self.typing.types.get(argument.file, span).unwrap_or(Type::UNKNOWN);
 
         let mut list = ValueList::default();
         let mut has_known_value = false;
 
         for (scenario, name) in &self.scenarios {
-            let evaluation = self.planned.evaluation_in(declaration, *scenario);
+            let evaluation = self.scenario_values.evaluation_in(declaration, *scenario);
             let count = evaluation.and_then(DeclarationValues::instance_count).unwrap_or(1);
 
             for instance in 0..count {
                 let mut values = evaluation
                     .map(|evaluation| evaluation.values_at(instance, argument.file, span))
                     .unwrap_or_default();
+
+                // If the scenario has no value, the value that holds for all inputs is shown.
                 if values.is_empty() {
-                    values.push(&for_all_inputs);
+                    values.push(&inferred_value);
                 }
 
                 for value in values {
@@ -222,6 +230,7 @@ fn is_only_placeholders(text: &str) -> bool {
     !is_empty_string && text.trim_matches(['"', '…']).is_empty()
 }
 
+/// Describes a number of instances, or returns `…` if the number is not known.
 fn describe_count(count: Option<usize>) -> String {
     match count {
         None => "…".to_owned(),

@@ -3,8 +3,8 @@
 //! Values are not checked here. Unknown, missing and repeated items are reported in [`super::faults`].
 
 use super::SchemaFit;
-use super::bindings::SchemaBinder;
-use super::matches::{MemberBinding, NamePosition};
+use super::binder::SchemaBinder;
+use super::bound_members::{MemberBinding, NamePosition};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
@@ -51,49 +51,51 @@ pub(crate) fn meta_arguments(kind: DefinitionKind) -> &'static [&'static str] {
 /// The way in which override files affect a block.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum OverrideRole {
-    /// No override file has a block with its address.
-    None,
-    /// An override file changes it.
+    /// No override file has a block with the same address.
+    Unaffected,
+    /// An override file changes the block.
     IsOverridden,
-    /// It is in an override file.
+    /// The block is in an override file.
     Overrides,
 }
 
 /// The check of one resource or `provider` block.
 pub(super) struct BodyChecker<'a, 'm> {
-    pub(super) bindings: &'a mut SchemaBinder<'m>,
+    pub(super) binder: &'a mut SchemaBinder<'m>,
     pub(super) file: FileId,
     /// The header of the resource or `provider` block.
     pub(super) header: Span,
     pub(super) document: Document<'m>,
     pub(super) schema_fit: &'a SchemaFit,
-    /// The index of `schema_fit` in [`super::Matches`], which each [`MemberBinding`] stores.
+    /// The index of `schema_fit` in [`super::SchemaBindings`], which each [`MemberBinding`] stores.
     pub(super) schema_fit_index: usize,
     /// The address of the block, for the list of arguments that are not checked.
     pub(super) address: &'a str,
     pub(super) override_role: OverrideRole,
-    /// Returns whether Terraform checks the block at all. If not, mistakes are only warnings.
-    pub(super) is_checked: &'a dyn Fn() -> bool,
+    /// Returns whether Terraform validates the block at all. If not, mistakes are only warnings.
+    pub(super) is_validated: &'a dyn Fn() -> bool,
     /// The resource type and the nested blocks that lead to the current body, such as
     /// `["aws_instance", "root_block_device"]`.
     pub(super) path: Vec<&'a str>,
-    /// The severity of mistakes in the current body.
-    pub(super) severity: Severity,
+    /// The highest severity that a mistake in the current body can have.
+    pub(super) max_severity: Severity,
 }
 
-/// A block, and the result of matching its body.
+/// A block whose items the schema validator has matched with their declarations.
 pub(super) struct MatchedBody<'a, 'm> {
     pub(super) block: &'a Block<'m>,
     /// The name of the block in messages.
     pub(super) name: &'a str,
     pub(super) member: &'a SchemaMember,
     pub(super) schema: &'a Schema,
+    /// The attributes, blocks and faults that the validator has found.
     pub(super) contents: BodyContents<'m, 'a>,
+    /// The `dynamic` blocks, which the validator does not know. [`BodyChecker::adjust_faults`] collects them.
     pub(super) dynamic_blocks: Vec<DynamicNode<'m>>,
 }
 
-/// Returns a `dynamic` block as if it had the type that it generates.
-pub(super) fn as_generated<'m>(dynamic: &DynamicNode<'m>) -> Block<'m> {
+/// Returns a `dynamic` block as if it had the type that it generates: `ingress {}` for `dynamic "ingress" {}`.
+pub(super) fn as_static_block<'m>(dynamic: &DynamicNode<'m>) -> Block<'m> {
     let span = if dynamic.block.is_json() { dynamic.label.span } else { dynamic.label_span() };
     let block_type = Name { text: dynamic.label.text.clone(), span };
     Block { block_type, labels: Vec::new(), ..dynamic.block.to_block() }
@@ -108,19 +110,19 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
     /// Reports a diagnostic with at most the severity of the current body.
     pub(super) fn report(&mut self, diagnostic: FullDiagnostic) {
-        let severity = self.severity.min(Severity::error_if((self.is_checked)()));
-        self.bindings.report(self.file, diagnostic.at_most(severity));
+        let severity = self.max_severity.min(Severity::error_if((self.is_validated)()));
+        self.binder.report(self.file, diagnostic.at_most(severity));
     }
 
     /// Runs `check` on a part whose mistakes have at most this severity.
     fn with_max_severity(&mut self, severity: Severity, check: impl FnOnce(&mut Self)) {
-        let outer = self.severity;
-        self.severity = outer.min(severity);
+        let outer_severity = self.max_severity;
+        self.max_severity = outer_severity.min(severity);
         check(self);
-        self.severity = outer;
+        self.max_severity = outer_severity;
     }
 
-    /// Checks whether the current body is that of the resource itself, and not of a nested block.
+    /// Checks whether the current body belongs to the resource itself, and not to a nested block.
     pub(super) fn is_outermost(&self) -> bool {
         self.path.len() == 1
     }
@@ -137,18 +139,18 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     /// Checks the body of a block that is called `name` in messages.
     pub(super) fn check_body(&mut self, block: &Block<'m>, name: &str, member: &'a SchemaMember) {
         let Some(body) = member.body() else { return };
-        let (schema, id) = body.schema();
+        let (schema, body_id) = body.schema();
         self.path.push(&member.name);
 
-        let contents = match_body::check(self.document, block.body, schema, *id);
-        let mut matched =
+        let contents = match_body::check(self.document, block.body, schema, *body_id);
+        let mut matched_body =
             MatchedBody { block, name, member, schema, contents, dynamic_blocks: Vec::new() };
-        if !matched.contents.faults.is_empty() {
-            self.adjust_faults(&mut matched);
-            self.report_faults(&matched);
+        if !matched_body.contents.faults.is_empty() {
+            self.adjust_faults(&mut matched_body);
+            self.report_faults(&matched_body);
         }
 
-        for (declared, attribute) in &matched.contents.attributes {
+        for (declared, attribute) in &matched_body.contents.attributes {
             if let Some(argument) = self.provider_member(member, &declared.name) {
                 self.bind_attribute(attribute, argument);
             }
@@ -157,8 +159,8 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         // An override file can replace the nested blocks, so mistakes in them are then only warnings.
         let max_severity = Severity::warning_if(self.override_role == OverrideRole::IsOverridden);
         self.with_max_severity(max_severity, |checker| {
-            checker.check_written_blocks(&matched.contents, member);
-            checker.check_dynamic_blocks(&matched.dynamic_blocks, member);
+            checker.check_static_blocks(&matched_body.contents, member);
+            checker.check_dynamic_blocks(&matched_body.dynamic_blocks, member);
         });
 
         self.path.pop();
@@ -184,9 +186,10 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             return;
         }
 
-        // The deprecation is reported with the value, where the path of the argument is not known any more.
+        // The deprecation is reported when the value is checked. The path of the argument is not known then, so the
+        // bound member has to carry the result.
         let mut member = Arc::clone(member);
-        if self.check_deprecation(&member) {
+        if self.confirm_deprecation(&member) {
             Arc::make_mut(&mut member).replacement = self.replacement(&member);
         } else if member.is(flag::DEPRECATED) {
             Arc::make_mut(&mut member).remove_flags(flag::DEPRECATED);
@@ -194,23 +197,25 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
         let position = self.name_position(&attribute.name);
         let binding = MemberBinding { member, schema_fit_index: self.schema_fit_index };
-        self.bindings.matches.names.insert(position, binding);
+        self.binder.matches.names.insert(position, binding);
     }
 
-    /// Checks whether a member of the current body is deprecated, and records an omission if that is not certain.
-    fn check_deprecation(&mut self, member: &SchemaMember) -> bool {
+    /// Checks whether a member of the current body is deprecated in the version in use. If that version may lack
+    /// the replacement, records the member as unchecked and returns `false`.
+    fn confirm_deprecation(&mut self, member: &SchemaMember) -> bool {
         if !member.is(flag::DEPRECATED) {
             return false;
         }
 
         let path = [&self.path[..], &[&member.name]].concat();
-        let is_certain = self.schema_fit.deprecates(&path, member);
-        if !is_certain {
-            let name = format!("{}.{}", self.address, path[1..].join("."));
-            let reason = self.schema_fit.unchecked_deprecation_reason();
-            self.bindings.omissions.add(OmissionKind::Arguments, reason, [name]);
+        if self.schema_fit.should_report_deprecation(&path, member) {
+            return true;
         }
-        is_certain
+
+        let name = format!("{}.{}", self.address, path[1..].join("."));
+        let reason = self.schema_fit.unchecked_deprecation_reason();
+        self.binder.omissions.add(OmissionKind::Arguments, reason, [name]);
+        false
     }
 
     /// Returns what to use in place of a deprecated member of the current body.
@@ -230,7 +235,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
             let diagnostic = self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity);
             self.report_item(&member.name, diagnostic);
-        } else if self.check_deprecation(member) {
+        } else if self.confirm_deprecation(member) {
             let replacement = self.replacement(member);
             let diagnostic = deprecated_block::of_provider(
                 block_type.span,
@@ -243,7 +248,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Checks the nested blocks that are not `dynamic`.
-    fn check_written_blocks(&mut self, contents: &BodyContents<'m, '_>, parent: &'a SchemaMember) {
+    fn check_static_blocks(&mut self, contents: &BodyContents<'m, '_>, parent: &'a SchemaMember) {
         for (declared, block) in &contents.blocks {
             if let Some(member) = self.provider_member(parent, &declared.block_type) {
                 self.check_block_type(&block.block_type, member, Severity::Error);
@@ -266,7 +271,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             }
 
             // The `for_each` may be empty, so a read-only block type is only a warning.
-            self.check_block_type(&as_generated(dynamic).block_type, member, Severity::Warning);
+            self.check_block_type(&as_static_block(dynamic).block_type, member, Severity::Warning);
 
             // For each block type, `terraform validate` stops at the first `dynamic` block whose `for_each`
             // is unknown. It may never check the later blocks, so mistakes in them are only warnings.

@@ -16,23 +16,23 @@ impl SchemaFit {
         member_migrations(self.provider.address(), self.kind, path)
     }
 
-    /// Returns what to use in place of the `old` member at `path`. A migration takes precedence over the
+    /// Returns what to use in place of the member at `path`. A migration takes precedence over the
     /// advice of the provider.
     pub(super) fn replacement(
         &self,
         path: &[&str],
-        old: Option<&SchemaMember>,
+        old_member: Option<&SchemaMember>,
     ) -> Option<Arc<str>> {
         let name = path.last()?;
         match self.migrations(path).iter().find_map(|migration| migration.replacement(name)) {
             Some(replacement) => Some(replacement.into()),
-            None => old?.replacement.clone(),
+            None => old_member?.replacement.clone(),
         }
     }
 
-    /// Checks whether the `member` at `path` is deprecated. That is not reported if a pin or a lock file selects a
-    /// version that may lack its replacement.
-    pub(super) fn deprecates(&self, path: &[&str], member: &SchemaMember) -> bool {
+    /// Checks whether the deprecation of the `member` at `path` should be reported. It is not reported if a pin
+    /// or a lock file selects a version that may lack the replacement.
+    pub(super) fn should_report_deprecation(&self, path: &[&str], member: &SchemaMember) -> bool {
         if !member.is(flag::DEPRECATED) {
             return false;
         }
@@ -41,8 +41,9 @@ impl SchemaFit {
         // The replacement is in the same body, or is a resource type.
         let names: Vec<&str> = replacement.split('.').collect();
         let sibling = [&path[..path.len() - 1], &names].concat();
-        !self.provider.may_precede(self.kind, &sibling)
-            && !self.provider.may_precede(DefinitionKind::Resource, &names)
+        let may_lack_replacement = self.provider.may_precede(self.kind, &sibling)
+            || self.provider.may_precede(DefinitionKind::Resource, &names);
+        !may_lack_replacement
     }
 
     /// Returns the reason why a deprecation is not reported.
@@ -50,20 +51,16 @@ impl SchemaFit {
         SchemaLimit::UncertainDeprecation { schema: self.provider.newest_label() }
     }
 
-    /// Returns the member at `path` in the previous major version.
-    pub(crate) fn former_member(&self, path: &[&str]) -> Option<Arc<SchemaMember>> {
-        let (_, member) = self.removed(path)?;
-        Some(member)
-    }
-
     /// Returns the diagnostic for a resource type, if it is deprecated.
-    pub(super) fn deprecated_type(
+    pub(super) fn diagnose_deprecated_type(
         &self,
         span: impl FnOnce() -> Span,
         definition: &SchemaMember,
     ) -> Option<FullDiagnostic> {
         let name = &*definition.name;
-        if self.kind == DefinitionKind::Configuration || !self.deprecates(&[name], definition) {
+        if self.kind == DefinitionKind::Configuration
+            || !self.should_report_deprecation(&[name], definition)
+        {
             return None;
         }
 
@@ -83,7 +80,9 @@ impl SchemaFit {
         let names: Vec<&str> = definition
             .members()
             .iter()
-            .filter(|member| self.deprecates(&[&definition.name, &member.name], member))
+            .filter(|member| {
+                self.should_report_deprecation(&[&definition.name, &member.name], member)
+            })
             .map(|member| &*member.name)
             .collect();
         if names.is_empty() {

@@ -1,10 +1,9 @@
 //! Reports the unknown, missing and repeated items in the body of a resource or `provider` block.
 //!
-//! The schema validator finds these faults. It does not know meta-arguments, `dynamic` blocks or
-//! override files, so its list is adjusted first.
+//! The schema validator calls such a mistake a *fault*. The validator does not know meta-arguments, `dynamic` blocks
+//! or override files, so its list of faults is adjusted first.
 
-use super::bindings::SuggestedMember;
-use super::bodies::{BodyChecker, MatchedBody, OverrideRole, as_generated};
+use super::bodies::{BodyChecker, MatchedBody, OverrideRole, as_static_block};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
@@ -13,98 +12,98 @@ use crate::providers::{DefinitionKind, SchemaMember, flag, is_misspelled};
 use crate::schema::match_body::{self, Fault, FaultContext};
 use crate::span::Name;
 use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute, Node};
+use crate::syntax::document::Node;
 use crate::text::listed;
 use std::sync::Arc;
 
 /// Arguments that belong in a `lifecycle` block.
-const LIFECYCLE: [&str; 4] =
+const LIFECYCLE_ARGUMENTS: [&str; 4] =
     ["create_before_destroy", "ignore_changes", "prevent_destroy", "replace_triggered_by"];
 
 /// Maximum number of longer names that are suggested for an unknown one.
 const MAX_LONGER_NAMES: usize = 3;
 
 /// The special blocks that a body contains.
-#[derive(Default)]
 struct SpecialBlocks {
     has_dynamic: bool,
-    /// Whether there is a `_` block, whose arguments count as those of the body.
+    /// Whether there is a `_` block, whose arguments count as arguments of the body.
     has_escaping_block: bool,
 }
 
 impl<'m> BodyChecker<'_, 'm> {
     /// Removes the faults that Terraform accepts, and adds faults for invalid labels of `dynamic` blocks.
-    pub(super) fn adjust_faults(&self, matched: &mut MatchedBody<'_, 'm>) {
-        let special = self.remove_built_in_name_faults(&mut matched.contents.faults);
-        if special.has_dynamic {
-            self.add_dynamic_blocks(matched);
+    pub(super) fn adjust_faults(&self, matched_body: &mut MatchedBody<'_, 'm>) {
+        let faults = &mut matched_body.contents.faults;
+        let special_blocks = SpecialBlocks {
+            has_dynamic: faults.iter().any(|fault| self.is_about_dynamic_block(fault)),
+            has_escaping_block: faults.iter().any(|fault| rejected_name(fault) == Some("_")),
+        };
+
+        // No provider defines meta-arguments and `dynamic` blocks, but Terraform does.
+        faults.retain(|fault| {
+            !self.is_about_dynamic_block(fault) && !self.is_about_meta_argument(fault)
+        });
+
+        if special_blocks.has_dynamic {
+            self.add_dynamic_blocks(matched_body);
         }
-        self.remove_count_faults(matched, &special);
+        self.remove_count_faults(matched_body, &special_blocks);
     }
 
-    /// Removes the faults of meta-arguments and `dynamic` blocks, which no provider defines. Returns the
-    /// special blocks that it found among them.
-    fn remove_built_in_name_faults(&self, faults: &mut Vec<Fault<'m, '_>>) -> SpecialBlocks {
-        let mut special = SpecialBlocks::default();
-        faults.retain(|fault| {
-            let (name, is_block) = match fault {
-                Fault::NotABlock(block, _) | Fault::UnknownBlock(block) => {
-                    (&block.block_type, true)
-                }
-                Fault::NotAnAttribute(attribute, _) | Fault::UnknownAttribute(attribute) => {
-                    (&attribute.name, false)
-                }
-                _ => return true,
-            };
+    fn is_about_dynamic_block(&self, fault: &Fault<'m, '_>) -> bool {
+        // In JSON, a block looks like an attribute.
+        let may_be_block = matches!(fault, Fault::NotABlock(..) | Fault::UnknownBlock(_))
+            || self.document.is_json();
+        may_be_block && rejected_name(fault) == Some("dynamic")
+    }
 
-            // In JSON, a block looks like an attribute.
-            let is_dynamic = name.text == "dynamic" && (is_block || self.document.is_json());
-            special.has_dynamic |= is_dynamic;
-            special.has_escaping_block |= name.text == "_";
-            !is_dynamic && !self.meta_arguments().contains(&&*name.text)
-        });
-        special
+    fn is_about_meta_argument(&self, fault: &Fault<'m, '_>) -> bool {
+        rejected_name(fault).is_some_and(|name| self.meta_arguments().contains(&name))
     }
 
     /// Collects the `dynamic` blocks of a body. Adds a fault for each whose label is not a block type.
-    fn add_dynamic_blocks(&self, matched: &mut MatchedBody<'_, 'm>) {
-        let items = self.document.items_of(self.file, matched.block.body);
-        matched.dynamic_blocks.extend(items.iter().flat_map(Node::dynamic_blocks));
+    fn add_dynamic_blocks(&self, matched_body: &mut MatchedBody<'_, 'm>) {
+        let items = self.document.items_of(self.file, matched_body.block.body);
+        matched_body.dynamic_blocks.extend(items.iter().flat_map(Node::dynamic_blocks));
 
-        let declared = matched.contents.declared;
-        for dynamic in &matched.dynamic_blocks {
+        let declared = matched_body.contents.declared;
+        for dynamic in &matched_body.dynamic_blocks {
             if declared.block(&dynamic.label.text).is_some() {
                 continue;
             }
             let fault = match declared.attribute(&dynamic.label.text) {
-                Some(attribute) => Fault::NotABlock(as_generated(dynamic), attribute),
-                None => Fault::UnknownBlock(as_generated(dynamic)),
+                Some(attribute) => Fault::NotABlock(as_static_block(dynamic), attribute),
+                None => Fault::UnknownBlock(as_static_block(dynamic)),
             };
-            matched.contents.faults.push(fault);
+            matched_body.contents.faults.push(fault);
         }
     }
 
     /// Removes the faults of missing and surplus items if other sources can add to the body or replace its
     /// blocks: `dynamic` blocks, the escaping block `_`, or override files.
-    fn remove_count_faults(&self, matched: &mut MatchedBody<'_, 'm>, special: &SpecialBlocks) {
-        let declared = matched.contents.declared;
+    fn remove_count_faults(
+        &self,
+        matched_body: &mut MatchedBody<'_, 'm>,
+        special_blocks: &SpecialBlocks,
+    ) {
+        let declared = matched_body.contents.declared;
         // A `dynamic` block with a misspelled label counts too. The label is already reported, so the
         // intended item is not also reported as missing.
         let is_generated = |name: &str| {
-            matched.dynamic_blocks.iter().any(|dynamic| {
+            matched_body.dynamic_blocks.iter().any(|dynamic| {
                 let label = &*dynamic.label.text;
                 label == name || (declared.block(label).is_none() && is_misspelled(label, name))
             })
         };
 
-        let is_merged = self.is_outermost() && self.override_role != OverrideRole::None;
+        let is_merged = self.is_outermost() && self.override_role != OverrideRole::Unaffected;
         // Required arguments can be set elsewhere: in the `_` block, in the block that this one overrides, or
         // for a provider in the environment or at a prompt.
-        let is_partial = special.has_escaping_block
+        let is_partial = special_blocks.has_escaping_block
             || (self.is_outermost() && self.override_role == OverrideRole::Overrides)
             || self.schema_fit.kind == DefinitionKind::Configuration;
 
-        matched.contents.faults.retain(|fault| match fault {
+        matched_body.contents.faults.retain(|fault| match fault {
             Fault::MissingAttribute(attribute) => !is_partial && !is_generated(&attribute.name),
             Fault::TooFewBlocks(block) => {
                 !is_merged && !is_partial && !is_generated(&block.block_type)
@@ -117,16 +116,18 @@ impl<'m> BodyChecker<'_, 'm> {
         });
     }
 
-    pub(super) fn report_faults(&mut self, matched: &MatchedBody<'_, 'm>) {
-        if matched.contents.faults.is_empty() {
+    /// Reports the faults of a body. Records an unknown name as unchecked if a newer version may have it.
+    pub(super) fn report_faults(&mut self, matched_body: &MatchedBody<'_, 'm>) {
+        if matched_body.contents.faults.is_empty() {
             return;
         }
 
-        self.bindings.faulty_bodies += 1;
+        self.binder.faulty_body_count += 1;
 
-        let taken_names = matched.contents.taken_names();
-        for fault in &matched.contents.faults {
-            let Some(mut diagnostic) = self.diagnose_fault(fault, matched, &taken_names) else {
+        let taken_names = matched_body.contents.taken_names();
+        for fault in &matched_body.contents.faults {
+            let Some(mut diagnostic) = self.diagnose_fault(fault, matched_body, &taken_names)
+            else {
                 if let Some(name) = fault.misplaced_name() {
                     self.record_unchecked_argument(name);
                 }
@@ -134,39 +135,13 @@ impl<'m> BodyChecker<'_, 'm> {
             };
 
             if let Fault::UnknownAttribute(attribute) = fault {
-                self.record_suggestion(attribute, diagnostic.text_mut(), matched.member);
+                self.record_suggestion(attribute, diagnostic.text_mut(), matched_body.member);
             }
             match fault.misplaced_name() {
                 Some(name) => self.report_item(&name.text, diagnostic),
                 None => self.report(diagnostic),
             }
         }
-    }
-
-    /// Records the member of `parent` that the fix for an unknown `attribute` suggests.
-    ///
-    /// Call it just before `diagnostic` is reported, since it stores the index of the next diagnostic.
-    fn record_suggestion(
-        &mut self,
-        attribute: &Attribute<'m>,
-        diagnostic: &mut Diagnostic,
-        parent: &SchemaMember,
-    ) {
-        let Some(fix) = &diagnostic.fix else { return };
-        let [rename] = &fix.edits[..] else { return };
-        let Some(member) = parent.get(rename.text.trim_matches('"')) else { return };
-
-        // A read-only attribute cannot be set either.
-        if member.is(flag::READ_ONLY) {
-            diagnostic.fix = None;
-            return;
-        }
-
-        self.bindings.suggestions.push(SuggestedMember {
-            value: attribute.value.span(),
-            member: Arc::clone(member),
-            diagnostic_index: self.bindings.diagnostics.len(),
-        });
     }
 
     /// Records an unknown name that is not reported.
@@ -176,7 +151,7 @@ impl<'m> BodyChecker<'_, 'm> {
         let path = [&[self.address], nested_blocks, &[&*name.text]].concat().join(".");
 
         let reason = self.schema_fit.unchecked_reason();
-        self.bindings.omissions.add(OmissionKind::Arguments, reason, [path]);
+        self.binder.omissions.add(OmissionKind::Arguments, reason, [path]);
     }
 
     /// Returns the diagnostic for a fault, or `None` if it is not reported. The `taken_names` must not be
@@ -184,10 +159,10 @@ impl<'m> BodyChecker<'_, 'm> {
     fn diagnose_fault(
         &self,
         fault: &Fault<'m, '_>,
-        matched: &MatchedBody<'_, 'm>,
+        matched_body: &MatchedBody<'_, 'm>,
         taken_names: &[&str],
     ) -> Option<FullDiagnostic> {
-        let diagnostic = self.base_diagnostic(fault, matched, taken_names)?;
+        let diagnostic = self.base_diagnostic(fault, matched_body, taken_names)?;
 
         match fault {
             Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
@@ -196,21 +171,22 @@ impl<'m> BodyChecker<'_, 'm> {
                 Some(Diagnostic { code: None, ..diagnostic }.help(help).into())
             }
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
-                self.adjust_unknown_name(diagnostic, fault, matched)
+                self.complete_unknown_name(diagnostic, fault, matched_body)
             }
             Fault::NotABlock(..) | Fault::NotAnAttribute(..) => {
                 Some(self.schema_fit.adjust_shape_error(diagnostic))
             }
-            // The schema is that of the original provider, but a variant of it is in use. The variant can
-            // require less, and allow more blocks.
+            // A variant such as `google-beta` is checked against the schema of `google`. The variant can
+            // require fewer items, and allow more blocks.
             Fault::MissingAttribute(_) | Fault::TooFewBlocks(_) | Fault::TooManyBlocks { .. }
                 if self.schema_fit.provider.is_of_variant =>
             {
                 None
             }
-            // Bindings only show a limit of 1. Any other limit comes from an earlier release.
+            // CDK bindings only show a limit of 1. Any other limit comes from an earlier release.
             Fault::TooManyBlocks { declared, .. }
-                if declared.max > Some(1) && self.schema_fit.provider.is_from_bindings() =>
+                if declared.max.is_some_and(|max| max > 1)
+                    && self.schema_fit.provider.is_from_bindings() =>
             {
                 Some(self.schema_fit.adjust_rule_violation(diagnostic))
             }
@@ -222,11 +198,11 @@ impl<'m> BodyChecker<'_, 'm> {
     fn base_diagnostic(
         &self,
         fault: &Fault<'m, '_>,
-        matched: &MatchedBody<'_, 'm>,
+        matched_body: &MatchedBody<'_, 'm>,
         taken_names: &[&str],
     ) -> Option<Diagnostic> {
-        let MatchedBody { block, schema, contents, .. } = matched;
-        let block_type = Some(matched.name);
+        let MatchedBody { block, schema, contents, .. } = matched_body;
+        let block_type = Some(matched_body.name);
         let quoted = self.document.is_json();
 
         match fault {
@@ -266,23 +242,26 @@ impl<'m> BodyChecker<'_, 'm> {
     fn belongs_in_lifecycle(&self, name: &Name<'_>) -> bool {
         self.is_outermost()
             && self.schema_fit.kind == DefinitionKind::Resource
-            && LIFECYCLE.contains(&&*name.text)
+            && LIFECYCLE_ARGUMENTS.contains(&&*name.text)
     }
 
     /// Completes the diagnostic of an unknown name, unless a newer version has probably added it.
-    fn adjust_unknown_name(
+    fn complete_unknown_name(
         &self,
         mut diagnostic: Diagnostic,
         fault: &Fault<'m, '_>,
-        matched: &MatchedBody<'_, 'm>,
+        matched_body: &MatchedBody<'_, 'm>,
     ) -> Option<FullDiagnostic> {
         let (name, is_block) = fault.unknown_name()?;
         let unknown_name = &*name.text;
-        let members = matched.member.members();
+        let members = matched_body.member.members();
 
         let has_suggestion = diagnostic.fix.is_some()
-            || similar_name(unknown_name, &match_body::names(matched.contents.declared, is_block))
-                .is_some();
+            || similar_name(
+                unknown_name,
+                &match_body::names(matched_body.contents.declared, is_block),
+            )
+            .is_some();
         if !has_suggestion {
             diagnostic = self.with_suggestion(diagnostic, name, members);
         }
@@ -295,7 +274,8 @@ impl<'m> BodyChecker<'_, 'm> {
         self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names)
     }
 
-    /// Suggests a similar meta-argument for an unknown name, or else `members` that contain the name.
+    /// Suggests a similar meta-argument for an unknown name. Otherwise suggests the `members` whose names contain
+    /// the unknown name, such as `instance_type` for `type`.
     fn with_suggestion(
         &self,
         diagnostic: Diagnostic,
@@ -318,5 +298,16 @@ impl<'m> BodyChecker<'_, 'm> {
             return diagnostic;
         }
         diagnostic.help(format!("did you mean {}?", listed(&longer_names, "or")))
+    }
+}
+
+/// Returns the name of an item that the schema lacks, or that it declares as the other kind of item.
+fn rejected_name<'f>(fault: &'f Fault<'_, '_>) -> Option<&'f str> {
+    match fault {
+        Fault::NotABlock(block, _) | Fault::UnknownBlock(block) => Some(&block.block_type.text),
+        Fault::NotAnAttribute(attribute, _) | Fault::UnknownAttribute(attribute) => {
+            Some(&attribute.name.text)
+        }
+        _ => None,
     }
 }

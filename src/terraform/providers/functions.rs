@@ -12,7 +12,9 @@ use crate::types::{Certainty, Marks, Type, TypeProblem, convert};
 use hcl_edit::expr::FuncCall;
 use std::sync::Arc;
 
-/// Checks a call whose name is at `span`, and returns its type if a provider defines the function.
+/// Checks a call whose name is at `span`, and adds its mistakes to `problems`.
+///
+/// Returns the type of the result, or `None` if the call has a mistake or the type is not known.
 pub(crate) fn check_call(
     providers: &mut ModuleProviders<'_>,
     call: &FuncCall,
@@ -21,6 +23,7 @@ pub(crate) fn check_call(
     problems: &mut Vec<TypeProblem>,
     omissions: &mut Omissions,
 ) -> Option<Type> {
+    // provider::aws::arn_parse(…)
     let [prefix, local_name, ..] = &call.name.namespace[..] else { return None };
     if prefix.as_str() != "provider" {
         return None;
@@ -47,8 +50,9 @@ pub(crate) fn check_call(
     }
 
     let signature = ProviderSignature { schema_fit: &schema_fit, name, parameters };
-    if let Some(problem) =
-        signature.check_count(arguments.len(), span).or_else(|| signature.check_types(arguments))
+    if let Some(problem) = signature
+        .diagnose_count(arguments.len(), span)
+        .or_else(|| signature.diagnose_types(arguments))
     {
         problems.push(problem);
         return None;
@@ -59,7 +63,7 @@ pub(crate) fn check_call(
         return None;
     }
 
-    // A deferred type makes mistakes with the result warnings.
+    // The mark `DEFERRED` turns mistakes with the result into warnings.
     let is_deferred =
         schema_fit.is_uncertain() || arguments.iter().any(|(value, _)| value.is_unknown());
     Some(result.value().marked(Marks::DEFERRED.when(is_deferred)))
@@ -94,23 +98,29 @@ impl ProviderSignature<'_> {
     }
 
     /// Returns the problem with a call that has too few or too many arguments.
-    fn check_count(&self, count: usize, span: Span) -> Option<TypeProblem> {
+    fn diagnose_count(&self, count: usize, span: Span) -> Option<TypeProblem> {
         let is_variadic = self.variadic().is_some();
-        let min = self.parameters.len() - usize::from(is_variadic);
-        if count == min || (is_variadic && count > min) {
+        let required_count = self.parameters.len() - usize::from(is_variadic);
+        if count == required_count || (is_variadic && count > required_count) {
             return None;
         }
 
         let names: Vec<&str> = self.parameters.iter().map(|parameter| &*parameter.name).collect();
         let ellipsis = if is_variadic { "..." } else { "" };
-        let label = format!("{}({}{ellipsis})", self.name, names.join(", "));
-        let max = if is_variadic { None } else { Some(min) };
-        let diagnostic = invalid_call::argument_count(span, self.name, &label, (min, max), count);
+        let signature = format!("{}({}{ellipsis})", self.name, names.join(", "));
+        let max_count = if is_variadic { None } else { Some(required_count) };
+        let diagnostic = invalid_call::argument_count(
+            span,
+            self.name,
+            &signature,
+            (required_count, max_count),
+            count,
+        );
         Some(TypeProblem::mistake(self.schema_fit.adjust_error(diagnostic)))
     }
 
     /// Returns the problem with the first argument that cannot be converted to its parameter.
-    fn check_types(&self, arguments: &[(Type, Span)]) -> Option<TypeProblem> {
+    fn diagnose_types(&self, arguments: &[(Type, Span)]) -> Option<TypeProblem> {
         for (index, (value, span)) in arguments.iter().enumerate() {
             let parameter = self.parameters.get(index).or(self.variadic())?;
             let Err(mismatches) = convert(value, &parameter.constraint()) else { continue };

@@ -21,7 +21,7 @@ use std::path::Path;
 /// The name of the file.
 pub(crate) const LOCK_FILE: &str = ".terraform.lock.hcl";
 
-static GRAMMAR: BuiltIn = BuiltIn::new(include_str!("../grammar/lock.schema.hcl"));
+static LOCK_GRAMMAR: BuiltIn = BuiltIn::new(include_str!("../grammar/lock.schema.hcl"));
 
 /// The lock file of a directory. It is empty if there is none.
 #[derive(Default, PartialEq, Eq)]
@@ -57,7 +57,7 @@ impl Derived for LockedProviders {
         };
 
         // The warnings of the grammar are about names that a newer release may write.
-        let mut errors = GRAMMAR.check(document, &|_, _| {});
+        let mut errors = LOCK_GRAMMAR.check(document, &|_, _| {});
         errors.retain(|diagnostic| diagnostic.severity() == Severity::Error);
 
         let duplicates = file
@@ -79,7 +79,10 @@ impl LockedProviders {
     /// Adds the version in a `provider` block, and the mistakes in its values.
     fn add_provider(&mut self, block: Node<'_>) {
         let [source] = &block.labels()[..] else { return };
-        if source.text.matches('/').count() != 2 || source.text.contains(char::is_uppercase) {
+
+        // provider "registry.terraform.io/hashicorp/aws"
+        let has_three_parts = source.text.matches('/').count() == 2;
+        if !has_three_parts || source.text.contains(char::is_uppercase) {
             let reason = "a lock file needs `host/namespace/type`, in lower case";
             self.errors.push(invalid_source::provider(source.span, reason));
         }
@@ -92,7 +95,7 @@ impl LockedProviders {
         if let Some(version) = Version::parse(&text)
             && let Ok(exact) = VersionConstraint::parse(&text)
         {
-            self.errors.extend(check_form(attribute, &text, &version.to_string()));
+            self.errors.extend(check_normalized(attribute, &text, &version.to_string()));
             self.providers.push(ProviderLock { address: address(&source.text), version, exact });
         } else {
             self.errors.push(invalid_version::not_exact(attribute.value_span()));
@@ -101,7 +104,7 @@ impl LockedProviders {
 }
 
 /// Returns the diagnostic for a value whose `text` is not written as Terraform writes it.
-fn check_form(attribute: Node<'_>, text: &str, normalized: &str) -> Option<Diagnostic> {
+fn check_normalized(attribute: Node<'_>, text: &str, normalized: &str) -> Option<Diagnostic> {
     // Parsing changes a pre-release or a build, so the normalized form of such a version is not known.
     let has_suffix = text.contains(['-', '+']);
     if has_suffix || text == normalized {
@@ -110,6 +113,7 @@ fn check_form(attribute: Node<'_>, text: &str, normalized: &str) -> Option<Diagn
     Some(invalid_version::not_normalized(attribute.value_span(), normalized))
 }
 
+/// Returns the diagnostic for a `constraints` attribute that is malformed or not normalized.
 fn check_constraints(attribute: Node<'_>) -> Option<Diagnostic> {
     let text = attribute.literal()?.text;
     if text.is_empty() {
@@ -117,17 +121,19 @@ fn check_constraints(attribute: Node<'_>) -> Option<Diagnostic> {
     }
 
     match VersionConstraint::parse(&text) {
-        Ok(constraint) => check_form(attribute, &text, &normalize(constraint.clauses)),
+        Ok(constraint) => check_normalized(attribute, &text, &normalize(constraint.clauses)),
         Err(clause) => Some(invalid_version::malformed_constraint(attribute.value_span(), clause)),
     }
 }
 
-/// Returns a constraint as Terraform writes it: sorted, with all numbers, and without duplicates or `=`.
+/// Returns a constraint as Terraform writes it: sorted, with all numbers, and without duplicates or `=`. For example,
+/// `< 7, >= 6.1` becomes `>= 6.1.0, < 7.0.0`.
 fn normalize(mut clauses: Vec<VersionClause>) -> String {
     // Only `~> 1.2` keeps two numbers, since `~> 1.2.0` has a different meaning.
     for clause in &mut clauses {
-        let is_short = clause.operator == VersionOperator::Pessimistic && clause.precision < 3;
-        clause.precision = if is_short { 2 } else { 3 };
+        let keeps_two_numbers =
+            clause.operator == VersionOperator::Pessimistic && clause.precision < 3;
+        clause.precision = if keeps_two_numbers { 2 } else { 3 };
     }
 
     sort::by_key(&mut clauses, |clause| {

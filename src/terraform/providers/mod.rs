@@ -2,31 +2,41 @@
 //!
 //! [`SchemaBinder`] checks the structure of the blocks, and records the definition of each resource and
 //! argument. Their values and the references to them are checked when types are inferred.
+//!
+//! The schema of a release comes from one of two sources. An *export* is the output of `terraform providers
+//! schema -json`. *CDK bindings* are generated from the provider, and lack some of its names and flags.
 
-mod bindings;
+mod binder;
 mod bodies;
+mod bound_members;
 mod deprecations;
 mod faults;
 mod functions;
 mod lock_file;
-mod matches;
 mod paths;
+mod root_version;
 mod runs;
 pub(crate) mod save;
 mod schema_fit;
 mod secret_arguments;
+mod secret_definitions;
+mod suggestions;
+mod unknown_names;
 mod usage;
 mod versions;
 
-pub(super) use bindings::SchemaBinder;
+pub(super) use binder::SchemaBinder;
 pub(crate) use bodies::meta_arguments;
+pub(crate) use bound_members::BoundMember;
+pub(super) use bound_members::SchemaBindings;
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, LockedProviders, ProviderLock};
-pub(crate) use matches::BoundMember;
-pub(super) use matches::SchemaBindings;
-pub(crate) use runs::RootVersion;
+pub(crate) use root_version::RootVersion;
 pub(crate) use schema_fit::SchemaFit;
 pub(crate) use secret_arguments::{SecretArgument, SecretParts, secret_arguments};
 pub(super) use usage::is_used;
 pub(crate) use versions::provider_usage;
 pub(super) use versions::{ModuleProviders, SingleVersion};
+
+/// The name under which a schema stores the definition of the `provider` block, which has no type.
+pub(super) const PROVIDER_BLOCK: &str = "";

@@ -20,8 +20,8 @@ pub(crate) struct PathOutcome {
     /// path has a mistake, or if the type in the schema is not reliable for this path.
     pub(crate) instance: Option<Type>,
     pub(crate) mistake: Option<FullDiagnostic>,
-    /// Whether the path has a splat or a computed index, such as `[var.i]`, up to the mistake. Otherwise
-    /// Terraform finds the mistake before it evaluates anything.
+    /// Whether the path has a splat or a computed index, such as `[var.i]`, up to the mistake. Terraform only
+    /// finds such a mistake if it evaluates the path. It finds other mistakes before it evaluates anything.
     pub(crate) is_computed: bool,
     pub(crate) deprecation: Option<FullDiagnostic>,
     /// The path up to a name that the schema lacks, but that a newer version may have.
@@ -33,12 +33,14 @@ pub(crate) struct PathOutcome {
 /// The result of one step of a path.
 #[expect(clippy::large_enum_variant, reason = "it is returned, and never stored")]
 enum StepOutcome {
-    /// The schema allows it.
+    /// The schema allows the step.
     Valid,
     /// The schema does not describe the rest of the path.
-    Unknown,
-    /// The schema does not allow it. There is no diagnostic if a newer version probably does.
-    Invalid(Option<FullDiagnostic>),
+    Undescribed,
+    /// The schema does not allow the step.
+    Mistake(FullDiagnostic),
+    /// The schema lacks the name in the step, but a newer version may have it.
+    Unchecked { reference: String },
 }
 
 /// How the key of an index is written.
@@ -53,24 +55,30 @@ struct SchemaCursor<'a> {
     schema_fit: &'a SchemaFit,
     resource: &'a Declaration,
     member: &'a SchemaMember,
-    /// The collections around the member from which no element is selected yet, the outermost first.
+    /// The collections around the member from which no element is selected yet, the outermost first. For a
+    /// list of maps, this is `[List, Map]` at `.rules`, and `[Map]` at `.rules[0]`.
     layers: &'a [CollectionKind],
-    /// The names of the type of the resource and of the members so far.
+    /// The resource type and the members so far, such as `["aws_instance", "root_block_device"]`.
     path: SmallVec<[&'a str; 4]>,
     /// The span of the reference so far, if a fix can wrap it in `tolist(…)`.
     span_so_far: Option<Span>,
+    /// The marks of the members so far. Each part of a sensitive member is sensitive too.
     marks: Marks,
     /// Whether the path has passed a `.*`.
     is_in_legacy_splat: bool,
     /// Whether an instance of the resource was selected by its key.
     has_instance_key: bool,
-    result: PathOutcome,
+    /// The findings about the steps so far.
+    outcome: PathOutcome,
 }
 
 impl SchemaFit {
-    /// Follows `steps` through the schema `definition` of a resource. If the resource is repeated,
-    /// `instances` is the kind of collection that holds its instances. `address` is the span of the address
-    /// of the resource, if a fix can wrap it in a call.
+    /// Follows `steps` through the schema `definition` of a resource.
+    ///
+    /// If the resource has `count` or `for_each`, `instances` is the kind of collection that holds its instances.
+    ///
+    /// `address` is the span of `aws_instance.web` in the reference. Without it, a deprecated resource type is
+    /// not reported, and no fix wraps the reference in `tolist(…)`.
     pub(crate) fn follow(
         &self,
         resource: &Declaration,
@@ -79,8 +87,9 @@ impl SchemaFit {
         address: Option<Span>,
         steps: &[TraversalStep<'_>],
     ) -> PathOutcome {
-        // A deprecated type is reported at the block of the resource.
-        let type_deprecation = address.and_then(|span| self.deprecated_type(|| span, definition));
+        // The diagnostic at the block of the resource supersedes the diagnostic at each reference.
+        let type_deprecation =
+            address.and_then(|span| self.diagnose_deprecated_type(|| span, definition));
         let deprecation = type_deprecation.map(FullDiagnostic::superseded);
         let mut cursor = SchemaCursor {
             schema_fit: self,
@@ -92,7 +101,7 @@ impl SchemaFit {
             marks: Marks::NONE,
             is_in_legacy_splat: false,
             has_instance_key: false,
-            result: PathOutcome { deprecation, ..PathOutcome::default() },
+            outcome: PathOutcome { deprecation, ..PathOutcome::default() },
         };
 
         for step in steps {
@@ -100,40 +109,59 @@ impl SchemaFit {
                 StepOutcome::Valid => {
                     cursor.span_so_far = cursor.span_so_far.map(|span| span.to(step.span));
                 }
-                StepOutcome::Unknown => break,
-                StepOutcome::Invalid(mistake) => return PathOutcome { mistake, ..cursor.result },
+                StepOutcome::Undescribed => break,
+                StepOutcome::Mistake(mistake) => {
+                    return PathOutcome { mistake: Some(mistake), ..cursor.outcome };
+                }
+                StepOutcome::Unchecked { reference } => {
+                    return PathOutcome { unchecked: Some(reference), ..cursor.outcome };
+                }
             }
         }
 
-        // The type of a whole object is not reliable in two cases. In a different version of the provider,
-        // the object can have different attributes. And `c ? a[0] : data.a[0]` is valid although the two
-        // objects differ, since one of the instances does not exist.
-        let is_object = cursor.member.body().is_some();
-        if is_object && (cursor.has_instance_key || self.is_uncertain()) {
-            return cursor.result;
-        }
-
-        // If the type may differ in the version in use, the mark makes mistakes with it warnings.
-        let may_differ = self.is_uncertain() || (is_object && self.provider.fit.is_older());
-        let marks = cursor.marks | Marks::DEFERRED.when(may_differ);
-        PathOutcome { instance: Some(definition.value().marked(marks)), ..cursor.result }
+        PathOutcome { instance: cursor.instance_type(definition), ..cursor.outcome }
     }
 }
 
 impl<'a> SchemaCursor<'a> {
+    /// Returns the type of one instance of the resource, if it is reliable for the path so far.
+    fn instance_type(&self, definition: &SchemaMember) -> Option<Type> {
+        let selects_object = self.member.body().is_some();
+        let is_uncertain = self.schema_fit.is_uncertain();
+
+        // `c ? a[0] : data.a[0]` is valid although the two objects differ, since one of the instances does
+        // not exist.
+        if selects_object && self.has_instance_key {
+            return None;
+        }
+
+        // In a different version of the provider, the object can have different attributes.
+        if selects_object && is_uncertain {
+            return None;
+        }
+
+        // If the type may differ in the version in use, the mark turns mistakes with the value into warnings.
+        let may_differ =
+            is_uncertain || (selects_object && self.schema_fit.provider.fit.is_older());
+        let marks = self.marks | Marks::DEFERRED.when(may_differ);
+        Some(definition.value().marked(marks))
+    }
+
+    /// Checks whether the path has not selected any member yet.
     fn is_at_resource(&self) -> bool {
         self.path.len() == 1
     }
 
-    /// Checks whether the member is an object that was in a list of one in the major version before.
+    /// Checks whether the member is a single object now, but was a list in an earlier major version. For example,
+    /// `metadata[0].name` has to become `metadata.name` after such a change.
     fn was_list(&self) -> bool {
-        !self.is_at_resource()
-            && self.member.layers.is_empty()
-            && self.member.body().is_some()
-            && self
-                .schema_fit
-                .former_member(&self.path)
-                .is_some_and(|former| *former.layers == [CollectionKind::List])
+        let is_single_object = self.member.layers.is_empty() && self.member.body().is_some();
+        if self.is_at_resource() || !is_single_object {
+            return false;
+        }
+
+        let former_member = self.schema_fit.former_member(&self.path);
+        former_member.is_some_and(|member| *member.layers == [CollectionKind::List])
     }
 
     fn follow_step(&mut self, TraversalStep { access, span }: TraversalStep<'a>) -> StepOutcome {
@@ -142,17 +170,17 @@ impl<'a> SchemaCursor<'a> {
             StepAccess::Index(_) | StepAccess::Splat | StepAccess::LegacySplat
                 if self.is_in_legacy_splat =>
             {
-                StepOutcome::Unknown
+                StepOutcome::Undescribed
             }
             // A splat does not iterate over a map.
             StepAccess::Splat | StepAccess::LegacySplat
                 if self.layers.first() == Some(&CollectionKind::Map) =>
             {
-                StepOutcome::Unknown
+                StepOutcome::Undescribed
             }
             StepAccess::Splat | StepAccess::LegacySplat => {
                 self.is_in_legacy_splat = matches!(access, StepAccess::LegacySplat);
-                self.result.is_computed = true;
+                self.outcome.is_computed = true;
                 self.span_so_far = None;
                 self.enter_collection()
             }
@@ -187,8 +215,9 @@ impl<'a> SchemaCursor<'a> {
         diagnostic.with_subject((self.resource.file, self.resource.header), &path[1..])
     }
 
+    /// Returns the outcome for a step that the schema does not allow.
     fn reject(&self, diagnostic: impl Into<FullDiagnostic>) -> StepOutcome {
-        StepOutcome::Invalid(Some(self.schema_fit.adjust_error(diagnostic)))
+        StepOutcome::Mistake(self.schema_fit.adjust_error(diagnostic))
     }
 
     /// Follows `.name`, which selects a member of an object or an element of a map.
@@ -196,10 +225,12 @@ impl<'a> SchemaCursor<'a> {
         let noun = match (self.layers.first(), &self.member.leaf) {
             // The instance key is missing, as in `aws_instance.web.id` with `count`. That is reported when
             // the address is resolved.
-            (Some(_), _) if self.is_at_resource() => return StepOutcome::Unknown,
+            (Some(_), _) if self.is_at_resource() => return StepOutcome::Undescribed,
             (None, MemberLeaf::Object(body)) => return self.enter_member(body, name, span),
             (Some(CollectionKind::Map), _) => return self.enter_collection(),
-            (None, MemberLeaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
+            (None, MemberLeaf::Value(leaf)) if leaf.is_unknown() => {
+                return StepOutcome::Undescribed;
+            }
             (None, MemberLeaf::Value(leaf)) => leaf.noun(),
             (Some(CollectionKind::Set), _) => "a set",
             (Some(_), _) => "a list",
@@ -219,7 +250,7 @@ impl<'a> SchemaCursor<'a> {
         };
 
         self.path.push(name);
-        if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
+        if member.is(flag::DEPRECATED) && self.outcome.deprecation.is_none() {
             self.record_deprecation(member, name, span);
         }
 
@@ -229,42 +260,42 @@ impl<'a> SchemaCursor<'a> {
         StepOutcome::Valid
     }
 
-    /// Rejects a `name` that an object lacks, or records it as unchecked if a newer version may have it.
+    /// Rejects a `name` that an object lacks, unless a newer version may have it.
     fn reject_unknown_member(&mut self, body: &MemberBody, name: &str, span: Span) -> StepOutcome {
         let valid_names: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
         let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &valid_names);
 
         let path = [&self.path[..], &[name]].concat();
-        let Some(mistake) = self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names)
-        else {
-            self.result.unchecked = Some(self.address_of(&path));
-            return StepOutcome::Invalid(None);
-        };
-        StepOutcome::Invalid(Some(self.with_subject(&path, mistake)))
+        match self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names) {
+            Some(mistake) => StepOutcome::Mistake(self.with_subject(&path, mistake)),
+            None => StepOutcome::Unchecked { reference: self.format_reference(&path) },
+        }
     }
 
     /// Records the deprecation of the `member` at the end of the current path.
     fn record_deprecation(&mut self, member: &SchemaMember, name: &str, span: Span) {
-        if !self.schema_fit.deprecates(&self.path, member) {
-            self.result.unchecked_deprecation = Some(self.address_of(&self.path));
+        if !self.schema_fit.should_report_deprecation(&self.path, member) {
+            self.outcome.unchecked_deprecation = Some(self.format_reference(&self.path));
             return;
         }
 
         let replacement = self.schema_fit.replacement(&self.path, Some(member));
         let deprecation = self.schema_fit.diagnose_deprecated(span, name, replacement.as_deref());
-        self.result.deprecation = Some(self.with_subject(&self.path, deprecation));
+        self.outcome.deprecation = Some(self.with_subject(&self.path, deprecation));
     }
 
     /// Returns a `path` of the schema as a reference, such as `aws_instance.web.ami`.
-    fn address_of(&self, path: &[&str]) -> String {
+    fn format_reference(&self, path: &[&str]) -> String {
         format!("{}.{}", self.resource.symbol.address, path[1..].join("."))
     }
 
     /// Follows `[key]`, which selects an element of a list or a map.
     fn follow_index(&mut self, span: Span, key_kind: KeyKind) -> StepOutcome {
         let mistake = match (self.layers.first(), &self.member.leaf) {
-            (None, MemberLeaf::Object(_)) => return StepOutcome::Unknown,
-            (None, MemberLeaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
+            (None, MemberLeaf::Object(_)) => return StepOutcome::Undescribed,
+            (None, MemberLeaf::Value(leaf)) if leaf.is_unknown() => {
+                return StepOutcome::Undescribed;
+            }
             (None, MemberLeaf::Value(leaf)) => {
                 Some(invalid_index::not_indexable(span, leaf.noun()))
             }
@@ -273,7 +304,7 @@ impl<'a> SchemaCursor<'a> {
         };
 
         self.has_instance_key |= self.is_at_resource();
-        self.result.is_computed |= key_kind == KeyKind::Computed;
+        self.outcome.is_computed |= key_kind == KeyKind::Computed;
         match mistake {
             Some(mistake) => self.reject(mistake),
             None => self.enter_collection(),

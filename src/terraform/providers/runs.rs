@@ -2,20 +2,19 @@
 
 use super::{LockedProviders, ProviderLock};
 use crate::db::{Derived, Files};
-use crate::terraform::analyzer::RootModules;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{
     Module, ModuleFile, ModuleRequirements, callers, local_calls, reachable,
 };
-use crate::version::{Version, VersionConstraint};
+use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// A root module with everything that it calls, and its lock file.
+/// One way to run a root module: the module, all modules that it calls, and the lock file that applies.
 #[derive(PartialEq, Eq)]
 pub(super) struct RootRun {
     /// The directory of the root module, or of the Terragrunt unit that runs it.
-    directory: PathBuf,
+    pub(super) directory: PathBuf,
     /// The requirements of each module, starting with the root module.
     modules: Vec<Arc<ModuleRequirements>>,
     pub(super) locks: Arc<LockedProviders>,
@@ -31,8 +30,8 @@ impl RootRun {
         }
     }
 
-    /// Returns the versions of a provider that all of its modules allow.
-    fn allowed(&self, address: &str) -> VersionConstraint {
+    /// Returns the versions of a provider that all modules of the run allow.
+    pub(super) fn allowed_versions(&self, address: &str) -> VersionConstraint {
         let mut allowed = VersionConstraint::default();
         for module in &self.modules {
             module.constrain(address, &mut allowed);
@@ -40,12 +39,15 @@ impl RootRun {
         allowed
     }
 
-    fn locks_of(&self, address: &str) -> impl Iterator<Item = &ProviderLock> {
+    /// Returns the entries for a provider in the lock file.
+    pub(super) fn locks_of(&self, address: &str) -> impl Iterator<Item = &ProviderLock> {
         self.locks.providers.iter().filter(move |lock| lock.address == address)
     }
 
-    /// Adds the locked versions of a provider to the distinct `constraints`. If no locked version satisfies the
-    /// constraints of the modules, also adds the constraints of the modules.
+    /// Adds the versions of a provider that this run can select to `constraints`, without duplicates.
+    ///
+    /// A lock file selects one version. If there is no lock, or the modules do not allow the locked version, `init`
+    /// has to select again, so the constraints of the modules are added too.
     pub(super) fn add_versions(&self, address: &str, constraints: &mut Vec<VersionConstraint>) {
         for lock in self.locks_of(address) {
             if !constraints.contains(&lock.exact) {
@@ -53,7 +55,7 @@ impl RootRun {
             }
         }
 
-        let allowed = self.allowed(address);
+        let allowed = self.allowed_versions(address);
         let has_valid_lock = self.locks_of(address).any(|lock| allowed.allows(&lock.version));
         if !has_valid_lock && !constraints.contains(&allowed) {
             constraints.push(allowed);
@@ -63,20 +65,20 @@ impl RootRun {
     /// Returns the run of the same modules from a deployment, which adds files to `root`.
     fn for_deployment(&self, root: &Module, deployment: &Deployment, files: Files<'_>) -> Self {
         // Terragrunt copies the files of the unit into the root module, and generates others.
-        let mut added = Vec::new();
+        let mut added_files = Vec::new();
         let unit = files.get::<Module>(&deployment.directory);
         if unit.directory != root.directory {
-            added.extend(unit.files.iter().map(ModuleFile::copied));
+            added_files.extend(unit.files.iter().map(ModuleFile::copied));
         }
 
         // This search only skips work: only a `provider` or a `required_providers` block matters, and both
         // contain this word.
-        let with_providers =
+        let provider_files =
             deployment.generated.iter().filter(|file| file.text.contains("provider"));
-        added.extend(with_providers.map(|file| ModuleFile::generated(file, files)));
+        added_files.extend(provider_files.map(|file| ModuleFile::generated(file, files)));
 
         let mut modules = self.modules.clone();
-        modules[0] = Arc::new(ModuleRequirements::new(root.files.iter().chain(&added)));
+        modules[0] = Arc::new(ModuleRequirements::new(root.files.iter().chain(&added_files)));
 
         let unit_locks = files.get::<LockedProviders>(&deployment.directory);
         let locks =
@@ -108,75 +110,19 @@ impl Derived for RootRuns {
         }
 
         let modules = reachable(directory, |caller| local_calls(caller, files));
-        let direct = RootRun {
+        let direct_run = RootRun {
             directory: directory.to_owned(),
             modules: modules.map(|module| ModuleRequirements::of(&module, files)).collect(),
             locks,
         };
         if deployments.is_empty() {
-            return Self { runs: vec![direct] };
+            return Self { runs: vec![direct_run] };
         }
 
         let root = files.get::<Module>(directory);
-        let runs =
-            deployments.iter().map(|deployment| direct.for_deployment(&root, deployment, files));
+        let runs = deployments
+            .iter()
+            .map(|deployment| direct_run.for_deployment(&root, deployment, files));
         Self { runs: runs.collect() }
-    }
-}
-
-/// The version of a provider in one root module or Terragrunt unit.
-#[derive(Clone)]
-pub(crate) struct RootVersion {
-    pub(crate) directory: PathBuf,
-    /// The version in the lock file.
-    pub(crate) locked: Option<Version>,
-    /// The versions that all modules of the run allow.
-    allowed: VersionConstraint,
-}
-
-impl RootVersion {
-    /// Returns the versions in all roots that run the module in `directory`. Searches the repository.
-    pub(crate) fn in_all_roots(directory: &Path, address: &str, files: Files<'_>) -> Vec<Self> {
-        let roots = RootModules::in_directory(directory, files);
-        let module_and_callers = reachable(directory, |called| callers(called, files));
-
-        let mut versions = Vec::new();
-        for root in module_and_callers.filter(|caller| roots.root(caller.clone()).is_some()) {
-            for run in &files.get::<RootRuns>(&root).runs {
-                versions.push(Self {
-                    directory: run.directory.clone(),
-                    locked: run.locks_of(address).next().map(|lock| lock.version.clone()),
-                    allowed: run.allowed(address),
-                });
-            }
-        }
-        versions
-    }
-
-    /// Checks whether the state is known to be from a version before this major version.
-    pub(crate) fn is_before(&self, major: u64) -> bool {
-        match &self.locked {
-            Some(locked) => locked.major < major,
-            None => self.allowed.lowest_from(&Version::start_of(major)).is_none(),
-        }
-    }
-
-    /// Checks whether nothing is locked, and a constraint starts before this major version.
-    pub(crate) fn may_be_before(&self, major: u64) -> bool {
-        self.locked.is_none()
-            && self.allowed.lower_bound().is_some_and(|oldest| oldest.major < major)
-    }
-
-    /// Checks whether the constraints only allow later major versions than this one.
-    pub(crate) fn is_after(&self, major: u64) -> bool {
-        self.allowed.lower_bound().is_some_and(|oldest| oldest.major > major)
-    }
-
-    /// Checks whether the next `init` without `-upgrade` selects a version before this one.
-    pub(crate) fn stays_before(&self, version: &Version) -> bool {
-        match &self.locked {
-            Some(locked) if self.allowed.allows(locked) => locked < version,
-            _ => self.allowed.lowest_from(version).is_none(),
-        }
     }
 }

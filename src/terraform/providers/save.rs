@@ -1,4 +1,4 @@
-//! Saves the schemas in an export of Terraform in the repository.
+//! Saves the schemas from the output of `terraform providers schema -json` as files in the repository.
 
 use crate::db::{Files, parent};
 use crate::providers::saved::relative_path;
@@ -18,8 +18,10 @@ pub(crate) struct SchemaFile {
 }
 
 impl SchemaFile {
-    /// Returns the files for an `export` of the module in `directory`, or why none can be written. The export has
-    /// the text for each provider by its address. A release that is built in needs no file.
+    /// Returns the files to write for an export of the module in `directory`, or a message that says why none can
+    /// be written.
+    ///
+    /// `export` has the text of each schema by the address of its provider. A built-in release needs no file.
     pub(crate) fn from_export(
         export: BTreeMap<String, String>,
         directory: &Path,
@@ -63,9 +65,12 @@ impl SchemaFile {
         Ok(schema_files)
     }
 
+    /// Writes the file, and replaces any earlier version of it.
     pub(crate) fn write(&self) -> io::Result<()> {
         fs::create_dir_all(parent(&self.path))?;
-        write_whole(&self.path, true, |file| file.write_all(self.text.as_bytes()))
+
+        let overwrite = true;
+        write_whole(&self.path, overwrite, |file| file.write_all(self.text.as_bytes()))
     }
 }
 

@@ -1,13 +1,13 @@
 //! Finds the arguments whose values are secret.
 //!
-//! If an export of the provider has an argument, its flags decide. Otherwise the name of the argument decides.
+//! If an export of the provider has the argument, the export says whether it is sensitive. Otherwise a name such as
+//! `password` makes the argument secret. This also applies to a member with [`flag::NEW`]: such a member is only
+//! known from CDK bindings, which do not say what is sensitive.
 
-use super::{BoundMember, SchemaBinder};
-use crate::providers::{DefinitionKind, SchemaMember, flag, in_any_release, is_misspelled};
+use crate::providers::{SchemaMember, flag, is_misspelled};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
 use crate::syntax::secret_names::is_named_like_secret;
-use crate::terraform::model::WrittenDefinition;
 use crate::types::CollectionKind;
 use std::sync::Arc;
 
@@ -19,7 +19,8 @@ pub(crate) struct SecretArgument<'m> {
     pub(crate) parts: SecretParts,
 }
 
-/// Returns the secret arguments at any depth of a top-level block, which may have a `definition`.
+/// Returns the secret arguments at any depth of a top-level block. Without a `definition` from a schema, only the
+/// names of the arguments decide.
 pub(crate) fn secret_arguments<'m>(
     block: Node<'m>,
     definition: Option<&SchemaMember>,
@@ -81,21 +82,21 @@ impl SecretParts {
 
         if let Some(member) = parent.and_then(|parent| parent.get(&name)) {
             if member.contains(flag::SECRET) {
-                let is_whole =
-                    member.is(flag::SECRET) || member.layers.contains(&CollectionKind::Map);
-                return Some(if is_whole { Self::All } else { Self::InSchema(Arc::clone(member)) });
+                return Some(Self::of_secret_member(member));
             }
 
-            // Bindings do not say whether a new member is sensitive.
+            // An export has all of the member, and marks no part as sensitive.
             if !member.contains(flag::NEW) {
                 return None;
             }
         }
 
+        if is_named_like_secret(&name) {
+            return Some(Self::All);
+        }
+
         // The diagnostic for a typo would show the value.
-        if is_named_like_secret(&name)
-            || parent.is_some_and(|parent| is_misspelled_secret(&name, parent))
-        {
+        if parent.is_some_and(|parent| is_misspelled_secret(&name, parent)) {
             return Some(Self::All);
         }
 
@@ -104,6 +105,16 @@ impl SecretParts {
         let has_secret_key =
             names_in(tokens, attribute.document().text()).any(is_named_like_secret);
         has_secret_key.then_some(Self::ByName)
+    }
+
+    /// Returns the secret parts of a member that is secret, or that contains a secret member.
+    fn of_secret_member(member: &Arc<SchemaMember>) -> Self {
+        // The keys of a map are not names in the schema, so they do not show which parts are secret.
+        if member.is(flag::SECRET) || member.layers.contains(&CollectionKind::Map) {
+            Self::All
+        } else {
+            Self::InSchema(Arc::clone(member))
+        }
     }
 
     /// Checks whether the attribute `key` of an object in the value is secret, or has secret parts.
@@ -119,7 +130,7 @@ impl SecretParts {
     }
 }
 
-/// Checks whether a member that only bindings have is named like a secret.
+/// Checks whether a member that only CDK bindings have is named like a secret.
 fn is_guessed_secret(member: &SchemaMember) -> bool {
     member.is(flag::NEW) && is_named_like_secret(&member.name)
 }
@@ -131,70 +142,4 @@ fn is_misspelled_secret(name: &str, parent: &SchemaMember) -> bool {
         .iter()
         .filter(|member| member.is(flag::SECRET) || is_guessed_secret(member))
         .any(|member| is_misspelled(name, &member.name))
-}
-
-/// The result of checking the bodies of a block against its schema.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum BodyValidity {
-    NoFaults,
-    /// A body has an unknown, missing or repeated item.
-    HasFaults,
-}
-
-impl<'m> SchemaBinder<'m> {
-    /// Finds the secret arguments of a resource or a `provider` block, after it is bound.
-    pub(super) fn find_secrets(
-        &mut self,
-        block: Node<'m>,
-        definition: &WrittenDefinition,
-        validity: BodyValidity,
-    ) {
-        // Most providers do not mark their own credentials, since no plan shows them.
-        if definition.provider().is_some() {
-            self.secrets.extend(secret_arguments(block, None));
-        }
-
-        let has_faults = validity == BodyValidity::HasFaults;
-        let bound = self.matches.get(block.file, definition.name);
-        if let Some(BoundMember { schema_fit, member }) = bound {
-            if has_faults || member.contains(flag::SECRET | flag::NEW) || may_have_login(block) {
-                self.secrets.extend(secret_arguments(block, Some(member)));
-            }
-            if !has_faults && schema_fit.upgrade.is_none() {
-                return;
-            }
-        }
-
-        // The code may be written for another release than the release of its schema.
-        let Some(kind) = DefinitionKind::of_block(&block.name()) else { return };
-        let local_name = definition.provider_name().unwrap_or_default();
-        let type_name = match definition.resource() {
-            Some(_) => definition.symbol.type_name().unwrap_or_default(),
-            None => "",
-        };
-
-        let in_previous_major =
-            bound.and_then(|bound| bound.schema_fit.former_member(&[type_name]));
-        let before_upgrade = self
-            .providers
-            .before_upgrade(local_name)
-            .and_then(|schema| schema.get(kind, type_name));
-        let built_in =
-            in_any_release(&self.module.requirements.address(local_name), kind, type_name);
-
-        let other_definitions = [in_previous_major, before_upgrade, built_in];
-        for other_definition in other_definitions.iter().flatten() {
-            self.secrets.extend(secret_arguments(block, Some(other_definition)));
-        }
-
-        // Without any definition, only the names decide.
-        if bound.is_none() && other_definitions.iter().all(Option::is_none) {
-            self.secrets.extend(secret_arguments(block, None));
-        }
-    }
-}
-
-/// Checks whether a resource has a block that can contain the credentials for a host. No schema describes such blocks.
-fn may_have_login(block: Node<'_>) -> bool {
-    block.items().iter().any(|item| item.is("connection") || item.is("provisioner"))
 }

@@ -27,11 +27,11 @@ pub(crate) fn is_used(provider: &WrittenDefinition, module: &Module, files: File
         return true;
     }
 
-    // A called module inherits it, unless it has a configuration of its own. The first directory is
-    // that of `module`.
+    // A child module inherits the default configuration, unless it has a `provider` block of its own. The
+    // search starts with `module` itself, which is skipped.
     let directories = reachable(&module.directory, |caller| local_calls(caller, files));
     directories.skip(1).any(|directory| {
-        let called = files.get::<Module>(&directory);
-        called.declarations.iter().any(uses_default) && called.symbol(&symbol.address).is_none()
+        let child = files.get::<Module>(&directory);
+        child.declarations.iter().any(uses_default) && child.symbol(&symbol.address).is_none()
     })
 }

@@ -1,7 +1,10 @@
 //! The versions of providers that a module is run with.
 //!
 //! Terraform selects one version for a root module and everything that it calls. A module therefore
-//! has a version for each root module and Terragrunt unit that reaches it.
+//! has a version for each root module and Terragrunt unit that reaches it. Each of these is a *run* of the module.
+//!
+//! The module is first checked against a schema that accepts whatever any run accepts. If some runs have a
+//! stricter schema, the module is checked again for each [`SingleVersion`].
 
 use super::runs::{RootRun, RootRuns};
 use super::{LockedProviders, SchemaFit};
@@ -24,9 +27,9 @@ pub(crate) struct ModuleProviders<'m> {
     pub(super) catalog: Arc<ProviderCatalog>,
     /// The providers that have been looked up so far.
     resolved: HashMap<String, ResolvedProvider>,
-    /// The one way of running the module that is checked, instead of all ways at once.
-    only: Option<&'m SingleVersion>,
-    /// The versions that reject more than all versions together do.
+    /// The version that replaces all versions in use of its provider, in a repeated check.
+    single_version: Option<&'m SingleVersion>,
+    /// The versions whose schemas reject more than the schema for all runs does.
     pub(crate) stricter: Vec<SingleVersion>,
 }
 
@@ -56,14 +59,14 @@ impl<'m> ModuleProviders<'m> {
             files,
             catalog,
             resolved: HashMap::default(),
-            only: None,
+            single_version: None,
             stricter: Vec::new(),
         }
     }
 
-    /// Uses the version `only` for its provider, in place of all versions in use.
-    pub(crate) fn with_only(self, only: Option<&'m SingleVersion>) -> Self {
-        Self { only, ..self }
+    /// Uses a single version for its provider, in place of all versions in use.
+    pub(crate) fn with_only(self, single_version: Option<&'m SingleVersion>) -> Self {
+        Self { single_version, ..self }
     }
 
     /// Returns the schema of the provider with a local name.
@@ -102,9 +105,9 @@ impl<'m> ModuleProviders<'m> {
 
     fn resolve_uncached(&mut self, name: &str) -> ResolvedProvider {
         let address = self.module.requirements.address(name);
-        let schema = match self.only {
-            Some(only) if only.address == address => Ok(Arc::clone(&only.schema)),
-            _ => self.choose_for_all_runs(name, &address),
+        let schema = match self.single_version {
+            Some(version) if version.address == address => Ok(Arc::clone(&version.schema)),
+            _ => self.choose_schema_for_all_runs(name, &address),
         };
 
         let upgrade = self.catalog.upgrade(&address).map(|upgrade| Arc::clone(&upgrade.version));
@@ -120,38 +123,39 @@ impl<'m> ModuleProviders<'m> {
     }
 
     /// Returns a schema that accepts what any version in use does. Records the versions that accept less.
-    fn choose_for_all_runs(
+    fn choose_schema_for_all_runs(
         &mut self,
         name: &str,
         address: &str,
     ) -> Result<Arc<ProviderSchema>, NoSchema> {
+        // Finding the constraints can search the repository, so it only happens if the catalog asks for them.
         let mut constraints = Vec::new();
-        let common = self.choose(address, || {
+        let common_schema = self.choose_schema(address, || {
             constraints = self.find_constraints(name);
             constraints.clone()
         });
+
+        // With a single constraint, the common schema is already as strict as possible.
         if constraints.len() < 2 {
-            return common;
+            return common_schema;
         }
 
         for constraint in constraints {
-            let Ok(schema) = self.choose(address, || vec![constraint.clone()]) else { continue };
+            let Ok(schema) = self.choose_schema(address, || vec![constraint.clone()]) else {
+                continue;
+            };
 
-            let is_new_schema = !self
-                .stricter
-                .iter()
-                .map(|version| &version.schema)
-                .chain(&common)
-                .any(|earlier| Arc::ptr_eq(earlier, &schema));
-            if is_new_schema {
+            let mut earlier_schemas =
+                self.stricter.iter().map(|version| &version.schema).chain(&common_schema);
+            if !earlier_schemas.any(|earlier| Arc::ptr_eq(earlier, &schema)) {
                 let address = address.to_owned();
                 self.stricter.push(SingleVersion { address, constraint, schema });
             }
         }
-        common
+        common_schema
     }
 
-    fn choose(
+    fn choose_schema(
         &self,
         address: &str,
         constraints: impl FnOnce() -> Vec<VersionConstraint>,
@@ -161,10 +165,10 @@ impl<'m> ModuleProviders<'m> {
 
     /// Returns the local names that the module declares or uses.
     pub(crate) fn names(&self) -> BTreeSet<String> {
-        let used =
+        let used_names =
             self.module.declarations.iter().filter_map(|declaration| declaration.provider_name());
-        let declared = self.module.requirements.declared.keys().cloned();
-        used.map(str::to_owned).chain(declared).collect()
+        let declared_names = self.module.requirements.declared.keys().cloned();
+        used_names.map(str::to_owned).chain(declared_names).collect()
     }
 
     /// Returns the distinct constraints for a provider in all the ways in which the module is run.
@@ -185,15 +189,18 @@ impl<'m> ModuleProviders<'m> {
             return module_constraints;
         }
 
-        let Some(in_runs) = self.constraints_in_runs(name, &address) else {
+        let Some(run_constraints) = self.constraints_in_runs(name, &address) else {
             // Nothing is known about the version.
             return vec![VersionConstraint::default()];
         };
-        let constraints = if in_runs.is_empty() { module_constraints } else { in_runs };
+        let constraints =
+            if run_constraints.is_empty() { module_constraints } else { run_constraints };
 
         let allows_any_version = constraints.iter().all(|constraint| constraint.clauses.is_empty());
-        if allows_any_version && let Some(wider) = self.with_ancestor_constraint(&address) {
-            return wider;
+        if allows_any_version
+            && let Some(guessed_constraints) = self.guess_constraints_from_ancestor(&address)
+        {
+            return guessed_constraints;
         }
         constraints
     }
@@ -221,7 +228,7 @@ impl<'m> ModuleProviders<'m> {
         let is_declared = module.requirements.declared.contains_key(name);
 
         let mut constraints = Vec::new();
-        for root in reachable(&module.directory, |called| callers(called, files)) {
+        for root in reachable(&module.directory, |child| callers(child, files)) {
             // The versions of an excluded caller must not cause diagnostics.
             if root != module.directory && files.is_excluded(&root) {
                 continue;
@@ -244,16 +251,19 @@ impl<'m> ModuleProviders<'m> {
         Some(constraints)
     }
 
-    /// Returns the constraints for an unconstrained module, if the nearest directory above it requires an unknown
-    /// or outdated version. That directory may call the module from code that a program generates. Since this is
-    /// a guess, it only turns checks off.
-    fn with_ancestor_constraint(&self, address: &str) -> Option<Vec<VersionConstraint>> {
+    /// Guesses the constraints of a module that has none from the nearest directory above it with a constraint.
+    /// That directory may call the module from code that a program generates.
+    ///
+    /// A guess must only turn checks off. So the constraint is only used if its version has no schema, or an
+    /// outdated schema.
+    fn guess_constraints_from_ancestor(&self, address: &str) -> Option<Vec<VersionConstraint>> {
+        // A module with a backend is a root module, so nothing calls it.
         if self.module.has_backend() {
             return None;
         }
 
         let nearest = self.nearest_ancestor_constraint(address)?;
-        match self.choose(address, || vec![nearest.clone()]) {
+        match self.choose_schema(address, || vec![nearest.clone()]) {
             Err(NoSchema::Version { .. }) => Some(vec![nearest]),
             Ok(schema) if schema.is_outdated() => Some(vec![nearest, VersionConstraint::default()]),
             _ => None,
@@ -277,14 +287,15 @@ impl<'m> ModuleProviders<'m> {
 pub(crate) fn provider_usage(module: &Module, files: Files<'_>) -> Vec<UsedProvider> {
     let providers = ModuleProviders::new(module, files);
 
-    let mut used = Vec::new();
+    let mut used_providers = Vec::new();
     for name in providers.names() {
         let address = module.requirements.address(&name);
         let versions = providers.find_constraints(&name);
-        let schema = providers.choose(&address, || versions.clone());
+        let schema = providers.choose_schema(&address, || versions.clone());
 
+        // A provider whose address is not known is listed under its local name.
         let address = if address.is_empty() { name } else { address };
-        used.push(UsedProvider { address, versions, schema });
+        used_providers.push(UsedProvider { address, versions, schema });
     }
-    used
+    used_providers
 }

@@ -4,35 +4,27 @@
 //! the schema that defines it. Type inference looks the bindings up to check values and references.
 
 use super::bodies::{BodyChecker, OverrideRole};
-use super::matches::{MemberBinding, NamePosition, SchemaBindings};
-use super::secret_arguments::BodyValidity;
-use super::{ModuleProviders, SchemaFit, SecretArgument, is_used, secret_arguments};
+use super::bound_members::{MemberBinding, NamePosition, SchemaBindings};
+use super::secret_definitions::BodyValidity;
+use super::suggestions::SuggestedMember;
+use super::{
+    ModuleProviders, PROVIDER_BLOCK, SchemaFit, SecretArgument, is_used, secret_arguments,
+};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
 use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
-use crate::providers::{DefinitionKind, SchemaMember, flag};
+use crate::providers::{DefinitionKind, ProviderSchema, SchemaMember, flag};
 use crate::span::Span;
 use crate::suggest::{SuggestionBudget, similar_name};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Module, ModuleSources, Role, WrittenDefinition};
-use crate::types::{TypeTable, convert, infer_constant, is_known_to_fit};
 use std::cell::LazyCell;
 use std::sync::Arc;
 
-/// The member that the fix of an unknown argument suggests, such as `ami` for `amii`.
-#[derive(Clone)]
-pub(super) struct SuggestedMember {
-    /// The span of the value of the argument.
-    pub(super) value: Span,
-    pub(super) member: Arc<SchemaMember>,
-    /// The index in [`SchemaBinder::found`] of the diagnostic that has the fix.
-    pub(super) diagnostic_index: usize,
-}
-
-/// The result of matching the blocks of a module with the schemas of its providers.
+/// The check of a module's blocks against the schemas of its providers, with its results.
 pub(crate) struct SchemaBinder<'m> {
     pub(crate) providers: ModuleProviders<'m>,
     /// The diagnostics about the types and the structure of the blocks.
@@ -40,7 +32,8 @@ pub(crate) struct SchemaBinder<'m> {
     /// The arguments whose values no output may show.
     pub(crate) secrets: Vec<SecretArgument<'m>>,
     /// The number of bodies so far that do not fit their schemas.
-    pub(super) faulty_bodies: usize,
+    pub(super) faulty_body_count: usize,
+    /// The resources, arguments and values that cannot be checked.
     pub(crate) omissions: Omissions,
     pub(crate) matches: SchemaBindings,
     /// The fixes of unknown arguments that [`Self::review_suggestions`] still has to check.
@@ -59,11 +52,11 @@ impl<'m> SchemaBinder<'m> {
         files: Files<'m>,
     ) -> Self {
         let module = sources.module;
-        let mut bindings = Self {
+        let mut binder = Self {
             providers,
             diagnostics: Vec::new(),
             secrets: Vec::new(),
-            faulty_bodies: 0,
+            faulty_body_count: 0,
             omissions: Omissions::default(),
             matches: SchemaBindings::default(),
             suggestions: Vec::new(),
@@ -73,38 +66,21 @@ impl<'m> SchemaBinder<'m> {
         };
 
         for (file, definition) in module.definitions() {
-            if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
-                continue;
-            }
-            if let Some(block) = sources.node(file, definition.node) {
-                bindings.check_definition(block, definition);
+            // Only resources and `provider` blocks have a provider.
+            if definition.provider_name().is_some()
+                && module.files[file].role.is_configuration()
+                && let Some(block) = sources.node(file, definition.node)
+            {
+                binder.check_definition(block, definition);
             }
         }
 
         for block_type in ["action", "list"] {
             for block in sources.blocks(block_type, |file| file.has_other_blocks) {
-                bindings.bind_action_or_list(block);
+                binder.bind_action_or_list(block);
             }
         }
-        bindings
-    }
-
-    /// Withdraws or confirms the fix of each unknown argument, by whether its value fits the suggested name.
-    pub(crate) fn review_suggestions(&mut self, sources: &ModuleSources<'_>, types: &TypeTable) {
-        for SuggestedMember { value, member, diagnostic_index } in &self.suggestions {
-            let UnitDiagnostic { file, diagnostic } = &mut self.diagnostics[*diagnostic_index];
-            let Some(document) = sources.valid_document(*file) else { continue };
-            let infer_literal = || Some(infer_constant(document.attribute_at(*value)?).value);
-            let Some(value) = types.get(*file, *value).or_else(infer_literal) else { continue };
-
-            let target = member.constraint();
-            if convert(&value, &target).is_err() {
-                diagnostic.text_mut().fix_in_words();
-            } else if is_known_to_fit(&value, &target) {
-                let unknown_name = document.text()[diagnostic.span.range()].trim_matches('"');
-                diagnostic.text_mut().confirm_suggestion(unknown_name, &member.name);
-            }
-        }
+        binder
     }
 
     pub(super) fn report(&mut self, file: FileId, diagnostic: FullDiagnostic) {
@@ -113,7 +89,7 @@ impl<'m> SchemaBinder<'m> {
 
     /// Binds a resource or a `provider` block, and finds its secret arguments.
     fn check_definition(&mut self, block: Node<'m>, definition: &WrittenDefinition) {
-        let faulty_before = self.faulty_bodies;
+        let earlier_faulty_count = self.faulty_body_count;
 
         // If an exported schema file cannot be read, no provider has a schema. Report that only once.
         match &self.providers.catalog.error {
@@ -125,23 +101,24 @@ impl<'m> SchemaBinder<'m> {
             Some(_) => {}
         }
 
-        let validity = if self.faulty_bodies > faulty_before {
+        let validity = if self.faulty_body_count > earlier_faulty_count {
             BodyValidity::HasFaults
         } else {
             BodyValidity::NoFaults
         };
-        self.find_secrets(block, definition, validity);
+        self.record_secrets(block, definition, validity);
     }
 
-    /// Matches a resource or a `provider` block with its schema.
+    /// Binds a resource or a `provider` block to its schema, and checks its body.
     fn bind_definition(&mut self, block: Node<'m>, definition: &WrittenDefinition) {
         let module = self.module;
         let files = self.files;
 
         // An override file can select another provider.
         let declaration = module.symbol(&definition.symbol.address);
-        let overridden = declaration.filter(|declaration| !declaration.overrides.is_empty());
-        let local_name = match overridden {
+        let merged_declaration =
+            declaration.filter(|declaration| !declaration.overrides.is_empty());
+        let local_name = match merged_declaration {
             Some(declaration) => declaration.provider_name(),
             None => definition.provider_name(),
         };
@@ -160,14 +137,14 @@ impl<'m> SchemaBinder<'m> {
 
         let override_role = if module.files[block.file].role == Role::Override {
             OverrideRole::Overrides
-        } else if overridden.is_some() {
+        } else if merged_declaration.is_some() {
             OverrideRole::IsOverridden
         } else {
-            OverrideRole::None
+            OverrideRole::Unaffected
         };
 
-        // Terraform checks every resource, but a `provider` block only if it is used.
-        let is_checked =
+        // Terraform validates every resource, but a `provider` block only if it is used.
+        let is_validated =
             LazyCell::new(|| definition.provider().is_none() || is_used(definition, module, files));
         let name_in_messages = match definition.symbol.type_name() {
             Some(type_name) if definition.resource().is_some() => type_name,
@@ -175,7 +152,7 @@ impl<'m> SchemaBinder<'m> {
         };
 
         let mut checker = BodyChecker {
-            bindings: self,
+            binder: self,
             file: block.file,
             header: block.header(),
             document: block.document(),
@@ -183,14 +160,14 @@ impl<'m> SchemaBinder<'m> {
             schema_fit_index,
             address: &definition.symbol.address,
             override_role,
-            is_checked: &|| *is_checked,
+            is_validated: &|| *is_validated,
             path: Vec::new(),
-            severity: Severity::Error,
+            max_severity: Severity::Error,
         };
         checker.check_body(&block.to_block(), name_in_messages, &member);
     }
 
-    /// Matches the `config` of an `action` or a `list` block with its schema.
+    /// Checks the `config` of an `action` or a `list` block against its schema, and binds its arguments.
     fn bind_action_or_list(&mut self, block: Node<'m>) {
         let Some(kind) = DefinitionKind::of_block(&block.name()) else { return };
         let Some(label) = block.label() else { return };
@@ -217,45 +194,49 @@ impl<'m> SchemaBinder<'m> {
 
         let schema_fit_index = self.matches.add_schema_fit(&schema_fit);
         let mut checker = BodyChecker {
-            bindings: self,
+            binder: self,
             file: block.file,
             header: block.header(),
             document: block.document(),
             schema_fit: &schema_fit,
             schema_fit_index,
             address: &label.text,
-            override_role: OverrideRole::None,
-            is_checked: &|| true,
+            override_role: OverrideRole::Unaffected,
+            is_validated: &|| true,
             path: Vec::new(),
-            severity: Severity::Error,
+            max_severity: Severity::Error,
         };
         for config in block.items().blocks("config", 0) {
             checker.check_body(&config.to_block(), &label.text, &member);
-            checker.bindings.secrets.extend(secret_arguments(config, Some(&member)));
+            checker.binder.secrets.extend(secret_arguments(config, Some(&member)));
         }
     }
 
-    /// Returns the schema of the provider with the local `name`. Records an omission if there is no schema,
-    /// or if it has no rules for values.
+    /// Returns the schema of a provider. Records an omission if there is no schema, or if it has no rules for values.
     fn find_schema_fit(
         &mut self,
         block: Node<'_>,
         definition: &WrittenDefinition,
-        name: &str,
+        local_name: &str,
     ) -> Option<SchemaFit> {
         let kind = DefinitionKind::of_block(&block.name())?;
-        let schema_fit = match self.providers.schema_fit(name, kind) {
+        let schema_fit = match self.providers.schema_fit(local_name, kind) {
             Ok(schema_fit) => schema_fit,
             Err(cause) => {
-                let address = self.module.requirements.address(name);
-                let provider = if address.is_empty() { name.to_owned() } else { address };
+                let address = self.module.requirements.address(local_name);
+                let provider = if address.is_empty() { local_name.to_owned() } else { address };
                 let reason = SchemaLimit::NoSchema { provider, cause };
                 self.record_unchecked_resource(definition, reason);
                 return None;
             }
         };
 
-        let provider = &schema_fit.provider;
+        self.record_missing_rules(&schema_fit.provider);
+        Some(schema_fit)
+    }
+
+    /// Records an omission if the schema of a provider has no rules for values.
+    fn record_missing_rules(&mut self, provider: &ProviderSchema) {
         if provider.lacks_rules() {
             let reason =
                 SchemaLimit::ExportWithoutRules { provider: provider.address().to_owned() };
@@ -264,7 +245,6 @@ impl<'m> SchemaBinder<'m> {
             let reason = SchemaLimit::MajorWithoutRules { schema: provider.label.clone() };
             self.omissions.add(OmissionKind::Values, reason, None);
         }
-        Some(schema_fit)
     }
 
     /// Returns the definition of the type of a block, and reports a type that is unknown or deprecated.
@@ -274,9 +254,8 @@ impl<'m> SchemaBinder<'m> {
         definition: &WrittenDefinition,
         schema_fit: &SchemaFit,
     ) -> Option<Arc<SchemaMember>> {
-        // A `provider` block has no type. Its schema is stored under the empty name.
         if schema_fit.kind == DefinitionKind::Configuration {
-            return schema_fit.provider.get(schema_fit.kind, "");
+            return schema_fit.provider.get(schema_fit.kind, PROVIDER_BLOCK);
         }
 
         let type_name = definition.symbol.type_name()?;
@@ -284,13 +263,13 @@ impl<'m> SchemaBinder<'m> {
             Some(label) => block.document().without_quotes(label.span),
             None => definition.header,
         };
-        let about_type = |diagnostic: FullDiagnostic| {
+        let with_block_as_subject = |diagnostic: FullDiagnostic| {
             diagnostic.with_subject((block.file, definition.header), &[] as &[&str])
         };
 
         let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {
             match self.diagnose_unknown_type(schema_fit, type_name, span()) {
-                Some(diagnostic) => self.report(block.file, about_type(diagnostic)),
+                Some(diagnostic) => self.report(block.file, with_block_as_subject(diagnostic)),
                 None => self.record_unchecked_resource(definition, schema_fit.unchecked_reason()),
             }
             return None;
@@ -302,8 +281,8 @@ impl<'m> SchemaBinder<'m> {
             return None;
         }
 
-        if let Some(diagnostic) = schema_fit.deprecated_type(span, &member) {
-            self.report(block.file, about_type(diagnostic));
+        if let Some(diagnostic) = schema_fit.diagnose_deprecated_type(span, &member) {
+            self.report(block.file, with_block_as_subject(diagnostic));
         } else if member.is(flag::DEPRECATED) {
             self.record_unchecked_resource(definition, schema_fit.unchecked_deprecation_reason());
         }
@@ -326,7 +305,7 @@ impl<'m> SchemaBinder<'m> {
         span: Span,
     ) -> Option<FullDiagnostic> {
         let SchemaFit { provider, kind, .. } = schema_fit;
-        let similar = if self.suggestion_budget.spend() {
+        let similar_names = if self.suggestion_budget.spend() {
             provider.similar_names(*kind, name)
         } else {
             Vec::new()
@@ -342,9 +321,9 @@ impl<'m> SchemaBinder<'m> {
             span,
             kind.noun(),
             name,
-            similar_name(name, &similar),
+            similar_name(name, &similar_names),
             other_block_type,
         );
-        schema_fit.adjust_unknown_name(diagnostic, &[name], &similar)
+        schema_fit.adjust_unknown_name(diagnostic, &[name], &similar_names)
     }
 }

@@ -1,4 +1,7 @@
 //! The definitions in provider schemas that the names in a module are bound to.
+//!
+//! For example, `ami` in `resource "aws_instance" "web" { ami = "…" }` is bound to the member `ami` of the
+//! definition `aws_instance`.
 
 use super::SchemaFit;
 use crate::id::FileId;
@@ -12,7 +15,9 @@ use std::sync::Arc;
 /// The bindings of all resources and arguments of a module. They do not borrow the syntax.
 #[derive(Clone, Default)]
 pub(crate) struct SchemaBindings {
+    /// The definition of each resource, `provider` block and argument, by the position of its name.
     pub(super) names: HashMap<NamePosition, MemberBinding>,
+    /// The schema of each block. All arguments of a block share it.
     schema_fits: Vec<SchemaFit>,
     /// The schemas that lack the type of a resource, by the position of the name of the resource.
     pub(super) unknown_types: HashMap<NamePosition, SchemaFit>,
@@ -25,6 +30,7 @@ impl SchemaBindings {
         self.schema_fits.len() - 1
     }
 
+    /// Returns the definition that the name at a span is bound to.
     pub(super) fn get(&self, file: FileId, name: Span) -> Option<BoundMember<'_>> {
         let binding = self.names.get(&NamePosition::new(file, name))?;
         Some(BoundMember {
@@ -78,7 +84,7 @@ pub(super) struct MemberBinding {
     pub(super) schema_fit_index: usize,
 }
 
-/// A [`MemberBinding`] with its [`SchemaFit`].
+/// The definition of a resource or an argument, with the schema that it is from.
 #[derive(Clone, Copy)]
 pub(crate) struct BoundMember<'a> {
     pub(crate) schema_fit: &'a SchemaFit,

@@ -1,4 +1,7 @@
 //! Files that are part of several modules, through symlinks or because Terragrunt copies them.
+//!
+//! For example, `dev/variables.tf` and `prod/variables.tf` can both link to `common/variables.tf`. Each of the three
+//! directories is checked by itself, and this file compares their diagnostics.
 
 use super::CheckedModule;
 use crate::db::{Derived, Files};
@@ -24,8 +27,9 @@ pub(super) fn reconcile(
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {
+    // The real path comes first, followed by the symlinks to it.
     let aliases = files.aliases(&file.path);
-    let is_copied = is_template(file, files);
+    let is_copied = is_copied_by_unit(file, files);
     if aliases.len() == 1 && !is_copied {
         return;
     }
@@ -38,15 +42,13 @@ pub(super) fn reconcile(
     }
 
     let shared = files.get::<SharedDiagnostics>(real_path);
-    diagnostics.retain_mut(|diagnostic| {
-        let common = shared.common.get(&SharedDiagnosticKey::of(diagnostic));
-        // A fix has to be right in all modules.
-        if common.is_none_or(|common| common.fix != diagnostic.fix) {
-            diagnostic.withhold_fix(Refusal::WrongForSomeModules);
-        }
+    shared.withhold_differing_fixes(diagnostics);
+
+    diagnostics.retain(|diagnostic| {
+        let is_in_all_modules = shared.common.contains_key(&SharedDiagnosticKey::of(diagnostic));
 
         // A directory that is never run may lack definitions, so the modules that link the file must agree.
-        if is_only_stored_here && common.is_none() && checked.is_refutable(diagnostic) {
+        if is_only_stored_here && !is_in_all_modules && checked.is_refutable(diagnostic) {
             return false;
         }
 
@@ -54,30 +56,33 @@ pub(super) fn reconcile(
             // The modules that get a copy of the file are not compared, and may use the definition.
             unused_definition::NAME => !is_copied && shared.unused.contains(&diagnostic.span),
             // In a shared `*.tfvars` file, it is enough that one of the modules declares the variable.
-            unknown_argument::NAME if file.role == Role::Values => common.is_some(),
+            unknown_argument::NAME if file.role == Role::Values => is_in_all_modules,
             _ => true,
         }
     });
 }
 
 /// Checks whether a Terragrunt unit reads the text of a file.
-fn is_template(file: &ModuleFile, files: Files<'_>) -> bool {
+fn is_copied_by_unit(file: &ModuleFile, files: Files<'_>) -> bool {
     orchestrator(files).is_template(&file.path, files)
 }
 
 /// Checks whether Terragrunt runs a module, or it has a backend in a file that is not shared.
 fn is_run_itself(module: &Module, files: Files<'_>) -> bool {
     let has_own_backend = |file: &ModuleFile| {
-        file.backend.is_some() && files.aliases(&file.path).len() == 1 && !is_template(file, files)
+        file.backend.is_some()
+            && files.aliases(&file.path).len() == 1
+            && !is_copied_by_unit(file, files)
     };
     module.is_deployed || module.files.iter().any(has_own_backend)
 }
 
 /// Lists the unknown names in a file that Terragrunt copies as not checked.
 fn add_unchecked_names(diagnostics: &[FullDiagnostic], text: &str, omissions: &mut Omissions) {
-    let unknown = diagnostics.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
+    let unknown_names =
+        diagnostics.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
     let names: BTreeSet<_> =
-        unknown.map(|diagnostic| text[diagnostic.span.range()].to_owned()).collect();
+        unknown_names.map(|diagnostic| text[diagnostic.span.range()].to_owned()).collect();
     if !names.is_empty() {
         omissions.add(OmissionKind::Names, OmissionReason::CopiedIntoOtherModules, names);
     }
@@ -96,19 +101,33 @@ impl SharedDiagnosticKey {
     }
 }
 
+type DiagnosticsByKey = HashMap<SharedDiagnosticKey, FullDiagnostic>;
+
 /// The diagnostics on which all modules that contain a file agree.
 #[derive(Default)]
 struct SharedDiagnostics {
     /// The diagnostics that the file has in every module that links it.
-    common: HashMap<SharedDiagnosticKey, FullDiagnostic>,
+    common: DiagnosticsByKey,
     /// The headers of the definitions that no module uses, including the module that stores the file.
     unused: HashSet<Span>,
+}
+
+impl SharedDiagnostics {
+    /// Withholds each fix that the modules do not all offer, since a fix has to be right in all of them.
+    fn withhold_differing_fixes(&self, diagnostics: &mut [FullDiagnostic]) {
+        for diagnostic in diagnostics {
+            let common = self.common.get(&SharedDiagnosticKey::of(diagnostic));
+            if common.is_none_or(|common| common.fix != diagnostic.fix) {
+                diagnostic.withhold_fix(Refusal::WrongForSomeModules);
+            }
+        }
+    }
 }
 
 impl Derived for SharedDiagnostics {
     fn derive(target: &Path, files: Files<'_>) -> Self {
         // Both are `None` until the first module is seen.
-        let mut common: Option<HashMap<SharedDiagnosticKey, FullDiagnostic>> = None;
+        let mut common: Option<DiagnosticsByKey> = None;
         let mut unused: Option<HashSet<Span>> = None;
 
         let is_terraform = |path: &PathBuf| FileType::of(path).semantics() == Semantics::Terraform;
@@ -119,43 +138,50 @@ impl Derived for SharedDiagnostics {
                 None => &[],
             };
 
-            unused = Some(still_unused(unused.as_ref(), diagnostics));
+            unused = Some(match unused {
+                Some(unused) => {
+                    unused_spans(diagnostics).filter(|span| unused.contains(span)).collect()
+                }
+                None => unused_spans(diagnostics).collect(),
+            });
+
+            // The directory that stores the file may never be run, so only the links have to agree.
             if path != target {
-                common = Some(intersection(common, diagnostics));
+                common = Some(match common {
+                    Some(common) => intersect(common, diagnostics),
+                    None => index_by_key(diagnostics),
+                });
             }
         }
         Self { common: common.unwrap_or_default(), unused: unused.unwrap_or_default() }
     }
 }
 
-/// Returns the spans of the definitions that `diagnostics` report as unused, and that were unused in all modules
-/// `before`, if there were any.
-fn still_unused(before: Option<&HashSet<Span>>, diagnostics: &[FullDiagnostic]) -> HashSet<Span> {
-    let unused = diagnostics.iter().filter(|diagnostic| diagnostic.lint == unused_definition::NAME);
-    let spans = unused.map(|diagnostic| diagnostic.span);
-    match before {
-        Some(before) => spans.filter(|span| before.contains(span)).collect(),
-        None => spans.collect(),
-    }
+/// Returns the headers of the definitions that `diagnostics` report as unused.
+fn unused_spans(diagnostics: &[FullDiagnostic]) -> impl Iterator<Item = Span> {
+    diagnostics
+        .iter()
+        .filter(|diagnostic| diagnostic.lint == unused_definition::NAME)
+        .map(|diagnostic| diagnostic.span)
 }
 
-/// Returns those of the `diagnostics` that all modules `before` have too, if there were any. A diagnostic only keeps
-/// a fix that is the same in all modules.
-fn intersection(
-    before: Option<HashMap<SharedDiagnosticKey, FullDiagnostic>>,
-    diagnostics: &[FullDiagnostic],
-) -> HashMap<SharedDiagnosticKey, FullDiagnostic> {
-    let Some(mut before) = before else {
-        return diagnostics
-            .iter()
-            .map(|diagnostic| (SharedDiagnosticKey::of(diagnostic), diagnostic.clone()))
-            .collect();
-    };
+fn index_by_key(diagnostics: &[FullDiagnostic]) -> DiagnosticsByKey {
+    diagnostics
+        .iter()
+        .map(|diagnostic| (SharedDiagnosticKey::of(diagnostic), diagnostic.clone()))
+        .collect()
+}
 
+/// Returns the diagnostics of the earlier modules that the next module has too. A diagnostic only keeps its fix if the
+/// next module offers the same fix.
+fn intersect(
+    mut earlier_diagnostics: DiagnosticsByKey,
+    next_diagnostics: &[FullDiagnostic],
+) -> DiagnosticsByKey {
     let mut common = HashMap::default();
-    for diagnostic in diagnostics {
+    for diagnostic in next_diagnostics {
         let key = SharedDiagnosticKey::of(diagnostic);
-        let Some(mut earlier) = before.remove(&key) else { continue };
+        let Some(mut earlier) = earlier_diagnostics.remove(&key) else { continue };
 
         if earlier.fix != diagnostic.fix {
             earlier.withhold_fix(Refusal::WrongForSomeModules);

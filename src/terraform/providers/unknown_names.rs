@@ -1,0 +1,173 @@
+//! Decides how to report a name that the schema of a provider lacks.
+//!
+//! ```hcl
+//! resource "aws_instance" "web" {
+//!   amii = "ami-123" # a typo, a name that was removed, or a name from a newer release?
+//! }
+//! ```
+//!
+//! A `path` is the name of a definition, followed by the names of members: `["aws_instance", "amii"]`.
+
+use super::SchemaFit;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::messages::unknown_attribute;
+use crate::providers::{CORE, SchemaMember, VersionFit, is_misspelled};
+use std::sync::Arc;
+
+/// The paths of the members that Terraform added to its own provider after the built-in schema was made.
+const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
+
+/// The most likely reason why a schema lacks a name.
+enum UnknownNameCause {
+    /// A later version is known to have the name, and may be in use.
+    AddedLater,
+    /// The schema of an earlier major version has the name.
+    Removed(MemberRemoval),
+    /// A migration shows that an earlier version had the name.
+    RemovedBeforeKnownSchemas,
+    /// The schema is from CDK bindings, which would not show the name if the provider had it.
+    MaybeOmitted,
+    /// The schema could omit the name too, but the name is close to a valid name.
+    ProbableTypo,
+    /// The version in use can be newer than the schema, and the name is not close to a valid name.
+    MaybeNew,
+    /// The name is a typo, or the version in use is known to lack it.
+    Mistake,
+}
+
+/// A member that a major version of a provider has removed.
+struct MemberRemoval {
+    major: u64,
+    /// The member as it was before the removal.
+    member: Arc<SchemaMember>,
+}
+
+impl SchemaFit {
+    /// Adjusts the diagnostic for the last name in `path`, which is not one of the `valid_names`. Returns `None` if
+    /// the version in use probably has the name.
+    pub(super) fn adjust_unknown_name(
+        &self,
+        mut diagnostic: Diagnostic,
+        path: &[&str],
+        valid_names: &[&str],
+    ) -> Option<FullDiagnostic> {
+        let name = path.last()?;
+        let is_core = self.provider.address() == CORE;
+        if is_core {
+            diagnostic = diagnostic.given(Assumptions::KNOWN_RELEASE);
+        }
+
+        let adjusted = match self.classify_unknown_name(name, path, valid_names) {
+            UnknownNameCause::Mistake => self.adjust_error(diagnostic),
+            UnknownNameCause::ProbableTypo => self.adjust_error(diagnostic).warning(),
+            UnknownNameCause::Removed(MemberRemoval { major, member }) => {
+                let replacement = self.replacement(path, Some(&member));
+                self.adjust_error(unknown_attribute::removed(
+                    diagnostic,
+                    Some(major),
+                    replacement.as_deref(),
+                ))
+            }
+            UnknownNameCause::RemovedBeforeKnownSchemas => {
+                let replacement = self.replacement(path, None);
+                self.adjust_error(unknown_attribute::removed(
+                    diagnostic,
+                    None,
+                    replacement.as_deref(),
+                ))
+            }
+            // Only Terraform's own provider gets a warning for a name that may be new.
+            UnknownNameCause::MaybeNew if is_core => self.with_newest_schema(diagnostic).warning(),
+            UnknownNameCause::MaybeNew
+            | UnknownNameCause::MaybeOmitted
+            | UnknownNameCause::AddedLater => return None,
+        };
+        Some(adjusted)
+    }
+
+    /// Returns why the schema lacks `name`, which is the end of `path`.
+    fn classify_unknown_name(
+        &self,
+        name: &str,
+        path: &[&str],
+        valid_names: &[&str],
+    ) -> UnknownNameCause {
+        if self.is_added_later(path) {
+            return UnknownNameCause::AddedLater;
+        }
+        if let Some(removal) = self.find_removal(path) {
+            return UnknownNameCause::Removed(removal);
+        }
+
+        let is_typo = valid_names.iter().any(|valid_name| is_misspelled(name, valid_name));
+        if self.provider.may_omit(self.kind, path) {
+            return if is_typo {
+                UnknownNameCause::ProbableTypo
+            } else {
+                UnknownNameCause::MaybeOmitted
+            };
+        }
+        if self.is_old_name_in_migration(path) {
+            return UnknownNameCause::RemovedBeforeKnownSchemas;
+        }
+
+        // Unlike `is_uncertain`, this includes Terraform's own provider, which can also get new names.
+        let may_have_new_names = self.provider.fit == VersionFit::Uncertain;
+        if may_have_new_names && !is_typo {
+            UnknownNameCause::MaybeNew
+        } else {
+            UnknownNameCause::Mistake
+        }
+    }
+
+    /// Checks whether a later version that may be in use is known to have the name at `path`.
+    fn is_added_later(&self, path: &[&str]) -> bool {
+        if self.provider.address() == CORE {
+            return NEWER_IN_CORE.contains(&path);
+        }
+        self.is_uncertain() && self.provider.is_in_next_major(self.kind, path)
+    }
+
+    /// Returns the member at `path` in an earlier major version.
+    pub(crate) fn former_member(&self, path: &[&str]) -> Option<Arc<SchemaMember>> {
+        Some(self.find_removal(path)?.member)
+    }
+
+    /// Looks for the name at `path` in the major versions that the code may be written for.
+    fn find_removal(&self, path: &[&str]) -> Option<MemberRemoval> {
+        let (major, member) = if self.may_have_skipped_major() {
+            self.provider.removed_at_any_time(self.kind, path)?
+        } else {
+            self.provider.removed_member(self.kind, path)?
+        };
+        Some(MemberRemoval { major, member })
+    }
+
+    /// Checks whether the code may be written for a version before the previous major version.
+    fn may_have_skipped_major(&self) -> bool {
+        // An upgrade can go from version 4 directly to version 6.
+        if self.upgrade.is_some() {
+            return true;
+        }
+
+        // The users of a new major version may not have followed the previous upgrade guide.
+        self.provider.is_new_major() && !self.provider.spans_majors()
+    }
+
+    /// Checks whether a migration shows that an earlier version had the name at `path`. Only the migrations know
+    /// the names of the versions without a schema.
+    fn is_old_name_in_migration(&self, path: &[&str]) -> bool {
+        // The version in use may be the earlier version.
+        if self.is_uncertain() && self.upgrade.is_none() {
+            return false;
+        }
+
+        let oldest_release = self.provider.oldest_release();
+        self.migrations(path).iter().any(|migration| {
+            // A migration with `rejects` is about the values of a name, and not about its removal.
+            let removes_name = migration.rejects.is_empty();
+            removes_name && oldest_release.is_none_or(|oldest| migration.since <= *oldest)
+        })
+    }
+}

@@ -1,4 +1,11 @@
-//! Checks that `module` blocks fit the providers of the modules that they call.
+//! Checks that `module` blocks fit the providers of the child modules that they call.
+//!
+//! ```hcl
+//! module "replica" {
+//!   source    = "./replica"
+//!   providers = { aws.source = aws.west } # the name in the child module = the name in the caller
+//! }
+//! ```
 
 use super::BuiltInChecks;
 use crate::db::{Derived, Files};
@@ -11,63 +18,64 @@ use crate::terraform::model::{
 use std::path::Path;
 
 impl BuiltInChecks<'_> {
-    /// Checks the calls against the providers of the called modules.
+    /// Checks each call whose child module is known.
     pub(super) fn check_calls(&mut self) {
         for call in self.module.symbols(SymbolKind::Module) {
             let file = &self.module.files[call.file];
-            // An override file or a syntax error can hide arguments of the call, such as `providers`.
-            if file.is_primary()
-                && !file.is_broken()
-                && call.overrides.is_empty()
-                && let Some(called) = self.queries.called(call)
-            {
-                self.check_meta_arguments(call, &called);
-                self.check_provider_types(call, &called);
-                self.check_passed_aliases(call, &called);
-                self.check_replaced_providers(call, &called);
+            if !file.is_primary() {
+                continue;
             }
+            // A syntax error or an override file can hide arguments of the call, such as `providers`.
+            if file.is_broken() || !call.overrides.is_empty() {
+                continue;
+            }
+            let Some(child) = self.queries.called(call) else { continue };
+
+            self.check_meta_arguments(call, &child);
+            self.check_provider_types(call, &child);
+            self.check_passed_aliases(call, &child);
+            self.check_replaced_providers(call, &child);
         }
     }
 
-    /// Reports a call that does not pass all `configuration_aliases` of the `called` module.
-    fn check_passed_aliases(&mut self, call: &Declaration, called: &Module) {
-        // The aliases are only checked if the called module has no `provider` block, since such a block can
-        // take the place of an alias that is not passed.
-        if primary_providers(called).any(|(_, provider)| !provider.is_passed) {
+    /// Reports a call that does not pass all `configuration_aliases` of the child module.
+    fn check_passed_aliases(&mut self, call: &Declaration, child: &Module) {
+        // A `provider` block in the child module can take the place of an alias that is not passed.
+        if primary_providers(child).any(|(_, provider)| !provider.is_passed) {
             return;
         }
 
-        for (declaration, _) in primary_providers(called) {
+        for (declaration, _) in primary_providers(child) {
             let alias = declaration.symbol.full_name();
-            if !call.call().is_some_and(|call| call.may_pass(alias)) {
+            if !call.call().is_some_and(|details| details.may_pass(alias)) {
                 self.report(call.file, unknown_symbol::provider_not_passed(call.header, alias));
             }
         }
     }
 
-    /// Reports the entries of `providers` for a configuration that the `called` module has itself.
-    fn check_replaced_providers(&mut self, call: &Declaration, called: &Module) {
+    /// Reports the entries of `providers` for which the child module has its own `provider` block.
+    fn check_replaced_providers(&mut self, call: &Declaration, child: &Module) {
         let Some(details) = call.call() else { return };
 
-        for passed in details.passed_providers() {
-            let name = &passed.in_module;
-            let Some(declaration) = called.named(SymbolKind::Provider, &[name]) else { continue };
+        for entry in details.passed_providers() {
+            let name = &entry.in_module;
+            let Some(declaration) = child.named(SymbolKind::Provider, &[name]) else { continue };
             let has_settings = declaration.provider().is_some_and(|provider| provider.has_settings);
-            let file = &called.files[declaration.file];
+            let file = &child.files[declaration.file];
             if !has_settings || !file.is_primary() {
                 continue;
             }
 
             let block =
                 Location { file: Some(self.files.get(&file.path)), span: declaration.header };
-            let diagnostic = conflicting_attributes::replaced_provider(passed.span, name, block);
+            let diagnostic = conflicting_attributes::replaced_provider(entry.span, name, block);
             self.report(call.file, diagnostic);
         }
     }
 
     /// Reports `count`, `for_each` and `depends_on` in the call of a module that configures a provider, or
     /// that calls such a module.
-    fn check_meta_arguments(&mut self, call: &Declaration, called: &Module) {
+    fn check_meta_arguments(&mut self, call: &Declaration, child: &Module) {
         for item in self.sources.items(call) {
             let has_elements = || item.elements().is_some_and(|elements| !elements.is_empty());
             let is_forbidden = item.is("count")
@@ -77,33 +85,35 @@ impl BuiltInChecks<'_> {
                 continue;
             }
 
-            if configures_provider(called) {
+            if has_provider_with_settings(child) {
                 self.report(call.file, conflicting_attributes::module_with_provider(&item.key()));
-            } else if self.files.get::<HasProviderBelow>(&called.directory).0 {
+            } else if has_provider_below(&child.directory, self.files) {
                 self.report(call.file, conflicting_attributes::provider_below(&item.key()));
             }
         }
     }
 
     /// Reports entries of `providers` whose two names stand for different providers, as in `{ aws = google }`.
-    fn check_provider_types(&mut self, call: &Declaration, called: &Module) {
+    fn check_provider_types(&mut self, call: &Declaration, child: &Module) {
         // A missing file can have the `required_providers` that give a name its source.
-        let Some(caller_limit) = self.module.lacks("required_providers") else { return };
-        let Some(child_limit) = called.lacks("required_providers") else { return };
-        let severity = caller_limit.min(child_limit);
+        let Some(caller_severity) = self.module.lacks("required_providers") else { return };
+        let Some(child_severity) = child.lacks("required_providers") else { return };
+        let severity = caller_severity.min(child_severity);
 
         let Some(details) = call.call() else { return };
-        for passed in details.passed_providers() {
-            let names = [passed.name_in_module(), passed.name_in_caller()];
-            if !names.into_iter().all(is_provider_name) {
+        for entry in details.passed_providers() {
+            let child_name = entry.name_in_module();
+            let caller_name = entry.name_in_caller();
+            if !is_provider_name(child_name) || !is_provider_name(caller_name) {
                 continue;
             }
 
-            // The address is empty if the source is not known.
-            let expected = called.requirements.address(passed.name_in_module());
-            let actual = self.module.requirements.address(passed.name_in_caller());
-            if expected != actual && !expected.is_empty() && !actual.is_empty() {
-                let diagnostic = invalid_address::other_provider(passed.span, &expected, &actual);
+            let Some(expected) = child.requirements.known_address(child_name) else { continue };
+            let Some(actual) = self.module.requirements.known_address(caller_name) else {
+                continue;
+            };
+            if expected != actual {
+                let diagnostic = invalid_address::other_provider(entry.span, &expected, &actual);
                 self.report(call.file, diagnostic.at_most(severity));
             }
         }
@@ -120,17 +130,25 @@ fn primary_providers(module: &Module) -> impl Iterator<Item = (&Declaration, &Pr
 }
 
 /// Checks whether a module has a `provider` block with settings.
-fn configures_provider(module: &Module) -> bool {
+fn has_provider_with_settings(module: &Module) -> bool {
     primary_providers(module).any(|(_, provider)| provider.has_settings)
 }
 
-/// Whether any direct or indirect child of the module in a directory configures a provider.
-struct HasProviderBelow(bool);
+/// Checks whether any direct or indirect child of the module in `directory` has a `provider` block with settings.
+fn has_provider_below(directory: &Path, files: Files<'_>) -> bool {
+    files.get::<ProviderBelow>(directory).exists
+}
 
-impl Derived for HasProviderBelow {
+/// The cached result of [`has_provider_below`].
+struct ProviderBelow {
+    exists: bool,
+}
+
+impl Derived for ProviderBelow {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        // The search starts with `directory` itself.
-        let mut below = reachable(directory, |caller| called_directories(caller, files)).skip(1);
-        Self(below.any(|called| configures_provider(&files.get(&called))))
+        // `reachable` starts with `directory` itself, which is skipped.
+        let mut descendants =
+            reachable(directory, |caller| called_directories(caller, files)).skip(1);
+        Self { exists: descendants.any(|child| has_provider_with_settings(&files.get(&child))) }
     }
 }

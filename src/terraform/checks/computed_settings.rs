@@ -1,4 +1,13 @@
-//! Settings that have to be constant in some releases, and can use variables in others.
+//! Checks settings that have to be constant in some releases, and can use variables in others.
+//!
+//! ```hcl
+//! backend "s3" {
+//!   bucket = var.bucket # OpenTofu evaluates this, but Terraform does not
+//! }
+//! ```
+//!
+//! The grammar reports the values that no release accepts, such as the attribute of a resource in a `backend`
+//! block. The checks here depend on the tool and the release that run the module.
 
 use super::BuiltInChecks;
 use crate::diagnostic::{Assumptions, Severity};
@@ -6,13 +15,13 @@ use crate::id::FileId;
 use crate::messages::non_constant_value;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::grammar::{late_reference, non_constant};
+use crate::terraform::grammar::{find_unavailable_reference, non_constant};
 use crate::terraform::model::{Declaration, ModuleFile, Symbol, SymbolKind};
 use crate::version::MinorRelease;
 use foldhash::HashSet;
 
 /// The first release of OpenTofu that evaluates `prevent_destroy`.
-const COMPUTED_PROTECTION: MinorRelease = MinorRelease::new(1, 12);
+const COMPUTED_PREVENT_DESTROY: MinorRelease = MinorRelease::new(1, 12);
 
 /// The first release of Terraform with variables in `required_providers`.
 const COMPUTED_REQUIREMENTS: MinorRelease = MinorRelease::new(1, 17);
@@ -28,7 +37,8 @@ impl BuiltInChecks<'_> {
         self.check_prevent_destroy();
     }
 
-    /// Reports the variables without `const = true` that select a called module. Only Terraform demands that flag.
+    /// Reports the variables without `const = true` in the `source` or `version` of a call. OpenTofu does not
+    /// require `const`.
     ///
     /// ```hcl
     /// variable "release" {}
@@ -41,13 +51,15 @@ impl BuiltInChecks<'_> {
         for call in self.module.symbols(SymbolKind::Module) {
             let items = self.sources.items(call);
             for item in items.iter().filter(|item| item.is("source") || item.is("version")) {
-                // This test only avoids the search for references in a plain string.
+                // A plain string has no references, so skip the search for them.
                 if item.literal().is_some_and(|literal| !literal.text.contains("${")) {
                     continue;
                 }
 
                 let span = item.value_span();
-                let Some(variable) = self.late_variable(item.file, span) else { continue };
+                let Some(variable) = self.find_non_const_variable(item.file, span) else {
+                    continue;
+                };
                 let toolchain = self.toolchain();
                 if toolchain.is_at_least(COMPUTED_SOURCES) && !toolchain.is_opentofu() {
                     let diagnostic = non_constant_value::lacks_const(span, &item.name(), &variable);
@@ -58,14 +70,14 @@ impl BuiltInChecks<'_> {
     }
 
     fn check_terraform_blocks(&mut self) {
-        let has_settings =
+        let has_terraform_block =
             |file: &ModuleFile| file.role.is_configuration() && !file.settings.is_empty();
 
-        for settings in self.sources.blocks("terraform", has_settings) {
-            for block in settings.items().iter() {
+        for terraform_block in self.sources.blocks("terraform", has_terraform_block) {
+            for block in terraform_block.items().iter() {
                 match &*block.name() {
                     "backend" | "cloud" => self.check_backend(block),
-                    "required_providers" => self.check_requirements(block),
+                    "required_providers" => self.check_required_providers(block),
                     _ => {}
                 }
             }
@@ -74,16 +86,16 @@ impl BuiltInChecks<'_> {
 
     /// Reports a setting such as `bucket = var.bucket` in a `backend` or `cloud` block, which only OpenTofu accepts.
     fn check_backend(&mut self, block: Node<'_>) {
-        let in_workspaces =
+        let workspace_settings =
             block.items().blocks("workspaces", 0).flat_map(|nested| nested.items().iter());
 
-        for setting in block.items().iter().chain(in_workspaces) {
+        for setting in block.items().iter().chain(workspace_settings) {
             let Some(value) = setting.value() else { continue };
             let name = setting.name();
             let Some(cause) = non_constant(setting.document(), &name, value) else { continue };
 
             // The grammar reports the references that no tool can evaluate during `init`.
-            if late_reference(setting.document(), value).is_some() {
+            if find_unavailable_reference(setting.document(), value).is_some() {
                 continue;
             }
             if !self.toolchain().is_opentofu() {
@@ -93,7 +105,7 @@ impl BuiltInChecks<'_> {
     }
 
     /// Reports an entry such as `aws = { version = var.release }` in a `required_providers` block.
-    fn check_requirements(&mut self, block: Node<'_>) {
+    fn check_required_providers(&mut self, block: Node<'_>) {
         const LABEL: &str =
             "only Terraform 1.17 and later evaluate this, and variables need `const = true`";
 
@@ -105,30 +117,32 @@ impl BuiltInChecks<'_> {
             let Some(diagnostic) = non_constant(document, &key.text, value) else { continue };
 
             // The grammar reports the references that no tool can evaluate during `init`.
-            if late_reference(document, value).is_some() {
+            if find_unavailable_reference(document, value).is_some() {
                 continue;
             }
-            if let Some(severity) = self.severity_in_requirement(block.file, value.span()) {
+            if let Some(severity) = self.severity_of_computed_requirement(block.file, value.span())
+            {
                 let diagnostic = diagnostic.label(LABEL).at_most(severity);
                 self.report(block.file, diagnostic.given(Assumptions::KNOWN_RELEASE));
             }
         }
     }
 
-    /// Returns the severity of the computed value at `span` in `required_providers`, unless it is valid.
-    fn severity_in_requirement(&self, file: FileId, span: Span) -> Option<Severity> {
+    /// Returns the severity of the computed value at `span` in `required_providers`, or `None` if it is valid.
+    fn severity_of_computed_requirement(&self, file: FileId, span: Span) -> Option<Severity> {
         let may_be_defined = |symbol: &Symbol| {
             self.module.symbol(&symbol.address).is_some() || self.module.may_hide(&[symbol.name()])
         };
-        let is_known_early = self.symbols_in(file, span).all(may_be_defined)
-            && self.late_variable(file, span).is_none();
+        let is_known_during_init = self.referenced_symbols(file, span).all(may_be_defined)
+            && self.find_non_const_variable(file, span).is_none();
 
         let toolchain = self.toolchain();
-        if !is_known_early || toolchain.is_before(COMPUTED_REQUIREMENTS) {
+        if !is_known_during_init || toolchain.is_before(COMPUTED_REQUIREMENTS) {
             Some(Severity::Error)
         } else if toolchain.is_at_least(COMPUTED_REQUIREMENTS) {
             None
         } else {
+            // The module may be run with an older release or with a newer release.
             Some(Severity::Warning)
         }
     }
@@ -137,40 +151,43 @@ impl BuiltInChecks<'_> {
     fn check_prevent_destroy(&mut self) {
         // The search of the text only avoids reading the resources of other files.
         let files = self.files;
-        let may_protect = |file: &ModuleFile| {
+        let may_prevent_destroy = |file: &ModuleFile| {
             file.role.is_configuration() && files.may_contain(&file.path, "prevent_destroy")
         };
 
-        for resource in self.sources.blocks("resource", may_protect) {
-            if let Some(lifecycle) = resource.items().find("lifecycle")
-                && let Some(attribute) = lifecycle.attribute("prevent_destroy")
-                && let Some(value) = attribute.value()
-                && let Some(diagnostic) =
-                    non_constant(attribute.document(), &attribute.name(), value)
-                && !self.toolchain().is_opentofu()
-            {
-                let severity = Severity::error_if(self.toolchain().is_before(COMPUTED_PROTECTION));
-                let diagnostic = diagnostic.label("only OpenTofu 1.12 and later evaluate this");
-                self.report(resource.file, diagnostic.at_most(severity));
+        for resource in self.sources.blocks("resource", may_prevent_destroy) {
+            let Some(lifecycle) = resource.items().find("lifecycle") else { continue };
+            let Some(attribute) = lifecycle.attribute("prevent_destroy") else { continue };
+            let Some(value) = attribute.value() else { continue };
+            let Some(diagnostic) = non_constant(attribute.document(), &attribute.name(), value)
+            else {
+                continue;
+            };
+            if self.toolchain().is_opentofu() {
+                continue;
             }
+
+            let severity = Severity::error_if(self.toolchain().is_before(COMPUTED_PREVENT_DESTROY));
+            let diagnostic = diagnostic.label("only OpenTofu 1.12 and later evaluate this");
+            self.report(resource.file, diagnostic.at_most(severity));
         }
     }
 
     /// Returns the address of a variable without `const = true` that the value at `span` uses, also through local
     /// values.
-    fn late_variable(&self, file: FileId, span: Span) -> Option<String> {
+    fn find_non_const_variable(&self, file: FileId, span: Span) -> Option<String> {
         let mut pending = vec![(file, span)];
         let mut seen_locals = HashSet::default();
 
         while let Some((file, span)) = pending.pop() {
-            for symbol in self.symbols_in(file, span) {
-                let Some(target) = self.module.symbol(&symbol.address) else { continue };
-                match target.symbol.kind {
-                    SymbolKind::Variable if !self.may_be_const(target) => {
-                        return Some(target.symbol.address.to_string());
+            for symbol in self.referenced_symbols(file, span) {
+                let Some(declaration) = self.module.symbol(&symbol.address) else { continue };
+                match declaration.symbol.kind {
+                    SymbolKind::Variable if !self.may_be_const(declaration) => {
+                        return Some(declaration.symbol.address.to_string());
                     }
-                    SymbolKind::Local if seen_locals.insert(target.id) => {
-                        pending.push((target.file, target.span));
+                    SymbolKind::Local if seen_locals.insert(declaration.id) => {
+                        pending.push((declaration.file, declaration.span));
                     }
                     _ => {}
                 }
@@ -185,7 +202,7 @@ impl BuiltInChecks<'_> {
     }
 
     /// Returns the symbols that the code at `span` refers to.
-    fn symbols_in(&self, file: FileId, span: Span) -> impl Iterator<Item = &Symbol> {
+    fn referenced_symbols(&self, file: FileId, span: Span) -> impl Iterator<Item = &Symbol> {
         self.queries.references().files[file]
             .references
             .iter()

@@ -1,4 +1,7 @@
-//! Compares the declared environments of a module with each other.
+//! Reports a required variable that all declared environments of a module set, except for one.
+//!
+//! For example, `dev.tfvars` and `test.tfvars` set `region`, and `prod.tfvars` does not. If several environments
+//! lack a variable, its value probably comes from elsewhere, such as `TF_VAR_region`.
 
 use super::BuiltInChecks;
 use crate::db::{Files, ParsedFile};
@@ -15,9 +18,14 @@ use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::slice;
 
+/// An environment whose sources of values can all be read.
+struct ReadableEnvironment<'a> {
+    environment: &'a DeclaredEnvironment,
+    /// The names of the variables that the environment sets.
+    variables: HashSet<String>,
+}
+
 impl BuiltInChecks<'_> {
-    /// Reports a required variable that all declared environments but one set. If several lack it, its value
-    /// probably comes from elsewhere, such as `TF_VAR_name`.
     pub(super) fn check_environments(&mut self) {
         let Self { module, files, .. } = *self;
         let Some(environments) = DeclaredEnvironments::of(module, files) else { return };
@@ -25,50 +33,64 @@ impl BuiltInChecks<'_> {
             return;
         }
 
+        // Terraform loads files such as `terraform.tfvars` in every environment.
         let automatic_files: Vec<_> = EnvironmentGuess::of(module, files)
             .automatic
             .into_iter()
             .map(ValueSource::File)
             .collect();
-        let Some(set_in_all) = variables_set_by(&automatic_files, files) else { return };
+        let Some(automatic_variables) = variables_set_by(&automatic_files, files) else { return };
 
-        let mut readable = Vec::new();
+        let mut readable_environments = Vec::new();
         for environment in &environments.present {
             if let Some(variables) = variables_set_by(&environment.sources, files) {
-                readable.push((environment, variables));
+                readable_environments.push(ReadableEnvironment { environment, variables });
             }
         }
-        if readable.len() < 2 {
+        if readable_environments.len() < 2 {
             return;
         }
 
         let interface = &self.queries.analysis().typing().interface;
         for variable in module.symbols(SymbolKind::Variable) {
             let name = variable.symbol.name();
-
-            let mut lacking = readable.iter().filter(|(_, variables)| !variables.contains(name));
-            let Some((environment, _)) = lacking.next() else { continue };
-            if lacking.next().is_some() {
+            let Some(environment) = only_environment_without(name, &readable_environments) else {
                 continue;
-            }
+            };
 
             let is_required = interface.variable(name).is_some_and(|input| !input.has_default);
-            // A secret is often kept out of the files on purpose, for production only.
-            if !is_required || interface.is_secret(variable.id) {
+            if !is_required || automatic_variables.contains(name) {
                 continue;
             }
-            if set_in_all.contains(name)
-                || RepositoryScripts::around(&module.directory, files).passes(name)
-            {
+            // A secret is often kept out of the files on purpose, for production only.
+            if interface.is_secret(variable.id) {
+                continue;
+            }
+            // A script in the repository can supply the value.
+            if RepositoryScripts::around(&module.directory, files).passes(name) {
                 continue;
             }
 
-            self.report(variable.file, unset_in_one_environment(variable, environment));
+            self.report(variable.file, missing_variable_diagnostic(variable, environment));
         }
     }
 }
 
-fn unset_in_one_environment(
+/// Returns the environment that does not set a variable, if there is exactly one such environment.
+fn only_environment_without<'a>(
+    variable: &str,
+    environments: &[ReadableEnvironment<'a>],
+) -> Option<&'a DeclaredEnvironment> {
+    let mut candidates =
+        environments.iter().filter(|candidate| !candidate.variables.contains(variable));
+    let first = candidates.next()?;
+    if candidates.next().is_some() {
+        return None;
+    }
+    Some(first.environment)
+}
+
+fn missing_variable_diagnostic(
     variable: &Declaration,
     environment: &DeclaredEnvironment,
 ) -> FullDiagnostic {
@@ -83,7 +105,7 @@ fn unset_in_one_environment(
     diagnostic
 }
 
-/// Returns the names of the variables that some sources set, or `None` if one of them cannot be read.
+/// Returns the names of the variables that `sources` set, or `None` if a source cannot be read.
 fn variables_set_by(sources: &[ValueSource], files: Files<'_>) -> Option<HashSet<String>> {
     let mut names = HashSet::default();
     for source in sources {

@@ -1,4 +1,11 @@
 //! Checks the targets of `import` blocks against the modules and each other.
+//!
+//! ```hcl
+//! import {
+//!   to = module.network.aws_subnet.private[0] # the target
+//!   id = "subnet-1"
+//! }
+//! ```
 
 use super::BuiltInChecks;
 use super::refactoring::AddressArgument;
@@ -10,18 +17,17 @@ use crate::version::MinorRelease;
 use foldhash::HashMap;
 use std::sync::Arc;
 
-/// The first release of Terraform that allows `import` in a called module.
+/// The first release of Terraform that allows `import` in a child module.
 const IMPORT_IN_MODULES: MinorRelease = MinorRelease::new(1, 16);
 
 impl BuiltInChecks<'_> {
-    /// Reports imports in a called module, to an undefined resource, or twice to the same address.
+    /// Reports imports in a child module, to an undefined resource, or twice to the same address.
     pub(super) fn check_imports(&mut self) {
         let mut targets = HashMap::default();
         for block in self.primary_blocks("import") {
             let file = block.file;
-            if !callers(&self.module.directory, self.files).is_empty()
-                && !self.toolchain().is_at_least(IMPORT_IN_MODULES)
-            {
+            let is_child_module = !callers(&self.module.directory, self.files).is_empty();
+            if is_child_module && !self.toolchain().is_at_least(IMPORT_IN_MODULES) {
                 self.report(file, unknown_block::import_in_called_module(block.header()));
             }
 
@@ -29,16 +35,16 @@ impl BuiltInChecks<'_> {
             if to.address.kind() != Some(SymbolKind::Resource) {
                 continue;
             }
-            if let Some(diagnostic) = self.check_target(&to) {
+            if let Some(diagnostic) = self.find_mistake_in_target(&to) {
                 self.report(file, diagnostic);
             }
 
             // With a computed key or `for_each`, two blocks that look alike can import different instances.
-            let span = to.position.span;
-            if to.address.is_constant()
-                && block.attribute("for_each").is_none()
-                && let Some(earlier) = targets.insert(to.address, to.position)
-            {
+            if !to.address.is_constant() || block.attribute("for_each").is_some() {
+                continue;
+            }
+            if let Some(earlier) = targets.insert(to.address, to.position) {
+                let span = to.position.span;
                 let earlier = self.location(file, earlier);
                 self.report(file, invalid_address::repeated(span, "import", "to", earlier));
             }
@@ -47,29 +53,31 @@ impl BuiltInChecks<'_> {
 
     /// Follows a target through its calls. Returns a diagnostic for the first object that is not defined, or
     /// whose key does not fit its `count` or `for_each`.
-    fn check_target(&self, to: &AddressArgument) -> Option<Diagnostic> {
+    fn find_mistake_in_target(&self, to: &AddressArgument) -> Option<Diagnostic> {
         let span = to.position.span;
 
-        // The module that the calls in the address have led to so far.
-        let mut called: Option<Arc<Module>> = None;
-        let mut path = Vec::new();
+        // The child module that the calls in the address have led to so far.
+        let mut child: Option<Arc<Module>> = None;
+        // The addresses of the objects so far, such as `module.network` and `aws_subnet.private`.
+        let mut local_addresses = Vec::new();
+
         for object in to.address.objects() {
-            let module = called.as_deref().unwrap_or(self.module);
+            let module = child.as_deref().unwrap_or(self.module);
             if module.may_be_overridden() {
                 return None;
             }
 
-            let symbol = to.address.symbol_of(object);
-            let declaration = module.symbol(&symbol);
-            path.push(symbol);
-            let address = path.join(".");
+            let local_address = to.address.symbol_of(object);
+            let declaration = module.symbol(&local_address);
+            local_addresses.push(local_address);
+            let address = local_addresses.join(".");
 
             let Some(declaration) = declaration else {
                 let name = address.rsplit('.').next()?;
                 let severity = module.lacks(name)?;
 
-                // Terraform can only generate a resource of the root module.
-                let can_be_generated = called.is_none() && object.kind == SymbolKind::Resource;
+                // Terraform can only generate the configuration of a resource in the root module.
+                let can_be_generated = child.is_none() && object.kind == SymbolKind::Resource;
                 let diagnostic = if can_be_generated {
                     invalid_address::undefined_import(span, &address)
                 } else {
@@ -82,19 +90,21 @@ impl BuiltInChecks<'_> {
             if !declaration.alternatives.is_empty() {
                 return None;
             }
-            if let Some(reason) =
-                why_key_is_wrong(to.address.key_of(object), declaration.repetition)
-            {
+
+            let key = to.address.key_of(object);
+            if let Some(reason) = key_mismatch_reason(key, declaration.repetition) {
                 return Some(invalid_address::missing_import_instance(span, &address, reason));
             }
-            called = Some(module.called(declaration, self.files)?);
+
+            // Only a module call leads further, so this returns after the resource.
+            child = Some(module.called(declaration, self.files)?);
         }
         None
     }
 }
 
 /// Returns why a key, or a missing key, cannot select an instance of a block.
-fn why_key_is_wrong(
+fn key_mismatch_reason(
     key: Option<&AddressStep>,
     repetition: Option<Repetition>,
 ) -> Option<&'static str> {

@@ -13,10 +13,10 @@ use std::path::{Path, PathBuf};
 
 impl BuiltInChecks<'_> {
     /// Reports local sources that are not the directory of another module.
-    pub(super) fn check_sources(&mut self) {
+    pub(super) fn check_local_sources(&mut self) {
         for block in self.module.call_blocks() {
             if let Some(source) = block.source()
-                && let Some(diagnostic) = self.check_source(source)
+                && let Some(diagnostic) = self.find_mistake_in_source(source)
             {
                 self.report(block.file, diagnostic);
             }
@@ -31,8 +31,8 @@ impl BuiltInChecks<'_> {
         }
 
         let runs = self.sources.blocks("run", |file| file.role == Role::Test);
-        for module in runs.into_iter().flat_map(|run| run.items().blocks("module", 0)) {
-            let Some(literal) = module.attribute("source").and_then(Node::literal) else {
+        for module_block in runs.into_iter().flat_map(|run| run.items().blocks("module", 0)) {
+            let Some(literal) = module_block.attribute("source").and_then(Node::literal) else {
                 continue;
             };
             // A test can run the module that it belongs to.
@@ -41,14 +41,14 @@ impl BuiltInChecks<'_> {
             }
 
             let source = ModuleSource::new(Place { name: literal.text.into(), span: literal.span });
-            if let Some(diagnostic) = self.check_source(&source) {
-                self.report(module.file, diagnostic);
+            if let Some(diagnostic) = self.find_mistake_in_source(&source) {
+                self.report(module_block.file, diagnostic);
             }
         }
     }
 
-    /// Resolves a path relative to the module: first from its real directory, and then from its
-    /// directory as it is named, which can contain symlinks.
+    /// Resolves a path relative to the module: first from its directory with symlinks resolved, and
+    /// then from its directory as it is written.
     fn locate(&self, path: &Path) -> Option<(PathBuf, EntryKind)> {
         let directory = &self.module.directory;
         self.files
@@ -57,7 +57,7 @@ impl BuiltInChecks<'_> {
     }
 
     /// Returns a diagnostic if a local source is missing, a file, or the module itself.
-    fn check_source(&self, source: &ModuleSource) -> Option<Diagnostic> {
+    fn find_mistake_in_source(&self, source: &ModuleSource) -> Option<Diagnostic> {
         if source.kind != SourceKind::Local {
             return None;
         }
@@ -71,61 +71,65 @@ impl BuiltInChecks<'_> {
                 Some(invalid_source::recursive(source.span))
             }
             Some(_) => None,
-            None => self.missing_source(&path, source.span),
+            None => self.diagnose_missing_source(&path, source.span),
         }
     }
 
     /// Returns the diagnostic for a source that does not exist, unless `init`, Git or a build creates it.
-    fn missing_source(&self, source: &str, span: Span) -> Option<Diagnostic> {
+    fn diagnose_missing_source(&self, source: &str, span: Span) -> Option<Diagnostic> {
         let Self { module, files, .. } = *self;
         let path = Path::new(source);
         let directory = files.real_path(&module.directory);
         let is_created_later = match source.split_once(".terraform/modules/") {
-            Some((above, below)) => self.may_be_installed(above, below),
+            Some((root, package_path)) => self.may_be_installed(root, package_path),
             None => files.is_build_product(&directory, path),
         };
         if is_created_later || files.is_in_missing_submodule(&directory, path) {
             return None;
         }
 
-        // Find the first part of the path that is missing, and the directory that should contain it.
-        let (parent, missing) = path.ancestors().find_map(|missing| {
-            let (parent, _) = self.locate(missing.parent()?)?;
-            Some((parent, missing))
-        })?;
+        let (parent, missing_path) = self.find_first_missing_part(path)?;
         let listing = files.get::<Listing>(&parent);
 
-        // The diagnostic is only a warning if the directory may exist when Terraform runs. A build or Terragrunt can
-        // add files to the module, and the path can be in a directory that `init` manages or that `rf` skips.
-        let may_be_created = !module.is_complete
-            || module.is_deployed
-            || source.contains("/.terraform")
+        // The diagnostic is only a warning if the directory may exist when Terraform runs.
+        let may_get_more_files = !module.is_complete || module.is_deployed;
+        let is_managed_by_init = source.contains("/.terraform");
+        let may_be_created = may_get_more_files
+            || is_managed_by_init
             || files.is_skipped(&absolute(&directory, path));
 
-        let suggestion = similar_directory(missing, &listing);
+        let suggestion = similar_directory(missing_path, &listing);
         let diagnostic = invalid_source::missing(span, source, suggestion);
         Some(diagnostic.at_most(Severity::warning_if(may_be_created)))
     }
 
-    /// Checks whether `init` may create the source `{above}.terraform/modules/{below}`.
-    fn may_be_installed(&self, above: &str, below: &str) -> bool {
-        // A package is downloaded to a directory with the name of its call.
-        let call = below.split(['/', '.']).next().unwrap_or_default();
-        let may_have_unknown_calls =
-            self.module.lacks(call) != Some(Severity::Error) || self.module.is_deployed;
-        // Any other `.terraform` directory is filled by the calls of a different module.
-        let is_in_this_module = above == "./";
+    /// Returns the last directory on `path` that exists, and the path of the part that is missing in it.
+    fn find_first_missing_part<'p>(&self, path: &'p Path) -> Option<(PathBuf, &'p Path)> {
+        path.ancestors().find_map(|missing_path| {
+            let (parent, _) = self.locate(missing_path.parent()?)?;
+            Some((parent, missing_path))
+        })
+    }
 
-        !is_in_this_module
-            || may_have_unknown_calls
-            || self.module.named(SymbolKind::Module, &[call]).is_some()
+    /// Checks whether `init` may create the source `{root}.terraform/modules/{package_path}`.
+    fn may_be_installed(&self, root: &str, package_path: &str) -> bool {
+        // The calls of a different module fill any other `.terraform` directory.
+        if root != "./" {
+            return true;
+        }
+
+        // A package is downloaded to a directory with the name of its call.
+        let call_name = package_path.split(['/', '.']).next().unwrap_or_default();
+        let may_have_unknown_calls =
+            self.module.lacks(call_name) != Some(Severity::Error) || self.module.is_deployed;
+        may_have_unknown_calls || self.module.named(SymbolKind::Module, &[call_name]).is_some()
     }
 }
 
-/// Returns the directory in `listing` whose name is similar to the name of the `missing` directory.
-fn similar_directory<'a>(missing: &Path, listing: &'a Listing) -> Option<&'a str> {
+/// Returns the directory in `listing` whose name is similar to the last part of `missing_path`.
+fn similar_directory<'a>(missing_path: &Path, listing: &'a Listing) -> Option<&'a str> {
     let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
     let names: Vec<&str> =
         directories.filter_map(|entry| entry.path.file_name()?.to_str()).collect();
-    similar_name(missing.file_name()?.to_str()?, &names)
+    similar_name(missing_path.file_name()?.to_str()?, &names)
 }

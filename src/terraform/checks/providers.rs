@@ -11,26 +11,43 @@ use foldhash::HashMap;
 
 impl BuiltInChecks<'_> {
     /// Reports aliases that the module does not define, and that no caller passes.
+    ///
+    /// ```hcl
+    /// resource "aws_vpc" "main" {
+    ///   provider = aws.west # no `provider "aws"` block has `alias = "west"`
+    /// }
+    /// ```
     pub(super) fn check_aliases(&mut self) {
         let module = self.module;
         // An override file can replace the argument that has the reference, so the diagnostic is then only a warning.
         let max_severity =
             Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
-        let mut is_passed_by_alias = HashMap::default();
+        // Caches the search of the callers for each alias.
+        let mut passed_by_alias = HashMap::default();
         let mut suggestion_budget = SuggestionBudget::default();
 
         for (file, reference) in self.queries.references().all() {
             let symbol = &reference.symbol;
-            let alias = symbol.full_name();
+            if symbol.kind != SymbolKind::Provider
+                || !symbol.type_name().is_some_and(can_be_provider)
+            {
+                continue;
+            }
             // A test has `provider` blocks of its own.
-            let needs_alias_of_module = symbol.kind == SymbolKind::Provider
-                && module.files[file].role != Role::Test
-                && symbol.type_name().is_some_and(can_be_provider);
-            if !needs_alias_of_module || module.symbol(&symbol.address).is_some() {
+            if module.files[file].role == Role::Test {
+                continue;
+            }
+
+            if module.symbol(&symbol.address).is_some() {
                 continue;
             }
             let Some(severity_if_undefined) = module.lacks(symbol.name()) else { continue };
-            if *is_passed_by_alias.entry(alias).or_insert_with(|| self.is_passed(alias)) {
+
+            let alias = symbol.full_name();
+            let is_passed = *passed_by_alias
+                .entry(alias)
+                .or_insert_with(|| self.may_be_passed_by_caller(alias));
+            if is_passed {
                 continue;
             }
 
@@ -48,13 +65,13 @@ impl BuiltInChecks<'_> {
     }
 
     /// Checks whether any call in a caller of the module may pass a provider as `alias`.
-    fn is_passed(&self, alias: &str) -> bool {
+    fn may_be_passed_by_caller(&self, alias: &str) -> bool {
         callers(&self.module.directory, self.files).iter().any(|caller| {
             self.files.get::<Module>(caller).call_blocks().any(|block| block.call.may_pass(alias))
         })
     }
 
-    /// Reports functions of providers that are not in `required_providers`.
+    /// Reports a call such as `provider::aws::arn_parse(arn)` if `required_providers` has no entry for `aws`.
     pub(super) fn check_provider_functions(&mut self) {
         let Some(severity) = self.module.lacks("required_providers") else { return };
         for (file, _) in self.module.configuration() {

@@ -12,34 +12,37 @@ use std::iter::successors;
 use std::sync::Arc;
 
 /// Maximum length of a cycle of moves that is found.
-const MAX_CHAIN: usize = 32;
+const MAX_CYCLE_LENGTH: usize = 32;
 
 /// The address in a `from` or `to` attribute.
 pub(super) struct AddressArgument {
+    /// The name of the attribute.
+    name: &'static str,
     pub(super) address: ObjectAddress,
     pub(super) position: ModuleSpan,
 }
 
 impl AddressArgument {
     /// Reads the attribute `name` of a block, if it is the address of a resource or a module call.
-    pub(super) fn of(block: Node<'_>, name: &str) -> Option<Self> {
+    pub(super) fn of(block: Node<'_>, name: &'static str) -> Option<Self> {
         let value = block.attribute(name)?.value()?;
         let address = ObjectAddress::of(block.document().text(), value)?;
-        let position = ModuleSpan { file: block.file, span: value.span() };
-
-        let is_object = address.kind().is_some();
-        is_object.then_some(Self { address, position })
+        let is_resource_or_call = address.kind().is_some();
+        if !is_resource_or_call {
+            return None;
+        }
+        Some(Self { name, address, position: ModuleSpan { file: block.file, span: value.span() } })
     }
 }
 
 /// A block that takes an address out of the configuration.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Refactoring {
+enum RefactoringBlock {
     Moved,
     Removed,
 }
 
-impl Refactoring {
+impl RefactoringBlock {
     const fn block_type(self) -> &'static str {
         match self {
             Self::Moved => "moved",
@@ -48,25 +51,25 @@ impl Refactoring {
     }
 }
 
-/// The key by which moves with the same `from`, or with the same `to`, are found.
+/// One end of a move: its `from` or its `to`.
 #[derive(PartialEq, Eq, Hash)]
-struct MoveKey {
+struct MoveEnd {
     address: ObjectAddress,
     /// Whether either end of the move has an instance key. Such a move is independent of a move of the
     /// whole resource or call.
     is_instance: bool,
 }
 
-/// The first `moved` block with some [`MoveKey`].
+/// The first `moved` block that has a certain [`MoveEnd`].
 struct FirstMove {
-    /// The address at the end of the move that is not the key.
-    other_end: ObjectAddress,
-    /// The position of the end that is the key.
+    /// The position of the [`MoveEnd`].
     position: ModuleSpan,
+    /// The address at the opposite end of the move.
+    other_end: ObjectAddress,
 }
 
 /// The moves so far, by their `from` or by their `to`.
-type MovesByEnd = HashMap<MoveKey, FirstMove>;
+type MovesByEnd = HashMap<MoveEnd, FirstMove>;
 
 impl<'a> BuiltInChecks<'a> {
     pub(super) fn check_refactorings(&mut self) {
@@ -81,31 +84,25 @@ impl<'a> BuiltInChecks<'a> {
 
     /// Reports moves that form a cycle, contradict an earlier move, or start at a defined address.
     fn check_moves(&mut self) {
-        let mut by_from = MovesByEnd::default();
-        let mut by_to = MovesByEnd::default();
+        let mut moves_by_from = MovesByEnd::default();
+        let mut moves_by_to = MovesByEnd::default();
 
         for block in self.primary_blocks("moved") {
             let Some(from) = AddressArgument::of(block, "from") else { continue };
             let Some(to) = AddressArgument::of(block, "to") else { continue };
-            let is_instance = from.address.is_instance() || to.address.is_instance();
-            let key = |address: &ObjectAddress| MoveKey { address: address.clone(), is_instance };
 
-            // The block closes a cycle if the earlier moves lead from `to` back to `from`.
-            let chain = successors(Some(&to.address), |address| {
-                Some(&by_from.get(&key(address))?.other_end)
-            });
-            if chain.take(MAX_CHAIN).any(|address| *address == from.address) {
+            if closes_cycle(&from, &to, &moves_by_from) {
                 self.report(block.file, invalid_address::cyclic_move(to.position.span));
                 continue;
             }
 
             // After the move of one instance, the resource or call can still have others.
-            if !is_instance || self.certainly_has_instance(&from.address) {
-                self.check_is_undefined(&from, Refactoring::Moved);
+            if !moves_instance(&from, &to) || self.certainly_has_instance(&from.address) {
+                self.report_if_still_defined(&from, RefactoringBlock::Moved);
             }
 
-            self.record_move(&mut by_from, key(&from.address), "from", &from, &to);
-            self.record_move(&mut by_to, key(&to.address), "to", &to, &from);
+            self.check_and_record_move(&mut moves_by_from, &from, &to);
+            self.check_and_record_move(&mut moves_by_to, &to, &from);
         }
     }
 
@@ -116,7 +113,7 @@ impl<'a> BuiltInChecks<'a> {
             if let Some(from) = AddressArgument::of(block, "from")
                 && !from.address.has_keys()
             {
-                self.check_is_undefined(&from, Refactoring::Removed);
+                self.report_if_still_defined(&from, RefactoringBlock::Removed);
             }
         }
     }
@@ -131,13 +128,13 @@ impl<'a> BuiltInChecks<'a> {
     ///   to   = aws_vpc.new
     /// }
     /// ```
-    fn check_is_undefined(&mut self, from: &AddressArgument, refactoring: Refactoring) {
-        let AddressArgument { address, position: ModuleSpan { file, span } } = from;
+    fn report_if_still_defined(&mut self, from: &AddressArgument, refactoring: RefactoringBlock) {
+        let AddressArgument { address, position: ModuleSpan { file, span }, .. } = from;
 
-        // The module that the calls in the address have led to so far.
-        let mut called: Option<Arc<Module>> = None;
+        // The child module that the calls in the address have led to so far.
+        let mut child: Option<Arc<Module>> = None;
         for object in address.objects() {
-            let module = called.as_deref().unwrap_or(self.module);
+            let module = child.as_deref().unwrap_or(self.module);
             let Some(declaration) = module.symbol(&address.symbol_of(object)) else { return };
             let defining_file = &module.files[declaration.file];
             if !defining_file.is_primary() {
@@ -146,7 +143,7 @@ impl<'a> BuiltInChecks<'a> {
 
             if address.ends_with(object) {
                 let header = declaration.header;
-                let definition = if called.is_some() {
+                let definition = if child.is_some() {
                     Location { file: Some(self.files.get(&defining_file.path)), span: header }
                 } else {
                     self.location(*file, ModuleSpan { file: declaration.file, span: header })
@@ -161,12 +158,12 @@ impl<'a> BuiltInChecks<'a> {
             // A move starts in one instance of a call, which may be gone. A removal applies to all instances.
             let has_instances =
                 declaration.repetition.is_some() || address.key_of(object).is_some();
-            if has_instances && refactoring == Refactoring::Moved {
+            if has_instances && refactoring == RefactoringBlock::Moved {
                 return;
             }
 
-            let Some(next) = module.called(declaration, self.files) else { return };
-            called = Some(next);
+            let Some(next_child) = module.called(declaration, self.files) else { return };
+            child = Some(next_child);
         }
     }
 
@@ -180,7 +177,7 @@ impl<'a> BuiltInChecks<'a> {
             return false;
         };
 
-        // lifecycle { enabled = var.on }
+        // With `lifecycle { enabled = var.on }`, the block may have no instance.
         let items = self.sources.items(declaration);
         if items.iter().any(|item| item.is("lifecycle") && item.attribute("enabled").is_some()) {
             return false;
@@ -200,23 +197,23 @@ impl<'a> BuiltInChecks<'a> {
                 let Some(argument) = argument else { return false };
 
                 let instances = self.queries.analysis().typing().value_of(argument);
-                lacks_key(&instances, repetition, key) == Some(false)
-                    && !instances.marks().has(Marks::FROM_FILE)
+                let has_key = lacks_key(&instances, repetition, key) == Some(false);
+                has_key && !instances.marks().has(Marks::FROM_FILE)
             }
             _ => false,
         }
     }
 
-    /// Records a move by the `end` in its `attribute`. Reports it if an earlier move has the same
-    /// address there, and a different address at the other end.
-    fn record_move(
+    /// Records a move by its `end`. Reports the move if an earlier move has the same address at that end, and a
+    /// different address at the other end: an object cannot move to two places, or come from two places.
+    fn check_and_record_move(
         &mut self,
         moves: &mut MovesByEnd,
-        key: MoveKey,
-        attribute: &str,
         end: &AddressArgument,
         other_end: &AddressArgument,
     ) {
+        let key =
+            MoveEnd { address: end.address.clone(), is_instance: moves_instance(end, other_end) };
         let first = moves.entry(key).or_insert_with(|| FirstMove {
             other_end: other_end.address.clone(),
             position: end.position,
@@ -225,9 +222,24 @@ impl<'a> BuiltInChecks<'a> {
         if first.other_end != other_end.address {
             let ModuleSpan { file, span } = end.position;
             let first = self.location(file, first.position);
-            self.report(file, invalid_address::repeated(span, "moved", attribute, first));
+            self.report(file, invalid_address::repeated(span, "moved", end.name, first));
         }
     }
+}
+
+/// Checks whether either end of a move has an instance key, as `aws_vpc.main[0]` does.
+fn moves_instance(end: &AddressArgument, other_end: &AddressArgument) -> bool {
+    end.address.is_instance() || other_end.address.is_instance()
+}
+
+/// Checks whether the earlier moves lead from `to` back to `from`.
+fn closes_cycle(from: &AddressArgument, to: &AddressArgument, moves_by_from: &MovesByEnd) -> bool {
+    let is_instance = moves_instance(from, to);
+    let destinations = successors(Some(&to.address), |&address| {
+        let next_move = moves_by_from.get(&MoveEnd { address: address.clone(), is_instance })?;
+        Some(&next_move.other_end)
+    });
+    destinations.take(MAX_CYCLE_LENGTH).any(|address| *address == from.address)
 }
 
 /// Returns the address of a declaration, with the key that `object` has in `address`: `aws_vpc.a[0]`.

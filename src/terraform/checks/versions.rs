@@ -3,29 +3,31 @@
 //! Terraform needs one version of itself and of each provider for a module and all that it calls. A
 //! conflict is reported in the module that brings its two sides together.
 //!
+//! ```hcl
+//! terraform {
+//!   required_version = ">= 1.9"
+//! }
+//!
+//! module "legacy" {
+//!   source = "./legacy" # has `required_version = "< 1.0"`
+//! }
+//! ```
+//!
 //! A [`VersionDemand`] is one constraint with its provider and its place. Its [`FileAudience`] says which runs read it:
 //! for example, only OpenTofu reads a constraint in a `*.tofu` file. Two demands only conflict if the same
 //! runs read both.
 
+use super::version_demands::{MAX_DEMANDS, child_modules, direct_demands, is_same_constraint};
 use super::{BuiltInChecks, ModuleSpan};
-use crate::db::{Derived, Files};
 use crate::diagnostic::{Location, Severity};
 use crate::id::{FileId, Id};
 use crate::messages::invalid_version;
 use crate::path::is_same_path;
 use crate::providers::CORE;
-use crate::terraform::model::{
-    Declaration, FileAudience, Module, SymbolKind, VersionDemand, callers, has_finite_calls,
-};
+use crate::terraform::model::{FileAudience, Module, VersionDemand, callers};
 use crate::terraform::providers::LockedProviders;
-use crate::terraform::upgrade::{UpgradeRun, upgrades};
 use crate::version::{VersionConstraint, VersionOperator};
 use foldhash::HashSet;
-use std::path::Path;
-use std::sync::Arc;
-
-/// Maximum number of different constraints that are compared for a module.
-const MAX_DEMANDS: usize = 256;
 
 /// A constraint with the place in the module that is responsible for it.
 #[derive(Clone, Copy)]
@@ -33,8 +35,17 @@ struct DemandSite<'a> {
     demand: &'a VersionDemand,
     /// The constraint itself, or the call of the module that has it.
     position: ModuleSpan,
-    /// Whether the constraint is in the module itself, and not in a called module.
+    /// Whether the constraint is in the module itself, and not in a child module.
     is_direct: bool,
+}
+
+impl<'a> DemandSite<'a> {
+    /// Returns the site of a constraint in one of the files of `module`.
+    fn direct(demand: &'a VersionDemand, module: &Module) -> Option<Self> {
+        let index = module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
+        let position = ModuleSpan { file: FileId::new(index), span: demand.span };
+        Some(Self { demand, position, is_direct: true })
+    }
 }
 
 impl BuiltInChecks<'_> {
@@ -44,23 +55,24 @@ impl BuiltInChecks<'_> {
         // A module with `*.tofu` files is run with OpenTofu.
         let audience =
             if module.has_tofu_files() { FileAudience::OpenTofu } else { FileAudience::All };
-        let mut called = called_modules(module, self.files);
-        called.retain(|called| called.audience >= audience);
+        let mut children = child_modules(module, self.files);
+        children.retain(|child| child.audience.includes(audience));
 
-        let direct = direct_demands(module, self.files).filter_map(|demand| {
-            let index =
-                module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
-            let position = ModuleSpan { file: FileId::new(index), span: demand.span };
-            Some(DemandSite { demand, position, is_direct: true })
+        let direct_sites = direct_demands(module, self.files)
+            .filter_map(|demand| DemandSite::direct(demand, module));
+        let call_sites = children.iter().flat_map(|child| {
+            let position = ModuleSpan { file: child.call.file, span: child.call.header };
+            child.demands().iter().map(move |demand| DemandSite {
+                demand,
+                position,
+                is_direct: false,
+            })
         });
-        let from_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {
-            let position = ModuleSpan { file: call.file, span: call.header };
-            demands.0.iter().map(move |demand| DemandSite { demand, position, is_direct: false })
-        });
-        let sites = direct.chain(from_calls).filter(|site| site.demand.audience >= audience);
+        let sites =
+            direct_sites.chain(call_sites).filter(|site| site.demand.audience.includes(audience));
 
-        let compatible = self.check_conflicts(sites);
-        self.check_locks(&compatible);
+        let compatible_sites = self.check_conflicts(sites);
+        self.check_locks(&compatible_sites);
     }
 
     /// Reports the first conflict for each provider. Returns the distinct constraints of the providers
@@ -69,35 +81,38 @@ impl BuiltInChecks<'_> {
         &mut self,
         sites: impl Iterator<Item = DemandSite<'d>>,
     ) -> Vec<DemandSite<'d>> {
-        let mut distinct: Vec<DemandSite<'d>> = Vec::new();
+        let mut distinct_sites: Vec<DemandSite<'d>> = Vec::new();
         let mut conflicting_providers = HashSet::default();
 
         for site in sites {
-            if distinct.len() == MAX_DEMANDS
-                || distinct.iter().any(|earlier| is_same_constraint(earlier.demand, site.demand))
+            if distinct_sites.len() == MAX_DEMANDS {
+                break;
+            }
+            if distinct_sites.iter().any(|earlier| is_same_constraint(earlier.demand, site.demand))
             {
                 continue;
             }
 
-            let opposed =
-                distinct.iter().find(|earlier| exclude_each_other(earlier.demand, site.demand));
-            if let Some(&opposed) = opposed {
+            let opposing_site = distinct_sites
+                .iter()
+                .find(|earlier| exclude_each_other(earlier.demand, site.demand));
+            if let Some(&opposing_site) = opposing_site {
                 let is_first_conflict = conflicting_providers.insert(&site.demand.address);
-                // If both sides come from the same call, the conflict is reported below that call.
-                if is_first_conflict && opposed.position != site.position {
-                    self.report_conflict(opposed, site);
+                // If both sides come from the same call, the child module or a module below it reports the conflict.
+                if is_first_conflict && opposing_site.position != site.position {
+                    self.report_conflict(opposing_site, site);
                 }
             }
-            distinct.push(site);
+            distinct_sites.push(site);
         }
 
-        distinct.retain(|site| !conflicting_providers.contains(&site.demand.address));
-        distinct
+        distinct_sites.retain(|site| !conflicting_providers.contains(&site.demand.address));
+        distinct_sites
     }
 
     /// Reports a conflict at the module's own constraint if it has one, and otherwise at the later call.
     fn report_conflict(&mut self, earlier: DemandSite<'_>, later: DemandSite<'_>) {
-        let (site, opposed) =
+        let (site, opposing_site) =
             if earlier.is_direct && !later.is_direct { (earlier, later) } else { (later, earlier) };
         let ModuleSpan { file, span } = site.position;
 
@@ -107,12 +122,13 @@ impl BuiltInChecks<'_> {
             span,
             provider,
             &site.demand.constraint.to_string(),
-            &opposed.demand.constraint.to_string(),
+            &opposing_site.demand.constraint.to_string(),
         );
 
         // The module's own constraint is already underlined.
-        let related: &[DemandSite<'_>] = if site.is_direct { &[opposed] } else { &[site, opposed] };
-        for DemandSite { demand, .. } in related {
+        let related_sites: &[DemandSite<'_>] =
+            if site.is_direct { &[opposing_site] } else { &[site, opposing_site] };
+        for DemandSite { demand, .. } in related_sites {
             let label = format!("requires `{}`", demand.constraint);
             diagnostic = diagnostic.related_at(self.location_of(demand, file), &label);
         }
@@ -133,10 +149,10 @@ impl BuiltInChecks<'_> {
                 continue;
             }
 
-            let excluding = sites.iter().find(|site| {
+            let excluding_site = sites.iter().find(|site| {
                 site.demand.address == lock.address && !allows_locked_version(site.demand, &locks)
             });
-            let Some(DemandSite { demand, position, is_direct }) = excluding else { continue };
+            let Some(DemandSite { demand, position, is_direct }) = excluding_site else { continue };
 
             // Terraform only reads the lock file of a root module. This is tested late, because finding the
             // callers searches the repository.
@@ -164,82 +180,11 @@ impl BuiltInChecks<'_> {
     }
 }
 
-/// The distinct constraints of a module and of all modules below it.
-struct TransitiveDemands(Vec<VersionDemand>);
-
-impl Derived for TransitiveDemands {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let module = files.get::<Module>(directory);
-        let mut demands: Vec<VersionDemand> = direct_demands(&module, files).cloned().collect();
-
-        for called in called_modules(&module, files) {
-            for demand in &called.demands.0 {
-                // A run only reads the constraint if it also reads the file with the call.
-                let audience = demand.audience.min(called.audience);
-                let is_repeated = |earlier: &VersionDemand| {
-                    is_same_constraint(earlier, demand) && earlier.audience >= audience
-                };
-                if demands.len() < MAX_DEMANDS && !demands.iter().any(is_repeated) {
-                    demands.push(VersionDemand { audience, ..demand.clone() });
-                }
-            }
-        }
-        Self(demands)
-    }
-}
-
-/// Returns the constraints in the files of a module. A constraint is left out if:
-///
-/// - its provider is not known, so that its address is empty;
-/// - it is contradictory, which the grammar reports;
-/// - `rf upgrade` is about to change it, and has diagnostics of its own for it.
-fn direct_demands<'a>(
-    module: &'a Module,
-    files: Files<'a>,
-) -> impl Iterator<Item = &'a VersionDemand> {
-    let upgrades = if files.option::<UpgradeRun>().is_some() { upgrades(files) } else { &[] };
-    module.requirements.demands.iter().take(MAX_DEMANDS).filter(move |demand| {
-        !demand.address.is_empty()
-            && !demand.constraint.is_contradictory()
-            && upgrades.iter().all(|upgrade| upgrade.address != demand.address)
-    })
-}
-
-/// A called module with its constraints.
-struct CalledModule<'a> {
-    /// The first call of the module.
-    call: &'a Declaration,
-    /// The runs that read the file with the call.
-    audience: FileAudience,
-    demands: Arc<TransitiveDemands>,
-}
-
-/// Returns the modules that `module` calls directly, once for each audience.
-fn called_modules<'a>(module: &'a Module, files: Files<'_>) -> Vec<CalledModule<'a>> {
-    let mut seen = HashSet::default();
-    let mut called = Vec::new();
-
-    for call in module.symbols(SymbolKind::Module) {
-        let Ok(directory) = module.target(call, files) else { continue };
-        let audience = module.files[call.file].audience();
-
-        // In a cycle of calls, `TransitiveDemands` would wait for itself.
-        if has_finite_calls(&directory, files) && seen.insert((directory.clone(), audience)) {
-            called.push(CalledModule { call, audience, demands: files.get(&directory) });
-        }
-    }
-    called
-}
-
 /// Checks whether a constraint allows a locked version of its provider. A lock file can have an entry for each of the
 /// two public registries.
 fn allows_locked_version(demand: &VersionDemand, locks: &LockedProviders) -> bool {
     let mut entries = locks.providers.iter().filter(|lock| lock.address == demand.address);
     entries.any(|lock| demand.constraint.allows(&lock.version))
-}
-
-fn is_same_constraint(a: &VersionDemand, b: &VersionDemand) -> bool {
-    a.address == b.address && a.constraint == b.constraint
 }
 
 /// Checks whether two constraints are for the same provider, and no version satisfies both.

@@ -17,6 +17,20 @@ use crate::types::infer_constant;
 /// The provisioners that Terraform 0.15 has removed.
 const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
 
+/// The names that Terraform reserves in a block, so that no provider can define them.
+pub(super) struct ReservedNames {
+    attributes: &'static [&'static str],
+    blocks: &'static [&'static str],
+}
+
+pub(super) const RESERVED_IN_PROVIDER: ReservedNames = ReservedNames {
+    attributes: &["count", "depends_on", "source"],
+    blocks: &["lifecycle", "locals"],
+};
+
+pub(super) const RESERVED_IN_RESOURCE: ReservedNames =
+    ReservedNames { attributes: &[], blocks: &["locals"] };
+
 impl<'t> GrammarRules<'_, 't> {
     fn items_in(&self, block: &Block<'t>) -> BodyItems<'t> {
         self.document.items_of(FileId::FIRST, block.body)
@@ -34,20 +48,30 @@ impl<'t> GrammarRules<'_, 't> {
         }
     }
 
-    /// Reports the blocks in a body whose attributes have arbitrary names.
-    pub(super) fn check_only_attributes(&mut self, body: BodyRef<'t>, except: &[&str]) {
+    /// Reports the blocks in a body whose attributes have arbitrary names, such as the body of `locals`.
+    pub(super) fn check_only_attributes(&mut self, body: BodyRef<'t>) {
+        self.check_only_attributes_except(body, &[]);
+    }
+
+    /// Like [`Self::check_only_attributes`], but accepts blocks of the `allowed_types`.
+    pub(super) fn check_only_attributes_except(
+        &mut self,
+        body: BodyRef<'t>,
+        allowed_types: &[&str],
+    ) {
+        // JSON does not show whether an object is a block or a value.
         if self.document.is_json() {
             return;
         }
 
         for item in self.document.plain_items(body) {
-            if matches!(item, Item::Block(_)) && !except.contains(&&*item.name().text) {
+            if matches!(item, Item::Block(_)) && !allowed_types.contains(&&*item.name().text) {
                 self.report(unknown_block::not_an_attribute(item.name()));
             }
         }
     }
 
-    /// Reports the repeated arguments of a JSON block that its schema leaves open.
+    /// Reports the repeated keys in a JSON block that are not in its schema, such as the arguments of a resource.
     pub(super) fn check_repeated_arguments(&mut self, block: &Block<'t>, body: &Visited<'_, 't>) {
         if !self.document.is_json() {
             return;
@@ -62,26 +86,21 @@ impl<'t> GrammarRules<'_, 't> {
             .map(|item| (item.name(), item.key().span))
             .collect();
 
-        for_each_twice(&names, |name, first, again| {
-            self.report(duplicate_attribute::duplicate(name, first, again));
+        for_each_twice(&names, |name, first, repeated| {
+            self.report(duplicate_attribute::duplicate(name, first, repeated));
         });
     }
 
-    /// Reports the `attributes` and `blocks` that Terraform reserves, so that no provider can define them.
-    pub(super) fn check_reserved_names(
-        &mut self,
-        block: &Block<'t>,
-        attributes: &[&str],
-        blocks: &[&str],
-    ) {
-        let place = || format!("`{}`", block.block_type.text);
+    /// Reports the attributes and blocks that have a reserved name.
+    pub(super) fn check_reserved_names(&mut self, block: &Block<'t>, reserved: &ReservedNames) {
+        let parent = || format!("`{}`", block.block_type.text);
         for item in self.items_in(block).iter() {
             if item.is_block() {
-                if blocks.iter().any(|name| item.is(name)) {
-                    self.report(unknown_block::not_allowed(&item.key(), &place()));
+                if reserved.blocks.iter().any(|name| item.is(name)) {
+                    self.report(unknown_block::not_allowed(&item.key(), &parent()));
                 }
-            } else if attributes.iter().any(|name| item.is(name)) {
-                self.report(unknown_attribute::not_allowed(&item.key(), &place()));
+            } else if reserved.attributes.iter().any(|name| item.is(name)) {
+                self.report(unknown_attribute::not_allowed(&item.key(), &parent()));
             }
         }
     }
@@ -114,7 +133,7 @@ impl<'t> GrammarRules<'_, 't> {
     /// Reports a provisioner with two sources, such as `source` and `content`. The schema cannot express
     /// this, because a source that is `null` does not count.
     pub(super) fn check_provisioner_source(&mut self, block: &Block<'t>) {
-        let names: &[&str] = match block.labels.first().map(|label| &*label.text) {
+        let source_names: &[&str] = match block.labels.first().map(|label| &*label.text) {
             Some("file") => &["source", "content"],
             Some("remote-exec") => &["inline", "script", "scripts"],
             _ => return,
@@ -123,19 +142,19 @@ impl<'t> GrammarRules<'_, 't> {
         let is_null = |item: &Node<'_>| infer_constant(*item).value.is_null();
         let items = self.items_in(block).iter();
         let mut sources =
-            items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
+            items.filter(|item| source_names.iter().any(|name| item.is(name)) && !is_null(item));
         let Some(first) = sources.next() else { return };
         let Some(second) = sources.next() else { return };
 
         // The conflict is only an error for literals and lists. Any other expression may evaluate to `null`.
-        let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
-        let severity = Severity::error_if(is_set(first) && is_set(second));
+        let is_never_null = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
+        let severity = Severity::error_if(is_never_null(first) && is_never_null(second));
         let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
         self.report(diagnostic.at_most(severity));
     }
 
-    /// Reports a provisioner in a `removed` block that lacks `when`. It can only run when the resource is
-    /// destroyed, which is not the default.
+    /// Reports a provisioner in a `removed` block that lacks `when`. Such a provisioner can only run when
+    /// the resource is destroyed, which is not the default.
     pub(super) fn require_when(&mut self, block: &Block<'t>, contents: &BodyContents<'t, '_>) {
         // A misspelled `when` counts as present, since it has a diagnostic of its own.
         if contents.mentions("when") {

@@ -1,4 +1,7 @@
 //! Checks values that Terraform reads before it evaluates the module, such as `source` and `alias`.
+//!
+//! Most of these values have to be constant. `terraform init` reads a few others, such as the settings of a backend,
+//! in which some releases also accept variables and local values.
 
 use super::GrammarRules;
 use crate::diagnostic::Diagnostic;
@@ -11,15 +14,28 @@ use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
 
 /// The first names of the references that `init` may be able to evaluate.
-const EARLY_ROOTS: [&str; 5] = ["var", "local", "path", "terraform", "tofu"];
+const ROOTS_DURING_INIT: [&str; 5] = ["var", "local", "path", "terraform", "tofu"];
 
-/// Returns a diagnostic for the first name or function that the value of the attribute `name` depends
-/// on, or `None` if the value is constant.
+/// The part of a value that keeps it from being constant.
+enum ComputedPart {
+    FunctionCall(Span),
+    Reference(Span),
+}
+
+/// Returns a diagnostic for the first reference or function call in the value of the attribute `name`, or `None` if
+/// the value is constant.
 pub(crate) fn non_constant(
     document: Document<'_>,
     name: &str,
     value: ValueRef<'_>,
 ) -> Option<Diagnostic> {
+    Some(match find_computed_part(document, value)? {
+        ComputedPart::FunctionCall(span) => non_constant_value::call(span, name),
+        ComputedPart::Reference(span) => non_constant_value::reference(span, name),
+    })
+}
+
+fn find_computed_part(document: Document<'_>, value: ValueRef<'_>) -> Option<ComputedPart> {
     // In JSON, the strings of constant values are not templates.
     let ValueRef::Native(tokens) = value else { return None };
     let text = document.text();
@@ -40,27 +56,29 @@ pub(crate) fn non_constant(
         None => span,
     };
     if cause.is_function {
-        Some(non_constant_value::call(cause_span, name))
+        Some(ComputedPart::FunctionCall(cause_span))
     } else {
-        Some(non_constant_value::reference(cause_span, name))
+        Some(ComputedPart::Reference(cause_span))
     }
 }
 
 /// Returns the first name in a value that `init` cannot evaluate, such as the type of a resource.
-pub(crate) fn late_reference<'t>(document: Document<'t>, value: ValueRef<'t>) -> Option<Span> {
-    // Only the presence of a diagnostic matters, so the attribute needs no name.
-    let is_constant = non_constant(document, "", value).is_none();
+pub(crate) fn find_unavailable_reference<'t>(
+    document: Document<'t>,
+    value: ValueRef<'t>,
+) -> Option<Span> {
+    let is_constant = find_computed_part(document, value).is_none();
     if is_constant {
         return None;
     }
 
     let tree = document.tree(value)?;
-    let late_root = selections(&tree)
+    let unavailable_root = selections(&tree)
         .into_iter()
         .filter(|reference| !reference.steps.is_empty())
         .filter_map(|reference| reference.root)
-        .find(|root| !EARLY_ROOTS.contains(&&*root.text))?;
-    Some(late_root.span)
+        .find(|root| !ROOTS_DURING_INIT.contains(&&*root.text))?;
+    Some(unavailable_root.span)
 }
 
 /// Checks whether the tokens contain an identifier that is neither a literal nor the key of an object.
@@ -78,6 +96,7 @@ impl<'t> GrammarRules<'_, 't> {
         self.diagnostics.extend(non_constant(self.document, &attribute.name.text, attribute.value));
     }
 
+    /// Reports the attributes in a body that are not constant.
     pub(super) fn check_constant_body(&mut self, body: BodyRef<'t>) {
         for item in self.document.plain_items(body) {
             if let Item::Attribute(attribute) = item {
@@ -86,10 +105,10 @@ impl<'t> GrammarRules<'_, 't> {
         }
     }
 
-    /// Checks a value that `init` needs. Whether it can use variables depends on the tool, so the check of the
-    /// module decides that.
+    /// Checks a value that `init` needs. Variables are accepted here, because they are valid for some tools.
+    /// `checks::computed_settings` reports them for the other tools.
     pub(super) fn check_init_value(&mut self, name: &str, value: ValueRef<'t>) {
-        if let Some(span) = late_reference(self.document, value) {
+        if let Some(span) = find_unavailable_reference(self.document, value) {
             self.report(non_constant_value::not_known_yet(span, name));
         }
     }

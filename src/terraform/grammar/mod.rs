@@ -3,9 +3,11 @@
 //! The `*.schema.hcl` files describe the structure. [`GrammarRules`] adds the checks that a schema cannot
 //! express, such as that a value is an address or a constant.
 
+mod address_forms;
 mod addresses;
 mod blocks;
 mod constants;
+mod keywords;
 mod names;
 mod requirements;
 
@@ -17,13 +19,15 @@ use crate::schema::Item;
 use crate::schema::built_in::{BuiltIn, Visited, from_table};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document};
-use addresses::QuotedAddress;
+use address_forms::AddressForm;
+use blocks::{RESERVED_IN_PROVIDER, RESERVED_IN_RESOURCE};
 use foldhash::HashSet;
 use requirements::VersionSyntax;
 use std::path::Path;
 use std::sync::LazyLock;
 
-pub(crate) use constants::{late_reference, non_constant};
+pub(crate) use constants::{find_unavailable_reference, non_constant};
+pub(crate) use keywords::keywords;
 pub(crate) use names::RESERVED_VARIABLE_NAMES;
 pub(super) use names::is_provider_name;
 
@@ -41,13 +45,13 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
 
     let mut diagnostics = Vec::new();
     if let Some(grammar) = of_file(path) {
-        let mistakes = grammar.check(document, &|body, diagnostics| {
+        let schema_diagnostics = grammar.check(document, &|body, diagnostics| {
             GrammarRules { document, role, diagnostics }.check_body(body);
         });
-        diagnostics = mistakes.into_iter().map(from_table).collect();
+        diagnostics = schema_diagnostics.into_iter().map(from_table).collect();
     } else if role == Role::Values {
         let mut rules = GrammarRules { document, role, diagnostics: &mut diagnostics };
-        rules.check_only_attributes(document.root(), &[]);
+        rules.check_only_attributes(document.root());
     }
 
     if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
@@ -73,7 +77,7 @@ fn downgrade_duplicate_run(diagnostic: Diagnostic) -> Diagnostic {
 
 /// Returns the grammar of the file at `path`.
 pub(crate) fn of_file(path: &Path) -> Option<&'static BuiltIn> {
-    match file_kind(path) {
+    match base_extension(path) {
         "tf" | "tofu" => Some(&MODULE),
         "tftest" | "tofutest" => Some(&TEST),
         "tfquery" => Some(&QUERY),
@@ -82,7 +86,7 @@ pub(crate) fn of_file(path: &Path) -> Option<&'static BuiltIn> {
 }
 
 /// Returns the extension of a file without `.json` or `.hcl`, such as `tftest` for `a.tftest.hcl`.
-fn file_kind(path: &Path) -> &str {
+fn base_extension(path: &Path) -> &str {
     let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
     name.rsplit('.').find(|part| !matches!(*part, "json" | "hcl")).unwrap_or_default()
 }
@@ -104,17 +108,6 @@ pub(crate) fn is_backend_setting(name: &str) -> bool {
         settings.map(Item::key).map(|(_is_block, name)| &**name).collect()
     });
     NAMES.contains(name)
-}
-
-/// Returns the keywords that an attribute accepts, if it only accepts keywords.
-pub(crate) fn keywords(block_type: &str, attribute: &str) -> Option<&'static [&'static str]> {
-    Some(match (block_type, attribute) {
-        ("provisioner", "when") => &["create", "destroy"],
-        ("provisioner", "on_failure") => &["continue", "fail"],
-        ("run", "command") | (_, "override_during") => &["plan", "apply"],
-        ("plan_options", "mode") => &["normal", "refresh-only"],
-        _ => return None,
-    })
 }
 
 /// The checks of one body that its schema cannot express.
@@ -149,21 +142,17 @@ impl<'t> GrammarRules<'_, 't> {
     /// Applies the rule for a whole block, which depends on the blocks around it.
     fn check_block(&mut self, block: &Block<'t>, body: &Visited<'_, 't>) {
         match body.path {
-            ["locals"] | [.., "variables"] => self.check_only_attributes(block.body, &[]),
+            ["locals"] | [.., "variables"] => self.check_only_attributes(block.body),
             [.., "required_providers"] => self.check_required_providers(block),
             [.., "provider_meta"] => self.check_constant_body(block.body),
-            ["provider"] => {
-                let attributes = ["count", "depends_on", "source"];
-                let blocks = ["lifecycle", "locals"];
-                self.check_reserved_names(block, &attributes, &blocks);
-            }
+            ["provider"] => self.check_reserved_names(block, &RESERVED_IN_PROVIDER),
             ["resource" | "data" | "ephemeral"] => {
-                self.check_reserved_names(block, &[], &["locals"]);
+                self.check_reserved_names(block, &RESERVED_IN_RESOURCE);
                 self.check_enabled_conflict(body);
             }
             [.., "module"] => {
                 // The block `_` sets variables that have the name of a meta-argument.
-                self.check_only_attributes(block.body, &["_", "lifecycle", "providers"]);
+                self.check_only_attributes_except(block.body, &["_", "lifecycle", "providers"]);
                 self.check_module_source(body.contents);
                 self.check_enabled_conflict(body);
             }
@@ -172,10 +161,10 @@ impl<'t> GrammarRules<'_, 't> {
                 self.check_against_label_schema(block);
                 self.check_init_body(block.body);
             }
-            [outer, "provisioner"] => {
+            [parent_type, "provisioner"] => {
                 self.check_against_label_schema(block);
                 self.check_provisioner_source(block);
-                if *outer == "removed" {
+                if *parent_type == "removed" {
                     self.require_when(block, body.contents);
                 }
             }
@@ -224,16 +213,11 @@ impl<'t> GrammarRules<'_, 't> {
             }
             (_, "from" | "to" | "target") => self.check_target(block_type, attribute.value),
             (_, "edition") => {
-                self.expect_address(
-                    attribute.value,
-                    QuotedAddress::Rejected,
-                    "a keyword",
-                    |address| address.steps.len() == 1,
-                );
+                self.check_address(attribute.value, AddressForm::Keyword);
             }
             (_, name) => {
-                if let Some(words) = keywords(block_type, name) {
-                    self.check_keyword(attribute, words);
+                if let Some(accepted_keywords) = keywords(block_type, name) {
+                    self.check_keyword(attribute, accepted_keywords);
                 }
             }
         }

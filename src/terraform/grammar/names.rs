@@ -20,7 +20,8 @@ pub(crate) const RESERVED_VARIABLE_NAMES: [&str; 10] = [
     "version",
 ];
 
-/// Checks whether `name` can be the namespace or the type of a provider.
+/// Checks whether `name` can be the namespace or the type of a provider: words and digits, separated by single
+/// dashes, as in `google-beta`.
 pub(crate) fn is_provider_name(name: &str) -> bool {
     let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || !byte.is_ascii();
     name.split('-').all(|word| !word.is_empty() && word.bytes().all(is_valid))
@@ -60,8 +61,9 @@ impl<'t> GrammarRules<'_, 't> {
         };
 
         // Releases before Terraform 1.7 accept any name for a `run` block.
-        let assumed = if keyword == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::NONE };
-        self.report(invalid_name(name, keyword, reason).given(assumed));
+        let assumptions =
+            if keyword == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::NONE };
+        self.report(invalid_name(name, keyword, reason).given(assumptions));
     }
 
     pub(super) fn check_provider_name(&mut self, name: &Name<'_>) {

@@ -1,6 +1,6 @@
 //! Checks the syntax of the sources and version constraints of providers and modules.
 
-use super::{GrammarRules, QuotedAddress, is_provider_name, non_constant};
+use super::{AddressForm, GrammarRules, is_provider_name, non_constant};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::eval::Value;
@@ -30,7 +30,7 @@ pub(super) enum VersionSyntax {
 impl<'t> GrammarRules<'_, 't> {
     /// Reports a version constraint that is invalid, or that no version satisfies.
     pub(super) fn check_version(&mut self, value: ValueRef<'t>, syntax: VersionSyntax) {
-        let Some(Name { text, span }) = self.literal(value) else { return };
+        let Some(Name { text, span }) = self.literal_string(value) else { return };
         let constraint = match VersionConstraint::parse(&text) {
             Ok(constraint) => constraint,
             Err(clause) => {
@@ -39,7 +39,7 @@ impl<'t> GrammarRules<'_, 't> {
             }
         };
 
-        let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
+        let mut clauses = clauses_with_text(&constraint, &text);
         if syntax == VersionSyntax::Strict
             && let Some((clause_text, _)) =
                 clauses.find(|(clause_text, clause)| !is_strict(clause_text, clause))
@@ -50,12 +50,12 @@ impl<'t> GrammarRules<'_, 't> {
         }
     }
 
-    /// Reports a pre-release in `required_version`.
+    /// Reports a pre-release, as in `required_version = ">= 1.9.0-beta1"`.
     pub(super) fn check_no_prerelease(&mut self, value: ValueRef<'t>) {
-        let Some(Name { text, span }) = self.literal(value) else { return };
+        let Some(Name { text, span }) = self.literal_string(value) else { return };
         let Ok(constraint) = VersionConstraint::parse(&text) else { return };
 
-        let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
+        let mut clauses = clauses_with_text(&constraint, &text);
         if let Some((clause_text, clause)) =
             clauses.find(|(_, clause)| !clause.version.prerelease.is_empty())
         {
@@ -66,20 +66,22 @@ impl<'t> GrammarRules<'_, 't> {
     }
 
     /// Returns a string that is not a template.
-    fn literal(&self, value: ValueRef<'t>) -> Option<Name<'t>> {
+    fn literal_string(&self, value: ValueRef<'t>) -> Option<Name<'t>> {
         let string = value.without_parentheses().string(self.document.text());
         string.filter(|string| !is_template(&string.text))
     }
 
     /// Checks the `source` and the `version` of a `module` block. Only a registry module has versions.
     pub(super) fn check_module_source(&mut self, call: &BodyContents<'t, '_>) {
-        let version =
-            call.attribute("version").filter(|version| self.literal(version.value).is_some());
+        let version = call
+            .attribute("version")
+            .filter(|version| self.literal_string(version.value).is_some());
         if let Some(version) = version {
             self.check_version(version.value, VersionSyntax::Lenient);
         }
 
-        let Some(source) = call.attribute("source").and_then(|source| self.literal(source.value))
+        let Some(source) =
+            call.attribute("source").and_then(|source| self.literal_string(source.value))
         else {
             return;
         };
@@ -102,7 +104,7 @@ impl<'t> GrammarRules<'_, 't> {
 
     /// Checks the entries of `required_providers`, such as `aws = { source = "hashicorp/aws", version = "~> 5.0" }`.
     pub(super) fn check_required_providers(&mut self, block: &Block<'t>) {
-        self.check_only_attributes(block.body, &[]);
+        self.check_only_attributes(block.body);
 
         for (name, value) in self.document.values(block.body) {
             self.check_provider_name(&name);
@@ -126,38 +128,47 @@ impl<'t> GrammarRules<'_, 't> {
 
     /// Checks one key of the entry for `provider` in `required_providers`.
     fn check_requirement(&mut self, provider: &str, key: &Name<'t>, value: ValueRef<'t>) {
-        let name = &*key.text;
-        if !REQUIREMENT_KEYS.contains(&name) {
-            self.report_unknown_key(key);
-            return;
+        match &*key.text {
+            "source" => self.check_provider_source(value),
+            "version" => {
+                if self.expect_init_string("version", value) {
+                    self.check_version(value, VersionSyntax::Strict);
+                }
+            }
+            "configuration_aliases" => self.check_configuration_aliases(provider, value),
+            _ => self.report_unknown_key(key),
         }
-        if name == "configuration_aliases" {
-            self.check_configuration_aliases(provider, value);
+    }
+
+    /// Checks a value such as `source = "hashicorp/aws"`.
+    fn check_provider_source(&mut self, value: ValueRef<'t>) {
+        if !self.expect_init_string("source", value) {
             return;
         }
 
-        self.check_init_value(name, value);
-        if !matches!(value_of(self.document.text(), value), None | Some(Value::String(_))) {
-            self.report(wrong_type::mismatch(value.span(), name, "expected a string", None));
-            return;
-        }
-
-        if name == "version" {
-            self.check_version(value, VersionSyntax::Strict);
-        } else if let Some(source) = self.literal(value)
+        if let Some(source) = self.literal_string(value)
             && let Some(reason) = provider_source_error(&source.text)
         {
             self.report(invalid_source::provider(value.span(), reason));
         }
     }
 
+    /// Checks a string that `init` needs. Returns `false` after reporting a value of another type.
+    fn expect_init_string(&mut self, name: &str, value: ValueRef<'t>) -> bool {
+        self.check_init_value(name, value);
+
+        let may_be_string =
+            matches!(value_of(self.document.text(), value), None | Some(Value::String(_)));
+        if !may_be_string {
+            self.report(wrong_type::mismatch(value.span(), name, "expected a string", None));
+        }
+        may_be_string
+    }
+
     /// Checks that each element names `provider`, with or without an alias, as `aws.west` does for `aws`.
     fn check_configuration_aliases(&mut self, provider: &str, value: ValueRef<'t>) {
         for alias in self.expect_list("configuration_aliases", value) {
-            let expected = format!("`{provider}.ALIAS`");
-            self.expect_address(alias, QuotedAddress::Rejected, &expected, |address| {
-                address.name(0) == Some(provider) && address.steps.len() <= 2
-            });
+            self.check_address(alias, AddressForm::ConfigurationAlias { provider });
         }
     }
 
@@ -183,6 +194,14 @@ impl<'t> GrammarRules<'_, 't> {
         // The shared message has a diagnostic code of Rootform, which does not apply to Terraform.
         self.report(Diagnostic { code: None, ..diagnostic }.at_most(severity));
     }
+}
+
+/// Returns each clause of a constraint after its part of `text`, from which the constraint was parsed.
+fn clauses_with_text<'a>(
+    constraint: &'a VersionConstraint,
+    text: &'a str,
+) -> impl Iterator<Item = (&'a str, &'a VersionClause)> {
+    text.split(',').map(str::trim).zip(&constraint.clauses)
 }
 
 /// Checks whether a clause has at most three numbers, no two spaces in a row, and no `v` prefix.

@@ -4,7 +4,7 @@
 //! remote packages, so most files can be skipped. The search of the text only skips work: the files that remain are
 //! parsed.
 
-use super::files::terraform_files;
+use super::directories::terraform_files;
 use super::module_source::subdirectory_in;
 use crate::db::{Derived, Files, Listing};
 use memchr::memmem::Finder;
@@ -25,7 +25,7 @@ impl Derived for CallingFiles {
             if path.as_os_str().as_encoded_bytes().ends_with(b".json") {
                 files.may_contain(path, KEYWORD)
             } else {
-                files.text(path).is_some_and(|text| may_call_own_module(&text))
+                files.text(path).is_some_and(|text| may_call_module_in_repository(&text))
             }
         };
 
@@ -35,17 +35,27 @@ impl Derived for CallingFiles {
 }
 
 /// Checks whether a text in native syntax may have a call of anything but a whole remote package.
-fn may_call_own_module(text: &str) -> bool {
+fn may_call_module_in_repository(text: &str) -> bool {
     static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(KEYWORD));
 
-    FINDER.find_iter(text.as_bytes()).any(|start| {
-        let before = text[..start].trim_end_matches([' ', '\t']);
-        let after = &text[start + KEYWORD.len()..];
+    FINDER.find_iter(text.as_bytes()).any(|start| may_start_call_in_repository(text, start))
+}
 
-        let is_in_prose = before.ends_with(|c: char| c.is_alphanumeric() || "_-#".contains(c));
-        let may_have_label = after.starts_with([' ', '\t', '"', '/']);
-        !is_in_prose && may_have_label && !leading_source(after).is_some_and(is_whole_package)
-    })
+/// Checks whether the keyword `module` at `start` may begin a call of anything but a whole remote package.
+fn may_start_call_in_repository(text: &str, start: usize) -> bool {
+    // The keyword follows a word or starts a comment, as in `submodule`, `the module` or `# module`.
+    let before_keyword = text[..start].trim_end_matches([' ', '\t']);
+    if before_keyword.ends_with(|c: char| c.is_alphanumeric() || "_-#".contains(c)) {
+        return false;
+    }
+
+    // No label follows, as in `module.network` or `modules`.
+    let after_keyword = &text[start + KEYWORD.len()..];
+    if !after_keyword.starts_with([' ', '\t', '"', '/']) {
+        return false;
+    }
+
+    !leading_source(after_keyword).is_some_and(is_whole_package)
 }
 
 /// Returns the source of a call if it is a plain string in the first line of the body:
@@ -98,7 +108,7 @@ mod tests {
     fn calls_of_whole_packages_are_skipped() {
         let text = "# The module for queues.\nmodule \"a\" {\n\n  # A comment.\n  source = \"git::https://example.com/a?ref=1\" # b\n  \
                     b = module.b.id\n}\n";
-        assert!(!may_call_own_module(text));
+        assert!(!may_call_module_in_repository(text));
     }
 
     proptest! {
@@ -116,11 +126,12 @@ mod tests {
             let parsed = ParsedFile::new(text.as_str().into(), FileType::TERRAFORM);
             let file = FileDefinitions::of_file(&parsed, "main.tf".as_ref());
 
-            let may_be_own = |call: &CallDetails| {
-                call.source.as_ref().is_none_or(|source| source.local_path().is_some() || source.subdirectory().is_some())
+            let is_relevant = |call: &CallDetails| {
+                let Some(source) = &call.source else { return true };
+                source.local_path().is_some() || source.subdirectory().is_some()
             };
-            let has_own_call = file.definitions.iter().filter_map(|definition| definition.call()).any(may_be_own);
-            prop_assert!(!has_own_call || may_call_own_module(&text), "{text}");
+            let has_relevant_call = file.definitions.iter().filter_map(|definition| definition.call()).any(is_relevant);
+            prop_assert!(!has_relevant_call || may_call_module_in_repository(&text), "{text}");
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
 use crate::id::FileId;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_GAP, UNKNOWN_TEXT};
+use crate::version::VersionConstraint;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -37,12 +38,7 @@ impl Module {
             return files.directory(&self.directory, &*path).ok_or(UnknownTarget::MissingDirectory);
         }
 
-        let version = match call.call().and_then(|call| call.version.as_ref()) {
-            Some(version) if version.text.as_deref() == Some("") => None,
-            Some(version) => Some(version.constraint().ok_or(UnknownTarget::ComputedVersion)?),
-            None => None,
-        };
-
+        let version = required_version(call)?;
         let remote_call = RemoteCall { name: call.symbol.name(), source, version };
         remote_call.installed_directory(&self.directory, files).ok_or(UnknownTarget::NotInstalled)
     }
@@ -50,13 +46,14 @@ impl Module {
     /// Returns the module that a call runs, if it is local or installed. A caller with `*.tofu` files is
     /// run with OpenTofu, so the result then omits each `*.tf` file that a `*.tofu` file replaces.
     pub(crate) fn called(&self, call: &Declaration, files: Files<'_>) -> Option<Arc<Self>> {
-        let called = files.get::<Self>(&self.target(call, files).ok()?);
-        if !called.files.iter().any(|file| file.is_replaced) || !self.has_tofu_files() {
-            return Some(called);
+        let child = files.get::<Self>(&self.target(call, files).ok()?);
+        let has_replaced_files = child.files.iter().any(|file| file.is_replaced);
+        if !has_replaced_files || !self.has_tofu_files() {
+            return Some(child);
         }
 
-        let kept_files = called.files.iter().filter(|file| !file.is_replaced).cloned().collect();
-        Some(Arc::new(called.with_files(kept_files)))
+        let kept_files = child.files.iter().filter(|file| !file.is_replaced).cloned().collect();
+        Some(Arc::new(child.with_files(kept_files)))
     }
 
     /// Evaluates the sources that are not literals, for [`Self::computed_sources`].
@@ -66,18 +63,25 @@ impl Module {
     /// ```
     pub(super) fn compute_sources(&self, files: Files<'_>) -> BTreeMap<String, String> {
         // Most modules have no computed source, and then need no parsed files.
-        let sources = LazyCell::new(|| ModuleSources::new(self, files));
-        let mut constants = None;
+        let parsed_files = LazyCell::new(|| ModuleSources::new(self, files));
+        let mut scope = None;
 
         let mut computed_sources = BTreeMap::new();
         for CallBlock { call, merged, .. } in self.call_blocks() {
-            if call.source.is_some() || !merged.alternatives.is_empty() {
+            let is_literal = call.source.is_some();
+            if is_literal {
                 continue;
             }
-            let Some(source) = sources.argument(merged, "source") else { continue };
+            // Several blocks have this name, and their sources may differ.
+            if !merged.alternatives.is_empty() {
+                continue;
+            }
+            let Some(attribute) = parsed_files.argument(merged, "source") else { continue };
 
-            let value =
-                constants.get_or_insert_with(|| ConstantScope::new(&sources)).value_of(source);
+            // In a text that is only partly known, a character such as `UNKNOWN_GAP` stands for each unknown part.
+            // `MODULE_GAP` stands for `path.module`, to which a local source is relative anyway.
+            let scope = scope.get_or_insert_with(|| ConstantScope::new(&parsed_files));
+            let value = scope.value_of(attribute);
             let text = value.text().unwrap_or(UNKNOWN_TEXT).replace(MODULE_GAP, ".");
 
             let may_be_local = text.starts_with(['.', UNKNOWN_GAP, ROOT_GAP]);
@@ -87,6 +91,21 @@ impl Module {
         }
         computed_sources
     }
+}
+
+/// Returns the constraint in the `version` of a call, or `None` if the call accepts any version.
+fn required_version(call: &Declaration) -> Result<Option<VersionConstraint>, UnknownTarget> {
+    let Some(version) = call.call().and_then(|details| details.version.as_ref()) else {
+        return Ok(None);
+    };
+
+    // version = ""
+    if version.text.as_deref() == Some("") {
+        return Ok(None);
+    }
+
+    let constraint = version.constraint().ok_or(UnknownTarget::ComputedVersion)?;
+    Ok(Some(constraint))
 }
 
 /// A `module` block as it is written.
@@ -102,8 +121,8 @@ impl<'a> CallBlock<'a> {
     pub(crate) fn source(&self) -> Option<&'a ModuleSource> {
         let source = self.call.source.as_ref()?;
         if !self.merged.overrides.is_empty()
-            && let Some(merged) = self.merged.source()
-            && (merged.span != source.span || merged.text != source.text)
+            && let Some(final_source) = self.merged.source()
+            && (final_source.span != source.span || final_source.text != source.text)
         {
             return None;
         }
@@ -115,8 +134,8 @@ impl<'a> CallBlock<'a> {
         let version = self.call.version.as_ref()?;
         let merged_call = self.merged.call()?;
         if !self.merged.overrides.is_empty()
-            && let Some(merged) = &merged_call.version
-            && (merged.span != version.span || merged.text != version.text)
+            && let Some(final_version) = &merged_call.version
+            && (final_version.span != version.span || final_version.text != version.text)
         {
             return None;
         }

@@ -1,4 +1,14 @@
 //! The values that a module has before any input or any other module is known. They can select the source of a call.
+//!
+//! ```hcl
+//! locals {
+//!   cloud = "aws"
+//! }
+//!
+//! module "network" {
+//!   source = "${path.module}/modules/${local.cloud}"
+//! }
+//! ```
 
 use super::{ModuleSources, SymbolKind, ToolFlavor};
 use crate::id::DeclarationId;
@@ -28,6 +38,7 @@ impl<'a> ConstantScope<'a> {
         Self { sources, locals: HashMap::default(), depth: 0 }
     }
 
+    /// Evaluates an attribute. Any part that needs more than local values and paths is unknown.
     pub(super) fn value_of(&mut self, attribute: Node<'_>) -> Type {
         if self.depth + 1 >= MAX_DEPTH {
             return Type::UNKNOWN;
@@ -40,15 +51,17 @@ impl<'a> ConstantScope<'a> {
         inferred.map_or(Type::UNKNOWN, |inferred| inferred.value)
     }
 
-    fn local(&mut self, name: &str) -> Option<Type> {
+    fn evaluate_local(&mut self, name: &str) -> Option<Type> {
         let module = self.sources.module;
-        let local =
-            module.resolve(module.named(SymbolKind::Local, &[name])?, ToolFlavor::OpenTofu)?;
+        let first_declaration = module.named(SymbolKind::Local, &[name])?;
+        let local = module.resolve(first_declaration, ToolFlavor::OpenTofu)?;
         if let Some(value) = self.locals.get(&local.id) {
             return Some(value.clone());
         }
 
-        let value = self.value_of(self.sources.nodes(local).last()?);
+        // The last attribute applies, since it overrides any earlier attributes.
+        let attribute = self.sources.nodes(local).last()?;
+        let value = self.value_of(attribute);
         self.locals.insert(local.id, value.clone());
         Some(value)
     }
@@ -61,7 +74,7 @@ impl InferenceScope for ConstantScope<'_> {
         _: &mut Vec<TypeProblem>,
     ) -> (Type, usize) {
         match (reference.root, reference.name(0)) {
-            ("local", Some(name)) => (self.local(name).unwrap_or(Type::UNKNOWN), 1),
+            ("local", Some(name)) => (self.evaluate_local(name).unwrap_or(Type::UNKNOWN), 1),
             ("path", Some("module")) => (Type::gap(MODULE_GAP), 1),
             ("path", Some(_)) => (Type::gap(ROOT_GAP), 1),
             _ => (Type::UNKNOWN, 0),

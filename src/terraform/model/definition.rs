@@ -1,6 +1,7 @@
 //! Definitions: the block or attribute that defines a symbol, reduced to the facts that checks need.
 
-use super::{ModuleSource, Place, Symbol, Variable};
+use super::call_details::without_alias;
+use super::{CallDetails, ModuleSource, Symbol, Variable};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
 use crate::version::VersionConstraint;
@@ -56,9 +57,10 @@ pub(crate) enum DefinitionDetails {
 pub(crate) struct ResourceDetails {
     /// The local name in its `provider` argument, such as `aws` for `provider = aws.west`.
     pub(crate) provider: Option<Box<str>>,
-    /// Whether there are conditions, which are checked even if nothing refers to the resource.
+    /// Whether there is a `precondition` or a `postcondition`. Terraform checks them even if nothing refers to the
+    /// resource.
     pub(crate) has_conditions: bool,
-    /// The `check` block that contains the data source. It can only be used there.
+    /// The `check` block around a data source. Only that block can refer to the data source.
     pub(crate) check_block: Option<Span>,
 }
 
@@ -70,54 +72,6 @@ pub(crate) struct ProviderBlock {
     pub(crate) is_passed: bool,
     /// Whether it sets anything besides `alias` and `version`.
     pub(crate) has_settings: bool,
-}
-
-/// A call of a module.
-#[derive(Clone, Default, Debug)]
-pub(crate) struct CallDetails {
-    /// The source, if it is a literal.
-    pub(crate) source: Option<ModuleSource>,
-    pub(crate) version: Option<VersionText>,
-    /// The arguments that set variables of the module.
-    pub(crate) arguments: Vec<VariableArgument>,
-    pub(crate) providers: Option<PassedProviders>,
-}
-
-/// A value for a variable, in a call or in a `*.tfvars` file.
-#[derive(Clone, Debug)]
-pub(crate) struct VariableArgument {
-    pub(crate) name: Place,
-}
-
-/// The `providers` of a call.
-#[derive(Clone, Debug)]
-pub(crate) enum PassedProviders {
-    /// The value is not an object literal, or no entries could be read from it.
-    Unknown,
-    Listed(Vec<PassedProvider>),
-}
-
-/// An entry such as `aws.source = aws.west`.
-#[derive(Clone, Debug)]
-pub(crate) struct PassedProvider {
-    /// The key, which is the name in the called module.
-    pub(crate) in_module: String,
-    /// The value, which is the name in the calling module.
-    pub(crate) in_caller: String,
-    /// The span of the value.
-    pub(crate) span: Span,
-}
-
-impl PassedProvider {
-    /// Returns the local name in the called module, without an alias.
-    pub(crate) fn name_in_module(&self) -> &str {
-        without_alias(&self.in_module)
-    }
-
-    /// Returns the local name in the calling module, without an alias.
-    pub(crate) fn name_in_caller(&self) -> &str {
-        without_alias(&self.in_caller)
-    }
 }
 
 /// An attribute with a constraint for versions.
@@ -134,42 +88,6 @@ impl VersionText {
     pub(crate) fn constraint(&self) -> Option<VersionConstraint> {
         VersionConstraint::parse(self.text.as_ref()?).ok()
     }
-}
-
-impl CallDetails {
-    /// Checks whether `providers` may have an entry for `configuration`, which is a name in the called
-    /// module, such as `aws.source`.
-    pub(crate) fn may_pass(&self, configuration: &str) -> bool {
-        match &self.providers {
-            None => false,
-            Some(PassedProviders::Unknown) => true,
-            Some(PassedProviders::Listed(entries)) => {
-                entries.iter().any(|provider| provider.in_module == configuration)
-            }
-        }
-    }
-
-    /// Returns the local names in the called module that get a provider with a different name, such as
-    /// `google` in `google = google-beta`.
-    pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
-        self.passed_providers()
-            .iter()
-            .filter(|provider| provider.name_in_module() != provider.name_in_caller())
-            .map(PassedProvider::name_in_module)
-    }
-
-    /// Returns the entries of `providers` that are known.
-    pub(crate) fn passed_providers(&self) -> &[PassedProvider] {
-        match &self.providers {
-            Some(PassedProviders::Listed(entries)) => entries,
-            Some(PassedProviders::Unknown) | None => &[],
-        }
-    }
-}
-
-/// Returns the local name in a provider configuration, such as `aws` in `aws.west`.
-fn without_alias(address: &str) -> &str {
-    address.split_once('.').map_or(address, |(name, _)| name)
 }
 
 impl WrittenDefinition {
@@ -218,7 +136,7 @@ impl WrittenDefinition {
 
         match (&mut self.details, &change.details) {
             (DefinitionDetails::Variable(base), DefinitionDetails::Variable(change)) => {
-                base.combine(*change)
+                base.combine(*change);
             }
             (
                 DefinitionDetails::Output { has_description },
@@ -230,29 +148,21 @@ impl WrittenDefinition {
                 base.provider = change.provider.clone().or(base.provider.take());
             }
             (DefinitionDetails::Call(base), DefinitionDetails::Call(change)) => {
-                base.source = change.source.clone().or(base.source.take());
-                base.version = change.version.clone().or(base.version.take());
-                base.providers = change.providers.clone().or(base.providers.take());
-                base.arguments.extend_from_slice(&change.arguments);
+                base.apply_override(change);
             }
             _ => {}
         }
     }
 
-    /// Weakens this definition so that it also holds for an alternative with the same address. For example, a
-    /// variable is optional if either definition has a default.
+    /// Merges another definition of the same address into this definition, and keeps only the requirements that both
+    /// have. For example, a variable is optional if either definition has a default.
     pub(super) fn merge_alternative(&mut self, alternative: &Self) {
         match (&mut self.details, &alternative.details) {
             (DefinitionDetails::Variable(variable), DefinitionDetails::Variable(alternative)) => {
                 variable.combine(*alternative);
             }
             (DefinitionDetails::Call(call), DefinitionDetails::Call(alternative)) => {
-                // The source is only known if the calls agree on it.
-                let text = call.source.as_ref().map(|source| &source.text);
-                let alternative_text = alternative.source.as_ref().map(|source| &source.text);
-                if text != alternative_text {
-                    call.source = None;
-                }
+                call.merge_alternative(alternative);
             }
             _ => {}
         }

@@ -1,7 +1,8 @@
 //! Finds the files that a build probably generates for a module, from lines such as `*.gen.tf` in
 //! `.gitignore`.
 
-use super::gaps::{GapExtent, ModuleGap, can_define_names};
+use super::gaps::{GapExtent, ModuleGap};
+use super::missing_files::can_define_names;
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::diagnostic::omission::GapReason;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -9,8 +10,12 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Returns a gap for each line that names a generated file which is missing in `directory`.
-pub(super) fn gaps(directory: &Path, listing: &Listing, files: Files<'_>) -> Vec<ModuleGap> {
-    let IgnoredFiles(lines) = &*files.get::<IgnoredFiles>(directory);
+pub(super) fn find_ignored_files(
+    directory: &Path,
+    listing: &Listing,
+    files: Files<'_>,
+) -> Vec<ModuleGap> {
+    let InheritedIgnoreLines { lines } = &*files.get::<InheritedIgnoreLines>(directory);
     lines.iter().filter_map(|line| line.gap(directory, listing)).collect()
 }
 
@@ -23,15 +28,15 @@ fn looks_generated(name: &str) -> bool {
 
 /// A line of a `.gitignore` that names a file of a module.
 #[derive(Clone)]
-struct IgnoredFile {
+struct IgnoreLine {
     /// The part of the pattern after the last `/`, such as `*.gen.tf`.
     name: Arc<str>,
     rule: Arc<Gitignore>,
-    /// Whether the pattern names no directory.
+    /// Whether the pattern applies in every directory, as `gen.tf` does and `app/gen.tf` does not.
     is_for_all_directories: bool,
 }
 
-impl IgnoredFile {
+impl IgnoreLine {
     /// Reads a line of the `.gitignore` in `directory`. Returns `None` unless it can be meant for a
     /// generated file with definitions.
     fn parse(line: &str, directory: &Path) -> Option<Self> {
@@ -63,14 +68,15 @@ impl IgnoredFile {
     fn gap(&self, directory: &Path, listing: &Listing) -> Option<ModuleGap> {
         let is_ignored = |path: &Path| self.rule.matched(path, false).is_ignore();
         // The rule can only be matched against a path, so make up a file that has a matching name.
-        let example = directory.join(self.name.replace('*', "x"));
-        if !is_ignored(&example) || listing.entries.iter().any(|entry| is_ignored(&entry.path)) {
+        let example_path = directory.join(self.name.replace('*', "x"));
+        if !is_ignored(&example_path) || listing.entries.iter().any(|entry| is_ignored(&entry.path))
+        {
             return None;
         }
 
         // A line for all directories in a `.gitignore` further up is probably meant for another module.
-        let is_for_others = self.is_for_all_directories && self.rule.path() != directory;
-        let is_doubtful = is_for_others || !looks_generated(&self.name);
+        let is_for_other_module = self.is_for_all_directories && self.rule.path() != directory;
+        let is_doubtful = is_for_other_module || !looks_generated(&self.name);
         Some(ModuleGap {
             reason: GapReason::IgnoredFile { name: self.name.to_string() },
             text: None,
@@ -81,13 +87,15 @@ impl IgnoredFile {
 }
 
 /// The lines for generated files in the `.gitignore` files of a directory and of its ancestors in the repository.
-struct IgnoredFiles(Vec<IgnoredFile>);
+struct InheritedIgnoreLines {
+    lines: Vec<IgnoreLine>,
+}
 
-impl Derived for IgnoredFiles {
+impl Derived for InheritedIgnoreLines {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut ignored = match directory.parent() {
+        let mut lines = match directory.parent() {
             Some(parent) if files.repository(directory) != directory => {
-                files.get::<Self>(parent).0.clone()
+                files.get::<Self>(parent).lines.clone()
             }
             _ => Vec::new(),
         };
@@ -96,9 +104,10 @@ impl Derived for IgnoredFiles {
             && let Some(path) = files.file(directory, ".gitignore")
             && let Some(text) = files.text_up_to(&path, SMALL_FILE)
         {
-            let lines = text.lines().map(str::trim_end);
-            ignored.extend(lines.filter_map(|line| IgnoredFile::parse(line, directory)));
+            lines.extend(
+                text.lines().filter_map(|line| IgnoreLine::parse(line.trim_end(), directory)),
+            );
         }
-        Self(ignored)
+        Self { lines }
     }
 }

@@ -1,7 +1,16 @@
 //! Modules that `terraform get` has installed.
 //!
 //! Each root module has a manifest of all calls below it. The key of a call is the path of the names of
-//! the calls that lead to it, such as `app.network`.
+//! the calls that lead to it, such as `app.network`:
+//!
+//! ```json
+//! {
+//!   "Key": "app.network",
+//!   "Source": "registry.terraform.io/example/network/aws",
+//!   "Version": "2.1.0",
+//!   "Dir": ".terraform/modules/app.network"
+//! }
+//! ```
 
 use super::{ModuleDirectories, ModuleSource, callers, reachable};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
@@ -34,7 +43,7 @@ impl RemoteCall<'_> {
             return Some(directory);
         }
 
-        let InstallingRoots(roots) = &*files.get::<InstallingRoots>(caller);
+        let InstallingRoots { roots } = &*files.get::<InstallingRoots>(caller);
         roots.iter().find_map(|root| self.find_in_manifest(root, caller, files))
     }
 
@@ -42,7 +51,7 @@ impl RemoteCall<'_> {
     fn find_in_manifest(&self, root: &Path, caller: &Path, files: Files<'_>) -> Option<PathBuf> {
         let manifest = files.get::<ModuleManifest>(root);
         manifest
-            .calls(caller, self.name)
+            .records_of_call(caller, self.name)
             .filter(|record| self.accepts(record))
             .find_map(|record| files.directory(&manifest.data_directory, &record.dir))
     }
@@ -54,7 +63,7 @@ impl RemoteCall<'_> {
         }
 
         let Some(constraint) = &self.version else { return true };
-        Version::parse(&record.version).is_some_and(|installed| constraint.allows(&installed))
+        Version::parse(&record.version).is_some_and(|version| constraint.allows(&version))
     }
 }
 
@@ -88,7 +97,7 @@ struct ModuleManifest {
 
 impl Derived for ModuleManifest {
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        // The listing is already known, and shows that most modules were never initialized.
+        // Most modules were never initialized. The listing, which is cached, shows this without reading a file.
         let default_directory = absolute(root, DEFAULT_DATA_DIRECTORY.as_ref());
         if files.option::<DataDirectory>().is_none()
             && files.get::<Listing>(root).any_entry(&default_directory).is_none()
@@ -97,7 +106,7 @@ impl Derived for ModuleManifest {
         }
 
         data_directories(files)
-            .find_map(|data| Self::read(root, absolute(root, data), files))
+            .find_map(|data_path| Self::read(root, absolute(root, data_path), files))
             .unwrap_or_default()
     }
 }
@@ -120,8 +129,9 @@ impl ModuleManifest {
         Some(manifest)
     }
 
-    /// Returns the records of the call `name` in the module in `directory`.
-    fn calls<'a>(
+    /// Returns the records of the call `name` in the module in `directory`. There is one record for each chain of calls
+    /// that leads to that module.
+    fn records_of_call<'a>(
         &'a self,
         directory: &Path,
         name: &'a str,
@@ -135,31 +145,34 @@ impl ModuleManifest {
 
 /// The other root modules whose manifests may list the calls in a module. Searches the repository.
 #[derive(PartialEq, Eq)]
-struct InstallingRoots(ModuleDirectories);
+struct InstallingRoots {
+    roots: ModuleDirectories,
+}
 
 impl Derived for InstallingRoots {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let roots = match root_of_installed(directory, files) {
+        let roots = match find_enclosing_root(directory, files) {
             Some(root) => vec![root],
             // All direct and indirect callers. `reachable` starts with the module itself, which is skipped.
             None => reachable(directory, |module| callers(module, files)).skip(1).collect(),
         };
 
         let has_manifest = |root: &PathBuf| !files.get::<ModuleManifest>(root).records.is_empty();
-        Self(roots.into_iter().filter(has_manifest).collect())
+        Self { roots: roots.into_iter().filter(has_manifest).collect() }
     }
 }
 
 /// Returns the root module whose data directory contains `directory`, such as `app` for
 /// `app/.terraform/modules/network`.
-fn root_of_installed(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+fn find_enclosing_root(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
     for data_path in data_directories(files) {
         let suffix: PathBuf =
             data_path.components().skip_while(|part| part.as_os_str() == ".").collect();
 
-        if let Some(data_directory) = directory.ancestors().find(|above| above.ends_with(&suffix))
+        if let Some(data_directory) =
+            directory.ancestors().find(|ancestor| ancestor.ends_with(&suffix))
             && let Some(root) = data_directory.ancestors().nth(suffix.components().count())
         {
             return Some(root.to_owned());
@@ -170,6 +183,7 @@ fn root_of_installed(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
 
 /// Returns the data directories in which a root module may have its modules.
 fn data_directories(files: Files<'_>) -> impl Iterator<Item = &Path> {
-    let configured = files.option::<DataDirectory>().map(|directory| directory.0.as_path());
-    configured.into_iter().chain([Path::new(DEFAULT_DATA_DIRECTORY)])
+    let configured_directory =
+        files.option::<DataDirectory>().map(|DataDirectory(path)| path.as_path());
+    configured_directory.into_iter().chain([Path::new(DEFAULT_DATA_DIRECTORY)])
 }

@@ -5,16 +5,21 @@
 //! freed after the module is checked.
 
 mod absence;
+mod call_details;
 mod call_graph;
 mod calling_files;
 mod calls;
 mod constants;
 mod definition;
+mod directories;
 mod file_definitions;
 mod files;
 mod gaps;
+mod generated_files;
 mod ignored_files;
 mod installed;
+mod local_calls;
+mod missing_files;
 mod module;
 mod module_source;
 mod pinned;
@@ -22,26 +27,26 @@ mod references;
 mod requirements;
 mod role;
 mod sources;
+mod suggestions;
 mod symbol;
 
 pub(crate) use absence::NameAbsence;
+pub(crate) use call_details::{CallDetails, PassedProviders, VariableArgument};
 pub(crate) use call_graph::{
-    LocalCalls, ModuleDirectories, called_directories, callers, calls_directory, has_finite_calls,
-    local_calls, reachable,
+    ModuleDirectories, called_directories, callers, calls_directory, has_finite_calls, reachable,
 };
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::ConstantScope;
 pub(crate) use definition::{
-    CallDetails, DefinitionDetails, PassedProviders, ProviderBlock, Repetition, ResourceDetails,
-    VariableArgument, VersionText, WrittenDefinition,
+    DefinitionDetails, ProviderBlock, Repetition, ResourceDetails, VersionText, WrittenDefinition,
 };
+pub(crate) use directories::{has_configuration, is_hidden_code, module_directory, module_paths};
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
-pub(crate) use files::{
-    FileAudience, FileOrigin, ModuleFile, has_configuration, is_hidden_code, module_directory,
-    module_paths,
-};
-pub(crate) use gaps::{ModuleGap, missing_generated_files};
+pub(crate) use files::{FileAudience, FileOrigin, ModuleFile};
+pub(crate) use gaps::ModuleGap;
 pub(crate) use installed::DataDirectory;
+pub(crate) use local_calls::{LocalCalls, local_calls};
+pub(crate) use missing_files::missing_generated_files;
 pub(crate) use module::{Declaration, Module, ToolFlavor};
 pub(crate) use module_source::{ModuleSource, SourceKind};
 pub(crate) use pinned::{ToolPins, pinned_version};

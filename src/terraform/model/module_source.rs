@@ -37,12 +37,12 @@ pub(crate) enum SourceKind {
 impl SourceKind {
     pub(crate) fn of(source: &str) -> Self {
         let starts_with_any =
-            |starts: &[&str]| starts.iter().any(|start| source.starts_with(start));
+            |prefixes: &[&str]| prefixes.iter().any(|prefix| source.starts_with(prefix));
         if starts_with_any(&["./", "../", ".\\", "..\\"]) {
             Self::Local
         } else if starts_with_any(&REPOSITORY_PREFIXES) {
             Self::Repository
-        } else if is_in_registry(source) {
+        } else if is_registry_address(source) {
             Self::Registry
         } else {
             Self::Other
@@ -51,14 +51,16 @@ impl SourceKind {
 }
 
 /// Checks whether a source has the form of [`SourceKind::Registry`].
-fn is_in_registry(source: &str) -> bool {
+fn is_registry_address(source: &str) -> bool {
     let is_word = |word: &&str| {
         !word.is_empty() && word.chars().all(|c| c.is_alphanumeric() || "-_".contains(c))
     };
 
     let address = source.split_once("//").map_or(source, |(address, _)| address);
     match &address.split('/').collect::<Vec<_>>()[..] {
+        // example/network/aws
         names @ [_, _, _] => names.iter().all(is_word),
+        // registry.example.com/example/network/aws
         [host, names @ ..] if names.len() == 3 => {
             host.contains('.')
                 && host.starts_with(char::is_alphanumeric)
@@ -119,20 +121,21 @@ impl ModuleSource {
 
     /// Checks whether `recorded`, a source in the manifest `modules.json`, is a spelling of this source.
     pub(super) fn is_recorded_as(&self, recorded: &str) -> bool {
-        NormalForm::of(&self.text) == NormalForm::of(recorded)
+        NormalizedSource::of(&self.text) == NormalizedSource::of(recorded)
     }
 }
 
-/// A remote source in a form that is the same for all of its spellings.
+/// A remote source in a form that is the same for all of its spellings, such as `github.com/example/a` and
+/// `git::https://github.com/example/a.git`.
 #[derive(PartialEq, Eq)]
-struct NormalForm {
+struct NormalizedSource {
     /// The host, the repository and the directory in it.
     segments: Vec<String>,
     /// The parameters, sorted.
     parameters: Vec<String>,
 }
 
-impl NormalForm {
+impl NormalizedSource {
     fn of(mut source: &str) -> Self {
         for prefix in IMPLIED_PREFIXES {
             source = source.strip_prefix(prefix).unwrap_or(source);
@@ -145,8 +148,8 @@ impl NormalForm {
             .map(|segment| segment.trim_end_matches(".git").to_owned())
             .collect();
 
-        let decoded = query.replace("%2F", "/").replace("%2B", "+").replace("%40", "@");
-        let mut parameters: Vec<_> = decoded.split('&').map(str::to_owned).collect();
+        let decoded_query = query.replace("%2F", "/").replace("%2B", "+").replace("%40", "@");
+        let mut parameters: Vec<_> = decoded_query.split('&').map(str::to_owned).collect();
         parameters.sort();
 
         Self { segments, parameters }

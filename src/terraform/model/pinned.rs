@@ -1,4 +1,6 @@
 //! The tool and the version that the configuration or a version manager selects for a directory.
+//!
+//! Such a selection is called a pin. An example is a file `.terraform-version` with the text `1.9.5`.
 
 use crate::config::terraform::{TerraformTool, ToolPin};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
@@ -20,7 +22,7 @@ pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Versi
     files.get::<ToolPins>(directory).for_tool(TerraformTool::Terraform)?.version.clone()
 }
 
-/// The selections of a tool and its version that apply to a directory.
+/// The pins that apply to a directory.
 pub(crate) struct ToolPins {
     /// The pin in `rf-lint.toml`.
     pub(crate) configured: Option<ToolPin>,
@@ -31,11 +33,16 @@ pub(crate) struct ToolPins {
 impl ToolPins {
     /// Returns the pin that decides the version of a tool.
     pub(crate) fn for_tool(&self, tool: TerraformTool) -> Option<&ToolPin> {
-        match &self.configured {
-            Some(pin) if pin.tool != tool => None,
-            Some(pin) if pin.version.is_some() => Some(pin),
-            _ => self.in_files.iter().find(|pin| pin.tool == tool),
+        if let Some(pin) = &self.configured {
+            // The configuration selects the other tool, so the version files of this tool do not apply.
+            if pin.tool != tool {
+                return None;
+            }
+            if pin.version.is_some() {
+                return Some(pin);
+            }
         }
+        self.in_files.iter().find(|pin| pin.tool == tool)
     }
 }
 
@@ -50,6 +57,7 @@ impl Derived for ToolPins {
             }
         }
 
+        // Without a version file of its own, a directory inherits the pins of its parent.
         if in_files.is_empty()
             && let Some(parent) = files.ancestors(directory).nth(1)
         {

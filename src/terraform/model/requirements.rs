@@ -1,4 +1,13 @@
 //! The version constraints of a module, for Terraform and for its providers.
+//!
+//! A module refers to a provider by a local name, such as `aws`. Constraints from different modules can only be
+//! compared by the address of the provider, which comes from its `source`.
+//!
+//! ```hcl
+//! required_providers {
+//!   aws = { source = "hashicorp/aws", version = "~> 5.0" }
+//! }
+//! ```
 
 use super::file_definitions::ProviderSource;
 use super::{FileAudience, Module, ModuleFile, Role, VersionText, WrittenDefinition};
@@ -28,20 +37,24 @@ pub(crate) struct ModuleRequirements {
 pub(crate) struct VersionDemand {
     pub(crate) address: String,
     pub(crate) constraint: VersionConstraint,
+    /// The file that contains the constraint.
     pub(crate) path: PathBuf,
     pub(crate) span: Span,
     pub(crate) audience: FileAudience,
 }
 
-/// The requirements of the module in a directory. Unlike the module, they rarely change.
+/// The requirements of the module in a directory. They are cached separately, because they change less
+/// often than the module.
 #[derive(PartialEq)]
-struct CachedRequirements(Arc<ModuleRequirements>);
+struct CachedRequirements {
+    requirements: Arc<ModuleRequirements>,
+}
 
 impl Derived for CachedRequirements {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(Arc::clone(&files.get::<Module>(directory).requirements))
+        Self { requirements: Arc::clone(&files.get::<Module>(directory).requirements) }
     }
 }
 
@@ -54,15 +67,21 @@ struct LocalConstraint<'a> {
 
 /// The constraints in the files that were read so far. Override files replace earlier constraints.
 #[derive(Default)]
-struct LocalConstraints<'a> {
+struct ConstraintCollector<'a> {
     /// The constraints in `required_providers`, by local name.
     required_providers: BTreeMap<&'a str, LocalConstraint<'a>>,
     required_versions: Vec<LocalConstraint<'a>>,
-    /// The constraints in `provider` blocks, each with the address of its block.
-    provider_blocks: Vec<(&'a str, LocalConstraint<'a>)>,
+    provider_blocks: Vec<ProviderBlockConstraint<'a>>,
 }
 
-impl<'a> LocalConstraints<'a> {
+/// The `version` in a `provider` block.
+struct ProviderBlockConstraint<'a> {
+    /// The address of the block, such as `provider.aws.west`.
+    block_address: &'a str,
+    constraint: LocalConstraint<'a>,
+}
+
+impl<'a> ConstraintCollector<'a> {
     fn add_file(&mut self, file: &'a ModuleFile) {
         for provider in &file.required_providers {
             let name = &*provider.name.name;
@@ -92,16 +111,19 @@ impl<'a> LocalConstraints<'a> {
         let Some(version) = &provider.version else { return };
         let Some(name) = definition.provider_name() else { return };
 
-        let block = &*definition.symbol.address;
+        let block_address = &*definition.symbol.address;
         if file.role == Role::Override {
-            self.provider_blocks.retain(|(earlier, _)| *earlier != block);
+            self.provider_blocks.retain(|earlier| earlier.block_address != block_address);
         }
-        self.provider_blocks.push((block, LocalConstraint { name, version, file }));
+        self.provider_blocks.push(ProviderBlockConstraint {
+            block_address,
+            constraint: LocalConstraint { name, version, file },
+        });
     }
 
     fn iter(&self) -> impl Iterator<Item = &LocalConstraint<'a>> {
-        let in_blocks = self.provider_blocks.iter().map(|(_, constraint)| constraint);
-        self.required_providers.values().chain(&self.required_versions).chain(in_blocks)
+        let block_constraints = self.provider_blocks.iter().map(|block| &block.constraint);
+        self.required_providers.values().chain(&self.required_versions).chain(block_constraints)
     }
 }
 
@@ -112,7 +134,7 @@ fn implied_address(name: &str) -> String {
 
 impl ModuleRequirements {
     pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
-        Arc::clone(&files.get::<CachedRequirements>(directory).0)
+        Arc::clone(&files.get::<CachedRequirements>(directory).requirements)
     }
 
     pub(crate) fn new<'a>(files: impl IntoIterator<Item = &'a ModuleFile>) -> Self {
@@ -122,7 +144,7 @@ impl ModuleRequirements {
         sort::by_key(&mut files, |file| (file.role == Role::Override, !file.is_own()));
 
         let mut requirements = Self::default();
-        let mut constraints = LocalConstraints::default();
+        let mut constraints = ConstraintCollector::default();
         for file in files {
             requirements.add_provider_names(file);
             constraints.add_file(file);
@@ -141,7 +163,7 @@ impl ModuleRequirements {
             let name = &*provider.name.name;
             let address = match &provider.source {
                 ProviderSource::Implied => implied_address(name),
-                ProviderSource::Written(source) => address(source),
+                ProviderSource::Explicit(source) => address(source),
                 ProviderSource::Unknown => String::new(),
             };
             self.declared.insert(name.to_owned(), address);
@@ -163,9 +185,14 @@ impl ModuleRequirements {
         });
     }
 
-    /// Returns the address of the provider with a local name.
+    /// Returns the address of the provider with a local name. It is empty if the `source` is not known.
     pub(crate) fn address(&self, name: &str) -> String {
         self.declared.get(name).cloned().unwrap_or_else(|| implied_address(name))
+    }
+
+    /// Like [`Self::address`], but returns `None` if the `source` of the provider is not known.
+    pub(crate) fn known_address(&self, name: &str) -> Option<String> {
+        Some(self.address(name)).filter(|address| !address.is_empty())
     }
 
     /// Returns the constraint on the version of Terraform itself.

@@ -34,16 +34,16 @@ impl Role {
     /// Returns the role of the file at `path`, and its name without extensions.
     pub fn of(path: &Path) -> (Self, &str) {
         let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
-        let native = name.strip_suffix(".json").unwrap_or(name);
+        let name_without_json = name.strip_suffix(".json").unwrap_or(name);
 
-        let (role, stem) = if let Some(stem) = native.strip_suffix(".tf") {
+        let (role, stem) = if let Some(stem) = name_without_json.strip_suffix(".tf") {
             (Self::Terraform, stem)
-        } else if let Some(stem) = native.strip_suffix(".tofu") {
+        } else if let Some(stem) = name_without_json.strip_suffix(".tofu") {
             (Self::OpenTofu, stem)
-        } else if let Some(stem) = native.strip_suffix(".tfvars") {
+        } else if let Some(stem) = name_without_json.strip_suffix(".tfvars") {
             (Self::Values, stem)
         } else {
-            (Self::Test, native)
+            (Self::Test, name_without_json)
         };
 
         let is_configuration = matches!(role, Self::Terraform | Self::OpenTofu);

@@ -73,12 +73,13 @@ impl<'m> ModuleSources<'m> {
     /// Checks whether the module turns on experiments of Terraform.
     pub(crate) fn has_experiments(&self) -> bool {
         *self.has_experiments.get_or_init(|| {
-            let settings =
+            let terraform_blocks =
                 self.blocks("terraform", |file| file.is_primary() && !file.settings.is_empty());
-            settings.iter().any(|block| block.attribute("experiments").is_some())
+            terraform_blocks.iter().any(|block| block.attribute("experiments").is_some())
         })
     }
 
+    /// Returns the block or attribute with an id, such as the `node` of a definition.
     pub(crate) fn node(&self, file: FileId, id: Option<NodeId>) -> Option<Node<'_>> {
         self.parsed[file].document()?.node(file, id?)
     }

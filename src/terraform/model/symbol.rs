@@ -110,14 +110,16 @@ impl Symbol {
         &self.address[self.kind.prefix().len()..]
     }
 
-    /// Returns the name.
+    /// Returns the last part of the address, such as `linux` in `data.aws_ami.linux`.
     pub fn name(&self) -> &str {
-        self.parts().1
+        let (_, name) = self.parts();
+        name
     }
 
     /// Returns the type of a resource or data source, or the name of a provider with an alias.
     pub fn type_name(&self) -> Option<&str> {
-        self.parts().0
+        let (type_name, _) = self.parts();
+        type_name
     }
 
     /// Splits the full name into the type, if there is one, and the name.

@@ -5,7 +5,7 @@ use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
-use crate::terraform::model::definition::PassedProvider;
+use crate::terraform::model::call_details::PassedProvider;
 use crate::terraform::model::{
     CallDetails, DefinitionDetails, ModuleSource, PassedProviders, Place, ProviderBlock,
     Repetition, ResourceDetails, Symbol, SymbolKind, Variable, VariableArgument, VersionText,
@@ -96,7 +96,7 @@ fn read_literal_source(attribute: Node<'_>) -> Option<ModuleSource> {
     if source.text.contains("${") {
         return None;
     }
-    Some(ModuleSource::new(name_in(attribute, &source)))
+    Some(ModuleSource::new(read_name(attribute, &source)))
 }
 
 /// Reads the `providers` of a `module` block, as in `providers = { aws.source = aws.west }`.
@@ -143,7 +143,7 @@ pub(super) fn read_provider_block(block: Node<'_>) -> Option<WrittenDefinition> 
 
 /// Reads an attribute that sets a variable, in a `module` block or a variable file.
 pub(super) fn read_argument(item: Node<'_>) -> VariableArgument {
-    VariableArgument { name: name_in(item, &item.key()) }
+    VariableArgument { name: read_name(item, &item.key()) }
 }
 
 /// Reads a version constraint, such as the value of `required_version`.
@@ -179,7 +179,7 @@ pub(super) fn is_non_empty_text(attribute: Node<'_>) -> bool {
 }
 
 /// Copies a name that is written in `item`, with its span inside the quotes.
-pub(super) fn name_in(item: Node<'_>, name: &Name<'_>) -> Place {
+pub(super) fn read_name(item: Node<'_>, name: &Name<'_>) -> Place {
     Place { name: name.text.as_ref().into(), span: item.document().without_quotes(name.span) }
 }
 

@@ -17,7 +17,7 @@ use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::types::infer_constant;
 use blocks::{
-    is_non_empty_text, name_in, read_argument, read_local, read_module_call, read_provider_block,
+    is_non_empty_text, read_argument, read_local, read_module_call, read_name, read_provider_block,
     read_repetition, read_resource, read_variable, read_version,
 };
 use smallvec::SmallVec;
@@ -33,7 +33,7 @@ pub(crate) struct FileDefinitions {
     pub(crate) definitions: Vec<Arc<WrittenDefinition>>,
     /// The variables that a `*.tfvars` file sets.
     pub(crate) values: Vec<VariableArgument>,
-    /// The texts in `deprecated` of variables and outputs, each after the header of its block.
+    /// The messages in `deprecated` of variables and outputs, each with the header of its block.
     pub(crate) deprecations: Vec<(Span, Box<str>)>,
     pub(crate) required_providers: Vec<RequiredProvider>,
     pub(crate) required_versions: Vec<VersionText>,
@@ -60,6 +60,7 @@ impl Derived for FileDefinitions {
 }
 
 impl FileDefinitions {
+    /// Like [`Self::new`], but also records whether the file is broken.
     pub(crate) fn of_file(file: &ParsedFile, path: &Path) -> Self {
         let mut definitions = Self::new(file.document(), path);
         if file.valid_document().is_none() {
@@ -68,7 +69,7 @@ impl FileDefinitions {
         definitions
     }
 
-    /// Reads a document. The name of the file at `path` says what it is for.
+    /// Reads a document. The name of the file at `path` determines its [`Role`].
     pub(crate) fn new(document: Option<Document<'_>>, path: &Path) -> Self {
         let (role, stem) = Role::of(path);
         let mut file = Self { role, stem: stem.into(), ..Self::default() };
@@ -85,7 +86,7 @@ impl FileDefinitions {
             }
         }
 
-        // These lists are kept for the whole run.
+        // These lists are kept for the whole run, so free their spare capacity.
         file.definitions.shrink_to_fit();
         file.required_providers.shrink_to_fit();
         file.required_versions.shrink_to_fit();
@@ -98,27 +99,13 @@ impl FileDefinitions {
     }
 
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {
-        if matches!(block_type, "variable" | "output")
-            && let Some(deprecated) = block.attribute("deprecated")
-            && let Some(text) = infer_constant(deprecated).value.as_str()
-        {
-            self.deprecations.push((block.header(), text.into()));
-        }
-
         match block_type {
             "variable" => self.add_variable(block),
-            "output" => {
-                let has_description = block.attribute("description").is_some_and(is_non_empty_text);
-                self.define(
-                    SymbolKind::Output,
-                    block,
-                    DefinitionDetails::Output { has_description },
-                );
-            }
+            "output" => self.add_output(block),
             "locals" => self.definitions.extend(block.items().iter().map(read_local).map(Arc::new)),
             "module" => {
                 let call = Box::new(read_module_call(block));
-                self.define(SymbolKind::Module, block, DefinitionDetails::Call(call));
+                self.add_definition(SymbolKind::Module, block, DefinitionDetails::Call(call));
             }
             "resource" => self.add_resource(SymbolKind::Resource, block, None),
             "data" => self.add_resource(SymbolKind::Data, block, None),
@@ -131,9 +118,9 @@ impl FileDefinitions {
     }
 
     /// Adds a definition whose names are the labels of `block`.
-    fn define(&mut self, kind: SymbolKind, block: Node<'_>, details: DefinitionDetails) {
+    fn add_definition(&mut self, kind: SymbolKind, block: Node<'_>, details: DefinitionDetails) {
         let labels = block.labels();
-        let Some(last) = labels.last() else { return };
+        let Some(last_label) = labels.last() else { return };
 
         // A resource needs both its type and its name.
         let is_resource = matches!(details, DefinitionDetails::Resource(_));
@@ -145,7 +132,7 @@ impl FileDefinitions {
         let can_repeat = is_resource || kind == SymbolKind::Module;
         self.definitions.push(Arc::new(WrittenDefinition {
             symbol: Symbol::new(kind, &names),
-            name: block.document().without_quotes(last.span),
+            name: block.document().without_quotes(last_label.span),
             header: block.header(),
             span: block.extent(),
             node: Some(block.id()),
@@ -155,15 +142,41 @@ impl FileDefinitions {
     }
 
     fn add_variable(&mut self, block: Node<'_>) {
+        self.add_deprecation(block);
+
         let is_quoted = |attribute: Node<'_>| !attribute.is_json() && attribute.literal().is_some();
         self.has_quoted_type |= block.attribute("type").is_some_and(is_quoted);
-        self.define(SymbolKind::Variable, block, DefinitionDetails::Variable(read_variable(block)));
+        self.add_definition(
+            SymbolKind::Variable,
+            block,
+            DefinitionDetails::Variable(read_variable(block)),
+        );
+    }
+
+    fn add_output(&mut self, block: Node<'_>) {
+        self.add_deprecation(block);
+
+        let has_description = block.attribute("description").is_some_and(is_non_empty_text);
+        self.add_definition(
+            SymbolKind::Output,
+            block,
+            DefinitionDetails::Output { has_description },
+        );
+    }
+
+    /// Records a message such as `deprecated = "Use zones instead."`.
+    fn add_deprecation(&mut self, block: Node<'_>) {
+        if let Some(deprecated) = block.attribute("deprecated")
+            && let Some(message) = infer_constant(deprecated).value.as_str()
+        {
+            self.deprecations.push((block.header(), message.into()));
+        }
     }
 
     /// Adds the label of a `check` block, and the data sources in it.
     fn add_check(&mut self, block: Node<'_>) {
         if let Some(label) = block.label() {
-            self.checks.push(name_in(block, &label));
+            self.checks.push(read_name(block, &label));
         }
         for data in block.items().blocks("data", 2) {
             self.add_resource(SymbolKind::Data, data, Some(block.extent()));
@@ -171,7 +184,11 @@ impl FileDefinitions {
     }
 
     fn add_resource(&mut self, kind: SymbolKind, block: Node<'_>, check_block: Option<Span>) {
-        self.define(kind, block, DefinitionDetails::Resource(read_resource(block, check_block)));
+        self.add_definition(
+            kind,
+            block,
+            DefinitionDetails::Resource(read_resource(block, check_block)),
+        );
     }
 
     fn add_terraform_block(&mut self, block: Node<'_>) {

@@ -11,7 +11,7 @@
 //! ```
 
 use super::FileDefinitions;
-use super::blocks::{constant_text, name_in, read_version};
+use super::blocks::{constant_text, read_name, read_version};
 use crate::syntax::document::{Document, Node, ValueRef};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
@@ -44,7 +44,7 @@ impl RequiredProvider {
     /// Checks whether the provider has a version, or is a part of Terraform and needs none.
     pub(crate) fn is_pinned(&self) -> bool {
         let is_built_in = match &self.source {
-            ProviderSource::Written(source) => source.starts_with("terraform.io/builtin/"),
+            ProviderSource::Explicit(source) => source.starts_with("terraform.io/builtin/"),
             ProviderSource::Implied | ProviderSource::Unknown => false,
         };
         self.version.is_some() || is_built_in
@@ -56,7 +56,8 @@ impl RequiredProvider {
 pub(crate) enum ProviderSource {
     /// There is no `source`, so the local name implies it: `aws` means `hashicorp/aws`.
     Implied,
-    Written(Box<str>),
+    /// The text of `source`, such as `hashicorp/aws`.
+    Explicit(Box<str>),
     /// The entry or its `source` is not a constant.
     #[default]
     Unknown,
@@ -64,10 +65,10 @@ pub(crate) enum ProviderSource {
 
 impl ProviderSource {
     /// Returns the source in the value of an entry.
-    fn of_entry(entry: &Type) -> Self {
+    fn from_entry(entry: &Type) -> Self {
         match entry.field("source") {
             Some(source) => match source.as_str() {
-                Some(text) => Self::Written(text.into()),
+                Some(text) => Self::Explicit(text.into()),
                 None => Self::Unknown,
             },
             // An object without `source`, or the old form.
@@ -86,12 +87,13 @@ impl FileDefinitions {
         // aws = "~> 2.0"
         let mut version = if value.is_primitive() { Some(read_version(entry)) } else { None };
 
-        for (key, syntax) in entry.entries().unwrap_or_default() {
+        for (key, value_syntax) in entry.entries().unwrap_or_default() {
             if key.text == "version" {
                 let text = value.field("version").and_then(constant_text);
-                version = Some(VersionText { text, span: document.without_quotes(syntax.span()) });
+                version =
+                    Some(VersionText { text, span: document.without_quotes(value_syntax.span()) });
             } else if key.text == "configuration_aliases" {
-                for alias in syntax.elements(document.text()).unwrap_or_default() {
+                for alias in value_syntax.elements(document.text()).unwrap_or_default() {
                     self.definitions
                         .extend(read_configuration_alias(document, alias).map(Arc::new));
                 }
@@ -99,8 +101,8 @@ impl FileDefinitions {
         }
 
         self.required_providers.push(RequiredProvider {
-            name: name_in(entry, &entry.key()),
-            source: ProviderSource::of_entry(&value),
+            name: read_name(entry, &entry.key()),
+            source: ProviderSource::from_entry(&value),
             version,
         });
     }

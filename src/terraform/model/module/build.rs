@@ -5,9 +5,10 @@ use super::{AddressKey, Declaration, Module};
 use crate::db::{Derived, Files, Listing, Storage};
 use crate::diagnostic::omission::GapReason;
 use crate::id::{DeclarationId, FileId, Id};
+use crate::terraform::model::missing_files::find_missing_files;
 use crate::terraform::model::{
     DefinitionDetails, ModuleFile, ModuleGap, ModuleRequirements, ModuleSource, Place, Role,
-    WrittenDefinition, gaps, module_paths,
+    WrittenDefinition, module_paths,
 };
 use crate::types::is_gap;
 use foldhash::{HashMap, HashMapExt, HashSet};
@@ -23,7 +24,7 @@ impl Derived for Module {
         } else if files.get::<Listing>(directory).is_unreadable {
             vec![ModuleGap::unknown(GapReason::UnreadableDirectory)]
         } else {
-            gaps::missing_files(directory, files)
+            find_missing_files(directory, files)
         };
 
         let read_file = |path: PathBuf| {
@@ -34,7 +35,7 @@ impl Derived for Module {
         let module = Self { is_excerpt, ..Self::new(directory.to_owned(), own_files, gaps) };
 
         let computed_sources = module.compute_sources(files);
-        module.with_sources(computed_sources)
+        module.with_computed_sources(computed_sources)
     }
 }
 
@@ -45,7 +46,7 @@ impl Module {
         mut files: Vec<ModuleFile>,
         gaps: Vec<ModuleGap>,
     ) -> Self {
-        mark_replaced(&mut files);
+        mark_replaced_files(&mut files);
 
         let definition_count = files.iter().map(|file| file.definitions.len()).sum();
         let has_base_file =
@@ -82,7 +83,7 @@ impl Module {
     pub(crate) fn with_files(&self, files: Vec<ModuleFile>) -> Self {
         let mut module = Self::new(self.directory.clone(), files, self.missing_files().to_vec());
         module.is_excerpt = self.is_excerpt;
-        module.with_sources(self.computed_sources.clone())
+        module.with_computed_sources(self.computed_sources.clone())
     }
 
     /// Returns the gaps that stand for missing files, without the gaps of broken files.
@@ -91,16 +92,17 @@ impl Module {
         &self.gaps[..self.gaps.len() - broken_count]
     }
 
-    /// Adds a gap, which makes the module incomplete unless it is doubtful.
+    /// Adds a gap. The module becomes incomplete, unless the file of the gap probably does not exist.
     pub(crate) fn add_gap(&mut self, gap: ModuleGap) {
         self.is_complete &= gap.is_doubtful();
         self.gaps.push(gap);
     }
 
     /// Stores the computed sources. A source that is wholly known also becomes the source of its call.
-    fn with_sources(mut self, computed_sources: BTreeMap<String, String>) -> Self {
+    fn with_computed_sources(mut self, computed_sources: BTreeMap<String, String>) -> Self {
         for (address, text) in &computed_sources {
-            if text.contains(is_gap) {
+            let has_unknown_parts = text.contains(is_gap);
+            if has_unknown_parts {
                 continue;
             }
             let Some(id) = self.ids.get(address.as_bytes()) else { continue };
@@ -134,9 +136,11 @@ impl Module {
         }
     }
 
+    /// Adds a declaration. If its address is already declared, it becomes an alternative of the first declaration.
     fn declare(&mut self, file: FileId, definition: &Arc<WrittenDefinition>) {
         let id = DeclarationId::new(self.declarations.len());
-        let first_id = *self.ids.entry(AddressKey(Arc::clone(definition))).or_insert(id);
+        let first_id =
+            *self.ids.entry(AddressKey { definition: Arc::clone(definition) }).or_insert(id);
         self.declarations.push(Declaration {
             id,
             file,
@@ -176,7 +180,7 @@ impl Module {
 }
 
 /// Marks each `*.tf` file that OpenTofu skips because there is a `*.tofu` file with the same stem.
-fn mark_replaced(files: &mut [ModuleFile]) {
+fn mark_replaced_files(files: &mut [ModuleFile]) {
     let tofu_stems: HashSet<Box<str>> = files
         .iter()
         .filter(|file| file.role == Role::OpenTofu)

@@ -24,8 +24,8 @@ pub(crate) struct Declaration {
     pub(crate) overrides: Vec<OverrideDefinition>,
     /// The id of the first declaration of the address, which may equal `id`.
     pub(crate) first: DeclarationId,
-    /// On the first declaration of an address, the ids of the later declarations. They are duplicates, or take
-    /// its place for OpenTofu or in a Terragrunt unit.
+    /// The ids of the later declarations of the address. Only the first declaration has this list. An alternative
+    /// is a duplicate, or replaces the first declaration for OpenTofu or in a Terragrunt unit.
     pub(crate) alternatives: Vec<DeclarationId>,
 }
 
@@ -95,7 +95,8 @@ impl Module {
         self.files[declaration.file].role == Role::Override
     }
 
-    /// Checks whether all of a declaration is known: it has a base, and no syntax error can hide part of it.
+    /// Checks whether all of a declaration is known: it is not an override of an unknown definition, and no syntax
+    /// error can hide a part of it.
     pub(crate) fn is_reliable(&self, declaration: &Declaration) -> bool {
         !self.lacks_base(declaration)
             && !self.files[declaration.file].is_broken()

@@ -38,7 +38,7 @@ pub(crate) struct Module {
     pub(crate) is_deployed: bool,
     /// Whether an override file is broken, so that it may change any declaration.
     pub(super) has_broken_override: bool,
-    /// The computed sources that may be local, by the addresses of their calls. They can have gaps.
+    /// The computed sources that may be local, by the addresses of their calls. Parts of a source can be unknown.
     pub(super) computed_sources: BTreeMap<String, String>,
     /// The id of the first declaration of each address.
     ids: HashMap<AddressKey, DeclarationId>,
@@ -142,23 +142,31 @@ impl Module {
 
 /// A definition as the key of a map, compared by its address. This saves a copy of the address.
 #[derive(Clone)]
-struct AddressKey(Arc<WrittenDefinition>);
+struct AddressKey {
+    definition: Arc<WrittenDefinition>,
+}
+
+impl AddressKey {
+    fn as_bytes(&self) -> &[u8] {
+        self.definition.symbol.address.as_bytes()
+    }
+}
 
 impl Borrow<[u8]> for AddressKey {
     fn borrow(&self) -> &[u8] {
-        self.0.symbol.address.as_bytes()
+        self.as_bytes()
     }
 }
 
 impl Hash for AddressKey {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.symbol.address.as_bytes().hash(state);
+        self.as_bytes().hash(state);
     }
 }
 
 impl PartialEq for AddressKey {
     fn eq(&self, other: &Self) -> bool {
-        self.0.symbol.address == other.0.symbol.address
+        self.as_bytes() == other.as_bytes()
     }
 }
 

@@ -1,7 +1,8 @@
 //! References into other modules: the output in `module.network.id`, and the resource in an address such
 //! as `module.network.aws_vpc.main`.
 
-use super::expression::{ExpressionVisitor, NameRef, TraversalStep};
+use super::expression::ExpressionVisitor;
+use super::traversal::{NameRef, TraversalStep};
 use super::uses::{CallUse, SymbolMention};
 use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
 
@@ -27,24 +28,24 @@ impl ExpressionVisitor<'_> {
     /// Adds the module calls and the resource in an address such as `module.a.module.b.aws_vpc.main`.
     fn add_address<'s>(&mut self, call: NameRef<'_>, mut names: impl Iterator<Item = NameRef<'s>>) {
         let mut calls = vec![call.text.into()];
-        while let Some(first) = names.next() {
-            let (kind, type_name) = match first.text {
+        while let Some(first_name) = names.next() {
+            let (kind, type_name) = match first_name.text {
                 "module" => (SymbolKind::Module, None),
                 "data" => (SymbolKind::Data, names.next()),
                 "resource" => (SymbolKind::Resource, names.next()),
-                _ => (SymbolKind::Resource, Some(first)),
+                _ => (SymbolKind::Resource, Some(first_name)),
             };
-            let Some(last) = names.next() else { return };
+            let Some(name) = names.next() else { return };
 
-            let parts: Vec<&str> = type_name.iter().chain([&last]).map(|part| part.text).collect();
+            let parts: Vec<&str> = type_name.iter().chain([&name]).map(|part| part.text).collect();
             let symbol = Symbol::new(kind, &parts);
-            self.collected.mentions.push(SymbolMention::new(calls.clone(), symbol, last.span));
+            self.collected.mentions.push(SymbolMention::new(calls.clone(), symbol, name.span));
 
             // Any names after a resource are its attributes.
             if kind != SymbolKind::Module {
                 return;
             }
-            calls.push(last.text.into());
+            calls.push(name.text.into());
         }
     }
 
@@ -63,7 +64,8 @@ impl ExpressionVisitor<'_> {
             TraversalStep::Index | TraversalStep::Splat => None,
         };
 
-        // The source of the module that has the output. `None` is the module of the enclosing `run` block.
+        // The source of the module that has the output. For `output.NAME`, `visit_run` fills in the source
+        // later, if the enclosing `run` block has a `module` block.
         let source = match root {
             "output" => None,
             "run" => {

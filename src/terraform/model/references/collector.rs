@@ -1,7 +1,17 @@
-//! The walk over the blocks of a file, which hands each value to an [`ExpressionVisitor`].
+//! Walks the blocks of a file, and passes each value to an [`ExpressionVisitor`].
+//!
+//! The position of a value decides what its names mean:
+//!
+//! ```hcl
+//! resource "aws_subnet" "private" {
+//!   provider   = aws.west         # a provider configuration
+//!   depends_on = [module.network] # an address
+//!   vpc_id     = aws_vpc.main.id  # an expression
+//! }
+//! ```
 
 use super::FileReferences;
-use super::expression::{AttributeMeaning, BoundName, ExpressionVisitor};
+use super::expression::{BoundName, ExpressionVisitor};
 use crate::span::Span;
 use crate::syntax::document::json::{NestedString, strings};
 use crate::syntax::document::{Document, DynamicNode, Node, ValueRef, ValueTree};
@@ -33,6 +43,26 @@ pub(super) enum ParentBlock {
     Lifecycle,
     /// Any other nested block.
     Nested,
+}
+
+/// The way in which Terraform interprets a value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AttributeMeaning {
+    Expression,
+    /// One or more addresses, which can be quoted.
+    Addresses(Usage),
+    /// One or more provider configurations, which can be quoted.
+    Providers,
+}
+
+impl AttributeMeaning {
+    /// Returns the usage of the references in a value with this meaning.
+    const fn usage(self) -> Usage {
+        match self {
+            Self::Addresses(usage) => usage,
+            Self::Expression | Self::Providers => Usage::Value,
+        }
+    }
 }
 
 impl<'t> ReferenceCollector<'t> {
@@ -116,11 +146,12 @@ impl<'t> ReferenceCollector<'t> {
             return;
         }
 
-        let outer = mem::take(&mut self.collected);
+        // Collect into an empty record, so that only the references are kept.
+        let earlier_findings = mem::take(&mut self.collected);
         self.visit_ordinary_item(item);
-        let inner = mem::replace(&mut self.collected, outer);
+        let item_findings = mem::replace(&mut self.collected, earlier_findings);
 
-        for reference in inner.references {
+        for reference in item_findings.references {
             if matches!(
                 reference.symbol.kind,
                 SymbolKind::Variable | SymbolKind::Local | SymbolKind::Data
@@ -132,8 +163,8 @@ impl<'t> ReferenceCollector<'t> {
 
     /// Visits a block in which `iterator` is the current element of its `for_each`.
     fn visit_block_with_iterator(&mut self, block: Node<'t>, iterator: &str, parent: ParentBlock) {
-        // With `for_each = module.app`, `each.value.id` uses the output `id` of that call. The search for
-        // `module` avoids parsing any other `for_each` here.
+        // With `for_each = module.app`, `each.value.id` uses the output `id` of that call. Only a
+        // `for_each` with the name `module` can do that, so no other `for_each` is parsed here.
         let mut is_for_each_visited = false;
         let mut element = None;
         if let Some(for_each) = block.attribute("for_each")
@@ -191,19 +222,23 @@ impl<'t> ReferenceCollector<'t> {
 
     /// Visits an attribute or a block, which may be a meta-argument such as `depends_on`.
     pub(super) fn visit_item(&mut self, item: Node<'t>, parent: ParentBlock) {
-        let meaning = match (&*item.name(), parent) {
+        match (&*item.name(), parent) {
             ("depends_on", ParentBlock::Plain | ParentBlock::Resource) => {
-                AttributeMeaning::Addresses(Usage::Value)
+                self.visit_meta_argument(item, AttributeMeaning::Addresses(Usage::Value));
             }
-            ("provider" | "providers", ParentBlock::Resource) => AttributeMeaning::Providers,
-            // It lists attributes of the resource itself.
-            ("ignore_changes", ParentBlock::Lifecycle) => return self.visit_unevaluated(item),
+            ("provider" | "providers", ParentBlock::Resource) => {
+                self.visit_meta_argument(item, AttributeMeaning::Providers);
+            }
             ("target" | "targets" | "replace", _) if self.role == Role::Test => {
-                AttributeMeaning::Addresses(Usage::Address)
+                self.visit_meta_argument(item, AttributeMeaning::Addresses(Usage::Address));
             }
-            _ => return self.visit_ordinary_item(item),
-        };
+            // `ignore_changes` lists attributes of the resource itself.
+            ("ignore_changes", ParentBlock::Lifecycle) => self.visit_unevaluated(item),
+            _ => self.visit_ordinary_item(item),
+        }
+    }
 
+    fn visit_meta_argument(&mut self, item: Node<'t>, meaning: AttributeMeaning) {
         if item.is_block() {
             for entry in item.items().iter() {
                 self.visit_attribute(entry, meaning);
@@ -212,9 +247,9 @@ impl<'t> ReferenceCollector<'t> {
         }
 
         // A meta-argument only names a module call, and does not use the values of its outputs.
-        let first_new = self.collected.call_uses.len();
+        let first_new_use = self.collected.call_uses.len();
         self.visit_attribute(item, meaning);
-        for call_use in &mut self.collected.call_uses[first_new..] {
+        for call_use in &mut self.collected.call_uses[first_new_use..] {
             call_use.escapes = false;
             call_use.is_dependency = item.is("depends_on");
         }
@@ -287,12 +322,12 @@ impl<'t> ReferenceCollector<'t> {
         }
     }
 
-    /// Visits a value in native syntax. `tree` is only called if the tokens are not enough.
+    /// Visits a value in native syntax. `parse` is only called if the tokens do not show the references.
     fn visit_native_value(
         &mut self,
         value: ValueRef<'t>,
         meaning: AttributeMeaning,
-        tree: impl FnOnce() -> Option<ValueTree<'t>>,
+        parse: impl FnOnce() -> Option<ValueTree<'t>>,
     ) {
         let ValueRef::Native(tokens) = value else { return };
         let tokens = trimmed(tokens);
@@ -304,7 +339,7 @@ impl<'t> ReferenceCollector<'t> {
 
         let text = self.document.text();
         if !self.visitor(None, meaning).try_add_plain_traversal(text, tokens) {
-            self.visit_or_mark_unread(tree(), value.span(), meaning);
+            self.visit_parsed_value(parse(), value.span(), meaning);
         }
     }
 
@@ -312,7 +347,7 @@ impl<'t> ReferenceCollector<'t> {
     fn visit_json_string(&mut self, string: &JsonString, meaning: AttributeMeaning) {
         let text = self.document.text();
         if is_template(&string.value(text)) {
-            self.visit_or_mark_unread(ValueTree::of_template(text, string), string.span, meaning);
+            self.visit_parsed_value(ValueTree::of_template(text, string), string.span, meaning);
         } else if meaning != AttributeMeaning::Expression
             && let Some(tree) = ValueTree::of_json_string(text, string)
         {
@@ -320,8 +355,9 @@ impl<'t> ReferenceCollector<'t> {
         }
     }
 
-    /// Visits the tree of the value at `span`, or records that it has none.
-    fn visit_or_mark_unread(
+    /// Visits the tree of the value at `span`. If the value could not be parsed, records that its references are
+    /// unknown.
+    fn visit_parsed_value(
         &mut self,
         tree: Option<ValueTree<'_>>,
         span: Span,
@@ -345,11 +381,7 @@ impl<'t> ReferenceCollector<'t> {
         ExpressionVisitor {
             tree,
             bindings: &mut self.bindings,
-            usage: if let AttributeMeaning::Addresses(usage) = meaning {
-                usage
-            } else {
-                Usage::Value
-            },
+            usage: meaning.usage(),
             refers_to_providers: meaning == AttributeMeaning::Providers,
             is_in_test: self.role == Role::Test,
             collected: &mut self.collected,

@@ -1,7 +1,8 @@
 //! Follows the instances of a module call through loops and functions. In `[for m in module.app : m.id]` and
 //! `one(module.app).id`, the name `id` is an output of `module.app`.
 
-use super::expression::{ExpressionVisitor, TraversalStep};
+use super::expression::ExpressionVisitor;
+use super::traversal::TraversalStep;
 use super::uses::{CallSelector, CallUse};
 use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{Expression, FuncCall};
@@ -23,8 +24,8 @@ fn argument_of<'e>(expression: &'e Expression, function: &str) -> Option<&'e Exp
 }
 
 impl CallUse {
-    /// Records that this use only iterates over a collection, and so passes on none of the outputs in it. Returns
-    /// the start of a use of one element.
+    /// Marks this use as an iteration, as in `for m in module.app`, which passes on none of the outputs. Returns a
+    /// new use for one element, such as `m`.
     fn split_off_element(&mut self) -> Self {
         // A trailing splat, as in `module.app[*]`, already selects the elements.
         if !matches!(self.selectors.last(), Some(CallSelector::Splat)) {
@@ -47,18 +48,24 @@ impl ExpressionVisitor<'_> {
         // `values` keeps the elements.
         let collection = unwrapped(argument_of(collection, "values").unwrap_or(collection));
 
-        let collection_use = self.visit_and_find_own_use(collection)?;
+        let collection_use = self.visit_and_find_call_use(collection)?;
         Some(collection_use.split_off_element())
     }
 
+    /// Visits a collection whose elements are not used, such as the argument of `keys` or `length`.
+    pub(super) fn visit_keys(&mut self, collection: &Expression) {
+        // Nothing selects from an element, so the use of an element is dropped.
+        self.visit_collection(collection);
+    }
+
     /// Visits an expression. If it selects from a module call, returns the use that was recorded for it.
-    fn visit_and_find_own_use(&mut self, expression: &Expression) -> Option<&mut CallUse> {
+    fn visit_and_find_call_use(&mut self, expression: &Expression) -> Option<&mut CallUse> {
         // A traversal is recorded before the uses in its indexes, so its own use comes first.
-        let first_new = self.collected.call_uses.len();
+        let first_new_use = self.collected.call_uses.len();
         self.visit_expr(expression);
 
         if self.starts_with_module_call(expression) {
-            self.collected.call_uses.get_mut(first_new)
+            self.collected.call_uses.get_mut(first_new_use)
         } else {
             None
         }
@@ -82,7 +89,7 @@ impl ExpressionVisitor<'_> {
         start: &Expression,
         steps: &[TraversalStep<'_>],
     ) {
-        let (collection, steps_in_element) = if let Some(collection) = argument_of(start, "one") {
+        let (collection, element_steps) = if let Some(collection) = argument_of(start, "one") {
             (collection, steps)
         } else if let Some(collection) = argument_of(start, "values") {
             // The first step selects the element.
@@ -93,7 +100,7 @@ impl ExpressionVisitor<'_> {
         };
 
         if let Some(mut element) = self.visit_collection(collection) {
-            element.selectors.extend(steps_in_element.iter().map(|step| step.selector()));
+            element.selectors.extend(element_steps.iter().map(|step| step.selector()));
             self.collected.call_uses.push(element);
         }
     }

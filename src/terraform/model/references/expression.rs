@@ -1,69 +1,20 @@
 //! Finds the references in one expression, and skips the names that `for` or a block binds.
 
 use super::elements::only_argument;
-use super::{CallSelector, CallUse, FileReferences};
+use super::traversal::{NameRef, TraversalStep, root_kind};
+use super::{CallUse, FileReferences};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::catches_failures;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::model::{Place, Reference, Symbol, SymbolKind, Usage};
+use crate::terraform::model::{Reference, Symbol, SymbolKind, Usage};
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal, TraversalOperator};
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{self, Visit};
 use hcl_edit::{Decorated, Ident};
 use smallvec::SmallVec;
 use std::{iter, mem};
-
-/// The way in which Terraform interprets a value.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum AttributeMeaning {
-    Expression,
-    /// One or more addresses, which can be quoted.
-    Addresses(Usage),
-    /// One or more provider configurations, which can be quoted.
-    Providers,
-}
-
-/// A name in an expression, without quotes.
-#[derive(Clone, Copy)]
-pub(super) struct NameRef<'a> {
-    pub(super) text: &'a str,
-    pub(super) span: Span,
-}
-
-impl NameRef<'_> {
-    pub(super) fn place(self) -> Place {
-        Place { name: self.text.into(), span: self.span }
-    }
-}
-
-/// A step of a traversal.
-#[derive(Clone, Copy)]
-pub(super) enum TraversalStep<'a> {
-    /// `.name`
-    Attribute(NameRef<'a>),
-    /// `["name"]`
-    Key(NameRef<'a>),
-    /// Any other index.
-    Index,
-    /// `[*]` or `.*`
-    Splat,
-}
-
-impl<'a> TraversalStep<'a> {
-    pub(super) fn attribute(self) -> Option<NameRef<'a>> {
-        if let Self::Attribute(name) = self { Some(name) } else { None }
-    }
-
-    pub(super) fn selector(self) -> CallSelector {
-        match self {
-            Self::Attribute(name) | Self::Key(name) => CallSelector::Name(name.place()),
-            Self::Index => CallSelector::Element,
-            Self::Splat => CallSelector::Splat,
-        }
-    }
-}
 
 /// A name that a `for` or an enclosing block binds, such as `each`.
 pub(super) struct BoundName {
@@ -78,6 +29,28 @@ impl BoundName {
     /// Creates a binding that has nothing to do with a module call.
     pub(super) fn plain(name: &str) -> Self {
         Self { name: name.to_owned(), is_iterator: false, element: None }
+    }
+
+    /// Returns the use of a module call in a traversal that starts with this name, such as `each.value.id`.
+    fn element_use<'s>(
+        &self,
+        root: NameRef<'_>,
+        mut steps: impl Iterator<Item = TraversalStep<'s>>,
+    ) -> Option<CallUse> {
+        let mut element_use = self.element.clone()?;
+
+        // In `each.value.id`, the selectors of the element start after `value`.
+        if self.is_iterator {
+            let field = steps.next().and_then(TraversalStep::attribute);
+            // `each.key` does not use the element.
+            if field.is_some_and(|field| field.text == "key") {
+                return None;
+            }
+        }
+
+        element_use.call.span = root.span;
+        element_use.selectors.extend(steps.map(TraversalStep::selector));
+        Some(element_use)
     }
 }
 
@@ -100,11 +73,11 @@ impl ExpressionVisitor<'_> {
         self.bindings.iter().rfind(|binding| binding.name == name)
     }
 
-    /// Adds the reference in a traversal, if it has one.
+    /// Records the reference, the use of a module call or the output of a test that a traversal stands for.
     fn add_traversal<'s>(
         &mut self,
         root: NameRef<'s>,
-        mut steps: impl Iterator<Item = TraversalStep<'s>>,
+        steps: impl Iterator<Item = TraversalStep<'s>>,
     ) {
         if self.refers_to_providers {
             self.add_reference(SymbolKind::Provider, root, steps);
@@ -113,33 +86,16 @@ impl ExpressionVisitor<'_> {
 
         // A bound name is not a reference, but it can stand for an element of a module call.
         if let Some(binding) = self.binding(root.text) {
-            let Some(mut element) = binding.element.clone() else { return };
-
-            // In `each.value.id`, the selectors of the element start after `value`. `each.key` does not use
-            // the element.
-            if binding.is_iterator
-                && let Some(TraversalStep::Attribute(field)) = steps.next()
-                && field.text == "key"
-            {
-                return;
+            if let Some(element_use) = binding.element_use(root, steps) {
+                self.collected.call_uses.push(element_use);
             }
-
-            element.call.span = root.span;
-            element.selectors.extend(steps.map(TraversalStep::selector));
-            self.collected.call_uses.push(element);
             return;
         }
 
-        let kind = match root.text {
-            "var" => SymbolKind::Variable,
-            "local" => SymbolKind::Local,
-            "module" => SymbolKind::Module,
-            "data" => SymbolKind::Data,
-            "ephemeral" => SymbolKind::Ephemeral,
-            name if is_built_in(name) => return self.add_test_output(name, steps),
-            _ => SymbolKind::Resource,
-        };
-        self.add_reference(kind, root, steps);
+        match root_kind(root.text) {
+            Some(kind) => self.add_reference(kind, root, steps),
+            None => self.add_test_output(root.text, steps),
+        }
     }
 
     /// Adds a reference to the symbol that `root` and the first `steps` name.
@@ -310,7 +266,7 @@ impl Visit for ExpressionVisitor<'_> {
 
         // `keys(module.app)` and `length(module.app)` do not use the outputs of the instances.
         if let Some(collection) = only_argument(node, &["keys", "length"]) {
-            self.visit_collection(collection);
+            self.visit_keys(collection);
         } else {
             visit::visit_func_call(self, node);
         }
@@ -358,28 +314,4 @@ impl Visit for ExpressionVisitor<'_> {
             _ => visit::visit_expr(self, node),
         }
     }
-}
-
-/// Checks whether the first name of a traversal is built in, like `path`, and so is not the type of a
-/// resource. Some of these names, such as `run`, only exist in tests.
-fn is_built_in(root: &str) -> bool {
-    matches!(
-        root,
-        "action"
-            | "check"
-            | "count"
-            | "each"
-            | "key_provider"
-            | "list"
-            | "method"
-            | "output"
-            | "path"
-            | "run"
-            | "self"
-            | "state_store"
-            | "symbols"
-            | "template"
-            | "terraform"
-            | "tofu"
-    )
 }

@@ -7,6 +7,7 @@ mod collector;
 mod elements;
 mod expression;
 mod test_files;
+mod traversal;
 mod uses;
 
 pub(crate) use uses::{CallSelector, CallUse};
@@ -52,7 +53,7 @@ impl Derived for FileReferences {
 }
 
 impl FileReferences {
-    /// Reads a document. The name of the file at `path` says what it is for.
+    /// Reads a document. The name of the file at `path` determines its [`Role`].
     pub(crate) fn new(document: Option<Document<'_>>, path: &Path) -> Self {
         let Some(document) = document else { return Self::default() };
 
@@ -69,7 +70,7 @@ pub(crate) struct ModuleReferences {
     pub(crate) files: Vec<Arc<FileReferences>>,
 }
 
-/// A reference to an output of a called module.
+/// A reference to an output of a child module.
 pub(crate) struct RequiredOutput<'a> {
     pub(crate) file: FileId,
     /// The name of the call.
@@ -106,7 +107,11 @@ impl ModuleReferences {
         let test_symbols = module.test_symbols();
         self.all().filter(move |(file, Reference { symbol, usage, .. })| {
             // An address, as in a `moved` block, can name a symbol that no longer exists.
-            if *usage == Usage::Address || symbol.kind == SymbolKind::Provider {
+            if *usage == Usage::Address {
+                return false;
+            }
+            // A caller can pass a provider, so `checks::providers` reports the undefined aliases.
+            if symbol.kind == SymbolKind::Provider {
                 return false;
             }
             if module.symbol(&symbol.address).is_some() {
@@ -120,7 +125,7 @@ impl ModuleReferences {
         })
     }
 
-    /// Returns the outputs that called modules must have.
+    /// Returns the outputs that child modules must have.
     pub(crate) fn required_outputs<'a>(
         &'a self,
         module: &'a Module,

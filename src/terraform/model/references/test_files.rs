@@ -1,4 +1,7 @@
 //! References in the blocks that only test files have: `run`, `variables` and `override_module`.
+//!
+//! A test also names symbols without referring to them in its own module. For example, `variables { size = 1 }`
+//! names `var.size`. Such a name is recorded as a [`SymbolMention`], so that an editor can find and rename it.
 
 use super::FileReferences;
 use super::collector::{ParentBlock, ReferenceCollector};
@@ -30,7 +33,7 @@ impl<'t> ReferenceCollector<'t> {
         // module under test. So they only count as mentions.
         let Some(source) = source else { return };
         self.collected.call_uses.truncate(first_call_use);
-        self.references_to_mentions(first_reference);
+        self.convert_to_mentions(first_reference);
         for mention in &mut self.collected.mentions[first_mention..] {
             mention.source.get_or_insert_with(|| source.clone());
         }
@@ -40,11 +43,11 @@ impl<'t> ReferenceCollector<'t> {
         }
     }
 
-    /// Turns the references from the index `first` on into mentions. References to providers stay.
-    fn references_to_mentions(&mut self, first: usize) {
+    /// Turns the references from the index `start` on into mentions, except for references to providers.
+    fn convert_to_mentions(&mut self, start: usize) {
         let FileReferences { references, mentions, .. } = &mut self.collected;
         let foreign_references = references
-            .extract_if(first.., |reference| reference.symbol.kind != SymbolKind::Provider);
+            .extract_if(start.., |reference| reference.symbol.kind != SymbolKind::Provider);
 
         for reference in foreign_references {
             // `module.network.id` also mentions the output `id` of the call `network`.
@@ -114,9 +117,10 @@ impl<'t> ReferenceCollector<'t> {
 
         // In `module.a.module.b`, `a` is recorded as a reference and `b` as a mention.
         let FileReferences { references, mentions, .. } = &self.collected;
-        let outermost = references[first_reference..].iter().map(|reference| &reference.symbol);
-        let nested = mentions[first_mention..].iter().map(|mention| &mention.symbol);
-        outermost.chain(nested).map(|call| call.name().into()).collect()
+        let outermost_call =
+            references[first_reference..].iter().map(|reference| &reference.symbol);
+        let nested_calls = mentions[first_mention..].iter().map(|mention| &mention.symbol);
+        outermost_call.chain(nested_calls).map(|call| call.name().into()).collect()
     }
 }
 

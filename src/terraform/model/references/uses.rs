@@ -8,7 +8,7 @@ use crate::terraform::model::{Module, Place, Repetition, Symbol, SymbolKind, Usa
 pub(crate) enum CallSelector {
     /// `.name` or `["name"]`
     Name(Place),
-    /// An element that is not known by name.
+    /// An element that is not known by name, as in `[0]`, `[each.key]` or a `for` expression.
     Element,
     /// `[*]` or `.*`
     Splat,

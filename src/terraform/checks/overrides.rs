@@ -1,0 +1,32 @@
+//! Checks that each definition in an override file, such as `override.tf`, has a definition to override.
+
+use super::BuiltInChecks;
+use crate::messages::unknown_symbol;
+use crate::terraform::model::{Role, SymbolKind};
+
+impl BuiltInChecks<'_> {
+    /// Reports definitions in override files that have nothing to override.
+    pub(super) fn check_overrides(&mut self) {
+        let module = self.module;
+
+        for (file, definition) in module.definitions() {
+            let symbol = &definition.symbol;
+            if module.files[file].role != Role::Override || symbol.kind == SymbolKind::Provider {
+                continue;
+            }
+
+            let Some(declaration) = module.symbol(&symbol.address) else { continue };
+            if !module.lacks_base(declaration) {
+                continue;
+            }
+            let Some(severity) = module.lacks(symbol.name()) else { continue };
+
+            let diagnostic = unknown_symbol::nothing_to_override(
+                definition.header,
+                symbol.kind.noun(),
+                symbol.full_name(),
+            );
+            self.report(file, diagnostic.at_most(severity));
+        }
+    }
+}

@@ -2,7 +2,7 @@
 //! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
 use super::checks::reason_for_unchecked_inputs;
-use super::components::copied_configurations;
+use super::components::CopiedConfigs;
 use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
 use crate::analysis::editor::LanguageEditor;
 use crate::analysis::{Analyzer, UnitEdge, UnitReport};
@@ -23,17 +23,19 @@ pub(crate) struct Terragrunt;
 impl Analyzer for Terragrunt {
     /// A file belongs to Terragrunt by its name, or because a unit includes or reads it.
     fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
-        let is_named = file_type.semantics() == Semantics::Terragrunt;
+        let has_terragrunt_name = file_type.semantics() == Semantics::Terragrunt;
         if file_type != FileType::HCL && !path.ends_with("root.hcl") {
-            return is_named;
+            return has_terragrunt_name;
         }
 
         // Other tools also use `root.hcl` and other `*.hcl` files. So two of three signs are required: the
         // file has a Terragrunt name, it has a Terragrunt block or attribute, and a unit uses it. The third
         // sign is checked last, since it needs a search of the repository.
         let has_known_item = has_terragrunt_item(&files.get::<ParsedFile>(path));
-        (is_named && has_known_item)
-            || ((is_named || has_known_item) && ConfigReaders::around(path, files).is_used(path))
+        if has_terragrunt_name && has_known_item {
+            return true;
+        }
+        (has_terragrunt_name || has_known_item) && ConfigReaders::around(path, files).is_used(path)
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
@@ -45,7 +47,7 @@ impl Analyzer for Terragrunt {
     }
 
     fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
-        super::edges::of_config(unit, files)
+        super::edges::config_edges(unit, files)
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
@@ -71,8 +73,7 @@ impl Analyzer for Terragrunt {
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let mut report = TableAnalyzer.check(unit, files);
 
-        let has_unresolved_source = copied_configurations(unit, files).contains(&None);
-        if has_unresolved_source {
+        if CopiedConfigs::find(unit, files).has_unresolved_source {
             let reason = UncheckedCall::UnknownSourceOfStack;
             report.omissions.add(OmissionKind::ModuleCall, reason, None);
         }

@@ -11,7 +11,7 @@
 //! ```
 
 use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator, is_certainly_absent};
-use super::settings::may_skip_merge;
+use super::merge_strategy::may_skip_merge;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
@@ -25,18 +25,20 @@ use std::path::Path;
 /// The attribute with the variable files that are only passed if they exist.
 const OPTIONAL_FILES: &str = "optional_var_files";
 
-/// Returns what the plan of a unit gets besides its `inputs`, in the order of precedence: the variable files
-/// that it copies into its module, and its `extra_arguments`. Returns `None` if these may set anything.
+/// Returns the variables and variable files that the plan of a unit gets besides its `inputs`.
+///
+/// The variable files that the unit copies into its module come first, followed by its `extra_arguments`.
+/// A later source takes precedence. Returns `None` if the arguments may set any variable.
 pub(super) fn value_sources(
     unit: &Deployment,
     evaluator: &UnitEvaluator<'_>,
 ) -> Option<Vec<ValueSource>> {
     let files = evaluator.files;
-    let (own_config, included) = unit.configs.split_first()?;
+    let (unit_file, included_files) = unit.configs.split_first()?;
 
     // A block replaces an included block with the same label.
     let mut sources_by_label = IndexMap::new();
-    for path in included.iter().chain([own_config]) {
+    for path in included_files.iter().chain([unit_file]) {
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { continue };
 
@@ -44,8 +46,8 @@ pub(super) fn value_sources(
             let config = evaluator.config(path, &unit.directory);
             let sources = ExtraArguments { block, config }.value_sources()?;
 
-            // It is not known whether the block of an included file applies.
-            if !sources.is_empty() && path != own_config && may_skip_merge(own_config, files) {
+            // With `merge_strategy = "no_merge"`, the block of an included file may not apply.
+            if !sources.is_empty() && path != unit_file && may_skip_merge(unit_file, files) {
                 return None;
             }
             sources_by_label.insert(block.label()?.text.into_owned(), sources);
@@ -53,7 +55,8 @@ pub(super) fn value_sources(
     }
 
     let mut sources = Vec::new();
-    if !unit.modules.contains(&unit.directory) {
+    let is_copied_into_module = !unit.modules.contains(&unit.directory);
+    if is_copied_into_module {
         let copied_files = EnvironmentGuess::of(&files.get(&unit.directory), files).automatic;
         sources.extend(copied_files.into_iter().map(ValueSource::File));
     }
@@ -106,6 +109,7 @@ impl ExtraArguments<'_> {
         sources.extend(self.required_files()?);
         sources.extend(self.optional_files()?);
 
+        // With `commands = ["apply"]`, the module gets different values than in a plan.
         if !sources.is_empty() && !self.applies_to_plan() {
             return None;
         }
@@ -114,7 +118,7 @@ impl ExtraArguments<'_> {
 
     /// Reads `env_vars = { TF_VAR_name = … }`.
     fn environment_variables(&self) -> Option<Vec<ValueSource>> {
-        let environment = self.setting("env_vars")?;
+        let environment = self.evaluate_setting("env_vars")?;
 
         let mut sources = Vec::new();
         for key in environment.names() {
@@ -132,7 +136,7 @@ impl ExtraArguments<'_> {
 
     /// Reads `-var` and `-var-file` in `arguments`.
     fn flags(&self) -> Option<Vec<ValueSource>> {
-        let arguments = self.setting("arguments")?;
+        let arguments = self.evaluate_setting("arguments")?;
         let mut words = arguments.parts().map(|word| word.text().unwrap_or(UNKNOWN));
 
         let mut sources = Vec::new();
@@ -148,11 +152,13 @@ impl ExtraArguments<'_> {
                     let path = attached_value.or_else(|| words.next())?;
                     sources.push(self.variable_file(path)?);
                 }
+                // The value would lose its mark, and could appear in a message.
                 "var" if arguments.all_marks().has(Marks::SECRET) => return None,
                 "var" => {
                     let assignment = attached_value.or_else(|| words.next())?;
                     sources.push(parse_assignment(assignment)?);
                 }
+                // An unknown flag may be `-var` or `-var-file`.
                 _ if flag.contains(UNKNOWN) => return None,
                 _ => {}
             }
@@ -160,18 +166,20 @@ impl ExtraArguments<'_> {
         Some(sources)
     }
 
+    /// Reads `required_var_files`.
     fn required_files(&self) -> Option<Vec<ValueSource>> {
-        let paths = self.setting("required_var_files")?;
+        let paths = self.evaluate_setting("required_var_files")?;
         paths.parts().map(|path| self.variable_file(path.as_str()?)).collect()
     }
 
+    /// Reads `optional_var_files`, and skips the files that do not exist.
     fn optional_files(&self) -> Option<Vec<ValueSource>> {
-        let paths = self.setting(OPTIONAL_FILES)?;
+        let paths = self.evaluate_setting(OPTIONAL_FILES)?;
 
         let mut sources = Vec::new();
         for path in paths.parts() {
             let path = path.as_str()?;
-            if !is_certainly_absent(self.config.unit, path, self.config.files) {
+            if !is_certainly_absent(self.config.unit_directory, path, self.config.files) {
                 sources.push(self.variable_file(path)?);
             }
         }
@@ -179,21 +187,21 @@ impl ExtraArguments<'_> {
     }
 
     fn applies_to_plan(&self) -> bool {
-        let Some(commands) = self.setting("commands") else { return false };
+        let Some(commands) = self.evaluate_setting("commands") else { return false };
         commands.parts().any(|command| command.as_str() == Some("plan"))
     }
 
     /// Returns the value of an attribute. A missing attribute counts as an empty list.
-    fn setting(&self, name: &str) -> Option<Type> {
+    fn evaluate_setting(&self, name: &str) -> Option<Type> {
         let value = match self.block.attribute(name) {
-            Some(attribute) => self.config.value_of(attribute),
+            Some(attribute) => self.config.evaluate_attribute(attribute),
             None => Type::tuple([]),
         };
-        value.is_present().then_some(value)
+        if value.is_present() { Some(value) } else { None }
     }
 
     fn variable_file(&self, path: &str) -> Option<ValueSource> {
-        self.config.files.file(self.config.unit, path).map(ValueSource::File)
+        self.config.files.file(self.config.unit_directory, path).map(ValueSource::File)
     }
 }
 

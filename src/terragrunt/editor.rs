@@ -1,10 +1,10 @@
 //! Editor support for Terragrunt. [`TableAnalyzer`] answers most requests. This file adds the names that
 //! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
-use super::checks::{dependency_outputs, resolve_import};
+use super::checks::{ImportKind, dependency_outputs, resolve_import};
 use super::components::{ReadValues, StackComponent};
-use super::symbols::module_names;
-use super::unit::config_in;
+use super::symbols::find_interface_uses;
+use super::unit::{find_unit_file, unit_configured_by};
 use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
 use crate::analysis::editor::{EditorCursor, LanguageEditor};
 use crate::analysis::symbols::{SymbolRename, SymbolResolver};
@@ -28,10 +28,10 @@ impl SymbolResolver for Terragrunt {
     ) -> Vec<Occurrence> {
         let mut occurrences = TableAnalyzer.occurrences(path, file, files);
 
-        // `module_names` reads the stored file, so its spans only fit if `file` is the stored file.
+        // `find_interface_uses` reads the stored file, so its spans only fit if `file` is the stored file.
         let unit = files.get::<TerragruntUnit>(parent(path));
         if unit.is_configured_by(path) && Arc::ptr_eq(file, &files.get(path)) {
-            occurrences.extend(module_names(&unit, path, files).occurrences);
+            occurrences.extend(find_interface_uses(&unit, path, files).occurrences);
             sort::by_key(&mut occurrences, |occurrence| occurrence.name);
         }
         occurrences
@@ -62,7 +62,7 @@ impl SymbolResolver for Terragrunt {
 
 impl LanguageEditor for Terragrunt {
     fn items(&self, cursor: &EditorCursor<'_>) -> Vec<Item> {
-        Vec::from_iter(typed_inputs(cursor).or_else(|| typed_values(cursor)))
+        Vec::from_iter(inputs_attribute(cursor).or_else(|| values_attribute(cursor)))
     }
 
     fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
@@ -87,15 +87,16 @@ impl LanguageEditor for Terragrunt {
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-        files.file(directory, STACK_FILE).or_else(|| config_in(directory, files))
+        files.file(directory, STACK_FILE).or_else(|| find_unit_file(directory, files))
     }
 }
 
 /// Returns the attribute `inputs`. Its type has the variables of the unit's module.
-fn typed_inputs(cursor: &EditorCursor<'_>) -> Option<Item> {
+fn inputs_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
     let unit = cursor.files.get::<TerragruntUnit>(parent(&cursor.path));
     let module = unit.module()?;
-    if !cursor.blocks.is_empty() || !unit.is_configured_by(&cursor.path) {
+    let is_top_level = cursor.blocks.is_empty();
+    if !is_top_level || !unit.is_configured_by(&cursor.path) {
         return None;
     }
 
@@ -115,7 +116,7 @@ fn typed_inputs(cursor: &EditorCursor<'_>) -> Option<Item> {
 
 /// Returns the attribute `values` of the `unit` or `stack` block at the cursor. Its type has the names that
 /// the source of the block reads.
-fn typed_values(cursor: &EditorCursor<'_>) -> Option<Item> {
+fn values_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
     let EditorCursor { path, files, .. } = cursor;
     let [header] = &cursor.blocks[..] else { return None };
 
@@ -152,15 +153,27 @@ fn type_of_reference(cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         }
         ["dependency", _] => Some(uniform_object(&["outputs"], &Type::UNKNOWN)),
         ["feature", _] => Some(uniform_object(&["value"], &Type::UNKNOWN)),
-        ["dependency", label, "outputs"] => dependency_outputs(path, label, *files),
-        [root @ ("include" | "local"), name]
-            if resolve_import(path, root, name, *files).is_some() =>
-        {
-            Some(uniform_object(&["inputs", "locals"], &Type::UNKNOWN))
+        ["dependency", label, "outputs"] => {
+            let unit = unit_configured_by(path, *files)?;
+            dependency_outputs(&unit, label, *files)
         }
-        [root @ ("include" | "local"), name, "locals"] => {
-            Some(resolve_import(path, root, name, *files)?.locals)
-        }
+        ["include", name, ref rest @ ..] => type_in_import(cursor, ImportKind::Include, name, rest),
+        ["local", name, ref rest @ ..] => type_in_import(cursor, ImportKind::Local, name, rest),
+        _ => None,
+    }
+}
+
+/// Returns the type of an imported configuration such as `include.root`, after the given `steps`.
+fn type_in_import(
+    cursor: &EditorCursor<'_>,
+    kind: ImportKind,
+    name: &str,
+    steps: &[&str],
+) -> Option<Type> {
+    let config = resolve_import(&cursor.path, kind, name, cursor.files)?;
+    match steps {
+        [] => Some(uniform_object(&["inputs", "locals"], &Type::UNKNOWN)),
+        ["locals"] => Some(config.locals),
         _ => None,
     }
 }

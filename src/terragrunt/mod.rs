@@ -2,7 +2,8 @@
 //! checks of its configurations.
 //!
 //! A configuration is a file that Terragrunt evaluates. A unit is a directory with a `terragrunt.hcl`,
-//! which is its own configuration. It can include other configurations, such as a shared `root.hcl`.
+//! which is called its unit file. A unit file can include other configurations, such as a shared `root.hcl`.
+//! A stack is a `terragrunt.stack.hcl`, whose blocks copy units and other stacks to new directories.
 
 mod analyzer;
 mod arguments;
@@ -11,11 +12,15 @@ mod components;
 pub(crate) mod edges;
 mod editor;
 mod evaluation;
+mod input_keys;
 mod known_inputs;
+mod merge_strategy;
 mod module_rename;
 mod objects;
 mod orchestrator;
 mod placement;
+mod planning;
+mod possible_names;
 mod readers;
 mod reads;
 mod rename;
@@ -32,7 +37,7 @@ pub(crate) use readers::ConfigReaders;
 use stacks::StackIndex;
 use unit::{TerragruntUnit, UnitIndex};
 
-/// The own configuration of a unit, in native syntax.
+/// The name of a unit file in native syntax.
 const UNIT_FILE: &str = "terragrunt.hcl";
 
 /// The file that lists the units and the nested stacks of a stack.

@@ -1,7 +1,7 @@
 //! Refuses to rename a symbol of a Terraform module if a unit may use it in a place that the rename cannot
 //! change. The symbols of configurations are checked in [`super::rename`].
 
-use super::symbols::module_names;
+use super::symbols::find_interface_uses;
 use super::unit::mentions_directory;
 use super::{TerragruntUnit, UnitIndex};
 use crate::languages::{FileType, Semantics};
@@ -15,7 +15,7 @@ use std::path::Path;
 /// Refuses the rename if any unit of the repository may have a use that it would miss.
 pub(super) fn check(search: &UseSearch<'_>) -> RenameVerdict {
     let index = UnitIndex::around(search.home, search.files);
-    for unit in index.running(search.home) {
+    for unit in index.units_running(search.home) {
         check_added_files(search, unit)?;
     }
 
@@ -24,24 +24,25 @@ pub(super) fn check(search: &UseSearch<'_>) -> RenameVerdict {
         return Ok(());
     }
 
-    for generated in index.units.iter().flat_map(|unit| &unit.generated) {
-        check_generated_call(search, generated)?;
+    for generated_file in index.units.iter().flat_map(|unit| &unit.generated) {
+        check_generated_call(search, generated_file)?;
     }
 
     for path in search.candidates() {
+        // The Terraform files are checked with their modules.
         if FileType::of(path).semantics() == Semantics::Terraform {
             continue;
         }
-        for unit in index.running(search.home) {
+        for unit in index.units_running(search.home) {
             check_reader(search, path, unit)?;
         }
     }
 
     if search.is(SymbolKind::Variable) {
-        for unit in index.running(search.home) {
+        for unit in index.units_running(search.home) {
             check_inputs(search, unit)?;
         }
-    } else if index.running(search.home).next().is_some() {
+    } else if index.units_running(search.home).next().is_some() {
         // Any unit may read the output, through a dependency on a unit that runs the module.
         for unit in &index.units {
             check_dependent(search, unit)?;
@@ -52,15 +53,15 @@ pub(super) fn check(search: &UseSearch<'_>) -> RenameVerdict {
 
 /// Checks whether a generated file may use or define `name`, which is the old or the new name of the
 /// symbol.
-fn may_use_name(search: &UseSearch<'_>, generated: &GeneratedSource, name: &str) -> bool {
-    let text = &generated.text;
+fn may_use_name(search: &UseSearch<'_>, generated_file: &GeneratedSource, name: &str) -> bool {
+    let text = &generated_file.text;
     if find_word(text, name).is_none() {
         return false;
     }
 
     // In `locals` and `*.tfvars` it is written `name = …`; elsewhere `var.name` or `variable "name"`.
     let can_be_bare =
-        search.is(SymbolKind::Local) || Role::of_file(&generated.name) == Role::Values;
+        search.is(SymbolKind::Local) || Role::of_file(&generated_file.name) == Role::Values;
     can_be_bare || text.contains(&format!(".{name}")) || text.contains(&format!("\"{name}\""))
 }
 
@@ -70,18 +71,18 @@ fn check_added_files(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVer
         search.rename.check_syntax(path, search.files)?;
     }
 
-    for generated in &unit.generated {
-        if may_use_name(search, generated, search.name())
-            || may_use_name(search, generated, search.rename.name)
+    for generated_file in &unit.generated {
+        if may_use_name(search, generated_file, search.name())
+            || may_use_name(search, generated_file, search.rename.name)
         {
             let reason = "the name occurs in a file that Terragrunt generates";
-            search.refuse_word(reason, &generated.origin, "generate")?;
+            search.refuse_word(reason, &generated_file.origin, "generate")?;
         }
     }
 
     if unit.directory != search.home {
-        let copied = module_paths(&unit.directory, search.files);
-        for path in copied.iter().filter(|path| Role::of_file(path).is_configuration()) {
+        let copied_files = module_paths(&unit.directory, search.files);
+        for path in copied_files.iter().filter(|path| Role::of_file(path).is_configuration()) {
             let reason = "a file that Terragrunt copies into the module may use it";
             search.refuse_word(reason, path, search.name())?;
         }
@@ -95,11 +96,10 @@ fn check_added_files(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVer
 }
 
 /// Refuses the rename if a generated file may call the module and use the symbol.
-fn check_generated_call(search: &UseSearch<'_>, generated: &GeneratedSource) -> RenameVerdict {
-    let GeneratedSource { origin, text, .. } = generated;
-    if [search.name(), "module"].iter().all(|word| find_word(text, word).is_some())
-        && mentions_directory(text, search.home)
-    {
+fn check_generated_call(search: &UseSearch<'_>, generated_file: &GeneratedSource) -> RenameVerdict {
+    let GeneratedSource { origin, text, .. } = generated_file;
+    let has_word = |word| find_word(text, word).is_some();
+    if has_word(search.name()) && has_word("module") && mentions_directory(text, search.home) {
         search.refuse_word("a call that Terragrunt generates may use it", origin, "generate")?;
     }
     Ok(())
@@ -117,10 +117,12 @@ fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &TerragruntUnit) -> R
         return search.refuse_word(reason, path, &format!("inputs.{}", search.name()));
     }
 
+    // The rename only finds the uses of an output through the units that certainly run the module.
     let has_renamed_uses = search.rename.uses.occurrences_by_path.contains_key(path);
     if unit.certainly_runs(search.home) || has_renamed_uses {
         return Ok(());
     }
+
     let reason = "it is used from a Terragrunt unit that may run this module";
     search.refuse_word(reason, path, search.name())
 }
@@ -129,7 +131,7 @@ fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &TerragruntUnit) -> R
 fn check_inputs(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVerdict {
     let name = search.name();
 
-    // The unit's own configuration comes first, so the flag is set before the included files are visited.
+    // The unit file comes first, so the flag is set before the included files are visited.
     let mut is_set_by_unit = false;
     for path in &unit.configs {
         check_environment_and_arguments(search, path)?;
@@ -137,26 +139,22 @@ fn check_inputs(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVerdict 
             search.refuse_word("a Terragrunt unit that may run this module sets it", path, name)?;
         }
 
-        let names = module_names(unit, path, search.files);
+        let uses = find_interface_uses(unit, path, search.files);
         if unit.is_configured_by(path) {
-            is_set_by_unit = names.input(name).is_some();
-            search.refuse("computed `inputs` may set it", path, names.computed_inputs)?;
+            is_set_by_unit = uses.input_key(name).is_some();
+            search.refuse("computed `inputs` may set it", path, uses.computed_inputs)?;
             continue;
         }
 
-        let with_old_name = names.input(name);
-        search.refuse("its input comes from a shared parent", path, with_old_name)?;
+        let old_key = uses.input_key(name);
+        search.refuse("its input comes from a shared parent", path, old_key)?;
 
-        let with_new_name = names.input(search.rename.name);
-        search.refuse("a shared parent sets an input with the new name", path, with_new_name)?;
+        let new_key = uses.input_key(search.rename.name);
+        search.refuse("a shared parent sets an input with the new name", path, new_key)?;
 
         // An input of the unit itself overrides any computed input of an included file.
         if !is_set_by_unit {
-            search.refuse(
-                "its input may come from a shared parent",
-                path,
-                names.computed_inputs,
-            )?;
+            search.refuse("its input may come from a shared parent", path, uses.computed_inputs)?;
         }
     }
     Ok(())
@@ -169,29 +167,35 @@ fn check_environment_and_arguments(search: &UseSearch<'_>, path: &Path) -> Renam
 
     // The argument is written `"-var", "name=…"` or `"-var=name=…"`.
     let text = search.files.text(path).unwrap_or_default();
-    let flag = ["\"", "-var="].iter().find_map(|start| text.find(&format!("{start}{name}=")));
-    search.refuse("an argument sets it", path, flag.map(Span::at))
+    let offset = ["\"", "-var="].iter().find_map(|start| text.find(&format!("{start}{name}=")));
+    search.refuse("an argument sets it", path, offset.map(Span::at))
 }
 
 /// Refuses the rename if a unit may read the output from a dependency in a way that cannot be changed.
 fn check_dependent(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVerdict {
     for path in &unit.configs {
         let text = search.files.text(path).unwrap_or_default();
+
+        // A syntax error may hide a use, but only in a file that contains the name.
         if text.contains(search.name()) {
             search.rename.check_syntax(path, search.files)?;
         }
 
-        let names = module_names(unit, path, search.files);
-        let whole_use = names.use_of_all_outputs(search.home);
+        let uses = find_interface_uses(unit, path, search.files);
+        let whole_use = uses.use_of_all_outputs(search.home);
         search.refuse("any output of the dependency may be used", path, whole_use)?;
 
-        let unresolved =
-            names.unresolved_outputs.iter().find(|span| text[span.range()] == *search.name());
-        search.refuse("a dependency with an unknown path may use it", path, unresolved.copied())?;
+        let unresolved_use =
+            uses.unresolved_outputs.iter().find(|span| text[span.range()] == *search.name());
+        search.refuse(
+            "a dependency with an unknown path may use it",
+            path,
+            unresolved_use.copied(),
+        )?;
 
         if !unit.is_configured_by(path) {
-            let inherited = names.reference_to(search.rename.symbol, search.home);
-            search.refuse("a shared parent uses it", path, inherited)?;
+            let shared_use = uses.reference_to(search.rename.symbol, search.home);
+            search.refuse("a shared parent uses it", path, shared_use)?;
         }
     }
     Ok(())

@@ -8,23 +8,28 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::selections::Selections;
 use std::path::Path;
 
-/// Checks whether a configuration is run in its own directory: it is neither included nor a template.
+/// Checks whether a configuration is run in its own directory: it is neither included nor copied.
 /// Searches the repository.
 pub(super) fn runs_in_place(path: &Path, files: Files<'_>) -> bool {
-    !ConfigReaders::around(path, files).is_included(path) && !is_template(path, files)
+    !ConfigReaders::around(path, files).is_included(path) && !may_run_in_copy(path, files)
 }
 
-/// Checks whether the file at `path` is copied or linked to the directory in which it is run.
-pub(super) fn is_template(path: &Path, files: Files<'_>) -> bool {
+/// Checks whether the file at `path` may be copied or linked to the directory in which it is run.
+pub(super) fn may_run_in_copy(path: &Path, files: Files<'_>) -> bool {
     let directory = parent(path);
     let has_sibling = |name| files.file(directory, name).is_some();
 
-    let needs_values_from_stack = uses_values(&files.get(path)) && !has_sibling(VALUES_FILE);
-    needs_values_from_stack
-        || has_sibling("terragrunt.autoinclude.hcl")
-        || has_sibling("boilerplate.yml")
-        || StackIndex::may_copy(directory, files)
-        || files.is_target_of_links(path)
+    // A stack writes the values into the copy.
+    if uses_values(&files.get(path)) && !has_sibling(VALUES_FILE) {
+        return true;
+    }
+
+    // These files show that a stack or the scaffolding tool Boilerplate works with the directory.
+    if has_sibling("terragrunt.autoinclude.hcl") || has_sibling("boilerplate.yml") {
+        return true;
+    }
+
+    StackIndex::may_copy(directory, files) || files.is_target_of_links(path)
 }
 
 /// Checks whether a file has a reference such as `values.region`. A stack gives these values to a unit.

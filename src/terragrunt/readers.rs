@@ -3,7 +3,7 @@
 //! A reader of a file can see its values, through `read_terragrunt_config` or an exposed `include`.
 
 use super::reads::{ResolvedRead, UnitReads, UnresolvedRead};
-use super::unit::own_unit;
+use super::unit::unit_configured_by;
 use super::{STACK_FILE, TerragruntUnit, UnitIndex};
 use crate::db::{Derived, Files, parent};
 use foldhash::{HashMap, HashSet};
@@ -15,11 +15,12 @@ use std::sync::Arc;
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct ConfigReaders {
     /// The directories of the units that include a file.
-    includers: HashMap<PathBuf, Vec<PathBuf>>,
+    includers_by_file: HashMap<PathBuf, Vec<PathBuf>>,
     /// The readers of each file that was found.
-    by_file: HashMap<PathBuf, BTreeSet<PathBuf>>,
-    /// The readers of files that were not found. See [`UnresolvedRead::end_of_name`].
-    by_end_of_name: HashMap<String, BTreeSet<PathBuf>>,
+    readers_by_file: HashMap<PathBuf, BTreeSet<PathBuf>>,
+    /// The readers of files that were not found, by the known end of the name.
+    /// See [`UnresolvedRead::name_suffix`].
+    readers_by_suffix: HashMap<String, BTreeSet<PathBuf>>,
     /// See [`UnitReads::read_by_generated_units`].
     read_by_generated_units: HashSet<PathBuf>,
 }
@@ -32,7 +33,11 @@ impl Derived for ConfigReaders {
 
         for unit in &files.get::<UnitIndex>(root).units {
             for included in &unit.configs[1..] {
-                readers.includers.entry(included.clone()).or_default().push(unit.directory.clone());
+                readers
+                    .includers_by_file
+                    .entry(included.clone())
+                    .or_default()
+                    .push(unit.directory.clone());
             }
             readers.add_reads(&files.get(&unit.directory));
         }
@@ -52,22 +57,22 @@ impl ConfigReaders {
 
     fn add_reads(&mut self, reads: &UnitReads) {
         for ResolvedRead { file, reader } in &reads.resolved {
-            self.by_file.entry(file.clone()).or_default().insert(reader.clone());
+            self.readers_by_file.entry(file.clone()).or_default().insert(reader.clone());
         }
-        for UnresolvedRead { end_of_name, reader } in &reads.unresolved {
-            self.by_end_of_name.entry(end_of_name.clone()).or_default().insert(reader.clone());
+        for UnresolvedRead { name_suffix, reader } in &reads.unresolved {
+            self.readers_by_suffix.entry(name_suffix.clone()).or_default().insert(reader.clone());
         }
         self.read_by_generated_units.extend(reads.read_by_generated_units.iter().cloned());
     }
 
     pub(super) fn is_included(&self, path: &Path) -> bool {
-        self.includers.contains_key(path)
+        self.includers_by_file.contains_key(path)
     }
 
     /// Checks whether a unit or a stack includes or reads the file at `path`.
     pub(crate) fn is_used(&self, path: &Path) -> bool {
         self.is_included(path)
-            || self.by_file.contains_key(path)
+            || self.readers_by_file.contains_key(path)
             || self.is_read_by_generated_units(path)
     }
 
@@ -75,11 +80,11 @@ impl ConfigReaders {
         self.read_by_generated_units.contains(path)
     }
 
-    /// Returns the units that include the file at `path`, or else the unit whose own configuration it is.
+    /// Returns the units that include the file at `path`, or else the unit that the file configures.
     pub(super) fn units_using(&self, path: &Path, files: Files<'_>) -> Vec<Arc<TerragruntUnit>> {
-        match self.includers.get(path) {
+        match self.includers_by_file.get(path) {
             Some(directories) => directories.iter().map(|directory| files.get(directory)).collect(),
-            None => Vec::from_iter(own_unit(path, files)),
+            None => Vec::from_iter(unit_configured_by(path, files)),
         }
     }
 
@@ -102,10 +107,10 @@ impl ConfigReaders {
     fn direct_readers_of(&self, path: &Path) -> impl Iterator<Item = &PathBuf> {
         let bytes = path.as_os_str().as_encoded_bytes();
         let possible_readers = self
-            .by_end_of_name
+            .readers_by_suffix
             .iter()
-            .filter(move |(end_of_name, _)| bytes.ends_with(end_of_name.as_bytes()))
+            .filter(move |(name_suffix, _)| bytes.ends_with(name_suffix.as_bytes()))
             .map(|(_, readers)| readers);
-        possible_readers.chain(self.by_file.get(path)).flatten()
+        possible_readers.chain(self.readers_by_file.get(path)).flatten()
     }
 }

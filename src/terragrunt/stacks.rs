@@ -6,7 +6,7 @@
 use super::STACK_FILE;
 use super::components::StackComponent;
 use super::evaluation::{UNKNOWN, UnitEvaluator};
-use super::settings::may_be_on;
+use super::settings::may_be_true;
 use super::unit::SourcePath;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::source::absolute;
@@ -18,7 +18,7 @@ pub(super) struct StackIndex {
     /// The directories that are copied.
     sources: Vec<StackLocation>,
     /// The paths that are generated next to a stack, and not in `.terragrunt-stack`.
-    targets: Vec<StackLocation>,
+    destinations: Vec<StackLocation>,
 }
 
 impl Derived for StackIndex {
@@ -43,23 +43,24 @@ impl StackIndex {
         for StackComponent { block, .. } in StackComponent::all(file, document) {
             let evaluator = UnitEvaluator::new(files);
             let config = evaluator.config(file, directory);
-            let texts = |name| match block.attribute(name) {
-                Some(attribute) => config.texts_of(attribute),
+            let attribute_texts = |name| match block.attribute(name) {
+                Some(attribute) => config.attribute_texts(attribute),
                 None => Vec::new(),
             };
 
-            for source in texts("source") {
-                let Some(SourcePath { is_remote, path }) = SourcePath::parse(&source) else {
-                    continue;
+            for source in attribute_texts("source") {
+                let location = match SourcePath::parse(&source) {
+                    Some(SourcePath::Local(path)) => StackLocation::new(directory, path),
+                    // The remote repository is often this repository.
+                    Some(SourcePath::Remote(path)) => StackLocation::new(root, path),
+                    None => continue,
                 };
-                // A remote source is often this repository.
-                let start = if is_remote { root } else { directory };
-                self.sources.extend(StackLocation::new(start, path));
+                self.sources.extend(location);
             }
 
-            if may_be_on(block, "no_dot_terragrunt_stack") {
-                for path in texts("path") {
-                    self.targets.extend(StackLocation::new(directory, &path));
+            if may_be_true(block, "no_dot_terragrunt_stack") {
+                for path in attribute_texts("path") {
+                    self.destinations.extend(StackLocation::new(directory, &path));
                 }
             }
         }
@@ -77,10 +78,10 @@ impl StackIndex {
         stacks.sources.iter().any(|source| source.contains(directory))
     }
 
-    /// Checks whether a stack may create `path`, which the unit in the directory `unit` refers to.
-    pub(super) fn may_create(unit: &Path, path: &Path, files: Files<'_>) -> bool {
-        let stacks = files.get::<Self>(&files.repository(unit));
-        stacks.targets.iter().any(|target| target.contains(path))
+    /// Checks whether a stack may create `path`, which the unit in `unit_directory` refers to.
+    pub(super) fn may_create(unit_directory: &Path, path: &Path, files: Files<'_>) -> bool {
+        let stacks = files.get::<Self>(&files.repository(unit_directory));
+        stacks.destinations.iter().any(|destination| destination.contains(path))
     }
 }
 
@@ -88,28 +89,28 @@ impl StackIndex {
 #[derive(PartialEq, Eq)]
 enum StackLocation {
     Exact(PathBuf),
-    /// The last components of a path whose start is unknown.
-    End(PathBuf),
+    /// The last components of a path whose start is unknown, such as `units/vpc` in `${x}/units/vpc`.
+    Suffix(PathBuf),
 }
 
 impl StackLocation {
     /// Returns the location of a path relative to `start`, or `None` if none of its last components is known.
     fn new(start: &Path, path: &str) -> Option<Self> {
-        let Some((_, after)) = path.rsplit_once(UNKNOWN) else {
+        let Some((_, text_after)) = path.rsplit_once(UNKNOWN) else {
             return Some(Self::Exact(absolute(start, path.as_ref())));
         };
 
         // The first component is only known in part.
-        let names = after.split('/').skip(1).filter(|name| !matches!(*name, "" | "." | ".."));
-        let end: PathBuf = names.collect();
-        if end.as_os_str().is_empty() { None } else { Some(Self::End(end)) }
+        let names = text_after.split('/').skip(1).filter(|name| !matches!(*name, "" | "." | ".."));
+        let suffix: PathBuf = names.collect();
+        if suffix.as_os_str().is_empty() { None } else { Some(Self::Suffix(suffix)) }
     }
 
     /// Checks whether `path` is at this location or below it.
     fn contains(&self, path: &Path) -> bool {
         match self {
             Self::Exact(directory) => path.starts_with(directory),
-            Self::End(end) => path.ancestors().any(|above| above.ends_with(end)),
+            Self::Suffix(suffix) => path.ancestors().any(|ancestor| ancestor.ends_with(suffix)),
         }
     }
 }
@@ -117,5 +118,5 @@ impl StackLocation {
 /// Returns the nearest `root.hcl` in or above a directory. By convention, every unit of a stack includes
 /// that file, even a unit with a remote source.
 pub(super) fn nearest_root_config(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-    files.ancestors(directory).find_map(|above| files.file(above, "root.hcl"))
+    files.ancestors(directory).find_map(|ancestor| files.file(ancestor, "root.hcl"))
 }

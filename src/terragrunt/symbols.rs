@@ -2,36 +2,40 @@
 //! `mock_outputs`, and `dependency.NAME.outputs.X`.
 
 use super::TerragruntUnit;
-use super::evaluation::{UnitEvaluator, tree_of};
-use super::objects::{has_only_literal_keys, merged_parts};
+use super::evaluation::{UnitEvaluator, native_tree};
+use super::input_keys::InputKeys;
 use crate::db::{Files, ParsedFile};
 use crate::sort;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
-use crate::syntax::document::{Document, Node, ValueTree};
+use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::keys;
 use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
-use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
 /// Returns the references to variables and outputs in `file`, which is one of the configurations of `unit`.
-pub(super) fn module_names(unit: &TerragruntUnit, file: &Path, files: Files<'_>) -> ModuleNames {
+pub(super) fn find_interface_uses(
+    unit: &TerragruntUnit,
+    file: &Path,
+    files: Files<'_>,
+) -> InterfaceUses {
     let parsed = files.get::<ParsedFile>(file);
     let Some(document @ Document::Native { .. }) = parsed.document() else {
-        return ModuleNames::default();
+        return InterfaceUses::default();
     };
 
-    let mut names = ModuleNames::of_inputs(document, &unit.modules);
-    names.add_mock_outputs(unit, document, files);
-    names.add_used_outputs(unit, document, files);
-    sort::by_key(&mut names.occurrences, |occurrence| occurrence.name);
-    names
+    let mut uses = InterfaceUses::default();
+    uses.add_inputs(document, &unit.modules);
+    uses.add_mock_outputs(unit, document, files);
+    uses.add_used_outputs(unit, document, files);
+    sort::by_key(&mut uses.occurrences, |occurrence| occurrence.name);
+    uses
 }
 
 /// The references to variables and outputs in one configuration of a unit.
 #[derive(Default)]
-pub(super) struct ModuleNames {
+pub(super) struct InterfaceUses {
     /// The owner of each symbol is the directory of its module.
     pub(super) occurrences: Vec<Occurrence>,
     /// The part of `inputs` whose keys are not written out, if there is one.
@@ -47,21 +51,9 @@ struct WholeOutputs {
     span: Span,
 }
 
-impl ModuleNames {
-    /// Returns the keys of the `inputs` of a configuration, as variables of `modules`.
-    pub(super) fn of_inputs(document: Document<'_>, modules: &[PathBuf]) -> Self {
-        let mut names = Self::default();
-        if let Some(inputs) = document.top_level().find("inputs") {
-            match tree_of(inputs) {
-                Some(tree) => names.add_inputs(&tree, tree.expression(), modules),
-                None => names.computed_inputs = Some(inputs.key().span),
-            }
-        }
-        names
-    }
-
+impl InterfaceUses {
     /// Returns the span of the first key of `inputs` with this name.
-    pub(super) fn input(&self, name: &str) -> Option<Span> {
+    pub(super) fn input_key(&self, name: &str) -> Option<Span> {
         self.find(|symbol| symbol.kind == SymbolKind::Variable.noun() && symbol.name == name)
     }
 
@@ -94,33 +86,13 @@ impl ModuleNames {
         }
     }
 
-    /// Adds a reference for each literal key of an object.
-    fn add_keys(
-        &mut self,
-        kind: SymbolKind,
-        tree: &ValueTree<'_>,
-        object: &Expression,
-        modules: &[PathBuf],
-    ) {
-        for key in keys(object) {
-            self.add(kind, key.name, tree.span_in_file(key.span), modules);
+    /// Adds the keys of `inputs`, as variables of `modules`.
+    fn add_inputs(&mut self, document: Document<'_>, modules: &[PathBuf]) {
+        let input_keys = InputKeys::collect(document);
+        for key in &input_keys.literal_keys {
+            self.add(SymbolKind::Variable, &key.name, key.span, modules);
         }
-    }
-
-    /// Adds the keys of an object, also in the arguments of `merge` and the branches of a conditional.
-    fn add_inputs(&mut self, tree: &ValueTree<'_>, inputs: &Expression, modules: &[PathBuf]) {
-        for part in merged_parts(inputs) {
-            if let Expression::Conditional(conditional) = part {
-                self.add_inputs(tree, &conditional.true_expr, modules);
-                self.add_inputs(tree, &conditional.false_expr, modules);
-                continue;
-            }
-
-            self.add_keys(SymbolKind::Variable, tree, part, modules);
-            if !has_only_literal_keys(part) {
-                self.computed_inputs.get_or_insert(tree.span_of(part));
-            }
-        }
+        self.computed_inputs = input_keys.computed_part;
     }
 
     /// Adds the keys of each `mock_outputs`, as outputs of the modules of its dependency.
@@ -131,11 +103,13 @@ impl ModuleNames {
         files: Files<'_>,
     ) {
         for block in document.top_level().blocks("dependency", 1) {
-            if let Some(mocks) = block.attribute("mock_outputs").and_then(tree_of)
+            if let Some(mocks) = block.attribute("mock_outputs").and_then(native_tree)
                 && let Some(label) = block.label()
                 && let Some(modules) = dependency_modules(unit, &label.text, files)
             {
-                self.add_keys(SymbolKind::Output, &mocks, mocks.expression(), &modules);
+                for key in keys(mocks.expression()) {
+                    self.add(SymbolKind::Output, key.name, mocks.span_in_file(key.span), &modules);
+                }
             }
         }
     }
@@ -155,17 +129,17 @@ impl ModuleNames {
             // `dependency.vpc.outputs.id`
             let output = if selection.has_step(1, "outputs") { selection.step(2) } else { None };
 
-            match (modules, output) {
-                (Some(modules), Some(output)) => {
-                    self.add(SymbolKind::Output, &output.text, output.span, &modules);
+            let Some(modules) = modules else {
+                self.unresolved_outputs.extend(output.map(|output| output.span));
+                continue;
+            };
+
+            if let Some(output) = output {
+                self.add(SymbolKind::Output, &output.text, output.span, &modules);
+            } else {
+                for module in modules {
+                    self.whole_outputs.push(WholeOutputs { module, span: root.span });
                 }
-                (Some(modules), None) => {
-                    for module in modules {
-                        self.whole_outputs.push(WholeOutputs { module, span: root.span });
-                    }
-                }
-                (None, Some(output)) => self.unresolved_outputs.push(output.span),
-                (None, None) => {}
             }
         }
     }
@@ -193,7 +167,8 @@ fn dependency_modules_in(
     let block = parsed.document()?.top_level().blocks("dependency", 1).find(has_label)?;
 
     let evaluator = UnitEvaluator::new(files);
-    let paths = evaluator.config(file, &unit.directory).texts_of(block.attribute("config_path")?);
+    let paths =
+        evaluator.config(file, &unit.directory).attribute_texts(block.attribute("config_path")?);
 
     let mut modules = Vec::new();
     for path in paths {

@@ -3,8 +3,8 @@
 use super::arguments::value_sources;
 use super::evaluation::{EnvVariables, UnitEvaluator};
 use super::known_inputs::{UnitInputs, read_inputs};
-use super::placement::is_template;
-use super::settings::{MergeStrategy, merge_strategies};
+use super::merge_strategy::{MergeStrategy, merge_strategies};
+use super::placement::may_run_in_copy;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::terraform::deployment::{Deployment, GeneratedSource, InputsObject, UnitValues};
@@ -14,6 +14,9 @@ use crate::terraform::model::{ModuleFile, Role, module_paths};
 use std::sync::Arc;
 
 /// Returns the values of a unit, or the reason why something else may replace any of its inputs.
+///
+/// For [`EvaluationPurpose::Answer`], a user has asked for the values, as with `rf eval`. The defaults of
+/// `get_env` then apply, and the local values are collected too.
 pub(super) fn unit_values(
     unit: &Deployment,
     purpose: EvaluationPurpose,
@@ -48,24 +51,29 @@ fn check_inputs_apply(
     purpose: EvaluationPurpose,
     files: Files<'_>,
 ) -> Result<(), UnknownUnitInputs> {
-    let own_config = unit.configs.first().ok_or(UnknownUnitInputs::Stack)?;
+    let unit_file = unit.configs.first().ok_or(UnknownUnitInputs::Stack)?;
 
     let is_answer = purpose == EvaluationPurpose::Answer;
     if unit.modules.is_empty() && !is_answer {
         return Err(UnknownUnitInputs::UnknownModule);
     }
-    if unit.modules.len() > 1 || (!is_answer && is_template(own_config, files)) {
+    if unit.modules.len() > 1 {
         return Err(UnknownUnitInputs::UncertainModule);
     }
 
-    if unit.is_partial
+    // In a copy, a relative source can lead to a different module.
+    if !is_answer && may_run_in_copy(unit_file, files) {
+        return Err(UnknownUnitInputs::UncertainModule);
+    }
+
+    let may_change_module = unit.is_partial
         || replaces_code(unit, files)
-        || unit.generated.iter().any(|file| affects_variables(file, files))
-    {
+        || unit.generated.iter().any(|file| affects_variables(file, files));
+    if may_change_module {
         return Err(UnknownUnitInputs::AddedFiles);
     }
 
-    let has_supported_strategies = merge_strategies(own_config, files).iter().all(|strategy| {
+    let has_supported_strategies = merge_strategies(unit_file, files).iter().all(|strategy| {
         matches!(strategy, MergeStrategy::Shallow | MergeStrategy::Deep | MergeStrategy::NoMerge)
     });
     if !has_supported_strategies {
@@ -101,18 +109,19 @@ fn affects_variables(generated: &GeneratedSource, files: Files<'_>) -> bool {
 }
 
 /// Evaluates a unit with the defaults of `get_env`, and notes which values depend on these defaults.
-fn values_for_answer(unit: &Deployment, with_defaults: &UnitEvaluator<'_>) -> UnitValues {
-    let without_defaults = UnitEvaluator::for_answer(EnvVariables::Unknown, with_defaults.files);
-    let mut assumed = evaluate_unit(unit, with_defaults);
-    let certain = evaluate_unit(unit, &without_defaults);
+fn values_for_answer(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitValues {
+    // This evaluator assumes nothing about the environment variables.
+    let strict_evaluator = UnitEvaluator::for_answer(EnvVariables::Unknown, evaluator.files);
+    let mut assumed_values = evaluate_unit(unit, evaluator);
+    let certain_values = evaluate_unit(unit, &strict_evaluator);
 
-    for address in differing_addresses(&assumed, &certain) {
+    for address in differing_addresses(&assumed_values, &certain_values) {
         let note = format!(
             "`{address}` uses the default of `get_env`, which an environment variable can replace"
         );
-        assumed.assumptions.insert(address, note);
+        assumed_values.assumptions.insert(address, note);
     }
-    assumed
+    assumed_values
 }
 
 fn evaluate_unit(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitValues {
@@ -123,19 +132,19 @@ fn evaluate_unit(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitValues
     }
 }
 
-/// Returns the addresses of the local values and the inputs in `assumed` that differ in `certain`.
-fn differing_addresses(assumed: &UnitValues, certain: &UnitValues) -> Vec<String> {
+/// Returns the addresses of the local values and the inputs that differ between two evaluations.
+fn differing_addresses(assumed_values: &UnitValues, certain_values: &UnitValues) -> Vec<String> {
     let mut addresses = Vec::new();
-    for local in &assumed.locals {
-        if !certain.locals.contains(local) {
+    for local in &assumed_values.locals {
+        if !certain_values.locals.contains(local) {
             addresses.push(format!("local.{}", local.name));
         }
     }
 
-    for input in assumed.inputs.iter().flat_map(|object| &object.values) {
+    for input in assumed_values.inputs.iter().flat_map(|object| &object.values) {
         let name = &input.name;
-        if InputsObject::last_value(&assumed.inputs, name)
-            != InputsObject::last_value(&certain.inputs, name)
+        if InputsObject::last_value(&assumed_values.inputs, name)
+            != InputsObject::last_value(&certain_values.inputs, name)
         {
             addresses.push(format!("var.{name}"));
         }

@@ -1,4 +1,9 @@
 //! Reports cycles of dependencies between units.
+//!
+//! ```hcl
+//! dependency "db" { config_path = "../db" }   # in `app/terragrunt.hcl`
+//! dependency "app" { config_path = "../app" } # in `db/terragrunt.hcl`
+//! ```
 
 use super::{CHECKED_FILE, UnitDependencies};
 use crate::analysis::cycles::{GraphCycle, TooManyVertices, components, shortest_cycle};
@@ -15,13 +20,14 @@ use std::path::{Path, PathBuf};
 /// Maximum number of units that are searched for the shortest cycle of one unit.
 const MAX_VISITED: usize = 32;
 
-/// Reports a cycle that starts at a block of the unit's own configuration.
+/// Reports a cycle that starts at a block of the unit file.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
-    if let Some(cycle) = find_cycle(unit, files)
-        && runs_in_place(&checker.unit.paths[CHECKED_FILE], files)
-    {
-        checker.report_in(CHECKED_FILE, [cycle]);
+    let Some(diagnostic) = find_cycle(unit, files) else { return };
+
+    // In another directory, the paths lead to different units.
+    if runs_in_place(&checker.unit.paths[CHECKED_FILE], files) {
+        checker.report_in(CHECKED_FILE, [diagnostic]);
     }
 }
 
@@ -32,9 +38,9 @@ fn find_cycle(unit: &TerragruntUnit, files: Files<'_>) -> Option<Diagnostic> {
     let edges_from = |directory: &PathBuf| {
         let mut edges = Vec::new();
         for dependency in &files.get::<UnitDependencies>(directory).targets {
-            // A cycle is reported at its first block, so that block must be in the unit's own file.
-            if *directory != unit.directory || dependency.header.is_some() {
-                edges.push((dependency.directory.clone(), dependency.header));
+            // A cycle is reported at its first block, so that block must be in the unit file.
+            if *directory != unit.directory || dependency.header_in_unit_file.is_some() {
+                edges.push((dependency.directory.clone(), dependency.header_in_unit_file));
             }
         }
         edges
@@ -51,13 +57,15 @@ fn find_cycle(unit: &TerragruntUnit, files: Files<'_>) -> Option<Diagnostic> {
     }
 }
 
-/// Returns the diagnostic for the first dependency of `unit` that leads back to it. The components are
-/// computed once for the repository at `root`, but do not show the other units of the cycle.
+/// Returns the diagnostic for the first dependency of `unit` that leads back to `unit`.
+///
+/// This uses the components, which are computed once for the repository at `root`. They do not show the
+/// other units of the cycle.
 fn find_long_cycle(unit: &TerragruntUnit, root: &Path, files: Files<'_>) -> Option<Diagnostic> {
     let components = files.get::<DependencyComponents>(root);
 
     for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
-        if let Some(header) = dependency.header
+        if let Some(header) = dependency.header_in_unit_file
             && components.are_connected(&unit.directory, &dependency.directory)
         {
             let from = unit_name(root, &unit.directory);
@@ -73,17 +81,18 @@ fn unit_name(root: &Path, directory: &Path) -> String {
     with_slashes(&relative_path(root, directory))
 }
 
-/// The strongly connected components of the units of a repository.
+/// The strongly connected components of a repository: the groups of units that all depend on each other.
 #[derive(PartialEq, Eq)]
 struct DependencyComponents {
-    /// The number of the component of each unit, by its directory.
-    numbers: HashMap<PathBuf, usize>,
+    /// The component of each unit.
+    ids_by_directory: HashMap<PathBuf, usize>,
 }
 
 impl DependencyComponents {
     /// Checks whether each of two units depends on the other.
     fn are_connected(&self, a: &Path, b: &Path) -> bool {
-        self.numbers.get(a).is_some_and(|component| self.numbers.get(b) == Some(component))
+        let Some(id) = self.ids_by_directory.get(a) else { return false };
+        self.ids_by_directory.get(b) == Some(id)
     }
 }
 
@@ -97,6 +106,6 @@ impl Derived for DependencyComponents {
             let dependencies = files.get::<UnitDependencies>(directory);
             dependencies.targets.iter().map(|target| target.directory.clone()).collect()
         };
-        Self { numbers: components(directories, targets_of) }
+        Self { ids_by_directory: components(directories, targets_of) }
     }
 }

@@ -6,15 +6,14 @@
 //! dependencies { paths = ["../dns", "../iam"] }
 //! ```
 
-use super::paths::listed_paths;
+use super::paths::path_expressions;
 use super::unit_module::UnitModule;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terragrunt::evaluation::{CertainText, tree_of};
-use crate::terragrunt::reads::config_at;
-use crate::terragrunt::settings::may_skip_merge;
-use crate::terragrunt::unit::own_unit;
+use crate::terragrunt::evaluation::{CertainText, native_tree};
+use crate::terragrunt::merge_strategy::may_skip_merge;
+use crate::terragrunt::reads::resolve_config_path;
 use crate::terragrunt::{TerragruntUnit, UNIT_FILE};
 use crate::types::{Type, constant_bool};
 use foldhash::HashSet;
@@ -32,8 +31,9 @@ pub(crate) struct UnitDependency {
     pub(crate) directory: PathBuf,
     /// The label of the block. A `dependencies` block has none.
     label: Option<String>,
-    /// The header of the block, if it is in the unit's own configuration.
-    pub(super) header: Option<Span>,
+    /// The header of the block. It is `None` for a block in an included file, since the check of a unit
+    /// only reports in the unit file.
+    pub(super) header_in_unit_file: Option<Span>,
 }
 
 impl Derived for UnitDependencies {
@@ -42,15 +42,19 @@ impl Derived for UnitDependencies {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<TerragruntUnit>(directory);
         let mut dependencies = Self::default();
-        let Some((own_config, included)) = unit.configs.split_first() else { return dependencies };
+        let Some((unit_file, included_files)) = unit.configs.split_first() else {
+            return dependencies;
+        };
 
-        // Of the blocks with the same label, the first that is visited applies. The unit overrides what it
-        // includes, and a later file or block overrides an earlier one.
+        // Only one block applies for each label. The unit file overrides the included files, and a later
+        // file or block overrides an earlier one. So the blocks are visited in the order of precedence.
         let mut visited_labels = HashSet::default();
-        for file in [own_config].into_iter().chain(included.iter().rev()) {
-            if file == own_config || !may_skip_merge(own_config, files) {
-                dependencies.add_blocks(file, &unit, &mut visited_labels, files);
+        for file in [unit_file].into_iter().chain(included_files.iter().rev()) {
+            // With `merge_strategy = "no_merge"`, the blocks of an included file do not apply.
+            if file != unit_file && may_skip_merge(unit_file, files) {
+                continue;
             }
+            dependencies.add_blocks(file, &unit, &mut visited_labels, files);
         }
         dependencies
     }
@@ -72,34 +76,50 @@ impl UnitDependencies {
             items.blocks("dependencies", 0).chain(items.blocks("dependency", 1)).collect();
 
         for block in blocks.into_iter().rev() {
-            // A disabled block still overrides the other blocks with its label.
             let label = block.label().map(|label| label.text.into_owned());
             let is_overridden = !visited_labels.insert(label.clone());
-            if is_overridden || may_be_disabled(block) {
+            if is_overridden {
                 continue;
             }
 
-            let header = unit.is_configured_by(file).then(|| block.header());
+            // This comes second, since a disabled block still overrides the other blocks with its label.
+            if may_be_disabled(block) {
+                continue;
+            }
+
+            let header_in_unit_file =
+                if unit.is_configured_by(file) { Some(block.header()) } else { None };
             for directory in resolve_units(block, file, &unit.directory, files) {
-                self.targets.push(UnitDependency { directory, label: label.clone(), header });
+                self.targets.push(UnitDependency {
+                    directory,
+                    label: label.clone(),
+                    header_in_unit_file,
+                });
             }
         }
     }
 }
 
+/// Checks whether a block may have `enabled = false`.
 fn may_be_disabled(block: Node<'_>) -> bool {
     block.attribute("enabled").is_some_and(|enabled| constant_bool(enabled) != Some(true))
 }
 
 /// Returns the directories of the units that a block in `file` certainly names, when it is evaluated for the
-/// unit in the directory `unit`.
-fn resolve_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+/// unit in `unit_directory`.
+fn resolve_units(
+    block: Node<'_>,
+    file: &Path,
+    unit_directory: &Path,
+    files: Files<'_>,
+) -> Vec<PathBuf> {
     let mut directories = Vec::new();
     for name in ["paths", "config_path"] {
-        let Some(tree) = block.attribute(name).and_then(tree_of) else { continue };
-        for path in listed_paths(tree.expression()) {
-            if let Some(path) = CertainText::evaluate(&tree, path, file, unit, files)
-                && let Some(config) = config_at(unit, &path.text, files)
+        let Some(tree) = block.attribute(name).and_then(native_tree) else { continue };
+        for expression in path_expressions(tree.expression()) {
+            if let Some(path) =
+                CertainText::evaluate(&tree, expression, file, unit_directory, files)
+                && let Some(config) = resolve_config_path(unit_directory, &path.text, files)
                 && config.ends_with(UNIT_FILE)
             {
                 directories.push(parent(&config).to_owned());
@@ -109,9 +129,13 @@ fn resolve_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) ->
     directories
 }
 
-/// Returns the outputs of a dependency of the configuration at `path` as an object, if all are known.
-pub(crate) fn dependency_outputs(path: &Path, label: &str, files: Files<'_>) -> Option<Type> {
-    let dependencies = files.get::<UnitDependencies>(&own_unit(path, files)?.directory);
+/// Returns the outputs of the dependency with this label as an object, if all their names are known.
+pub(crate) fn dependency_outputs(
+    unit: &TerragruntUnit,
+    label: &str,
+    files: Files<'_>,
+) -> Option<Type> {
+    let dependencies = files.get::<UnitDependencies>(&unit.directory);
     let dependency = dependencies
         .targets
         .iter()

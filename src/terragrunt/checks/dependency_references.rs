@@ -2,30 +2,33 @@
 
 use super::DEPENDENCY;
 use super::dependencies::dependency_outputs;
-use super::leniency::required_version;
 use super::mocks::MockOutputs;
 use super::references::{ResolvedStart, fitting_names};
-use super::unit_module::as_stored;
-use crate::diagnostic::Severity;
+use super::unit_module::type_in_state;
+use crate::db::Files;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::table_checker::{NamedStep, TableChecker, TableItem, failure, named_step, unknown_name};
+use crate::terragrunt::merge_strategy::may_merge_deeply;
 use crate::terragrunt::placement::runs_in_place;
-use crate::terragrunt::settings::may_merge_deeply;
-use crate::terragrunt::unit::own_unit;
+use crate::terragrunt::settings::required_version;
+use crate::terragrunt::unit::unit_configured_by;
 use crate::types::{Marks, Type, TypeProblem, ValueReference};
 use crate::version::MinorRelease;
+use std::path::Path;
 
-/// The number of steps in `dependency.vpc.outputs.id`.
+/// The number of steps after `dependency` in `dependency.vpc.outputs.id`.
 const OUTPUT_STEPS: usize = 3;
 
-/// Checks a reference such as `dependency.vpc.outputs.id`. Returns the type of the output if that is known,
-/// and the number of steps up to it.
+/// Checks a reference such as `dependency.vpc.outputs.id`. Resolves the reference if the type of the
+/// output is known.
 pub(super) fn check<'a>(
     checker: &mut TableChecker<'a>,
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
 ) -> Option<ResolvedStart> {
+    // This call is only needed to record the use of the block, and to report an unknown label.
     checker.resolve(&DEPENDENCY, attribute, reference, problems);
 
     let label = named_step(reference, 0)?;
@@ -33,24 +36,26 @@ pub(super) fn check<'a>(
     let block =
         checker.defining_item(checker.definition(&DEPENDENCY, label.name, attribute.file)?);
 
-    let diagnostic = match (section.name, named_step(reference, 2)) {
-        ("outputs", Some(output)) => {
+    let diagnostic = match section.name {
+        "outputs" => {
+            let output = named_step(reference, 2)?;
             let output_type = check_output(checker, attribute, block, reference, output, problems)?;
             return Some((output_type, OUTPUT_STEPS));
         }
-        ("outputs", None) => return None,
-        ("inputs", _) => {
-            let help = "Terragrunt 1.0 cannot read the inputs of a dependency; use an output";
-            let version = required_version(attribute.path(), checker.files);
-            let severity = Severity::error_if(version.is_at_least(MinorRelease::new(1, 0)));
-            unknown_symbol::unavailable(section.span, "inputs", help).at_most(severity)
-        }
+        "inputs" => unavailable_inputs(section, attribute.path(), checker.files),
         // An `expansion` repeats the block, so this step can be the key of an instance.
         _ if !block.select("expansion").is_empty() => return None,
-        _ => unknown_attribute::of_object(section.span, section.name, &["outputs"]),
+        name => unknown_attribute::of_object(section.span, name, &["outputs"]),
     };
     problems.push(failure(diagnostic));
     None
+}
+
+/// Returns the diagnostic for the step `inputs` in `dependency.vpc.inputs`, in the file at `path`.
+fn unavailable_inputs(step: NamedStep<'_>, path: &Path, files: Files<'_>) -> Diagnostic {
+    let help = "Terragrunt 1.0 cannot read the inputs of a dependency; use an output";
+    let is_removed = required_version(path, files).is_at_least(MinorRelease::new(1, 0));
+    unknown_symbol::unavailable(step.span, "inputs", help).at_most(Severity::error_if(is_removed))
 }
 
 /// Checks the name of an output of the dependency that `block` defines, and returns its type. Returns
@@ -72,26 +77,34 @@ fn check_output<'a>(
         return None;
     }
 
-    // Another file may change the block: through a deep merge, or because it includes this file.
-    if may_merge_deeply(path, checker.files) || own_unit(path, checker.files).is_none() {
+    // A deep merge can change the block.
+    if may_merge_deeply(path, checker.files) {
         return None;
     }
 
+    // Only a unit file is checked. The block of a shared file can be changed by each unit that includes it.
+    let unit = unit_configured_by(path, checker.files)?;
+
     let has_only_mocks = mocks.skips_real_outputs;
     let outputs = match mocks.outputs {
-        Some(mocked) if has_only_mocks => mocked,
-        _ => dependency_outputs(path, block.label()?, checker.files)?,
+        Some(mock_outputs) if has_only_mocks => mock_outputs,
+        _ => dependency_outputs(&unit, block.label()?, checker.files)?,
     };
 
-    // `runs_in_place` searches the repository, so it is skipped if there is no type to return.
+    // The output exists, and there is no type to return. This saves the search in `runs_in_place`.
     let output_type = outputs.field(output.name);
-    if output_type.is_some_and(Type::is_unknown) || !runs_in_place(path, checker.files) {
+    if output_type.is_some_and(Type::is_unknown) {
+        return None;
+    }
+
+    // In another directory, `config_path` can lead to a different unit.
+    if !runs_in_place(path, checker.files) {
         return None;
     }
 
     // The state can come from a different version of the module, so mistakes with the type are warnings.
     if let Some(output_type) = output_type {
-        return Some(as_stored(output_type).marked(Marks::DEFERRED));
+        return Some(type_in_state(output_type).marked(Marks::DEFERRED));
     }
 
     let candidates = fitting_names(&outputs, reference, OUTPUT_STEPS);
@@ -99,9 +112,11 @@ fn check_output<'a>(
 
     // The state can still have an output that the module no longer has. So an unknown name is only an error
     // if the state is never read, or if the name looks like a typo and no mock provides it.
-    let severity = Severity::error_if(has_only_mocks || (suggestion.is_some() && !may_be_mocked));
+    let is_typo = suggestion.is_some() && !may_be_mocked;
+    let severity = Severity::error_if(has_only_mocks || is_typo);
+
     let noun = if has_only_mocks { "mock output" } else { "output" };
-    let unknown = unknown_name(attribute, output.span, noun, output.name, suggestion);
-    problems.push(failure(unknown.at_most(severity)));
+    let diagnostic = unknown_name(attribute, output.span, noun, output.name, suggestion);
+    problems.push(failure(diagnostic.at_most(severity)));
     None
 }

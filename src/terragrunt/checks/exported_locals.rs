@@ -1,8 +1,8 @@
 //! Finds the local values of a file that other files may use, so that they are not reported as unused.
 
 use crate::db::{Derived, Files};
-use crate::terragrunt::reads::names_read_from;
-use crate::terragrunt::unit::own_unit;
+use crate::terragrunt::possible_names::{PossibleNames, names_read_from};
+use crate::terragrunt::unit::unit_configured_by;
 use crate::terragrunt::{ConfigReaders, STACK_FILE};
 use foldhash::HashSet;
 use std::path::Path;
@@ -22,9 +22,10 @@ impl Derived for ExportedLocals {
 
         let mut names = HashSet::default();
         for reader in readers.readers_of(path) {
-            let imports = files.get::<UsedImports>(reader);
-            let Some(used_names) = &imports.names else { return Self::All };
-            names.extend(used_names.iter().cloned());
+            match &files.get::<ImportedLocals>(reader).names {
+                PossibleNames::Any => return Self::All,
+                PossibleNames::Only(imported_names) => names.extend(imported_names.iter().cloned()),
+            }
         }
         Self::Named(names)
     }
@@ -41,11 +42,13 @@ impl ExportedLocals {
 
 /// Checks whether files that `readers` does not list may read the file at `path`.
 fn may_have_unknown_readers(path: &Path, readers: &ConfigReaders, files: Files<'_>) -> bool {
-    // A shared file only exists to be read or included.
-    let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
+    // A shared file only exists to be read or included. So it has a reader even if none is known.
+    let is_shared = unit_configured_by(path, files).is_none() && !path.ends_with(STACK_FILE);
     if is_shared && !readers.is_used(path) {
         return true;
     }
+
+    // Not all readers are known for a file that the generated units of a stack read.
     if readers.is_read_by_generated_units(path) {
         return true;
     }
@@ -55,12 +58,11 @@ fn may_have_unknown_readers(path: &Path, readers: &ConfigReaders, files: Files<'
 }
 
 /// The local values of other files that a file may use.
-struct UsedImports {
-    /// `None` if it may use any local value.
-    names: Option<Vec<String>>,
+struct ImportedLocals {
+    names: PossibleNames,
 }
 
-impl Derived for UsedImports {
+impl Derived for ImportedLocals {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         Self { names: names_read_from("locals", path, files) }
     }

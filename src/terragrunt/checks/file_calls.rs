@@ -7,10 +7,10 @@ use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
 use crate::table_checker::AttributeCall;
 use crate::terragrunt::UNIT_FILE;
-use crate::terragrunt::evaluation::{CertainText, tree_of};
+use crate::terragrunt::evaluation::{CertainText, native_tree};
 use crate::terragrunt::placement::runs_in_place;
 use crate::terragrunt::reads::READ_CONFIG;
-use crate::terragrunt::unit::own_unit;
+use crate::terragrunt::unit::unit_configured_by;
 use std::path::Path;
 
 /// A function that fails if a file does not exist.
@@ -35,17 +35,19 @@ impl FileFunction {
     }
 }
 
-/// Checks a call that fails without a file, in the own configuration of a unit.
+/// Checks a call that fails without a file, in a unit file.
 pub(super) fn check(call: AttributeCall<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
     let function = FileFunction::named(call.function())?;
     let path = call.attribute.path();
-    let unit = &own_unit(path, files)?.directory;
-    let wanted = required_file(call, function, unit, files)?;
+    let unit_directory = &unit_configured_by(path, files)?.directory;
+    let required_path = evaluate_path_argument(call, function, unit_directory, files)?;
 
     let diagnostic = match function {
-        FileFunction::FindInParents => check_find_in_parents(call, unit, &wanted, files)?,
-        FileFunction::ReadText => check_read_text(call, unit, &wanted, files)?,
-        FileFunction::ReadConfig => check_read_config(call, unit, &wanted, files)?,
+        FileFunction::FindInParents => {
+            check_find_in_parents(call, unit_directory, &required_path, files)?
+        }
+        FileFunction::ReadText => check_read_text(call, unit_directory, &required_path, files)?,
+        FileFunction::ReadConfig => check_read_config(call, unit_directory, &required_path, files)?,
     };
 
     // An included or copied file runs in a different directory, where the path may exist. This is checked
@@ -54,10 +56,10 @@ pub(super) fn check(call: AttributeCall<'_, '_>, files: Files<'_>) -> Option<Dia
 }
 
 /// Returns the path of the file that a call needs, or `None` if it is not certain or there is a fallback.
-fn required_file(
+fn evaluate_path_argument(
     call: AttributeCall<'_, '_>,
     function: FileFunction,
-    unit: &Path,
+    unit_directory: &Path,
     files: Files<'_>,
 ) -> Option<CertainText> {
     let arguments = &call.expression.args;
@@ -71,53 +73,64 @@ fn required_file(
         return None;
     }
 
-    let tree = tree_of(call.attribute.node)?;
-    CertainText::evaluate(&tree, arguments.get(0)?, call.attribute.path(), unit, files)
+    let tree = native_tree(call.attribute.node)?;
+    CertainText::evaluate(&tree, arguments.get(0)?, call.attribute.path(), unit_directory, files)
 }
 
 /// Checks that the file exists whose text a function such as `file` reads.
 fn check_read_text(
     call: AttributeCall<'_, '_>,
-    unit: &Path,
-    wanted: &CertainText,
+    unit_directory: &Path,
+    required_path: &CertainText,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
     // Secrets and keys are often kept outside of the repository, or written by a script.
-    let is_in_repository = !wanted.text.starts_with('~')
-        && absolute(unit, wanted.text.as_ref()).starts_with(files.repository(unit));
-    if !is_in_repository || !is_missing(unit, &wanted.text, files) {
+    let is_in_repository = !required_path.text.starts_with('~')
+        && absolute(unit_directory, required_path.text.as_ref())
+            .starts_with(files.repository(unit_directory));
+    if !is_in_repository {
         return None;
     }
-    Some(missing_file::missing(call.span, wanted.last_name()).warning())
+
+    if !is_missing(unit_directory, &required_path.text, files) {
+        return None;
+    }
+    Some(missing_file::missing(call.span, required_path.last_name()).warning())
 }
 
 /// Checks that the configuration exists that `read_terragrunt_config` reads.
 fn check_read_config(
     call: AttributeCall<'_, '_>,
-    unit: &Path,
-    wanted: &CertainText,
+    unit_directory: &Path,
+    required_path: &CertainText,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
-    if !is_missing(unit, &wanted.text, files) {
+    if !is_missing(unit_directory, &required_path.text, files) {
         return None;
     }
 
     let severity = Severity::error_if(has_certain_root(call.attribute.path(), files));
-    Some(invalid_source::not_found(call.span, wanted.last_name()).at_most(severity))
+    Some(invalid_source::not_found(call.span, required_path.last_name()).at_most(severity))
 }
 
-/// Checks that the wanted file is in a directory above `unit`.
+/// Checks that the file for `find_in_parent_folders` is in a directory above the unit.
 fn check_find_in_parents(
     call: AttributeCall<'_, '_>,
-    unit: &Path,
-    wanted: &CertainText,
+    unit_directory: &Path,
+    required_path: &CertainText,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
-    let name = wanted.text.as_str();
-    let parents = || files.ancestors(unit).skip(1);
+    let name = required_path.text.as_str();
+    let parents = || files.ancestors(unit_directory).skip(1);
 
-    // The search may end above the project root, if that is guessed or is the unit itself.
-    if !has_certain_root(call.attribute.path(), files) || parents().next().is_none() {
+    // If the project root is guessed, the file may be above it.
+    if !has_certain_root(call.attribute.path(), files) {
+        return None;
+    }
+
+    // If the unit is the project root, the whole search is outside of the project.
+    let is_project_root = parents().next().is_none();
+    if is_project_root {
         return None;
     }
 
@@ -129,14 +142,16 @@ fn check_find_in_parents(
         return None;
     }
 
-    // Only a missing configuration is an error, since other files may be kept outside of the repository. If
-    // the name exists elsewhere, the unit may be an example that users copy below that file.
-    let is_elsewhere = files
-        .tree(unit)
-        .files()
-        .any(|entry| entry.path.ends_with(name) && parent(&entry.path) != unit);
+    // Only a missing configuration is an error, since other files may be kept outside of the repository.
     let is_configuration = call.attribute.top().name() == "include"
         || Path::new(name).extension().is_some_and(|extension| extension == "hcl");
-    let severity = Severity::error_if(is_configuration && !is_elsewhere);
-    Some(invalid_source::not_above(call.span, wanted.display_text()).at_most(severity))
+
+    // If another directory has such a file, the unit may be an example that users copy below that file.
+    let exists_elsewhere = files
+        .tree(unit_directory)
+        .files()
+        .any(|entry| entry.path.ends_with(name) && parent(&entry.path) != unit_directory);
+
+    let severity = Severity::error_if(is_configuration && !exists_elsewhere);
+    Some(invalid_source::not_above(call.span, required_path.display_text()).at_most(severity))
 }

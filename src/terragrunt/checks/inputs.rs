@@ -3,6 +3,7 @@
 
 use super::read_inputs::misspelled_inputs;
 use super::unit_module::UnitModule;
+use super::unset_variables::find_unset_variables;
 use super::{CHECKED_FILE, input_types, passed_outputs};
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
@@ -10,23 +11,19 @@ use crate::diagnostic::omission::UncheckedCall;
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
 use crate::table_checker::{TableChecker, TableItem};
-use crate::terraform::scripts::RepositoryScripts;
-use crate::terragrunt::arguments::may_pass_variable;
-use crate::terragrunt::known_inputs::UnitInputs;
-use crate::terragrunt::placement::{is_template, runs_in_place};
-use crate::terragrunt::reads::names_read_from;
-use crate::terragrunt::settings::may_merge_deeply;
-use crate::terragrunt::symbols::ModuleNames;
+use crate::terragrunt::input_keys::InputKeys;
+use crate::terragrunt::merge_strategy::may_merge_deeply;
+use crate::terragrunt::placement::{may_run_in_copy, runs_in_place};
+use crate::terragrunt::possible_names::names_read_from;
 use crate::terragrunt::{ConfigReaders, TerragruntUnit};
-use foldhash::HashSet;
 use std::path::Path;
 
-/// Checks the inputs in the own configuration of a unit.
+/// Checks the inputs in a unit file.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
 
-    let Some(source) = unit.module() else { return };
+    let Some(module_directory) = unit.module() else { return };
     let module = files.get::<UnitModule>(&unit.directory);
     if !module.is_known() {
         return;
@@ -40,8 +37,8 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     if let Some(inputs) = inputs
         && !may_merge_deeply(path, files)
     {
-        diagnostics.extend(input_types::check(checker, inputs, unit, source));
-        diagnostics.extend(passed_outputs::check(checker, inputs, source));
+        diagnostics.extend(input_types::check(checker, inputs, unit, module_directory));
+        diagnostics.extend(passed_outputs::check(checker, inputs, module_directory));
     }
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
@@ -62,77 +59,55 @@ fn check_names<'a>(
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
     let mut diagnostics = Vec::new();
-    let mut missing = missing_variables(unit, module, files);
+    let mut unset_variables = find_unset_variables(unit, module, files);
 
-    for input in ModuleNames::of_inputs(document, &unit.modules).occurrences {
-        let name = &input.symbol.name;
-        if module.variables.contains(name) || may_be_read(path, name, files) {
+    for key in InputKeys::collect(document).literal_keys {
+        let name = &key.name;
+        if module.variables.contains(name) {
             continue;
         }
 
-        let suggestion = checker
-            .similar_name_budget
-            .similar_name(name, module.variables.iter().map(String::as_str));
-        diagnostics.push(unknown_argument::ignored(input.name, name, suggestion));
+        // The input may only exist for another configuration, which reads `.inputs.NAME`.
+        if may_be_read(path, name, files) {
+            continue;
+        }
+
+        let candidates = module.variables.iter().map(String::as_str);
+        let suggestion = checker.similar_name_budget.similar_name(name, candidates);
+        diagnostics.push(unknown_argument::ignored(key.span, name, suggestion));
 
         // A misspelled input is reported in place of the variable that it leaves without a value.
-        missing.retain(|variable| Some(*variable) != suggestion);
+        unset_variables.retain(|variable| Some(*variable) != suggestion);
     }
 
     // If the misspelled input comes from a file that the unit reads, it is reported in that file instead.
-    if !missing.is_empty() {
-        for input in misspelled_inputs(unit, &missing, files) {
-            missing.retain(|variable| *variable != input.variable);
+    if !unset_variables.is_empty() {
+        for input in misspelled_inputs(unit, &unset_variables, files) {
+            unset_variables.retain(|variable| *variable != input.variable);
         }
     }
 
     // A missing input is only a warning, since the environment or `-var-file` can set a variable.
-    if !missing.is_empty()
+    if !unset_variables.is_empty()
         && let Some(item) = inputs.or(checker.unit.top_level().next())
     {
-        diagnostics.push(missing_argument::missing(item.key().span, "input", &missing).warning());
+        let diagnostic = missing_argument::missing(item.key().span, "input", &unset_variables);
+        diagnostics.push(diagnostic.warning());
     }
     diagnostics
 }
 
-/// Returns the required variables of the module that nothing sets. It is empty unless all inputs are known.
-pub(super) fn missing_variables<'m>(
-    unit: &TerragruntUnit,
-    module: &'m UnitModule,
-    files: Files<'_>,
-) -> Vec<&'m str> {
-    if !module.is_known() || module.required.is_empty() {
-        return Vec::new();
-    }
-
-    let inputs = files.get::<UnitInputs>(&unit.directory);
-    if !inputs.objects.iter().all(|object| object.is_complete) {
-        return Vec::new();
-    }
-
-    let input_names: HashSet<&str> =
-        inputs.objects.iter().flat_map(|object| &object.values).map(|input| &*input.name).collect();
-    let mut missing: Vec<&str> = module.required.iter().map(String::as_str).collect();
-    missing.retain(|name| !input_names.contains(name) && !module.set_by_tfvars.contains(*name));
-
-    // These searches come last, since they take longer and are rarely needed.
-    missing.retain(|name| !may_pass_variable(unit, name, files));
-    missing.retain(|name| !RepositoryScripts::around(&unit.directory, files).may_pass(name));
-    missing
-}
-
 /// Checks whether another configuration may read the input `name` of the configuration at `path`.
 fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
-    for reader in ConfigReaders::around(path, files).readers_of(path) {
-        let Some(read_names) = names_read_from("inputs", reader, files) else { return true };
-        if read_names.iter().any(|read_name| read_name == name) {
-            return true;
-        }
-    }
-    false
+    let readers = ConfigReaders::around(path, files);
+    readers
+        .readers_of(path)
+        .into_iter()
+        .any(|reader| names_read_from("inputs", reader, files).may_contain(name))
 }
 
-/// Returns why the inputs of the unit with the configuration at `path` are not checked, if they are not.
+/// Returns the reason why the inputs in the unit file at `path` are not checked, so that the run can say so.
+/// Returns `None` if they are checked, or if the file is not run as a unit.
 pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<UncheckedCall> {
     let unit = files.get::<TerragruntUnit>(parent(path));
     let reason = if files.file_type(path).is_json {
@@ -141,7 +116,7 @@ pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Opti
         UncheckedCall::UnknownSourceOfUnit
     } else if !files.get::<UnitModule>(&unit.directory).is_known() {
         UncheckedCall::IncompleteModuleOfUnit
-    } else if is_template(path, files) {
+    } else if may_run_in_copy(path, files) {
         UncheckedCall::CopiedUnit
     } else {
         return None;

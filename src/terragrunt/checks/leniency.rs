@@ -1,10 +1,10 @@
-//! Drops or downgrades schema errors that Terragrunt itself accepts.
+//! Adjusts the diagnostics of the schema to what Terragrunt really accepts.
 //!
-//! Some deprecated forms were removed. They are errors if the configuration requires a version without
-//! them. Their fixes are attached here too.
+//! A diagnostic is dropped or becomes a warning if Terragrunt accepts the code. A deprecated attribute
+//! becomes an error if the required version has removed it. The fixes for deprecated forms are attached here.
 
-use super::fixes;
-use crate::db::{Files, ParsedFile};
+use super::{include_label, merge_switch};
+use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
@@ -12,55 +12,91 @@ use crate::messages::{
 };
 use crate::table_checker::TableItem;
 use crate::terragrunt::ConfigReaders;
-use crate::terragrunt::settings::may_merge_deeply;
-use crate::terragrunt::unit::own_unit;
-use crate::version::{MinorRelease, VersionConstraint};
-use std::path::Path;
+use crate::terragrunt::merge_strategy::may_merge_deeply;
+use crate::terragrunt::settings::required_version;
+use crate::version::MinorRelease;
+
+/// The release that removed the deprecated top-level attributes, such as `skip` and `retryable_errors`.
+const REMOVAL_RELEASE: MinorRelease = MinorRelease::new(0, 93);
+
+/// A case in which Terragrunt differs from its schema.
+enum SchemaException {
+    /// The code is a mistake, but Terragrunt does not reject it right away.
+    Tolerated,
+    /// `include { … }`, which is only deprecated.
+    UnlabeledInclude,
+    /// The deprecated [`merge_switch::MERGE_SWITCH`], which has a fix.
+    MergeSwitch,
+    /// A deprecated attribute that the required version has removed.
+    RemovedAttribute,
+    /// A `dependency` block whose `config_path` may be in another file.
+    PathFromMerge,
+}
 
 /// Returns a diagnostic in `item` with the severity and the fix that apply in Terragrunt, or `None` to drop
-/// it.
+/// the diagnostic.
 pub(super) fn adjust_diagnostic(
     item: TableItem<'_>,
     diagnostic: Diagnostic,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
+    let Some(exception) = find_exception(item, &diagnostic, files) else { return Some(diagnostic) };
+
+    match exception {
+        SchemaException::Tolerated => Some(diagnostic.warning()),
+        SchemaException::UnlabeledInclude => {
+            Some(diagnostic.warning().fix_if_any(include_label::fix(item)))
+        }
+        SchemaException::MergeSwitch => Some(diagnostic.fix_if_any(merge_switch::fix(item, files))),
+        SchemaException::RemovedAttribute => {
+            let error = unknown_attribute::not_allowed(item.key(), "the required version");
+            Some(error.help(diagnostic.message))
+        }
+        SchemaException::PathFromMerge => None,
+    }
+}
+
+/// Returns the exception that applies to a diagnostic in `item`, if there is one.
+fn find_exception(
+    item: TableItem<'_>,
+    diagnostic: &Diagnostic,
+    files: Files<'_>,
+) -> Option<SchemaException> {
     let is_top_level = item.parent().is_none();
     let is_about_name = item.key().span == diagnostic.span;
 
     match diagnostic.lint {
         // Terragrunt only reads the merge strategy once the dependency has a state.
-        value_not_permitted::NAME if item.name() == fixes::MERGE_STRATEGY => {
-            Some(diagnostic.warning())
+        value_not_permitted::NAME if item.name() == merge_switch::MERGE_STRATEGY => {
+            Some(SchemaException::Tolerated)
         }
+        // Terragrunt accepts unknown items in the `unit` and `stack` blocks of a stack.
         unknown_attribute::NAME | unknown_block::NAME
             if is_about_name && is_directly_in_component(item) =>
         {
-            Some(diagnostic.warning())
+            Some(SchemaException::Tolerated)
         }
-        // An `include` without a label is only deprecated.
         invalid_label::NAME
             if is_top_level && item.name() == "include" && item.labels().is_empty() =>
         {
-            Some(diagnostic.warning().fix_if_any(fixes::include_label(item)))
+            Some(SchemaException::UnlabeledInclude)
         }
-        deprecated_attribute::NAME if item.name() == fixes::MERGE_SWITCH => {
-            Some(diagnostic.fix_if_any(fixes::merge_strategy(item, files)))
+        deprecated_attribute::NAME if item.name() == merge_switch::MERGE_SWITCH => {
+            Some(SchemaException::MergeSwitch)
         }
-        // Version 0.93 has removed deprecated attributes such as `skip` and `retryable_errors`.
         deprecated_attribute::NAME
             if is_top_level
                 && is_about_name
-                && required_version(item.path(), files).is_at_least(MinorRelease::new(0, 93)) =>
+                && required_version(item.path(), files).is_at_least(REMOVAL_RELEASE) =>
         {
-            let removed = unknown_attribute::not_allowed(item.key(), "the required version");
-            Some(removed.help(diagnostic.message))
+            Some(SchemaException::RemovedAttribute)
         }
         missing_attribute::NAME
-            if is_top_level && may_get_path_from_merge(item, &diagnostic, files) =>
+            if is_top_level && may_get_path_from_merge(item, diagnostic, files) =>
         {
-            None
+            Some(SchemaException::PathFromMerge)
         }
-        _ => Some(diagnostic),
+        _ => None,
     }
 }
 
@@ -70,11 +106,16 @@ fn is_directly_in_component(item: TableItem<'_>) -> bool {
     block.parent().is_none() && matches!(block.name(), "unit" | "stack")
 }
 
-/// Checks whether a `dependency` without a path may have one on the other side of a deep merge.
-fn may_get_path_from_merge(block: TableItem<'_>, missing: &Diagnostic, files: Files<'_>) -> bool {
+/// Checks whether a diagnostic is about a missing `config_path` that a deep merge may add. The path can be
+/// in a `dependency` block with the same label in another file of the unit.
+fn may_get_path_from_merge(
+    block: TableItem<'_>,
+    diagnostic: &Diagnostic,
+    files: Files<'_>,
+) -> bool {
     let path = block.path();
     let lacks_path = block.name() == "dependency"
-        && block.span() == missing.span
+        && block.span() == diagnostic.span
         && block.attribute("config_path").is_none();
     if !lacks_path {
         return false;
@@ -84,21 +125,5 @@ fn may_get_path_from_merge(block: TableItem<'_>, missing: &Diagnostic, files: Fi
     units
         .iter()
         .filter_map(|unit| unit.configs.first())
-        .any(|own_config| may_merge_deeply(own_config, files))
-}
-
-/// Returns the `terragrunt_version_constraint` that applies to the configuration at `path`.
-pub(super) fn required_version(path: &Path, files: Files<'_>) -> VersionConstraint {
-    let configs = match own_unit(path, files) {
-        Some(unit) => unit.configs.clone(),
-        None => vec![path.to_owned()],
-    };
-
-    // The unit's own constraint comes first, and overrides the included constraints.
-    configs.iter().find_map(|config| version_constraint(&files.get(config))).unwrap_or_default()
-}
-
-fn version_constraint(file: &ParsedFile) -> Option<VersionConstraint> {
-    let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
-    VersionConstraint::parse(&attribute.literal()?.text).ok()
+        .any(|unit_file| may_merge_deeply(unit_file, files))
 }

@@ -10,13 +10,14 @@
 //! ```
 
 use crate::table_checker::{TableChecker, TableItem};
-use crate::terragrunt::settings::MergeStrategy;
+use crate::terragrunt::merge_strategy::MergeStrategy;
 use crate::types::Type;
 
 /// The `mock_outputs` of a `dependency` block.
 pub(super) struct MockOutputs {
+    /// The value of the attribute, if the block has it.
     pub(super) outputs: Option<Type>,
-    /// Whether `apply` may still use them once the dependency has a state. By default, it does not.
+    /// Whether `apply` may still use the mocks once the dependency has a state. By default, it does not.
     pub(super) may_apply_with_state: bool,
     /// Whether `skip_outputs` is true, so that the real outputs are never read.
     pub(super) skips_real_outputs: bool,
@@ -27,7 +28,7 @@ impl MockOutputs {
         let outputs = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
 
         let may_apply_with_state = block.children().any(|item| may_keep_mocks(checker, item))
-            && allows_mocks(checker, block, "apply") != Some(false);
+            && mock_permission(checker, block, "apply") != MockPermission::Denied;
 
         let skips_real_outputs = block
             .attribute("skip_outputs")
@@ -46,31 +47,44 @@ impl MockOutputs {
 /// Checks whether an item of a `dependency` block may keep its mocks in use once there is a state, as
 /// `skip_outputs = true` and `mock_outputs_merge_strategy_with_state = "shallow"` do.
 fn may_keep_mocks<'a>(checker: &mut TableChecker<'a>, item: TableItem<'a>) -> bool {
-    if item.name() != "skip_outputs" && !item.name().ends_with("with_state") {
+    let is_relevant = item.name() == "skip_outputs" || item.name().ends_with("with_state");
+    if !is_relevant {
         return false;
     }
 
-    // A setting with its default changes nothing.
+    // The defaults, which are `false` and `"no_merge"`, change nothing.
     let value = checker.type_of(item);
     value.as_bool() != Some(false) && MergeStrategy::from_value(&value) != MergeStrategy::NoMerge
 }
 
-/// Checks whether a `dependency` block allows a command of Terraform to use its mocks. Returns `None` if that
-/// is not known.
-pub(super) fn allows_mocks<'a>(
+/// Whether a command of Terraform is allowed to use the mocks of a dependency.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum MockPermission {
+    Allowed,
+    Denied,
+    /// The list of allowed commands is not a constant.
+    Unknown,
+}
+
+/// Looks up a command such as `plan` in the allowed commands of a `dependency` block.
+pub(super) fn mock_permission<'a>(
     checker: &mut TableChecker<'a>,
     block: TableItem<'a>,
     command: &str,
-) -> Option<bool> {
+) -> MockPermission {
     let Some(attribute) = block.attribute("mock_outputs_allowed_terraform_commands") else {
-        return Some(true);
+        return MockPermission::Allowed;
     };
     let commands = checker.type_of(attribute);
     if !commands.is_constant() {
-        return None;
+        return MockPermission::Unknown;
     }
 
     // An empty list stands for all commands.
     let is_empty = commands.length().unwrap_or(0) == 0;
-    Some(is_empty || commands.parts().any(|listed| listed.as_str() == Some(command)))
+    if is_empty || commands.parts().any(|element| element.as_str() == Some(command)) {
+        MockPermission::Allowed
+    } else {
+        MockPermission::Denied
+    }
 }

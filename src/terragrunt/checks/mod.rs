@@ -4,43 +4,50 @@
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
 mod cycles;
+mod decoding;
 mod dependencies;
 mod dependency_references;
 mod exported_locals;
 mod file_calls;
-mod fixes;
+mod generate_labels;
+mod imported_files;
 mod imports;
+mod include_label;
 mod input_types;
 mod inputs;
 mod leniency;
-mod merging;
+mod merge_switch;
+mod merged_blocks;
 mod mocks;
 mod passed_outputs;
 mod paths;
 mod read_inputs;
 mod references;
 mod stack;
+mod stack_values;
+mod top_level;
 mod unit_module;
+mod unset_variables;
 
 pub(super) use dependencies::{UnitDependencies, dependency_outputs};
-pub(super) use imports::resolve_import;
+pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
 
-use super::evaluation::tree_of;
-use super::placement::is_template;
-use super::unit::own_unit;
-use super::{ConfigReaders, STACK_FILE, TerragruntUnit, VALUES_FILE};
+use super::evaluation::native_tree;
+use super::settings::required_version;
+use super::unit::unit_configured_by;
+use super::{STACK_FILE, VALUES_FILE};
 use crate::db::{Files, ParsedFile};
 use crate::id::FileId;
 use crate::languages::Family;
-use crate::messages::{invalid_label, unknown_block};
+use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
 use crate::syntax::parse::calls_any;
 use crate::table_checker::{
     AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,
     ToolNameKind, ToolRules, failure, functions,
 };
-use crate::types::{Type, TypeProblem, ValueReference};
+use crate::types::{TypeProblem, ValueReference};
 use crate::version::MinorRelease;
 use exported_locals::ExportedLocals;
 use references::ResolvedStart;
@@ -59,7 +66,7 @@ pub(crate) static STACK: ToolLanguage =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
 
 /// The release that the tables describe.
-const NEWEST: MinorRelease = MinorRelease::new(1, 2);
+const NEWEST_RELEASE: MinorRelease = MinorRelease::new(1, 2);
 
 const DEPENDENCY: ToolNameKind = ToolNameKind {
     is_public: false,
@@ -83,6 +90,7 @@ const CHECKED_FILE: FileId = FileId::FIRST;
 /// The functions that are called for their effect, so that a local value with such a call needs no use.
 const FUNCTIONS_WITH_EFFECTS: [&str; 3] = ["run_cmd", "mark_as_read", "mark_glob_as_read"];
 
+/// Returns a language with the functions and the rules of Terragrunt.
 const fn tool(
     language: &'static str,
     schema: &'static str,
@@ -151,12 +159,11 @@ impl ToolRules for TerragruntRules {
             return false;
         }
 
-        let units = ConfigReaders::around(item.path(), files).units_using(item.path(), files);
-        units.is_empty() || units.iter().any(|unit| may_define(unit, kind.noun, name, files))
+        merged_blocks::may_exist(item.path(), kind.noun, name, files)
     }
 
     fn is_used_elsewhere(&self, item: TableItem<'_>, name: &str, files: Files<'_>) -> bool {
-        let Some(tree) = tree_of(item.node) else { return true };
+        let Some(tree) = native_tree(item.node) else { return true };
 
         // A local value may only exist to run a program.
         if calls_any(tree.expression(), &|function| FUNCTIONS_WITH_EFFECTS.contains(&function)) {
@@ -167,15 +174,15 @@ impl ToolRules for TerragruntRules {
     }
 
     fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {
-        leniency::required_version(&paths[CHECKED_FILE], files).is_at_least(NEWEST.next())
+        required_version(&paths[CHECKED_FILE], files).is_at_least(NEWEST_RELEASE.next())
     }
 
     fn check(&self, checker: &mut TableChecker<'_>) {
         let files = checker.files;
         let path = &checker.unit.paths[CHECKED_FILE];
-        let unit = own_unit(path, files);
+        let unit = unit_configured_by(path, files);
 
-        check_top_level_items(checker, unit.as_deref());
+        top_level::check(checker, unit.as_deref());
         if path.ends_with(STACK_FILE) {
             stack::check(checker);
         }
@@ -186,7 +193,7 @@ impl ToolRules for TerragruntRules {
         {
             cycles::check(checker, &unit);
             inputs::check(checker, &unit);
-            merging::check(checker, &unit);
+            generate_labels::check(checker, &unit);
         } else {
             read_inputs::check(checker);
         }
@@ -216,47 +223,4 @@ impl ToolRules for TerragruntRules {
 /// Checks whether Atlantis may read a name, as it does with the local value `atlantis_skip`.
 pub(super) fn may_be_read_by_atlantis(name: &str) -> bool {
     name.contains("atlantis")
-}
-
-/// Checks the values of the items at the top level, and reports nested includes. `unit` is set if the file
-/// is the own configuration of a unit.
-fn check_top_level_items(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit>) {
-    let files = checker.files;
-    let path = &checker.unit.paths[CHECKED_FILE];
-
-    for item in checker.unit.top_level() {
-        match item.name() {
-            "inputs" | "generate" | "remote_state" => {
-                checker.expect_kind(item, Type::is_keyed, "an object");
-            }
-            "terraform_version_constraint" | "terragrunt_version_constraint" => {
-                checker.expect_versions(item);
-            }
-            "include" if unit.is_none() && ConfigReaders::around(path, files).is_included(path) => {
-                // Terragrunt allows only one level of includes.
-                let nested = unknown_block::not_allowed(item.key(), "an included file");
-                checker.report(item, nested);
-            }
-            _ => {}
-        }
-    }
-}
-
-/// Checks whether a unit may have a block with this type and label.
-fn may_define(unit: &TerragruntUnit, block_type: &str, label: &str, files: Files<'_>) -> bool {
-    unit.has_unknown_include
-        || unit.configs.iter().any(|path| may_have_block(&files.get(path), block_type, label))
-        || unit.configs.first().is_some_and(|config| is_template(config, files))
-}
-
-fn may_have_block(file: &ParsedFile, block_type: &str, label: &str) -> bool {
-    let Some(document) = file.valid_document() else { return true };
-    if document.is_json() {
-        return true;
-    }
-
-    document
-        .top_level()
-        .blocks(block_type, 1)
-        .any(|block| block.label().is_none_or(|block_label| block_label.text == label))
 }

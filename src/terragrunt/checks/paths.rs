@@ -7,9 +7,9 @@ use crate::source::absolute;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::table_checker::{TableChecker, TableItem};
-use crate::terragrunt::evaluation::{CertainText, tree_of};
-use crate::terragrunt::placement::is_template;
-use crate::terragrunt::unit::own_unit;
+use crate::terragrunt::evaluation::{CertainText, native_tree};
+use crate::terragrunt::placement::may_run_in_copy;
+use crate::terragrunt::unit::unit_configured_by;
 use crate::terragrunt::{ConfigReaders, StackIndex, TerragruntUnit};
 use crate::types::constant_bool;
 use hcl_edit::expr::Expression;
@@ -28,15 +28,15 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
             continue;
         }
 
-        let Some(tree) = tree_of(attribute.node) else { continue };
-        for expression in listed_paths(tree.expression()) {
+        let Some(tree) = native_tree(attribute.node) else { continue };
+        for expression in path_expressions(tree.expression()) {
             let Some(path) = find_missing_path(attribute, &tree, expression, checker.files) else {
                 continue;
             };
 
             let severity = severity_of_missing_path(attribute, checker.files);
-            let missing = invalid_source::not_found(tree.span_of(expression), path.last_name());
-            checker.report(attribute, missing.at_most(severity));
+            let diagnostic = invalid_source::not_found(tree.span_of(expression), path.last_name());
+            checker.report(attribute, diagnostic.at_most(severity));
         }
     }
 }
@@ -46,11 +46,11 @@ fn severity_of_missing_path(attribute: TableItem<'_>, files: Files<'_>) -> Sever
     let file = attribute.path();
 
     // The paths in a shared file start at the units that include it, and not all of them may be known.
-    if own_unit(file, files).is_none() {
+    if unit_configured_by(file, files).is_none() {
         return Severity::Warning;
     }
 
-    // These are only needed for a run: `terragrunt hcl validate` accepts a missing `config_path`.
+    // These paths are only needed for a run: `terragrunt hcl validate` accepts a missing `config_path`.
     if matches!(attribute.name(), "config_path" | "source") {
         return Severity::Warning;
     }
@@ -65,31 +65,43 @@ fn find_missing_path(
     files: Files<'_>,
 ) -> Option<CertainText> {
     let file = attribute.path();
-    let missing_for = |unit: &TerragruntUnit| {
-        let path = CertainText::evaluate(tree, expression, file, &unit.directory, files)?;
-        if attribute.name() == "source" && !is_plain_path(&path.text) {
-            return None;
-        }
-        is_missing(&unit.directory, &path.text, files).then_some(path)
+    let path_if_missing = |unit: &TerragruntUnit| {
+        evaluate_missing_path(attribute, tree, expression, &unit.directory, files)
     };
 
-    // Fast path: if the path exists for the file's own unit, there is no need to search for other units.
-    if let Some(unit) = own_unit(file, files)
-        && missing_for(&unit).is_none()
+    // Fast path: if the path exists for the unit of a unit file, there is no need to search for other units.
+    if let Some(unit) = unit_configured_by(file, files)
+        && path_if_missing(&unit).is_none()
     {
         return None;
     }
 
-    let mut missing = None;
+    let mut missing_path = None;
     for unit in ConfigReaders::around(file, files).units_using(file, files) {
-        missing = Some(missing_for(&unit)?);
+        let path = path_if_missing(&unit)?;
 
-        // The path may exist where the template is copied to.
-        if unit.configs.iter().any(|config| is_template(config, files)) {
+        // The path may exist in the directory that the unit is copied to.
+        if unit.configs.iter().any(|config| may_run_in_copy(config, files)) {
             return None;
         }
+        missing_path = Some(path);
     }
-    missing
+    missing_path
+}
+
+/// Evaluates a path for one unit. Returns it only if it is certain, local and missing.
+fn evaluate_missing_path(
+    attribute: TableItem<'_>,
+    tree: &ValueTree<'_>,
+    expression: &Expression,
+    unit_directory: &Path,
+    files: Files<'_>,
+) -> Option<CertainText> {
+    let path = CertainText::evaluate(tree, expression, attribute.path(), unit_directory, files)?;
+    if attribute.name() == "source" && !is_plain_path(&path.text) {
+        return None;
+    }
+    if is_missing(unit_directory, &path.text, files) { Some(path) } else { None }
 }
 
 /// Checks whether a `source` is neither a remote address nor a path with a query, such as `../m?ref=v1`.
@@ -97,14 +109,19 @@ fn is_plain_path(source: &str) -> bool {
     source.starts_with(['.', '/']) && !source.contains('?')
 }
 
-/// Checks whether nothing is at a path, and nothing suggests that it is created later.
-pub(super) fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
-    let absolute_path = absolute(unit, path.as_ref());
-    files.locate(unit, &absolute_path).is_none()
-        && !path.contains(".terragrunt-stack")
-        && !files.is_skipped(&absolute_path)
-        && !StackIndex::may_create(unit, &absolute_path, files)
-        && !files.is_in_missing_submodule(unit, &absolute_path)
+/// Checks whether nothing is at `path`, which starts at `directory`, and nothing suggests that the path
+/// is created later.
+pub(super) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool {
+    let absolute_path = absolute(directory, path.as_ref());
+    if files.locate(directory, &absolute_path).is_some() {
+        return false;
+    }
+
+    let may_exist_later = path.contains(".terragrunt-stack")
+        || files.is_skipped(&absolute_path)
+        || StackIndex::may_create(directory, &absolute_path, files)
+        || files.is_in_missing_submodule(directory, &absolute_path);
+    !may_exist_later
 }
 
 /// Checks whether the file at `path` is in a Git repository. Outside Git, the project root is guessed, so a
@@ -114,7 +131,7 @@ pub(super) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
 }
 
 /// Returns the elements of a list that is written out, or else the value itself.
-pub(super) fn listed_paths(value: &Expression) -> Vec<&Expression> {
+pub(super) fn path_expressions(value: &Expression) -> Vec<&Expression> {
     match unwrapped(value) {
         Expression::Array(list) => list.iter().collect(),
         _ => vec![value],

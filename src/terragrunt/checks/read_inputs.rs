@@ -5,8 +5,8 @@
 //! that a unit needs and does not get.
 
 use super::CHECKED_FILE;
-use super::inputs::missing_variables;
 use super::unit_module::UnitModule;
+use super::unset_variables::find_unset_variables;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_argument;
@@ -19,7 +19,7 @@ use crate::terragrunt::{ConfigReaders, TerragruntUnit};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-/// Checks a file that is not the configuration of a unit.
+/// Reports the local values of a shared file that are misspelled inputs of the units that read the file.
 pub(super) fn check(checker: &mut TableChecker<'_>) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
@@ -32,12 +32,17 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
     let mut diagnostics = BTreeMap::new();
     for unit in reading_units {
         let module = files.get::<UnitModule>(&unit.directory);
-        let missing = missing_variables(&unit, &module, files);
-        if missing.is_empty() || !runs_in_place(&unit.configs[0], files) {
+        let unset_variables = find_unset_variables(&unit, &module, files);
+        if unset_variables.is_empty() {
             continue;
         }
 
-        for input in misspelled_inputs(&unit, &missing, files) {
+        // In another directory, the unit may read a different file.
+        if !runs_in_place(&unit.configs[0], files) {
+            continue;
+        }
+
+        for input in misspelled_inputs(&unit, &unset_variables, files) {
             if input.file == *path {
                 diagnostics.entry(input.span).or_insert_with(|| input.diagnostic());
             }
@@ -46,11 +51,12 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
     checker.report_in(CHECKED_FILE, diagnostics.into_values());
 }
 
-/// A local value that is passed as an input, and whose name is probably meant to be that of a variable.
+/// A local value that is passed as an input, and whose name is probably a misspelled variable name.
 pub(super) struct MisspelledInput {
     file: PathBuf,
     span: Span,
     name: String,
+    /// The variable that is probably meant.
     pub(super) variable: String,
 }
 
@@ -63,23 +69,24 @@ impl MisspelledInput {
     }
 }
 
-/// Returns the inputs that a unit reads from other files, and that resemble one of the `missing` variables.
+/// Returns the inputs that a unit reads from other files, and that resemble one of the `unset_variables`.
 pub(super) fn misspelled_inputs(
     unit: &TerragruntUnit,
-    missing: &[&str],
+    unset_variables: &[&str],
     files: Files<'_>,
 ) -> Vec<MisspelledInput> {
     let module = files.get::<UnitModule>(&unit.directory);
     let inputs = files.get::<UnitInputs>(&unit.directory);
-    let read_objects = inputs.objects.iter().filter(|object| !unit.configs.contains(&object.path));
+    let imported_objects =
+        inputs.objects.iter().filter(|object| !unit.configs.contains(&object.path));
 
-    let mut misspelled = Vec::new();
-    for object in read_objects {
+    let mut typos = Vec::new();
+    for object in imported_objects {
         for input in &object.values {
             if !module.variables.contains(&*input.name)
-                && let Some(variable) = similar_name(&input.name, missing)
+                && let Some(variable) = similar_name(&input.name, unset_variables)
             {
-                misspelled.push(MisspelledInput {
+                typos.push(MisspelledInput {
                     file: object.path.clone(),
                     span: input.name_span,
                     name: input.name.to_string(),
@@ -88,5 +95,5 @@ pub(super) fn misspelled_inputs(
             }
         }
     }
-    misspelled
+    typos
 }

@@ -1,6 +1,7 @@
 //! Resolves the references in a configuration by their first name, and reports the references that are not
 //! available where they are written.
 
+use super::imported_files::{ImportKind, read_values_file};
 use super::{DEPENDENCY, FEATURE, dependency_references, imports};
 use crate::diagnostic::Severity;
 use crate::messages::unknown_symbol;
@@ -34,14 +35,17 @@ pub(super) fn resolve<'a>(
         }
         "local" => {
             // A plain `local.NAME` is left to the table checker.
-            let imported = imports::check_imported_local(checker, attribute, reference, problems)?;
+            let kind = ImportKind::Local;
+            let resolved =
+                imports::check_imported_local(checker, attribute, reference, kind, problems)?;
+
+            // In `local.env.locals.stage`, the local value `env` is used too. This call records that use.
             checker.resolve(&LOCAL, attribute, reference, problems);
-            Some(imported)
+            Some(resolved)
         }
         root if is_in_stack => return resolve_in_stack(attribute, root),
-        "values" => {
-            imports::read_values_file(attribute.path(), checker.files).map(|values| (values, 0))
-        }
+        "values" => read_values_file(attribute.path(), checker.files).map(|values| (values, 0)),
+        // An `expansion` repeats its block, and defines these names.
         "each" | "count" if !attribute.top().select("expansion").is_empty() => None,
         "dependency" if attribute.top().name() == "locals" => {
             reject_dependency_in_locals(checker, attribute, reference, problems);
@@ -55,11 +59,11 @@ pub(super) fn resolve<'a>(
     Some(resolved.unwrap_or(UNKNOWN_REFERENCE))
 }
 
-/// Accepts a name other than `local` in a stack, or returns `None` if it is not defined there.
+/// Accepts a name other than `local` in a stack, or returns `None` if a stack does not define it.
 fn resolve_in_stack(attribute: TableItem<'_>, root: &str) -> Option<ResolvedStart> {
     // An `autoinclude` block is merged into the generated unit, so it can use a unit's names.
-    let is_generated = attribute.ancestors().any(|block| block.name() == "autoinclude");
-    if is_generated || STACK_ROOTS.contains(&root) { Some(UNKNOWN_REFERENCE) } else { None }
+    let is_in_autoinclude = attribute.ancestors().any(|block| block.name() == "autoinclude");
+    if is_in_autoinclude || STACK_ROOTS.contains(&root) { Some(UNKNOWN_REFERENCE) } else { None }
 }
 
 /// Returns the type of `feature.NAME`, if there is such a block.
@@ -76,29 +80,31 @@ fn resolve_feature<'a>(
     Some((uniform_object(&["name", "value"], &Type::UNKNOWN), resolved_steps))
 }
 
-/// Reports `local.NAME` in an `include` block. It still counts as a use of the local value.
+/// Reports `local.NAME` in an `include` block.
 fn reject_local_in_include<'a>(
     checker: &mut TableChecker<'a>,
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
 ) {
+    // The reference still counts as a use of the local value, which this call records.
     checker.resolve(&LOCAL, attribute, reference, &mut Vec::new());
 
     let reason = "includes are evaluated before local values";
     problems.push(failure(unknown_symbol::unavailable(reference.span, "local", reason)));
 }
 
-/// Reports `dependency.NAME` in a `locals` block. It still counts as a use of the dependency.
+/// Reports `dependency.NAME` in a `locals` block.
 fn reject_dependency_in_locals<'a>(
     checker: &mut TableChecker<'a>,
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
 ) {
+    // The reference still counts as a use of the dependency, which this call records.
     checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
 
-    // A file that reads or includes this one may have evaluated its own dependencies already.
+    // A file that reads or includes this file may have evaluated its own dependencies already.
     let path = attribute.path();
     let severity = Severity::warning_if(ConfigReaders::around(path, checker.files).is_used(path));
 
@@ -107,8 +113,10 @@ fn reject_dependency_in_locals<'a>(
     problems.push(failure(unavailable.at_most(severity)));
 }
 
-/// Returns the attributes of an object that a misspelled name may mean: those that can take the step of
-/// `reference` after that name, which has the index `next_step`.
+/// Returns the attributes of `object` that can be suggested for a misspelled name in `reference`.
+///
+/// `next_step` is the index of the step after the name. An attribute is left out if it cannot take that
+/// step. For example, a string is not suggested for `tagz` in `include.root.locals.tagz.team`.
 pub(super) fn fitting_names<'t>(
     object: &'t Type,
     reference: &ValueReference<'_>,

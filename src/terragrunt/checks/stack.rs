@@ -1,29 +1,30 @@
 //! Checks the `source`, `path` and `values` of the `unit` and `stack` blocks of a stack.
 
 use super::paths::{has_certain_root, is_missing};
-use crate::db::parent;
+use super::stack_values;
+use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
-use crate::messages::{
-    duplicate_definition, invalid_source, invalid_value, missing_argument, unknown_argument,
-};
+use crate::messages::{duplicate_definition, invalid_source, invalid_value};
 use crate::source::absolute;
 use crate::span::Span;
 use crate::table_checker::{TableChecker, TableItem};
-use crate::terragrunt::VALUES_FILE;
-use crate::terragrunt::components::{ReadValues, StackComponent};
+use crate::terragrunt::components::StackComponent;
 use crate::terragrunt::evaluation::last_name;
-use crate::terragrunt::placement::is_template;
-use crate::terragrunt::settings::may_be_on;
+use crate::terragrunt::placement::may_run_in_copy;
+use crate::terragrunt::settings::may_be_true;
 use crate::types::Type;
 use foldhash::HashMap;
-use std::path::Path;
 
-/// The span of each path so far, by the type of its block and its text.
-type ComponentPaths<'a> = HashMap<(&'a str, String), Span>;
+/// The `path` of a block. Two blocks only clash if they also have the same type.
+#[derive(PartialEq, Eq, Hash)]
+struct ComponentPath<'a> {
+    block_type: &'a str,
+    path: String,
+}
 
 /// Checks each `unit` and `stack` block at the top level of a stack.
 pub(super) fn check(checker: &mut TableChecker<'_>) {
-    let mut paths = ComponentPaths::default();
+    let mut earlier_paths = HashMap::default();
     for block in checker.unit.top_level() {
         if !block.is_block || !matches!(block.name(), "unit" | "stack") {
             continue;
@@ -38,10 +39,10 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
         }
 
         let component = StackComponent { block: block.node, stack: block.path() };
-        check_path(checker, block, component, &mut paths);
+        check_path(checker, block, component, &mut earlier_paths);
         check_source(checker, block, component);
-        if let Some(copied) = component.configuration(checker.files) {
-            check_values(checker, block, &copied);
+        if let Some(copied_config) = component.configuration(checker.files) {
+            stack_values::check(checker, block, &copied_config);
         }
     }
 }
@@ -57,31 +58,34 @@ fn is_generated_once<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) -
     !block.children().any(|item| item.name() == "expansion")
 }
 
-/// Checks that the `path` of a block stays below the stack, and differs from the `earlier` paths.
+/// Checks that the `path` of a block stays below the stack, and differs from the `earlier_paths`.
 fn check_path<'a>(
     checker: &mut TableChecker<'a>,
     block: TableItem<'a>,
     component: StackComponent<'_>,
-    earlier: &mut ComponentPaths<'a>,
+    earlier_paths: &mut HashMap<ComponentPath<'a>, Span>,
 ) {
     let Some(attribute) = block.attribute("path") else { return };
-    let inferred = checker.type_of(attribute).as_str().map(str::to_owned);
-    let Some(path) = inferred.or_else(|| component.evaluate_text("path", checker.files)) else {
+    let inferred_path = checker.type_of(attribute).as_str().map(str::to_owned);
+    let Some(path) = inferred_path.or_else(|| component.evaluate_text("path", checker.files))
+    else {
         return;
     };
 
-    let stack = parent(block.path());
+    let stack_directory = parent(block.path());
     let is_below_stack = !path.is_empty()
         && !path.starts_with('/')
-        && absolute(stack, path.as_ref()).starts_with(stack);
+        && absolute(stack_directory, path.as_ref()).starts_with(stack_directory);
     if !is_below_stack {
         checker.report_invalid(attribute, "a relative path below the stack");
         return;
     }
 
-    if let Some(first) = earlier.insert((block.name(), path.clone()), attribute.span()) {
-        let duplicate = duplicate_definition::duplicate(attribute.span(), "path", &path, first);
-        checker.report(attribute, duplicate);
+    let key = ComponentPath { block_type: block.name(), path: path.clone() };
+    if let Some(earlier_span) = earlier_paths.insert(key, attribute.span()) {
+        let diagnostic =
+            duplicate_definition::duplicate(attribute.span(), "path", &path, earlier_span);
+        checker.report(attribute, diagnostic);
     }
 }
 
@@ -99,20 +103,18 @@ fn check_source<'a>(
     }
 
     let Some(source) = component.local_source(files) else { return };
-    let stack = parent(block.path());
-    let lacks = |name: &str| is_missing(stack, &format!("{source}/{name}"), files);
+    let stack_directory = parent(block.path());
     let name = component.file_name();
-
-    let diagnostic = if is_missing(stack, &source, files) {
+    let diagnostic = if is_missing(stack_directory, &source, files) {
         invalid_source::not_found(attribute.span(), last_name(&source))
-    } else if lacks(name) && lacks(&format!("{name}.json")) && !may_skip_validation(block) {
+    } else if lacks_configuration(component, &source, files) && !may_skip_validation(block) {
         invalid_value::expected(attribute.span(), "source", &format!("a directory with `{name}`"))
     } else {
         return;
     };
 
     // The source may exist in the place that this stack is copied to.
-    if is_template(block.path(), files) {
+    if may_run_in_copy(block.path(), files) {
         return;
     }
 
@@ -121,60 +123,15 @@ fn check_source<'a>(
     checker.report(attribute, diagnostic.at_most(Severity::error_if(is_certain)));
 }
 
-/// Checks whether a block has a setting with which Terragrunt accepts a source without a configuration.
-fn may_skip_validation(block: TableItem<'_>) -> bool {
-    may_be_on(block.node, "no_validation") || may_be_on(block.node, "no_dot_terragrunt_stack")
+/// Checks whether the directory `source` lacks the configuration that a block copies, also in JSON.
+fn lacks_configuration(component: StackComponent<'_>, source: &str, files: Files<'_>) -> bool {
+    let stack_directory = parent(component.stack);
+    let path = format!("{source}/{}", component.file_name());
+    is_missing(stack_directory, &path, files)
+        && is_missing(stack_directory, &format!("{path}.json"), files)
 }
 
-/// Compares the values of a block with the names that the `copied` configuration reads.
-fn check_values<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>, copied: &Path) {
-    let attribute = block.attribute("values");
-    let given = match attribute {
-        Some(attribute) => checker.type_of(attribute),
-        None => Type::object([]),
-    };
-
-    let has_known_names = given.fields().is_some();
-    let uses_values_of_source =
-        attribute.is_none() && checker.files.file(parent(copied), VALUES_FILE).is_some();
-    if !has_known_names || uses_values_of_source {
-        return;
-    }
-
-    // An `autoinclude` may replace the expressions that read the values.
-    if !block.select("autoinclude").is_empty() {
-        return;
-    }
-
-    let read_values = ReadValues::of(copied, checker.files);
-    let is_unset = |name: &&str| given.field(name).is_none();
-    let mut missing: Vec<&str> =
-        read_values.required.iter().map(String::as_str).filter(is_unset).collect();
-
-    let mut diagnostics = Vec::new();
-    let entries = attribute.and_then(|attribute| attribute.node.entries()).unwrap_or_default();
-    for (key, _) in entries {
-        if read_values.names.contains(&*key.text) {
-            continue;
-        }
-
-        // Other files can read values too, so an unknown name is only reported if it looks like a typo.
-        let unset_names = read_values.names.iter().map(String::as_str).filter(is_unset);
-        let Some(intended) = checker.similar_name_budget.similar_name(&key.text, unset_names)
-        else {
-            continue;
-        };
-
-        // The typo is an error if it leaves a required value unset, and is reported in its place.
-        let severity = Severity::error_if(missing.contains(&intended));
-        let unknown = unknown_argument::of_stack(key.span, &key.text, intended);
-        diagnostics.push(unknown.at_most(severity));
-        missing.retain(|name| *name != intended);
-    }
-
-    if !missing.is_empty() {
-        let span = attribute.map_or(block.span(), |attribute| attribute.key().span);
-        diagnostics.push(missing_argument::missing(span, "value", &missing));
-    }
-    checker.report_in(block.file, diagnostics);
+/// Checks whether a block has a setting with which Terragrunt accepts a source without a configuration.
+fn may_skip_validation(block: TableItem<'_>) -> bool {
+    may_be_true(block.node, "no_validation") || may_be_true(block.node, "no_dot_terragrunt_stack")
 }

@@ -1,5 +1,6 @@
-//! The variables and outputs of the module that a unit runs, including those in the files that the unit
-//! generates or copies into it.
+//! The variables and outputs of the module that a unit runs, which are called its interface.
+//!
+//! The unit can add to the interface: it generates files, and copies its own Terraform files into the module.
 
 use crate::db::{Derived, Files};
 use crate::syntax::comments::without_comments;
@@ -17,13 +18,13 @@ use std::path::Path;
 /// The module of the unit in a directory, with the files that the unit adds to it.
 #[derive(Default)]
 pub(super) struct UnitModule {
-    /// The outputs as an object. `None` unless the whole module is known.
+    /// The outputs as an object. `None` if the name of any variable or output may be unknown.
     pub(super) outputs: Option<Type>,
     pub(super) variables: BTreeSet<String>,
     /// The variables without a default.
-    pub(super) required: BTreeSet<String>,
+    pub(super) required_variables: BTreeSet<String>,
     /// The variables that `*.tfvars` files set.
-    pub(super) set_by_tfvars: HashSet<String>,
+    pub(super) variables_in_tfvars: HashSet<String>,
 }
 
 impl UnitModule {
@@ -41,48 +42,52 @@ impl Derived for UnitModule {
             _ => return Self::default(),
         };
 
-        let extended_module = with_added_files(&source, &unit, files);
+        let extended_module = extend_module(&source, &unit, files);
         let module = extended_module.as_ref().unwrap_or(&source);
 
-        let outputs = if source.may_hide(&["variable", "output"]) || !has_known_interface(module) {
+        let has_unknown_names =
+            source.may_hide(&["variable", "output"]) || !has_known_interface(module);
+        let outputs = if has_unknown_names {
             None
         } else if extended_module.is_some() {
             // A file that the unit adds can replace an output, so only the names are known.
-            Some(outputs_as_object(module, None))
+            Some(untyped_outputs(module))
         } else {
-            Some(outputs_as_object(module, Some(&ModuleInterface::of(&source.directory, files))))
+            Some(typed_outputs(module, &ModuleInterface::of(&source.directory, files)))
         };
 
         let mut variables = BTreeSet::new();
-        let mut required = BTreeSet::new();
+        let mut required_variables = BTreeSet::new();
         for declaration in module.symbols(SymbolKind::Variable) {
             let name = declaration.symbol.name();
             variables.insert(name.to_owned());
             if declaration.variable().is_some_and(|variable| !variable.has_default) {
-                required.insert(name.to_owned());
+                required_variables.insert(name.to_owned());
             }
         }
 
-        let set_by_tfvars = variables_in_tfvars(module, directory, files);
-        Self { outputs, variables, required, set_by_tfvars }
+        let variables_in_tfvars = find_tfvars_names(module, directory, files);
+        Self { outputs, variables, required_variables, variables_in_tfvars }
     }
 }
 
 /// Returns the module with the files that a unit generates or copies into it, or `None` if there are none.
 /// Generated files only count if they affect its variables or outputs.
-fn with_added_files(source: &Module, unit: &TerragruntUnit, files: Files<'_>) -> Option<Module> {
-    let generated = unit.generated.iter().filter(|file| may_affect_interface(file));
-    let mut added: Vec<_> = generated.map(|file| ModuleFile::generated(file, files)).collect();
-    added.retain(|file| affects_interface(file));
+fn extend_module(source: &Module, unit: &TerragruntUnit, files: Files<'_>) -> Option<Module> {
+    let candidates = unit.generated.iter().filter(|file| may_affect_interface(file));
+    let mut added_files: Vec<_> =
+        candidates.map(|file| ModuleFile::generated(file, files)).collect();
+    added_files.retain(|file| affects_interface(file));
 
     if source.directory != unit.directory {
-        added.extend(files.get::<Module>(&unit.directory).files.iter().map(ModuleFile::copied));
+        let copied_module = files.get::<Module>(&unit.directory);
+        added_files.extend(copied_module.files.iter().map(ModuleFile::copied));
     }
 
-    if added.is_empty() {
+    if added_files.is_empty() {
         return None;
     }
-    Some(source.with_files(source.files.iter().cloned().chain(added).collect()))
+    Some(source.with_files(source.files.iter().cloned().chain(added_files).collect()))
 }
 
 /// Checks whether a file may define or set a variable, or define an output.
@@ -98,8 +103,8 @@ fn may_affect_interface(file: &GeneratedSource) -> bool {
     let has_keyword =
         |text: &str| ["variable", "output"].iter().any(|word| find_word(text, word).is_some());
 
-    // A file with syntax errors counts as soon as it has a keyword, so a word in a comment must not count. The
-    // first search only saves the removal of the comments.
+    // A word in a comment must not count. Otherwise, a syntax error in that file would make the whole module
+    // unknown. The first search only saves the removal of the comments.
     if has_keyword(&file.text) && has_keyword(&without_comments(&file.text)) {
         return true;
     }
@@ -122,19 +127,26 @@ fn has_known_interface(module: &Module) -> bool {
     !declarations.any(|declaration| declaration.symbol.name().contains(UNKNOWN_NAME))
 }
 
-/// Returns an object with a field for each output. Without an `interface`, their types are unknown.
-fn outputs_as_object(module: &Module, interface: Option<&ModuleInterface>) -> Type {
+/// Returns an object with a field of unknown type for each output.
+fn untyped_outputs(module: &Module) -> Type {
+    let outputs = module.symbols(SymbolKind::Output);
+    Type::object(outputs.map(|output| ObjectField::new(output.symbol.name(), Type::UNKNOWN)))
+}
+
+/// Returns an object with a field for each output, which has the type of the output in the state.
+fn typed_outputs(module: &Module, interface: &ModuleInterface) -> Type {
     Type::object(module.symbols(SymbolKind::Output).map(|output| {
         let name = output.symbol.name();
-        match interface.and_then(|interface| interface.output_type(name)) {
-            Some(output_type) => ObjectField::new(name, as_stored(output_type)),
+        match interface.output_type(name) {
+            Some(output_type) => ObjectField::new(name, type_in_state(output_type)),
             None => ObjectField::new(name, Type::UNKNOWN),
         }
     }))
 }
 
-/// Returns the type of an output in the state, which can be older than the code.
-pub(super) fn as_stored(output: &Type) -> Type {
+/// Returns the type of an output in the state. The value is dropped, since the state can be older than the
+/// code.
+pub(super) fn type_in_state(output: &Type) -> Type {
     // The first letter of a string is kept, since it shows that the text is not JSON.
     match output.text().and_then(|text| text.chars().next()) {
         Some(letter) if letter.is_alphabetic() => {
@@ -144,19 +156,19 @@ pub(super) fn as_stored(output: &Type) -> Type {
     }
 }
 
-/// Returns the variables that the `*.tfvars` files of a module, and of the unit in `directory`, set.
-fn variables_in_tfvars(module: &Module, directory: &Path, files: Files<'_>) -> HashSet<String> {
+/// Returns the names of the variables that are set in the `*.tfvars` files of a module or of its unit.
+fn find_tfvars_names(module: &Module, unit_directory: &Path, files: Files<'_>) -> HashSet<String> {
     let mut names = HashSet::default();
-    let mut add = |file: &FileDefinitions| {
+    let mut add_names = |file: &FileDefinitions| {
         names.extend(file.values.iter().map(|value| value.name.name.to_string()));
     };
 
     for file in &module.files {
-        add(file);
+        add_names(file);
     }
-    for directory in [directory, &module.directory] {
+    for directory in [unit_directory, &module.directory] {
         for path in hidden_value_files(directory, files) {
-            add(&files.get(&path));
+            add_names(&files.get(&path));
         }
     }
     names

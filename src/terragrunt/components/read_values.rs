@@ -6,7 +6,7 @@ use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, step_name, unwrapped};
 use crate::syntax::reach::{ExpressionReach, visit_parts};
-use crate::terragrunt::evaluation::tree_of;
+use crate::terragrunt::evaluation::native_tree;
 use crate::terragrunt::objects::{has_only_literal_keys, merged_parts};
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
@@ -18,13 +18,15 @@ const VALUES: &str = "values";
 /// The names after `values.` in a configuration or a stack.
 #[derive(Default)]
 pub(crate) struct ReadValues {
+    /// All names that may be read.
     pub(crate) names: BTreeSet<String>,
     /// The names that are always evaluated, so that the file fails without them.
     pub(crate) required: BTreeSet<String>,
 }
 
 impl ReadValues {
-    /// Returns the values that the file at `path` reads, also in the sources to which it passes all of them.
+    /// Returns the values that the file at `path` reads. If a block of a stack has `values = values`, the
+    /// values that its source reads are included.
     pub(crate) fn of(path: &Path, files: Files<'_>) -> Self {
         Self::collect_through_stacks(path, &mut HashSet::default(), files)
     }
@@ -57,7 +59,7 @@ impl ReadValues {
                 if !item.is("autoinclude") {
                     pending.extend(item.items().iter().filter(may_read));
                 }
-            } else if let Some(tree) = tree_of(item) {
+            } else if let Some(tree) = native_tree(item) {
                 visit_parts(tree.expression(), &mut |part, reach| self.add_use(part, reach));
             }
         }
@@ -72,22 +74,23 @@ impl ReadValues {
     ) {
         let Some(attribute) = component.block.attribute(VALUES) else { return };
         let Some(added_keys) = keys_besides_all_values(attribute) else { return };
-        let Some(copied) = component.configuration(files) else { return };
-        if !visited.insert(copied.clone()) {
+        let Some(copied_config) = component.configuration(files) else { return };
+        if !visited.insert(copied_config.clone()) {
             return;
         }
 
-        let forwarded = Self::collect_through_stacks(&copied, visited, files);
+        let source_values = Self::collect_through_stacks(&copied_config, visited, files);
 
         // The values are not required if the block may be disabled, or if an `autoinclude` may replace the
         // expressions that read them.
         let items = component.block.items();
         if items.find("enabled").is_none() && items.find("autoinclude").is_none() {
-            self.required.extend(forwarded.required.difference(&added_keys).cloned());
+            self.required.extend(source_values.required.difference(&added_keys).cloned());
         }
-        self.names.extend(forwarded.names);
+        self.names.extend(source_values.names);
     }
 
+    /// Adds the name that one part of an expression reads from `values`, if it reads one.
     fn add_use(&mut self, part: &Expression, reach: ExpressionReach<'_>) {
         // `values.region`
         if let Expression::Traversal(traversal) = part
@@ -122,7 +125,7 @@ fn is_all_values(expression: &Expression) -> bool {
 
 /// If an attribute is `values` or `merge(values, { … })`, returns the keys that it adds.
 fn keys_besides_all_values(attribute: Node<'_>) -> Option<BTreeSet<String>> {
-    let tree = tree_of(attribute)?;
+    let tree = native_tree(attribute)?;
     let parts = merged_parts(tree.expression());
 
     let passes_all_values = parts.iter().any(|part| is_all_values(part));

@@ -1,15 +1,15 @@
-//! The functions whose results depend on the unit or on files.
+//! Evaluates the calls whose results depend on the unit or on files.
 
+use super::directories::path_value;
 use super::scope::{ConfigScope, EvaluationState};
 use super::{EnvVariables, UnitConfig};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::path::{relative_path, with_slashes};
 use crate::source::absolute;
 use crate::syntax::parse::expression;
 use crate::syntax::template::JsonTemplate;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terragrunt::UNIT_FILE;
-use crate::terragrunt::reads::{READ_CONFIG, config_at};
+use crate::terragrunt::reads::{READ_CONFIG, resolve_config_path};
 use crate::types::{
     FileLookup, FileRequest, InferenceScope, Marks, ObjectField, Type, decode_yaml, encode_json,
     infer_constant,
@@ -23,19 +23,36 @@ const COMMANDS_WITH_VARIABLES: [&str; 7] =
     ["apply", "console", "destroy", "import", "plan", "push", "refresh"];
 
 /// The value in a YAML file. Hundreds of units can decode the same file.
-struct DecodedYaml(Type);
+struct DecodedYaml {
+    value: Type,
+}
 
 impl Derived for DecodedYaml {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let text = files.text_up_to(path, FileLookup::MAX_TEXT_SIZE);
-        Self(text.as_deref().and_then(decode_yaml).unwrap_or(Type::UNKNOWN))
+        Self { value: text.as_deref().and_then(decode_yaml).unwrap_or(Type::UNKNOWN) }
     }
+}
+
+/// The content of a file that `file` or `templatefile` reads.
+struct FileContent {
+    text: Arc<str>,
+    /// The marks that say where the text comes from, and whether it has to be hidden.
+    marks: Marks,
 }
 
 impl ConfigScope<'_, '_> {
     /// Returns the result of a call, or `None` to leave it to the rules of the standard functions.
     pub(super) fn call_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
-        let result = match (call.name.name.as_str(), arguments) {
+        let result = self.evaluate_function(call, arguments)?;
+
+        // The result inherits the marks of the arguments, so that a path made from a secret stays hidden.
+        Some(arguments.iter().fold(result, |result, argument| result.marked(argument.marks())))
+    }
+
+    /// Like [`Self::call_function`], without the marks of the arguments.
+    fn evaluate_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
+        Some(match (call.name.name.as_str(), arguments) {
             (READ_CONFIG, [path, default])
                 if matches!(self.file(path, FileRequest::Existence), FileLookup::Missing) =>
             {
@@ -43,21 +60,21 @@ impl ConfigScope<'_, '_> {
             }
             (READ_CONFIG, [path, ..]) => self.read_terragrunt_config(call, path)?,
             ("get_env", [_, default]) if self.has_empty_environment() => default.clone(),
-            ("find_in_parent_folders", []) => Type::string(self.find_above(UNIT_FILE)?),
+            ("find_in_parent_folders", []) => Type::string(self.find_in_parents(UNIT_FILE)?),
             ("find_in_parent_folders", [name, fallback @ ..]) => {
-                match self.find_above(name.as_str()?) {
+                match self.find_in_parents(name.as_str()?) {
                     Some(path) => Type::string(path),
                     None => fallback.first()?.clone(),
                 }
             }
             ("file", [path]) => {
-                let (text, marks) = self.read_text(path.as_str()?)?;
+                let FileContent { text, marks } = self.read_text(path.as_str()?)?;
                 Type::string(text).marked(marks)
             }
             ("read_tfvars_file", [path]) => self.read_tfvars_file(path.as_str()?)?,
             ("fileexists", [path]) => match self.find_file(path.as_str()?) {
                 Some(_) => Type::bool(true),
-                // `Scope::file` decides whether the file is certainly missing.
+                // `InferenceScope::file` decides whether the file is certainly missing.
                 None => return None,
             },
             ("get_terraform_commands_that_need_vars", []) => {
@@ -69,7 +86,7 @@ impl ConfigScope<'_, '_> {
             ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
             ("abspath", [path]) => {
                 let path = Path::new(path.as_str()?);
-                path_value(&absolute(self.config.unit, path))
+                path_value(&absolute(self.config.unit_directory, path))
             }
             // Any other function may name a directory, as `get_repo_root()` and
             // `path_relative_to_include("root")` do. `named_directory` returns `None` if it does not.
@@ -79,10 +96,7 @@ impl ConfigScope<'_, '_> {
                 path_value(&self.named_directory(function, Some(label))?)
             }
             _ => return None,
-        };
-
-        // The result inherits the marks of the arguments, so that a path made from a secret stays hidden.
-        Some(arguments.iter().fold(result, |result, argument| result.marked(argument.marks())))
+        })
     }
 
     /// Checks whether `get_env` returns its default.
@@ -91,61 +105,32 @@ impl ConfigScope<'_, '_> {
             || self.config.evaluator.env_variables == EnvVariables::Unset
     }
 
-    /// Returns the result of a function that names a directory. `label` selects an `include` block.
-    fn named_directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
-        let UnitConfig { files, unit, file, .. } = self.config;
-        let included_directory =
-            || parent(self.included_file(label).as_deref().unwrap_or(file)).to_owned();
-
-        Some(match function {
-            "get_terragrunt_dir" => unit.to_owned(),
-            "get_original_terragrunt_dir" if !self.state.is_in_read_config => unit.to_owned(),
-            "get_parent_terragrunt_dir" => included_directory(),
-            "get_repo_root" => files.repository(unit),
-            "get_path_from_repo_root" => relative_path(&files.repository(unit), unit),
-            "get_path_to_repo_root" => relative_path(unit, &files.repository(unit)),
-            "path_relative_to_include" => relative_path(&included_directory(), unit),
-            "path_relative_from_include" => relative_path(unit, &included_directory()),
-            _ => return None,
-        })
-    }
-
-    /// Returns the path of the nearest entry with this name in the directories above the unit.
-    pub(super) fn find_above(&self, name: &str) -> Option<String> {
-        let UnitConfig { files, unit, .. } = self.config;
-        let path = files
-            .ancestors(unit)
-            .skip(1)
-            .map(|directory| directory.join(name))
-            .find(|path| files.locate(unit, path).is_some())?;
-        Some(with_slashes(&path))
-    }
-
     /// Returns the result of `read_terragrunt_config`. If the path is unknown, evaluates it again with the
     /// defaults of `get_env`. The result is then a guess, and gets [`Marks::GUARD`].
     fn read_terragrunt_config(&self, call: &FuncCall, path: &Type) -> Option<Type> {
-        let UnitConfig { files, unit, .. } = self.config;
+        let UnitConfig { files, unit_directory, .. } = self.config;
         if let Some(path) = path.as_str() {
-            return self.evaluate_config(&config_at(unit, path, files)?);
+            return self.evaluate_config(&resolve_config_path(unit_directory, path, files)?);
         }
 
         let mut state =
             EvaluationState { env_variables: EnvVariables::Unset, ..self.nested_state() };
         let path =
             ConfigScope::new(self.config, &mut state).infer_in(self.source, call.args.get(0)?);
-        let config = self.evaluate_config(&config_at(unit, path.as_str()?, files)?)?;
+        let config =
+            self.evaluate_config(&resolve_config_path(unit_directory, path.as_str()?, files)?)?;
         Some(config.marked(Marks::GUARD))
     }
 
     /// Reads a file for `file` or `templatefile`. Records the file as read, which
     /// [`Self::decode_last_file`] relies on.
-    fn read_text(&self, path: &str) -> Option<(Arc<str>, Marks)> {
+    fn read_text(&self, path: &str) -> Option<FileContent> {
         let UnitConfig { evaluator, files, .. } = self.config;
         let path = self.find_file(path)?;
         let text = files.text_up_to(&path, FileLookup::MAX_TEXT_SIZE)?;
         let marks = EvalRequest::marks_of_file(&path, files) & Marks::ORIGIN;
         evaluator.text_files.borrow_mut().push(path);
-        Some((text, marks))
+        Some(FileContent { text, marks })
     }
 
     /// Returns the result of `read_tfvars_file`, which is JSON.
@@ -165,8 +150,8 @@ impl ConfigScope<'_, '_> {
 
     /// Resolves a path from the configuration that contains the call, or else from the unit.
     fn find_file(&self, path: &str) -> Option<PathBuf> {
-        let UnitConfig { files, unit, file, .. } = self.config;
-        files.file(parent(file), path).or_else(|| files.file(unit, path))
+        let UnitConfig { files, unit_directory, file, .. } = self.config;
+        files.file(parent(file), path).or_else(|| files.file(unit_directory, path))
     }
 
     /// Returns the cached result of `yamldecode(file(…))`, or `None` if `text` is not the content of the file
@@ -177,12 +162,12 @@ impl ConfigScope<'_, '_> {
         if files.text(&path).as_deref() != Some(text) {
             return None;
         }
-        Some(files.get::<DecodedYaml>(&path).0.clone())
+        Some(files.get::<DecodedYaml>(&path).value.clone())
     }
 
     /// Returns the result of `templatefile`.
     fn render_template(&mut self, path: &str, variables: &Type) -> Option<Type> {
-        let (text, marks) = self.read_text(path)?;
+        let FileContent { text, marks } = self.read_text(path)?;
         self.config.evaluator.budget.spend(text.len());
 
         // Like a JSON string, a template file has no backslash escapes left to process. `JsonTemplate` wraps
@@ -194,24 +179,13 @@ impl ConfigScope<'_, '_> {
             template_variables: Some(variables),
             ..ConfigScope::new(self.config, self.state)
         };
-        let rendered = scope.infer_in(&heredoc, &template);
+        let heredoc_value = scope.infer_in(&heredoc, &template);
 
         // The heredoc has a line break after the text of the file.
-        let with_break = rendered.text()?;
-        let text = with_break.strip_suffix('\n').unwrap_or(with_break);
-        let result = if rendered.is_constant() { Type::string(text) } else { Type::partial(text) };
-        Some(result.marked(rendered.marks() | marks))
+        let heredoc_text = heredoc_value.text()?;
+        let text = heredoc_text.strip_suffix('\n').unwrap_or(heredoc_text);
+        let result =
+            if heredoc_value.is_constant() { Type::string(text) } else { Type::partial(text) };
+        Some(result.marked(heredoc_value.marks() | marks))
     }
-}
-
-/// Checks whether the called function can take the label of an `include`, as in
-/// `path_relative_to_include("root")`.
-pub(crate) fn takes_include_label(call: &FuncCall) -> bool {
-    let name = call.name.name.as_str();
-    name.ends_with("_include") || name == "get_parent_terragrunt_dir"
-}
-
-/// Returns a path as a string value.
-fn path_value(path: &Path) -> Type {
-    Type::string(with_slashes(path))
 }

@@ -4,16 +4,21 @@
 //! separate from the check of a file, since an included file has different values in each unit.
 
 mod choices;
+mod directories;
 mod functions;
+mod other_files;
 mod scope;
+mod texts;
 
-pub(super) use functions::takes_include_label;
+pub(super) use directories::takes_include_label;
+pub(super) use texts::{
+    CertainText, PossibleTexts, UNKNOWN, last_name, texts_of_values, unknown_texts,
+};
 
 use crate::analysis::{PathCollector, UnitEdge};
 use crate::db::Files;
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::table_checker::has_placeholder;
-use crate::types::{CauseTable, Marks, ObjectField, StepBudget, Type, convert};
+use crate::types::{CauseTable, ObjectField, StepBudget, Type};
 use choices::BranchChoices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
@@ -24,19 +29,8 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The marker for an unknown part of a text, such as the middle of `"../${get_env("STAGE")}/vpc"`.
-pub(super) const UNKNOWN: &str = crate::types::partial::UNKNOWN_TEXT;
-
-/// The texts that an expression can have, such as `a` and `b` for `x ? "a" : "b"`. There is at least one, and
-/// each can contain [`UNKNOWN`].
-pub(super) type PossibleTexts = Vec<String>;
-
-pub(super) fn unknown_texts() -> PossibleTexts {
-    vec![UNKNOWN.to_owned()]
-}
-
 /// Returns the tree of the value of an attribute, or `None` in JSON, whose values are not evaluated.
-pub(super) fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
+pub(super) fn native_tree(attribute: Node<'_>) -> Option<ValueTree<'_>> {
     if attribute.is_json() { None } else { attribute.tree() }
 }
 
@@ -56,7 +50,7 @@ pub(super) enum EnvVariables {
     /// They can have any value.
     #[default]
     Unknown,
-    /// None is set, so `get_env("STAGE", "dev")` returns its default.
+    /// No variable is set, so `get_env("STAGE", "dev")` returns its default.
     Unset,
 }
 
@@ -66,6 +60,7 @@ pub(super) struct UnitEvaluator<'a> {
     /// The reasons why values are unknown. They are only recorded if a user asks for the values.
     causes: Option<Arc<CauseTable>>,
     env_variables: EnvVariables,
+    /// The limit on the work of all evaluations together.
     budget: Rc<StepBudget>,
     /// The files that were read with `file` or `templatefile`.
     text_files: RefCell<Vec<PathBuf>>,
@@ -85,19 +80,19 @@ impl<'a> UnitEvaluator<'a> {
         }
     }
 
-    /// Returns an evaluator for a user who asks for the values, as with `rf eval`.
+    /// Returns an evaluator for an answer, which shows the values to a user, as `rf eval` does.
     pub(super) fn for_answer(env_variables: EnvVariables, files: Files<'a>) -> Self {
         Self { causes: Some(files.get(Path::new(""))), env_variables, ..Self::new(files) }
     }
 
-    /// Checks whether a user has asked for the values.
+    /// Checks whether this is an evaluator [for an answer](Self::for_answer).
     pub(super) const fn is_answering(&self) -> bool {
         self.causes.is_some()
     }
 
-    /// Returns the configuration in `file`, as a part of the unit in the directory `unit`.
-    pub(super) fn config(&'a self, file: &'a Path, unit: &'a Path) -> UnitConfig<'a> {
-        UnitConfig { evaluator: self, files: self.files, unit, file }
+    /// Returns the configuration in `file`, as a part of the unit in `unit_directory`.
+    pub(super) fn config(&'a self, file: &'a Path, unit_directory: &'a Path) -> UnitConfig<'a> {
+        UnitConfig { evaluator: self, files: self.files, unit_directory, file }
     }
 
     /// If `value` is the `locals` object of a file that `read_terragrunt_config` has read, returns that file.
@@ -131,14 +126,14 @@ pub(super) struct UnitConfig<'a> {
     pub(super) evaluator: &'a UnitEvaluator<'a>,
     pub(super) files: Files<'a>,
     /// The directory of the unit, where relative paths start.
-    pub(super) unit: &'a Path,
-    /// The unit's own file, or a file that it includes.
+    pub(super) unit_directory: &'a Path,
+    /// The unit file, or a file that the unit includes.
     pub(super) file: &'a Path,
 }
 
 impl UnitConfig<'_> {
     /// Returns what is known of an expression in `tree`, whichever branches are taken.
-    pub(super) fn value(self, tree: &ValueTree<'_>, expression: &Expression) -> Type {
+    pub(super) fn evaluate(self, tree: &ValueTree<'_>, expression: &Expression) -> Type {
         ConfigScope::new(self, &mut EvaluationState::default()).infer(tree, expression)
     }
 
@@ -149,10 +144,10 @@ impl UnitConfig<'_> {
         object.as_ref().and_then(Type::fields).unwrap_or_default().to_vec()
     }
 
-    /// Like [`Self::value`], for the whole value of an attribute.
-    pub(super) fn value_of(self, attribute: Node<'_>) -> Type {
-        match tree_of(attribute) {
-            Some(tree) => self.value(&tree, tree.expression()),
+    /// Like [`Self::evaluate`], for the whole value of an attribute.
+    pub(super) fn evaluate_attribute(self, attribute: Node<'_>) -> Type {
+        match native_tree(attribute) {
+            Some(tree) => self.evaluate(&tree, tree.expression()),
             None => Type::UNKNOWN,
         }
     }
@@ -186,8 +181,8 @@ impl UnitConfig<'_> {
     }
 
     /// Like [`Self::texts`], for the whole value of an attribute.
-    pub(super) fn texts_of(self, attribute: Node<'_>) -> PossibleTexts {
-        match tree_of(attribute) {
+    pub(super) fn attribute_texts(self, attribute: Node<'_>) -> PossibleTexts {
+        match native_tree(attribute) {
             Some(tree) => self.texts(&tree, tree.expression()),
             None => unknown_texts(),
         }
@@ -196,27 +191,28 @@ impl UnitConfig<'_> {
     /// Returns the texts of the attribute `name` of a block. They are unknown if the attribute is missing.
     pub(super) fn required_texts(self, block: Node<'_>, name: &str) -> PossibleTexts {
         match block.attribute(name) {
-            Some(attribute) => self.texts_of(attribute),
+            Some(attribute) => self.attribute_texts(attribute),
             None => unknown_texts(),
         }
     }
 
     /// Returns the paths that a top-level item may read, with and without environment variables.
-    pub(super) fn paths_in(self, item: Node<'_>) -> IndexSet<UnitEdge> {
+    pub(super) fn path_edges(self, item: Node<'_>) -> IndexSet<UnitEdge> {
         let mut edges = Vec::new();
         for env_variables in [EnvVariables::Unknown, EnvVariables::Unset] {
             let mut state = EvaluationState { env_variables, ..EvaluationState::default() };
             let scope = &mut ConfigScope::new(self, &mut state);
-            let mut collector = PathCollector { scope, directory: self.unit, edges: &mut edges };
+            let mut collector =
+                PathCollector { scope, directory: self.unit_directory, edges: &mut edges };
             collector.add_item(item, &item.name());
         }
         edges.into_iter().collect()
     }
 
     /// Returns the file that the value of an attribute names, if no environment variable is set.
-    pub(super) fn file_of(self, attribute: Node<'_>) -> Option<PathBuf> {
-        let tree = tree_of(attribute)?;
-        self.files.file(self.unit, self.default_path(&tree, tree.expression())?)
+    pub(super) fn resolve_file(self, attribute: Node<'_>) -> Option<PathBuf> {
+        let tree = native_tree(attribute)?;
+        self.files.file(self.unit_directory, self.default_path(&tree, tree.expression())?)
     }
 
     /// Returns the text of a path, in which each `get_env` has its default.
@@ -226,60 +222,4 @@ impl UnitConfig<'_> {
         let value = ConfigScope::new(self, &mut state).infer(tree, path);
         value.as_str().map(str::to_owned)
     }
-}
-
-/// Returns the different texts of values.
-pub(super) fn texts_of_values(values: impl IntoIterator<Item = Type>) -> PossibleTexts {
-    let mut texts = PossibleTexts::new();
-    for value in values {
-        let string = convert(&value, &Type::STRING).unwrap_or(Type::UNKNOWN);
-        let text = string.text().unwrap_or(UNKNOWN);
-        if !texts.iter().any(|earlier| earlier == text) {
-            texts.push(text.to_owned());
-        }
-    }
-    texts
-}
-
-/// The only text that an expression can have.
-pub(super) struct CertainText {
-    pub(super) text: String,
-    /// Whether it may contain the text of a file, or a value from a confidential file.
-    pub(super) is_secret: bool,
-}
-
-impl CertainText {
-    /// Evaluates an expression in `file` for the unit in the directory `unit`.
-    pub(super) fn evaluate(
-        tree: &ValueTree<'_>,
-        expression: &Expression,
-        file: &Path,
-        unit: &Path,
-        files: Files<'_>,
-    ) -> Option<Self> {
-        let value = UnitEvaluator::new(files).config(file, unit).value(tree, expression);
-        let text = value.as_str()?;
-
-        // `GUARD` marks a value from a file that was chosen by a default of `get_env`, so it is a guess.
-        // A placeholder such as `{{ name }}` is replaced by another program before Terragrunt runs.
-        if value.marks().has(Marks::GUARD) || has_placeholder(text) {
-            return None;
-        }
-        Some(Self { text: text.to_owned(), is_secret: value.marks().has(Marks::SECRET) })
-    }
-
-    /// Returns the text for a message, or `…` if it is secret.
-    pub(super) fn display_text(&self) -> &str {
-        if self.is_secret { "…" } else { &self.text }
-    }
-
-    /// Returns the last name of a path for a message.
-    pub(super) fn last_name(&self) -> &str {
-        last_name(self.display_text())
-    }
-}
-
-/// Returns the last name of a path, such as `vpc` for `../modules/vpc/`.
-pub(super) fn last_name(path: &str) -> &str {
-    path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
 }

@@ -1,7 +1,9 @@
-//! The names that expressions can use: local values, and the values of included and read configurations.
+//! The scope in which the expressions of a configuration are evaluated, and its local values.
+//!
+//! An answer is an evaluation that shows its values to a user, as `rf eval` does.
 
 use super::choices::BranchChoices;
-use super::{EnvVariables, UnitConfig, is_certainly_absent, local_attributes, tree_of};
+use super::{EnvVariables, UnitConfig, is_certainly_absent, local_attributes, native_tree};
 use crate::db::{ParsedFile, parent};
 use crate::messages::missing_file;
 use crate::span::Span;
@@ -25,15 +27,23 @@ const MAX_DEPTH: usize = 24;
 /// The state of one evaluation of an expression, with everything that it refers to.
 #[derive(Default)]
 pub(super) struct EvaluationState {
-    /// The branches at unknown conditions. Without them, the result of such a condition is unknown.
+    /// The branches to take at unknown conditions. If this is `None`, no branch is taken, and the result of
+    /// such a condition is unknown.
     pub(super) choices: Option<BranchChoices>,
     pub(super) env_variables: EnvVariables,
     /// Whether the file is evaluated for `read_terragrunt_config`, and not for the unit that is run.
     pub(super) is_in_read_config: bool,
-    /// The local values so far, by their files and names.
-    pub(super) locals: HashMap<(PathBuf, String), Type>,
-    /// The number of expressions that are waiting for the current one. See [`MAX_DEPTH`].
+    /// The local values that are evaluated already.
+    pub(super) locals: HashMap<LocalKey, Type>,
+    /// The number of expressions that are waiting for the current expression. See [`MAX_DEPTH`].
     pub(super) depth: usize,
+}
+
+/// The file and the name of a local value.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct LocalKey {
+    file: PathBuf,
+    name: String,
 }
 
 /// The scope in which inference resolves the references and calls of one configuration.
@@ -42,7 +52,7 @@ pub(super) struct ConfigScope<'a, 'r> {
     pub(super) state: &'r mut EvaluationState,
     /// The text from which the current expression was parsed.
     pub(super) source: &'r str,
-    /// In a file that `templatefile` renders, its variables. It can use no other names.
+    /// The variables of the template, while `templatefile` renders one. A template can use no other names.
     pub(super) template_variables: Option<&'r Type>,
 }
 
@@ -68,7 +78,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         value
     }
 
-    /// Returns a state without choices or cached local values, for a separate evaluation inside this one.
+    /// Returns a state without choices or cached local values, for a separate, nested evaluation.
     pub(super) fn nested_state(&self) -> EvaluationState {
         EvaluationState {
             depth: self.state.depth,
@@ -78,15 +88,16 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     }
 
     /// Evaluates an attribute in `file`, for the same unit.
-    fn evaluate_attribute(&mut self, file: &Path, attribute: Node<'_>) -> Type {
-        let Some(tree) = tree_of(attribute) else { return Type::UNKNOWN };
+    pub(super) fn evaluate_attribute(&mut self, file: &Path, attribute: Node<'_>) -> Type {
+        let Some(tree) = native_tree(attribute) else { return Type::UNKNOWN };
         let config = UnitConfig { file, ..self.config };
         let value = ConfigScope::new(config, self.state).infer(&tree, tree.expression());
         if must_hide(attribute, config) { value.hidden() } else { value }
     }
 
-    fn evaluate_local(&mut self, file: &Path, name: &str) -> Option<Type> {
-        let key = (file.to_owned(), name.to_owned());
+    /// Returns the local value `name` of a file, or `None` if the file does not define it.
+    pub(super) fn evaluate_local(&mut self, file: &Path, name: &str) -> Option<Type> {
+        let key = LocalKey { file: file.to_owned(), name: name.to_owned() };
         if let Some(cached) = self.state.locals.get(&key) {
             return Some(cached.clone());
         }
@@ -113,85 +124,6 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         Some(Type::object(fields))
     }
 
-    fn evaluate_inputs(&mut self, file: &Path) -> Option<Type> {
-        let parsed = self.config.files.get::<ParsedFile>(file);
-        let items = parsed.valid_document()?.top_level();
-
-        // The inputs of an included file would be merged into these, so the result is not known.
-        if items.find("include").is_some() {
-            return None;
-        }
-        Some(self.evaluate_attribute(file, items.attribute("inputs")?))
-    }
-
-    /// Returns the file of the `include` block with this label, or of the first such block.
-    pub(super) fn included_file(&self, label: Option<&str>) -> Option<PathBuf> {
-        let UnitConfig { files, file, unit, .. } = self.config;
-        let parsed = files.get::<ParsedFile>(file);
-        let has_label = |block: &Node<'_>| match label {
-            Some(label) => block.label().is_some_and(|block_label| block_label.text == label),
-            None => true,
-        };
-        let block = parsed.valid_document()?.top_level().blocks("include", 1).find(has_label)?;
-
-        let tree = tree_of(block.attribute("path")?)?;
-        let mut state =
-            EvaluationState { env_variables: EnvVariables::Unset, ..self.nested_state() };
-        let path = ConfigScope::new(self.config, &mut state).infer(&tree, tree.expression());
-        files.file(unit, path.as_str()?)
-    }
-
-    /// Resolves a reference such as `include.root.locals.name`. Returns a value, and the number of steps up
-    /// to that value.
-    fn resolve_include(&mut self, reference: &ValueReference<'_>) -> Option<(Type, usize)> {
-        // The only `include` of a file needs no label, as in `include.locals.name`.
-        let label = step_name(reference, 0).filter(|name| !matches!(*name, "locals" | "inputs"));
-        let file = self.included_file(label)?;
-
-        // The index of the step that is `locals` or `inputs`.
-        let section = usize::from(label.is_some());
-        match (step_name(reference, section)?, step_name(reference, section + 1)) {
-            ("locals", Some(name)) => Some((self.evaluate_local(&file, name)?, section + 2)),
-            ("locals", None) => Some((self.evaluate_all_locals(&file)?, section + 1)),
-            ("inputs", _) => Some((self.evaluate_inputs(&file)?, section + 1)),
-            _ => None,
-        }
-    }
-
-    /// Returns the result of `read_terragrunt_config`, which evaluates a file in its own directory.
-    pub(super) fn evaluate_config(&self, file: &Path) -> Option<Type> {
-        let evaluator = self.config.evaluator;
-        if let Some(cached) = evaluator.config_cache.borrow().get(file) {
-            return Some(cached.clone());
-        }
-
-        // Files can read each other. This entry ends the recursion.
-        evaluator.config_cache.borrow_mut().insert(file.to_owned(), Type::UNKNOWN);
-
-        let parsed = evaluator.files.get::<ParsedFile>(file);
-        let document = parsed.valid_document()?;
-        if document.is_json() {
-            return None;
-        }
-
-        let mut state = EvaluationState { is_in_read_config: true, ..self.nested_state() };
-        let mut scope = ConfigScope::new(evaluator.config(file, parent(file)), &mut state);
-
-        // Only `locals` and `inputs` are evaluated. The other items are unknown.
-        let mut fields: Vec<ObjectField> = document
-            .top_level()
-            .iter()
-            .map(|item| ObjectField::new(item.name(), Type::UNKNOWN))
-            .collect();
-        fields.push(ObjectField::new("locals", scope.evaluate_all_locals(file)?));
-        fields
-            .push(ObjectField::new("inputs", scope.evaluate_inputs(file).unwrap_or(Type::UNKNOWN)));
-
-        let config = Type::object(fields);
-        evaluator.config_cache.borrow_mut().insert(file.to_owned(), config.clone());
-        Some(config)
-    }
-
     /// Returns the value of a reference that cannot be resolved. In an answer, it says why it is unknown.
     fn unknown_value(&self, reference: &ValueReference<'_>) -> Type {
         let UnitConfig { evaluator, files, file, .. } = self.config;
@@ -209,6 +141,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 
 /// Checks whether the value of an attribute in the file of `config` must not be shown.
 fn must_hide(attribute: Node<'_>, config: UnitConfig<'_>) -> bool {
+    // The values in `inputs` are not hidden as a whole because one of them is secret.
     if config.evaluator.is_answering() && !attribute.is("inputs") {
         let secrets = secret_spans(config.file, config.files);
         if secrets.iter().any(|secret| secret.overlaps(attribute.value_span())) {
@@ -219,7 +152,7 @@ fn must_hide(attribute: Node<'_>, config: UnitConfig<'_>) -> bool {
 }
 
 /// Returns the name in a step such as `.name` or `["name"]`.
-fn step_name<'a>(reference: &ValueReference<'a>, step: usize) -> Option<&'a str> {
+pub(super) fn step_name<'a>(reference: &ValueReference<'a>, step: usize) -> Option<&'a str> {
     Some(named_step(reference, step)?.name)
 }
 
@@ -256,13 +189,13 @@ impl InferenceScope for ConfigScope<'_, '_> {
     /// Only says which files are missing, for `try` and `fileexists` in an answer. The files that exist are
     /// read by [`Self::call_function`].
     fn file(&mut self, path: &Type, _: FileRequest) -> FileLookup {
-        let UnitConfig { evaluator, files, unit, file } = self.config;
+        let UnitConfig { evaluator, files, unit_directory, file } = self.config;
 
         if evaluator.is_answering()
             && let Some(path) = path.as_str()
             && !path.starts_with('~')
             && is_certainly_absent(parent(file), path, files)
-            && is_certainly_absent(unit, path, files)
+            && is_certainly_absent(unit_directory, path, files)
         {
             return FileLookup::Missing;
         }
@@ -285,27 +218,34 @@ impl InferenceScope for ConfigScope<'_, '_> {
         span: Span,
         problems: &mut Vec<TypeProblem>,
     ) -> bool {
-        let UnitConfig { evaluator, files, unit, .. } = self.config;
+        let UnitConfig { evaluator, files, unit_directory, .. } = self.config;
         if !evaluator.is_answering() {
             return false;
         }
 
+        if call.name.name.as_str() != "find_in_parent_folders" {
+            return false;
+        }
+
         // A second argument is a fallback.
-        if call.name.name.as_str() != "find_in_parent_folders" || call.args.len() != 1 {
+        if call.args.len() != 1 {
             return false;
         }
         let Some(name) = call.args.get(0).and_then(Expression::as_str) else { return false };
 
-        let may_exist = self.find_above(name).is_some()
-            || files.ancestors(unit).any(|above| files.is_build_product(above, name.as_ref()));
+        let may_exist = self.find_in_parents(name).is_some()
+            || files
+                .ancestors(unit_directory)
+                .any(|ancestor| files.is_build_product(ancestor, name.as_ref()));
         if may_exist {
             return false;
         }
 
         // The search may succeed in a copy of the unit.
-        if !orchestrator(files).plans(unit, files) {
+        if !orchestrator(files).plans(unit_directory, files) {
             return false;
         }
+
         problems.push(TypeProblem::failure(Certainty::Always, missing_file::missing(span, name)));
         true
     }

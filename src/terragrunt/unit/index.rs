@@ -1,6 +1,6 @@
 //! The units of a repository, and which of them run a module.
 
-use super::{TerragruntUnit, config_in};
+use super::{TerragruntUnit, find_unit_file};
 use crate::db::{Derived, Files};
 use crate::syntax::comments::without_comments;
 use crate::text::find_word;
@@ -11,11 +11,12 @@ use std::sync::Arc;
 /// The units of the repository at a root.
 #[derive(Default)]
 pub(crate) struct UnitIndex {
+    /// All units, except the units whose `terragrunt.hcl` is included by other units.
     pub(crate) units: Vec<Arc<TerragruntUnit>>,
     /// The units that have a local module as a source, by the directory of the module.
-    by_module: HashMap<PathBuf, Vec<Arc<TerragruntUnit>>>,
+    units_by_module: HashMap<PathBuf, Vec<Arc<TerragruntUnit>>>,
     /// The units with [`TerragruntUnit::possible_modules`].
-    with_possible_modules: Vec<Arc<TerragruntUnit>>,
+    uncertain_units: Vec<Arc<TerragruntUnit>>,
     /// The files whose text a unit reads.
     pub(crate) templates: HashSet<PathBuf>,
     /// The texts of the generated files that may call a module.
@@ -39,12 +40,12 @@ impl UnitIndex {
     }
 
     /// Returns the units that run or may run the module in the directory `module`.
-    pub(crate) fn running<'a>(
+    pub(crate) fn units_running<'a>(
         &'a self,
         module: &'a Path,
     ) -> impl Iterator<Item = &'a Arc<TerragruntUnit>> {
-        let certain_units = self.by_module.get(module).into_iter().flatten();
-        let possible_units = self.with_possible_modules.iter().filter(move |unit| {
+        let certain_units = self.units_by_module.get(module).into_iter().flatten();
+        let possible_units = self.uncertain_units.iter().filter(move |unit| {
             unit.possible_modules.iter().any(|pattern| pattern.matches(module))
                 && !unit.certainly_runs(module)
         });
@@ -53,10 +54,10 @@ impl UnitIndex {
 
     fn add(&mut self, unit: Arc<TerragruntUnit>) {
         for module in &unit.modules {
-            self.by_module.entry(module.clone()).or_default().push(Arc::clone(&unit));
+            self.units_by_module.entry(module.clone()).or_default().push(Arc::clone(&unit));
         }
         if !unit.possible_modules.is_empty() {
-            self.with_possible_modules.push(Arc::clone(&unit));
+            self.uncertain_units.push(Arc::clone(&unit));
         }
 
         self.templates.extend(unit.templates.iter().cloned());
@@ -72,15 +73,16 @@ impl UnitIndex {
 fn find_units(root: &Path, files: Files<'_>) -> Vec<Arc<TerragruntUnit>> {
     let mut units: Vec<Arc<TerragruntUnit>> = Vec::new();
     for (directory, _) in &files.tree(root).directories {
-        if config_in(directory, files).is_some() {
+        if find_unit_file(directory, files).is_some() {
             units.push(files.get(directory));
         }
     }
 
     // A `terragrunt.hcl` that other units include is not run itself.
-    let included: HashSet<PathBuf> =
+    let included_files: HashSet<PathBuf> =
         units.iter().flat_map(|unit| unit.configs.iter().skip(1).cloned()).collect();
-    units.retain(|unit| unit.configs.first().is_some_and(|config| !included.contains(config)));
+    units
+        .retain(|unit| unit.configs.first().is_some_and(|config| !included_files.contains(config)));
     units
 }
 

@@ -1,7 +1,9 @@
 //! Units, which are directories with a `terragrunt.hcl`: the files that each unit includes and generates,
 //! and the Terraform module that it runs.
 
+mod hooks;
 mod index;
+mod module_pattern;
 mod reader;
 mod source;
 
@@ -12,8 +14,8 @@ use super::UNIT_FILE;
 use crate::db::{Derived, Files, Listing, parent};
 use crate::terraform::deployment::Deployment;
 use crate::text::find_word;
+use module_pattern::ModulePattern;
 use reader::UnitReader;
-use source::ModulePattern;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -21,8 +23,9 @@ use std::sync::Arc;
 /// A directory with a `terragrunt.hcl`. For any other directory, it has no configurations and no modules.
 #[derive(PartialEq, Eq)]
 pub(crate) struct TerragruntUnit {
+    /// The files and modules of the unit, in the form that the code for Terraform can read.
     pub(super) deployment: Arc<Deployment>,
-    /// The modules that it may run, if the source is partly unknown or may be a remote copy of this
+    /// The modules that the unit may run, if its source is partly unknown or may be a remote copy of this
     /// repository.
     possible_modules: Vec<ModulePattern>,
     /// Whether the file of one of its `include` blocks was not found.
@@ -61,19 +64,19 @@ impl TerragruntUnit {
         self.modules.iter().any(|source| source == module)
     }
 
-    /// Checks whether the file at `path` is the unit's own configuration.
+    /// Checks whether the file at `path` is the unit file.
     pub(super) fn is_configured_by(&self, path: &Path) -> bool {
         self.configs.first().is_some_and(|config| config == path)
     }
 }
 
-/// Returns the unit whose own configuration is at `path`.
-pub(super) fn own_unit(path: &Path, files: Files<'_>) -> Option<Arc<TerragruntUnit>> {
-    path.ends_with(UNIT_FILE).then(|| files.get(parent(path)))
+/// Returns the unit of the file at `path`, if that file is a `terragrunt.hcl`.
+pub(super) fn unit_configured_by(path: &Path, files: Files<'_>) -> Option<Arc<TerragruntUnit>> {
+    if path.ends_with(UNIT_FILE) { Some(files.get(parent(path))) } else { None }
 }
 
-/// Returns the configuration of the unit in `directory`, if there is one.
-pub(super) fn config_in(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+/// Returns the unit file in `directory`, if there is one.
+pub(super) fn find_unit_file(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
     let listing = files.get::<Listing>(directory);
     [UNIT_FILE, "terragrunt.hcl.json"]
         .iter()

@@ -11,23 +11,24 @@
 //! }
 //! ```
 
-use super::source::{ModulePattern, SourcePath, evaluate_source};
-use super::{TerragruntUnit, config_in};
+use super::hooks::may_copy_files;
+use super::module_pattern::ModulePattern;
+use super::source::{SourcePath, evaluate_source};
+use super::{TerragruntUnit, find_unit_file};
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Document, Node};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::deployment::{Deployment, GeneratedSource, UNKNOWN_NAME};
 use crate::terragrunt::evaluation::{
-    PossibleTexts, UNKNOWN, UnitConfig, UnitEvaluator, texts_of_values, tree_of,
+    PossibleTexts, UNKNOWN, UnitConfig, UnitEvaluator, native_tree, texts_of_values,
 };
 use crate::terragrunt::objects::has_only_literal_keys;
-use crate::terragrunt::settings::may_copy_files;
 use crate::types::Type;
 use std::path::Path;
 use std::sync::Arc;
 
-/// A [`TerragruntUnit`] whose configurations are being read.
+/// A [`TerragruntUnit`] whose configurations are being read. See that type for the fields.
 pub(super) struct UnitReader<'a> {
     deployment: Deployment,
     possible_modules: Vec<ModulePattern>,
@@ -38,6 +39,7 @@ pub(super) struct UnitReader<'a> {
 
 /// A `generate` block, or an entry of the attribute `generate`.
 struct FileGenerator {
+    /// The header of the block, or the key of the entry.
     header: Span,
     paths: PossibleTexts,
     contents: PossibleTexts,
@@ -54,8 +56,8 @@ impl UnitReader<'_> {
             files,
         };
 
-        if let Some(own_config) = config_in(directory, files) {
-            reader.read_configs(evaluator.config(&own_config, directory));
+        if let Some(unit_file) = find_unit_file(directory, files) {
+            reader.read_configs(evaluator.config(&unit_file, directory));
         }
         reader.deployment.templates = evaluator.text_files();
 
@@ -67,16 +69,16 @@ impl UnitReader<'_> {
         }
     }
 
-    /// Reads the unit's own configuration and the files that it includes.
-    fn read_configs(&mut self, own_config: UnitConfig<'_>) {
-        self.deployment.configs.push(own_config.file.to_owned());
-        self.add_includes(own_config);
+    /// Reads the unit file and the files that it includes.
+    fn read_configs(&mut self, unit_config: UnitConfig<'_>) {
+        self.deployment.configs.push(unit_config.file.to_owned());
+        self.add_includes(unit_config);
 
-        let own_sources = self.read_config(own_config);
+        let own_sources = self.read_config(unit_config);
         let included_files = self.deployment.configs[1..].to_vec();
         let mut included_sources = None;
         for file in &included_files {
-            if let Some(sources) = self.read_config(UnitConfig { file, ..own_config }) {
+            if let Some(sources) = self.read_config(UnitConfig { file, ..unit_config }) {
                 included_sources = Some(sources);
             }
         }
@@ -84,7 +86,7 @@ impl UnitReader<'_> {
         // The unit overrides what it includes, and a later include overrides an earlier include.
         let Some(sources) = own_sources.or(included_sources) else {
             // Without a `source`, the unit runs the Terraform files in its own directory.
-            self.deployment.modules.push(own_config.unit.to_owned());
+            self.deployment.modules.push(unit_config.unit_directory.to_owned());
             return;
         };
 
@@ -94,13 +96,15 @@ impl UnitReader<'_> {
         }
     }
 
-    /// Adds the files that the unit's own configuration includes. Terragrunt allows only one level.
+    /// Adds the files that the unit file includes. Terragrunt allows only one level.
     fn add_includes(&mut self, config: UnitConfig<'_>) {
         let parsed = self.files.get::<ParsedFile>(config.file);
         let Some(document) = parsed.document() else { return };
 
         for block in document.top_level().blocks("include", 0) {
-            if let Some(included) = block.attribute("path").and_then(|path| config.file_of(path)) {
+            if let Some(included) =
+                block.attribute("path").and_then(|path| config.resolve_file(path))
+            {
                 self.deployment.configs.push(included);
             } else {
                 self.has_unknown_include = true;
@@ -113,6 +117,8 @@ impl UnitReader<'_> {
     /// has one.
     fn read_config(&mut self, config: UnitConfig<'_>) -> Option<PossibleTexts> {
         let parsed = self.files.get::<ParsedFile>(config.file);
+
+        // A file in JSON or with syntax errors may generate files that are not seen here.
         self.deployment.is_partial |= parsed.valid_document().is_none_or(Document::is_json);
         let items = parsed.document()?.top_level();
 
@@ -129,11 +135,14 @@ impl UnitReader<'_> {
 
     /// Adds the module that one value of `source` names or may name.
     fn add_source(&mut self, source: &str) {
-        let Some(SourcePath { is_remote, path }) = SourcePath::parse(source) else { return };
+        let Some(source_path) = SourcePath::parse(source) else { return };
 
-        // A remote source may be a copy of this repository.
         let directory = &self.deployment.directory;
-        let base = if is_remote { self.files.repository(directory) } else { directory.clone() };
+        let (base, path) = match source_path {
+            SourcePath::Local(path) => (directory.clone(), path),
+            // The remote repository may be a copy of this repository.
+            SourcePath::Remote(path) => (self.files.repository(directory), path),
+        };
 
         if let Some(pattern) = ModulePattern::partly_unknown(&base, path) {
             self.possible_modules.push(pattern);
@@ -141,7 +150,7 @@ impl UnitReader<'_> {
         }
 
         let Some(module) = self.files.directory(&base, path) else { return };
-        if is_remote {
+        if matches!(source_path, SourcePath::Remote(_)) {
             self.possible_modules.push(ModulePattern::exact(module));
         } else if !self.deployment.modules.contains(&module) {
             self.deployment.modules.push(module);
@@ -165,8 +174,10 @@ impl UnitReader<'_> {
 
     /// Adds the files of `generate = { provider = { path = …, contents = … } }`.
     fn add_generate_attribute(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
-        let Some(tree) = items.attribute("generate").and_then(tree_of) else { return };
+        let Some(tree) = items.attribute("generate").and_then(native_tree) else { return };
         let object = unwrapped(tree.expression());
+
+        // An entry with a computed key is not read, and may generate any file.
         self.deployment.is_partial |= !has_only_literal_keys(object);
 
         for key in keys(object) {
@@ -180,7 +191,7 @@ impl UnitReader<'_> {
         }
     }
 
-    /// Adds a file for each combination of a path and its contents, if that is a Terraform file.
+    /// Adds a file for each combination of a path and its contents, if the path names a Terraform file.
     fn add_generated_files(&mut self, origin: &Path, generator: &FileGenerator) {
         for path in &generator.paths {
             // With an unknown extension, it may be a Terraform file.
@@ -204,7 +215,7 @@ impl UnitReader<'_> {
 /// Checks whether a `generate` block certainly has `disable = true`.
 fn is_disabled(block: Node<'_>, config: UnitConfig<'_>) -> bool {
     let Some(disable) = block.attribute("disable") else { return false };
-    config.value_of(disable).as_bool() == Some(true)
+    config.evaluate_attribute(disable).as_bool() == Some(true)
 }
 
 /// Returns the texts that the attribute `name` has in the alternatives of an object.

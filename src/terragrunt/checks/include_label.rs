@@ -1,70 +1,22 @@
-//! Fixes for deprecated forms: `mock_outputs_merge_with_state`, and an `include` without a label.
+//! The fix for an `include` block without a label, which is deprecated.
+//!
+//! `include {` becomes `include "root" {`, and `include.locals` becomes `include.root.locals`.
 
-use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::table_checker::TableItem;
-use crate::terragrunt::ConfigReaders;
 use crate::terragrunt::evaluation::takes_include_label;
-use crate::terragrunt::settings::may_merge_deeply;
-use crate::types::constant_bool;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
-use std::path::Path;
-
-/// The deprecated boolean attribute of a `dependency` block.
-pub(super) const MERGE_SWITCH: &str = "mock_outputs_merge_with_state";
-/// The attribute that replaces [`MERGE_SWITCH`].
-pub(super) const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state";
 
 /// The labels that the fix can give to an `include`. It takes the first label that is still free.
 const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
 
-/// Returns the fix that replaces the [`MERGE_SWITCH`] by a strategy.
-pub(super) fn merge_strategy(switch: TableItem<'_>, files: Files<'_>) -> Option<Fix> {
-    let strategy = if constant_bool(switch.node)? { "\"shallow\"" } else { "\"no_merge\"" };
-
-    // A strategy takes precedence over the switch. If there already is one, the switch may have no effect.
-    if may_merge_with_strategy(switch.path(), files)
-        || switch.parent()?.attribute(MERGE_STRATEGY).is_some()
-    {
-        return None;
-    }
-
-    let edits =
-        [Edit::replace(switch.key().span, MERGE_STRATEGY), Edit::replace(switch.span(), strategy)];
-    Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
-}
-
-/// Checks whether a unit may deeply merge the file at `path` with another file that sets [`MERGE_STRATEGY`].
-fn may_merge_with_strategy(path: &Path, files: Files<'_>) -> bool {
-    for unit in ConfigReaders::around(path, files).units_using(path, files) {
-        let Some(own_config) = unit.configs.first() else { continue };
-        let mut others = unit.configs.iter().filter(|config| *config != path);
-        if may_merge_deeply(own_config, files)
-            && others.any(|config| sets_merge_strategy(config, files))
-        {
-            return true;
-        }
-    }
-    false
-}
-
-/// Checks whether a `dependency` block in the file at `path` may have [`MERGE_STRATEGY`].
-fn sets_merge_strategy(path: &Path, files: Files<'_>) -> bool {
-    let file = files.get::<ParsedFile>(path);
-    let Some(document) = file.valid_document() else { return true };
-
-    let mut blocks = document.top_level().blocks("dependency", 1);
-    blocks.any(|block| block.attribute(MERGE_STRATEGY).is_some())
-}
-
-/// Returns the fix that adds a label to an `include` and to the references to it: `include {` becomes
-/// `include "root" {`, and `include.locals` becomes `include.root.locals`.
-pub(super) fn include_label(include: TableItem<'_>) -> Option<Fix> {
+/// Returns the fix that adds a label to an `include` and to the references to it.
+pub(super) fn fix(include: TableItem<'_>) -> Option<Fix> {
     let document = include.node.document();
     let labels: Vec<_> = document.top_level().blocks("include", 1).map(Node::label).collect();
 
@@ -74,7 +26,8 @@ pub(super) fn include_label(include: TableItem<'_>) -> Option<Fix> {
         return None;
     }
 
-    let is_free = |label: &&str| labels.iter().flatten().all(|taken| taken.text != *label);
+    let is_free =
+        |label: &&str| labels.iter().flatten().all(|other_label| other_label.text != *label);
     let label = LABELS.into_iter().find(is_free)?;
 
     let syntax = if labels.len() == 1 { IncludeSyntax::Bare } else { IncludeSyntax::EmptyIndex };
@@ -123,7 +76,7 @@ struct IncludeUses {
     syntax: IncludeSyntax,
     /// The spans that `.label` replaces: each `[""]`, or the empty span after `include`.
     label_spans: Vec<Span>,
-    /// Whether the edits would be wrong or incomplete.
+    /// Whether there is a use that these replacements would miss or break.
     is_unfixable: bool,
 }
 

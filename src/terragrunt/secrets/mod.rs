@@ -9,6 +9,8 @@
 //! inputs = { password = local.key }
 //! ```
 
+mod credentials;
+
 use super::ConfigReaders;
 use super::evaluation::local_attributes;
 use crate::db::{Derived, Files, ParsedFile};
@@ -19,24 +21,24 @@ use crate::syntax::parse::{expression, step_name, unwrapped};
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::analyzer::SecretNames;
 use crate::types::passed_references;
+use credentials::{credentials_in_flags, parts_with_credentials};
 use foldhash::{HashMap, HashSet};
-use regex::Regex;
 use std::path::{Path, PathBuf};
-use std::sync::LazyLock;
 
 /// Returns the spans of the values of secret inputs, and of the local values that are passed to them
 /// unchanged.
 pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Vec<Span> {
     let readers = ConfigReaders::around(path, files);
-    let mut secret_in_readers = HashSet::default();
+    let mut reader_secrets = HashSet::default();
     for reader in readers.readers_of(path) {
-        secret_in_readers.extend(files.get::<ImportedSecrets>(reader).names.iter().cloned());
+        reader_secrets.extend(files.get::<ImportedSecrets>(reader).names.iter().cloned());
     }
-    SecretFinder::search(path, &secret_in_readers, files).spans
+    SecretFinder::search(path, &reader_secrets, files).spans
 }
 
-/// The names of the values that a configuration may take from the files that it reads, and pass to secret
-/// variables.
+/// The names of the values that a configuration may import and pass to secret variables.
+///
+/// With `password = local.env.locals.key`, the name `key` is secret in the files that the configuration reads.
 #[derive(PartialEq, Eq)]
 struct ImportedSecrets {
     names: HashSet<String>,
@@ -46,45 +48,49 @@ impl Derived for ImportedSecrets {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self { names: SecretFinder::search(path, &HashSet::default(), files).imported }
+        Self { names: SecretFinder::search(path, &HashSet::default(), files).imported_names }
     }
 }
 
 /// The search for the secrets in one configuration.
 #[derive(Default)]
 struct SecretFinder {
+    /// The secret values in the file.
     spans: Vec<Span>,
     /// See [`ImportedSecrets`].
-    imported: HashSet<String>,
+    imported_names: HashSet<String>,
     /// The secret local values whose definitions are not visited yet.
     pending_locals: Vec<String>,
 }
 
 impl SecretFinder {
-    /// Searches the file at `path`. `secret_in_readers` are the [`ImportedSecrets`] of the files that read it.
-    fn search(path: &Path, secret_in_readers: &HashSet<String>, files: Files<'_>) -> Self {
+    /// Searches the file at `path`. `reader_secrets` are the [`ImportedSecrets`] of the files that read it.
+    fn search(path: &Path, reader_secrets: &HashSet<String>, files: Files<'_>) -> Self {
         let file = files.get::<ParsedFile>(path);
         let units = ConfigReaders::around(path, files).units_using(path, files);
         let modules: HashSet<PathBuf> =
             units.iter().flat_map(|unit| unit.modules.clone()).collect();
-        let names = SecretNames::new(modules.into_iter().collect(), path, files);
+        let secret_names = SecretNames::new(modules.into_iter().collect(), path, files);
 
         // `named_values` does not search inside of a value that it returns. So `inputs` itself must not match,
         // even if a secret variable has that name.
         let is_secret = |name: &str| {
-            name != "inputs" && (secret_in_readers.contains(name) || names.contains(name))
+            name != "inputs" && (reader_secrets.contains(name) || secret_names.contains(name))
         };
 
-        // `inputs = local.env.locals` passes values without naming them.
-        let mut finder =
-            Self { imported: names.declared().map(str::to_owned).collect(), ..Self::default() };
+        // `inputs = local.env.locals` passes values without naming them. So the name of each secret variable
+        // counts as imported.
+        let mut finder = Self {
+            imported_names: secret_names.declared().map(str::to_owned).collect(),
+            ..Self::default()
+        };
         for part in parts_with_inputs(&file) {
-            finder.add_named(&file.text, part, is_secret);
+            finder.add_secret_values(&file.text, part, is_secret);
         }
 
         let Some(document) = file.document() else { return finder };
         for part in parts_with_credentials(document) {
-            finder.add_named(&file.text, part, is_named_like_secret);
+            finder.add_secret_values(&file.text, part, is_named_like_secret);
             finder.spans.extend(credentials_in_flags(&file.text, part));
         }
 
@@ -101,30 +107,30 @@ impl SecretFinder {
         while let Some(name) = self.pending_locals.pop() {
             let Some(local) = unvisited.remove(name.as_str()) else { continue };
 
-            // The arguments of a call, such as the path of a file, are not its result.
+            // A call such as `file("key.txt")` returns the secret, but does not contain it.
             let is_written_out = local.literal().is_some()
                 || local.entries().is_some()
                 || local.elements().is_some();
             if is_written_out {
                 self.spans.push(local.value_span());
             }
-            self.follow(local.text(local.value_span()));
+            self.follow_references(local.text(local.value_span()));
         }
     }
 
     /// Adds the values with a secret name in a `part` of the `text` of a file.
-    fn add_named(&mut self, text: &str, part: Span, is_secret: impl Fn(&str) -> bool) {
+    fn add_secret_values(&mut self, text: &str, part: Span, is_secret: impl Fn(&str) -> bool) {
         let source = &text[part.range()];
         for value in named_values(source, is_secret) {
             if value.has_literal {
                 self.spans.push(value.span.shifted(part.start));
             }
-            self.follow(&source[value.span.range()]);
+            self.follow_references(&source[value.span.range()]);
         }
     }
 
     /// Records the values that the expression in `source` passes on unchanged.
-    fn follow(&mut self, source: &str) {
+    fn follow_references(&mut self, source: &str) {
         let Some(tree) = expression(source) else { return };
 
         let any_key = |_: &str| true;
@@ -141,7 +147,7 @@ impl SecretFinder {
                 && reference.attribute.is_some()
                 && let Some(name) = reference.last
             {
-                self.imported.insert(name.to_owned());
+                self.imported_names.insert(name.to_owned());
             }
         }
 
@@ -151,7 +157,7 @@ impl SecretFinder {
             && let Some(last_step) = traversal.operators.last()
             && let Some(name) = step_name(last_step)
         {
-            self.imported.insert(name.to_owned());
+            self.imported_names.insert(name.to_owned());
         }
     }
 }
@@ -167,38 +173,5 @@ fn parts_with_inputs(file: &ParsedFile) -> Vec<Span> {
         .iter()
         .filter(|item| item.is("inputs") || item.is("locals"))
         .map(Node::extent)
-        .collect()
-}
-
-/// Returns the parts of a file that can configure a backend: `remote_state`, `terraform`, and the code in
-/// `generate` blocks.
-fn parts_with_credentials(document: Document<'_>) -> Vec<Span> {
-    let items = document.top_level();
-    let mut parts: Vec<Span> = items
-        .iter()
-        .filter(|item| item.is("remote_state") || item.is("terraform"))
-        .map(Node::extent)
-        .collect();
-
-    for contents in items.blocks("generate", 1).filter_map(|block| block.attribute("contents")) {
-        // The code starts after the line with `<<EOF`.
-        let value = contents.value_span();
-        if let Some(line_break) = contents.text(value).find('\n') {
-            parts.push(Span::new(value.start as usize + line_break, value.end as usize));
-        }
-    }
-    parts
-}
-
-/// Returns the strings such as `"-backend-config=password=…"` in a `part` of the `text` of a file.
-fn credentials_in_flags(text: &str, part: Span) -> Vec<Span> {
-    static FLAG: LazyLock<Regex> = LazyLock::new(|| {
-        Regex::new(r#""(?:-backend-config=)?(?<name>[a-z_]+)=[^"]*""#)
-            .expect("the pattern is valid")
-    });
-
-    FLAG.captures_iter(&text[part.range()])
-        .filter(|flag| is_named_like_secret(&flag["name"]))
-        .map(|flag| Span::from(flag.get_match().range()).shifted(part.start))
         .collect()
 }

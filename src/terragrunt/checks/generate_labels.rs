@@ -1,6 +1,12 @@
-//! Reports `generate` blocks that have the same name in a unit and in the files that it includes.
+//! Reports `generate` blocks that have the same label in a unit and in the files that it includes.
+//!
+//! ```hcl
+//! include "root" { path = "../root.hcl" } # has a `generate "provider"` too
+//!
+//! generate "provider" { … }
+//! ```
 
-use crate::db::{Files, ParsedFile};
+use crate::db::ParsedFile;
 use crate::diagnostic::{Location, RelatedFile};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
@@ -8,12 +14,11 @@ use crate::syntax::document::Node;
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::UnitEvaluator;
-use crate::terragrunt::settings::MergeStrategy;
+use crate::terragrunt::merge_strategy::MergeStrategy;
 use foldhash::HashMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-/// Reports the `generate` blocks with a name that an included file has too, unless one block replaces the
-/// other.
+/// Reports each label of a `generate` block that an `include` with the default merge strategy repeats.
 pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     let includes = checker.unit.select("include");
@@ -24,21 +29,32 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
         return;
     }
 
-    // The place of each name in the unit's own file: its label, or the `include` that adds it.
+    // Where each label enters the unit file: at a `generate` block, or at the `include` that adds the block.
     let labels = own_blocks.iter().flat_map(|block| block.labels());
-    let mut places: HashMap<String, Span> =
+    let mut spans_by_label: HashMap<String, Span> =
         labels.map(|label| (label.text.to_string(), label.span)).collect();
 
     for include in includes {
         let Some(path) = shallowly_merged_file(checker, include, unit) else { continue };
-        for (name, span) in generated_names(&path, files) {
-            let Some(place) = places.insert(name.clone(), include.span()) else { continue };
+        let file = files.get::<ParsedFile>(&path);
+        let Some(document) = file.valid_document() else { continue };
 
-            let in_included_file = Location { file: Some(files.get::<RelatedFile>(&path)), span };
+        for label in document.top_level().blocks("generate", 1).filter_map(Node::label) {
+            let Some(earlier_span) = spans_by_label.insert(label.text.to_string(), include.span())
+            else {
+                continue;
+            };
+
+            let location =
+                Location { file: Some(files.get::<RelatedFile>(&path)), span: label.span };
             let help = "rename one, or add `merge_strategy = \"deep\"` to the `include`";
-            let duplicate =
-                duplicate_definition::duplicate(place, "generated file", &name, in_included_file);
-            checker.report(include, duplicate.help(help));
+            let diagnostic = duplicate_definition::duplicate(
+                earlier_span,
+                "generated file",
+                &label.text,
+                location,
+            );
+            checker.report(include, diagnostic.help(help));
         }
     }
 }
@@ -56,14 +72,7 @@ fn shallowly_merged_file<'a>(
     }
 
     let path = include.attribute("path")?;
-    UnitEvaluator::new(checker.files).config(include.path(), &unit.directory).file_of(path.node)
-}
-
-/// Returns the labels of the `generate` blocks in the file at `path`, with their spans.
-fn generated_names(path: &Path, files: Files<'_>) -> Vec<(String, Span)> {
-    let file = files.get::<ParsedFile>(path);
-    let Some(document) = file.valid_document() else { return Vec::new() };
-
-    let labels = document.top_level().blocks("generate", 1).filter_map(Node::label);
-    labels.map(|label| (label.text.into_owned(), label.span)).collect()
+    UnitEvaluator::new(checker.files)
+        .config(include.path(), &unit.directory)
+        .resolve_file(path.node)
 }

@@ -1,0 +1,59 @@
+//! Evaluates the functions that return a path around the unit, such as `get_repo_root()`.
+
+use super::UnitConfig;
+use super::scope::ConfigScope;
+use crate::db::parent;
+use crate::path::{relative_path, with_slashes};
+use crate::types::Type;
+use hcl_edit::expr::FuncCall;
+use std::path::{Path, PathBuf};
+
+impl ConfigScope<'_, '_> {
+    /// Returns the result of a function that names a directory. `label` selects an `include` block.
+    pub(super) fn named_directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
+        let UnitConfig { files, unit_directory, file, .. } = self.config;
+        let included_directory =
+            || parent(self.included_file(label).as_deref().unwrap_or(file)).to_owned();
+
+        Some(match function {
+            "get_terragrunt_dir" => unit_directory.to_owned(),
+            "get_original_terragrunt_dir" if !self.state.is_in_read_config => {
+                unit_directory.to_owned()
+            }
+            "get_parent_terragrunt_dir" => included_directory(),
+            "get_repo_root" => files.repository(unit_directory),
+            "get_path_from_repo_root" => {
+                relative_path(&files.repository(unit_directory), unit_directory)
+            }
+            "get_path_to_repo_root" => {
+                relative_path(unit_directory, &files.repository(unit_directory))
+            }
+            "path_relative_to_include" => relative_path(&included_directory(), unit_directory),
+            "path_relative_from_include" => relative_path(unit_directory, &included_directory()),
+            _ => return None,
+        })
+    }
+
+    /// Returns the path of the nearest entry with this name in the directories above the unit.
+    pub(super) fn find_in_parents(&self, name: &str) -> Option<String> {
+        let UnitConfig { files, unit_directory, .. } = self.config;
+        let path = files
+            .ancestors(unit_directory)
+            .skip(1)
+            .map(|directory| directory.join(name))
+            .find(|path| files.locate(unit_directory, path).is_some())?;
+        Some(with_slashes(&path))
+    }
+}
+
+/// Checks whether the called function can take the label of an `include`, as in
+/// `path_relative_to_include("root")`.
+pub(crate) fn takes_include_label(call: &FuncCall) -> bool {
+    let name = call.name.name.as_str();
+    name.ends_with("_include") || name == "get_parent_terragrunt_dir"
+}
+
+/// Returns a path as a string value.
+pub(super) fn path_value(path: &Path) -> Type {
+    Type::string(with_slashes(path))
+}

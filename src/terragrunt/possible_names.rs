@@ -1,0 +1,41 @@
+//! The names that a configuration may select from the configurations that it reads.
+
+use crate::db::{Files, ParsedFile};
+use crate::syntax::selections::Selections;
+use std::path::Path;
+
+/// A set of names that may not be fully known.
+pub(super) enum PossibleNames {
+    Any,
+    Only(Vec<String>),
+}
+
+impl PossibleNames {
+    pub(super) fn may_contain(&self, name: &str) -> bool {
+        match self {
+            Self::Any => true,
+            Self::Only(names) => names.iter().any(|candidate| candidate == name),
+        }
+    }
+}
+
+/// Returns the names that the file `reader` selects from a section of other configurations.
+///
+/// In `local.env.locals.stage`, the section is `locals` and the name is `stage`.
+pub(super) fn names_read_from(section: &str, reader: &Path, files: Files<'_>) -> PossibleNames {
+    let file = files.get::<ParsedFile>(reader);
+    let Some(document) = file.valid_document() else { return PossibleNames::Any };
+
+    let selections = Selections::with_name(document, section);
+    if !selections.is_complete {
+        return PossibleNames::Any;
+    }
+
+    let mut names = Vec::new();
+    for step in selections.chains.iter().flat_map(|selection| selection.steps_after(section)) {
+        // Without a name, the section is used as a whole or with a computed key.
+        let Some(name) = step else { return PossibleNames::Any };
+        names.push(name.text.to_string());
+    }
+    PossibleNames::Only(names)
+}

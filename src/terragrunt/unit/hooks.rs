@@ -1,0 +1,34 @@
+//! Detects the hooks that may add unknown files to the module of a unit.
+
+use crate::syntax::document::Node;
+use crate::terragrunt::evaluation::UnitConfig;
+use crate::types::Type;
+
+/// The programs with which a hook can add files to the module.
+const COPYING_PROGRAMS: [&str; 3] = ["cp", "ln", "rsync"];
+
+/// Checks whether a `terraform` block has a hook that may copy files into the module:
+///
+/// ```hcl
+/// before_hook "providers" {
+///   execute = ["cp", "../providers.tf", "."]
+/// }
+/// ```
+pub(super) fn may_copy_files(block: Node<'_>, config: UnitConfig<'_>) -> bool {
+    block
+        .items()
+        .iter()
+        .filter(|item| item.name().ends_with("_hook"))
+        .filter_map(|hook| hook.attribute("execute"))
+        .any(|command| has_copying_program(&config.evaluate_attribute(command)))
+}
+
+fn has_copying_program(command: &Type) -> bool {
+    // All words are searched, since the program can be in a script, as in `["sh", "-c", "cp a b"]`.
+    let is_separator = |c: char| c.is_whitespace() || "/&|;(".contains(c);
+    command
+        .parts()
+        .filter_map(Type::text)
+        .flat_map(|argument| argument.split(is_separator))
+        .any(|word| COPYING_PROGRAMS.contains(&word))
+}

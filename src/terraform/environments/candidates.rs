@@ -1,27 +1,25 @@
-//! Finds the variable files that `-var-file` may select for a module, and judges how well they fit its variables.
+//! Judges whether a variable file is meant for a module.
+//!
+//! A file *fits* a module if most of the names that it sets are variables of the module.
 
-use crate::db::{EntryKind, Files, Listing};
 use crate::id::DeclarationId;
-use crate::languages::FileType;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind};
 use crate::terraform::purpose::VariableFilePurpose;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-/// The directories whose files can be invalid on purpose.
-const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
-
-/// The first words in the names of files that are used together with others, which can override them.
-const SHARED_FILES: [&str; 5] = ["common", "base", "default", "global", "shared"];
+/// The words that start the name of a shared file. Such a file is loaded together with the file of each environment.
+const SHARED_WORDS: [&str; 5] = ["common", "base", "default", "global", "shared"];
 
 /// A file that `-var-file` may select.
 pub(super) struct CandidateFile {
     pub(super) path: PathBuf,
     /// The variables of the module that the file sets. A broken file may set all of them.
     pub(super) variables: BTreeSet<DeclarationId>,
+    /// Whether users copy the file and fill it in, as with `example.tfvars`.
     pub(super) is_sample: bool,
     pub(super) is_empty: bool,
-    /// Whether most of its names are meant for variables of the module.
+    /// Whether more than half of the names in the file are meant for variables of the module.
     pub(super) fits: bool,
 }
 
@@ -44,9 +42,12 @@ impl CandidateFile {
         let fits = 2 * (variables.len() + typo_count) > names.len();
 
         let purpose = VariableFilePurpose::of(&path, &names, module);
-        if purpose == VariableFilePurpose::BackendSettings
-            || (!fits && file.stem.contains("backend"))
-        {
+        if purpose == VariableFilePurpose::BackendSettings {
+            return None;
+        }
+
+        // For a file that does not fit, a name such as `backend.tfvars` is enough evidence of backend settings.
+        if !fits && file.stem.contains("backend") {
             return None;
         }
 
@@ -78,16 +79,18 @@ impl CandidateFile {
         }
     }
 
+    /// Returns the part of the file name that suggests a shared file, if there is one.
     fn shared_name(&self) -> Option<SharedName> {
         let (_, stem) = Role::of(&self.path);
-        match SHARED_FILES.iter().find_map(|word| stem.strip_prefix(word))? {
+        match SHARED_WORDS.iter().find_map(|word| stem.strip_prefix(word))? {
+            // The word can be a plural, as in `defaults`.
             "" | "s" => Some(SharedName::Whole),
             _ => Some(SharedName::Start),
         }
     }
 }
 
-/// The part of the name of a file that is one of [`SHARED_FILES`].
+/// The part of the name of a file that is one of [`SHARED_WORDS`].
 enum SharedName {
     /// As in `common.tfvars` or `defaults.tfvars`.
     Whole,
@@ -101,40 +104,4 @@ fn is_first_unknown_name_typo(names: &[&str], module: &Module) -> bool {
         .iter()
         .find(|name| module.named(SymbolKind::Variable, &[name]).is_none())
         .is_some_and(|name| module.name_correction(SymbolKind::Variable, name).is_some())
-}
-
-/// Collects the variable files up to `depth` levels below `directory`.
-pub(super) fn collect_files_below(
-    directory: &Path,
-    depth: usize,
-    paths: &mut Vec<PathBuf>,
-    files: Files<'_>,
-) {
-    for entry in &files.get::<Listing>(directory).entries {
-        let is_real_directory = entry.kind == EntryKind::Directory && entry.target.is_none();
-        if !is_real_directory || TEST_DIRECTORIES.iter().any(|name| entry.path.ends_with(name)) {
-            continue;
-        }
-
-        let listing = files.get::<Listing>(&entry.path);
-        if listing.is_foreign {
-            continue;
-        }
-
-        // If a directory has other files of a tool, such as `main.tf`, its values are meant for those files.
-        let tool_files: Vec<&PathBuf> = listing
-            .entries
-            .iter()
-            .filter(|file| file.file_type.is_some_and(|file_type| file_type != FileType::HCL))
-            .map(|file| &file.path)
-            .collect();
-        if tool_files.iter().any(|path| Role::of_file(path) != Role::Values) {
-            continue;
-        }
-
-        paths.extend(tool_files.into_iter().cloned());
-        if depth > 1 {
-            collect_files_below(&entry.path, depth - 1, paths, files);
-        }
-    }
 }

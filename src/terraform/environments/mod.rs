@@ -1,7 +1,7 @@
 //! Environments: the ways in which a root module is run, such as with `prod.tfvars`.
 //!
-//! Users [declare](declared) them, or else they are [guessed](guess) from the [variable files](value_files). This
-//! directory only decides which inputs belong together. [`super::evaluation`] runs the module with them.
+//! Users [declare](declared) environments, or else `rf` [guesses](guess) them from the [variable files](value_files).
+//! This directory only decides which inputs belong together. [`super::evaluation`] runs the module with them.
 
 mod candidates;
 pub(crate) mod declared;

@@ -1,17 +1,7 @@
 //! Finds the `module` blocks in a Markdown file that call a module of the repository.
-//!
-//! An example often leaves things out, so it is made valid before it is parsed:
-//!
-//! ```hcl
-//! module "network" {
-//!   source  = "./modules/network"
-//!   vpc_id  = <VPC ID>
-//!   subnets = [...]
-//!   ...
-//! }
-//! ```
 
-use super::sources::called_directory;
+use super::gaps::fill_gap;
+use super::sources::resolve_source;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedExample};
 use crate::languages::FileType;
@@ -25,7 +15,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Parts of the paths of documents that show old versions on purpose.
-const HISTORIES: [&str; 6] = ["changelog", "changes", "history", "migrat", "release", "upgrad"];
+const HISTORY_WORDS: [&str; 6] = ["changelog", "changes", "history", "migrat", "release", "upgrad"];
 
 /// A `module` block that calls a module of the repository.
 pub(super) struct ExampleCall<'a> {
@@ -33,16 +23,17 @@ pub(super) struct ExampleCall<'a> {
     block: &'a CodeBlock,
     /// The offset of the call in the code of the block.
     start: u32,
-    pub(super) called: Arc<ModuleInterface>,
+    /// The module that the example calls.
+    pub(super) child: Arc<ModuleInterface>,
 }
 
 impl ExampleCall<'_> {
     /// Converts a span in the call to a span in the Markdown file.
-    pub(super) fn in_file(&self, span: Span) -> Span {
+    pub(super) fn span_in_file(&self, span: Span) -> Span {
         self.block.in_file(span.shifted(self.start))
     }
 
-    /// Checks whether a part of the value of an argument is left out, so that [`without_gap`] has replaced it.
+    /// Checks whether a part of the value of an argument is left out, so that [`fill_gap`] has replaced it.
     pub(super) fn has_gap(&self, argument: Node<'_>) -> bool {
         let span = argument.value_span();
         let original = self.block.code.get(span.shifted(self.start).range());
@@ -61,27 +52,28 @@ pub(super) fn visit_arguments(
     let text = files.text(path).unwrap_or_default();
     let blocks = MarkdownFile::parse(&text).blocks;
 
-    let mut skipped = Omissions::default();
-    let mut skip = |call: &ShownCall, reason: UncheckedExample| {
-        skipped.add(OmissionKind::Example, reason, [format!("module.{}", call.name)]);
-    };
-
+    let mut omissions = Omissions::default();
     for block in &blocks {
         for call in ShownCall::find_all(&block.code) {
             if is_history {
-                skip(&call, UncheckedExample::OldVersion);
+                skip(&call, UncheckedExample::OldVersion, &mut omissions);
             } else if let Err(reason) = visit_call(&call, block, parent(path), files, visit) {
-                skip(&call, reason);
+                skip(&call, reason, &mut omissions);
             }
         }
     }
 
+    // A call outside of a fenced block is not checked, but the run says so.
     for call in ShownCall::find_all(&text) {
         if !is_in_block(call.span.start, &blocks) {
-            skip(&call, UncheckedExample::NotFenced);
+            skip(&call, UncheckedExample::NotFenced, &mut omissions);
         }
     }
-    skipped
+    omissions
+}
+
+fn skip(call: &ShownCall, reason: UncheckedExample, omissions: &mut Omissions) {
+    omissions.add(OmissionKind::Example, reason, [format!("module.{}", call.name)]);
 }
 
 /// Checks whether the path of a document suggests a changelog or a guide for upgrades.
@@ -90,7 +82,7 @@ fn shows_old_versions(path: &Path, files: Files<'_>) -> bool {
     let relative = path.strip_prefix(&repository).unwrap_or(path).to_string_lossy().to_lowercase();
 
     // The README in `modules/helm-release` is about that module.
-    !relative.ends_with("readme.md") && HISTORIES.iter().any(|word| relative.contains(word))
+    !relative.ends_with("readme.md") && HISTORY_WORDS.iter().any(|word| relative.contains(word))
 }
 
 /// Checks whether an offset in a Markdown file is in one of its sorted `blocks`.
@@ -99,27 +91,32 @@ fn is_in_block(offset: u32, blocks: &[CodeBlock]) -> bool {
     blocks.get(index).is_some_and(|block| block.lines.start <= offset)
 }
 
-/// Visits the arguments of a call in a Markdown file in `directory`, or returns the reason why it is skipped.
+/// Visits the arguments of a call in a Markdown file in `directory`.
+///
+/// The error is the reason why the call, or a part of it, is not checked.
 fn visit_call(
-    shown: &ShownCall,
+    shown_call: &ShownCall,
     block: &CodeBlock,
     directory: &Path,
     files: Files<'_>,
     visit: &mut dyn FnMut(Node<'_>, &ExampleCall<'_>),
 ) -> Result<(), UncheckedExample> {
     let code: String =
-        block.code[shown.span.range()].split_inclusive('\n').map(without_gap).collect();
+        block.code[shown_call.span.range()].split_inclusive('\n').map(fill_gap).collect();
     let parsed = ParsedFile::new(code.into(), FileType::TERRAFORM);
     let document = parsed.valid_document().ok_or(UncheckedExample::InvalidSyntax)?;
     let call = document.top_level().find("module").ok_or(UncheckedExample::InvalidSyntax)?;
 
-    let called = call
+    let child_directory = call
         .attribute("source")
         .and_then(Node::literal)
-        .and_then(|source| called_directory(&source.text, directory, files))
+        .and_then(|source| resolve_source(&source.text, directory, files))
         .ok_or(UncheckedExample::UnknownSource)?;
-    let example =
-        ExampleCall { block, start: shown.span.start, called: ModuleInterface::of(&called, files) };
+    let example = ExampleCall {
+        block,
+        start: shown_call.span.start,
+        child: ModuleInterface::of(&child_directory, files),
+    };
 
     for item in call.items().iter() {
         if !item.is_block() && !META_ARGUMENTS.contains(&&*item.name()) {
@@ -127,39 +124,9 @@ fn visit_call(
         }
     }
 
+    // The arguments have been checked, but nested blocks cannot be compared with variables.
     if call.items().iter().any(|item| item.is_block() && !item.is("lifecycle")) {
         return Err(UncheckedExample::NestedBlock);
     }
     Ok(())
-}
-
-/// Blanks a line of dots, and turns a value such as `[...]` or `<VPC ID>` into a name. All offsets stay the same.
-fn without_gap(line: &str) -> String {
-    let (code, filler) = match line.split_once('=') {
-        Some((_, value)) => (value, "_"),
-        None => (line, " "),
-    };
-    let code = code.split('#').next().unwrap_or(code).trim();
-
-    if is_placeholder(code) {
-        line.replacen(code, &filler.repeat(code.len()), 1)
-    } else {
-        line.to_owned()
-    }
-}
-
-/// Checks for `...`, `…` or `<TEXT>`, which can be in brackets and be followed by a comma.
-fn is_placeholder(code: &str) -> bool {
-    const BRACKETS: [(char, char); 3] = [('[', ']'), ('{', '}'), ('(', ')')];
-
-    let item = code.trim_end_matches(',');
-    let content = BRACKETS
-        .iter()
-        .find_map(|(open, close)| item.strip_prefix(*open)?.strip_suffix(*close))
-        .unwrap_or(item)
-        .trim();
-
-    content.starts_with("..")
-        || content.starts_with('…')
-        || (content.starts_with('<') && content.ends_with('>'))
 }

@@ -3,6 +3,7 @@
 //! Examples leave out arguments and use names that they do not define, so only what is written is judged.
 
 mod examples;
+mod gaps;
 mod sources;
 
 use super::model::SymbolKind;
@@ -29,7 +30,7 @@ use std::sync::Arc;
 /// The lints that mean that a value does not fit its variable.
 const VALUE_LINTS: [&str; 3] = [failed_validation::NAME, unknown_attribute::NAME, wrong_type::NAME];
 
-/// The analyzer of Markdown files. Each of them is a unit.
+/// The analyzer of Markdown files. Each file is checked on its own, as a unit.
 #[derive(Default)]
 pub(crate) struct ExampleCalls;
 
@@ -49,7 +50,7 @@ impl Analyzer for ExampleCalls {
     fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         let mut modules = Vec::new();
         visit_arguments(unit, files, &mut |_, example| {
-            modules.push(example.called.directory().to_owned());
+            modules.push(example.child.directory().to_owned());
         });
         modules.dedup();
         UnitEdge::all(EdgeReason::Uses, modules)
@@ -58,8 +59,8 @@ impl Analyzer for ExampleCalls {
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
         let mut spans = Vec::new();
         visit_arguments(path, files, &mut |argument, example| {
-            if example.called.may_mean_secret_variable(&argument.name()) {
-                spans.push(example.in_file(argument.value_span()));
+            if example.child.may_mean_secret_variable(&argument.name()) {
+                spans.push(example.span_in_file(argument.value_span()));
             }
         });
         spans
@@ -70,10 +71,7 @@ impl Analyzer for ExampleCalls {
         let budget = Rc::new(StepBudget::for_size(0));
         report.omissions = visit_arguments(unit, files, &mut |argument, example| {
             for mut diagnostic in check_argument(argument, example, &budget, files) {
-                // The spans of fixes and of related places are relative to the example, and not to the file.
-                diagnostic.refuse_fix_quietly(Refusal::MarkdownExample);
-                diagnostic.text_mut().related.retain(|related| related.file.is_some());
-                diagnostic.text_mut().span = example.in_file(diagnostic.span);
+                move_to_file(&mut diagnostic, example);
                 report.add(unit, diagnostic.at_most(Severity::Warning));
             }
         });
@@ -103,24 +101,27 @@ fn check_argument(
     files: Files<'_>,
 ) -> Vec<FullDiagnostic> {
     let name = argument.name();
-    let called = &example.called;
+    let child = &example.child;
 
-    let Some(input) = called.variable(&name) else {
-        if called.module.may_hide(&[&name]) {
+    let Some(input) = child.variable(&name) else {
+        // The variable may be declared in code that cannot be read.
+        if child.module.may_hide(&[&name]) {
             return Vec::new();
         }
 
-        let directory = files.shown_directory(called.directory()).to_string_lossy();
-        let suggestion = called.module.name_correction(SymbolKind::Variable, &name);
+        let directory = files.shown_directory(child.directory()).to_string_lossy();
+        let suggestion = child.module.name_correction(SymbolKind::Variable, &name);
         let diagnostic =
             unknown_argument::in_example(argument.name_span(), &name, &directory, suggestion);
         return vec![diagnostic.into()];
     };
+
+    // A value such as `[...]` has been replaced, so its type is not known.
     if example.has_gap(argument) {
         return Vec::new();
     }
 
-    let value = shown_value(argument, called);
+    let value = example_value(argument, child);
     let mut diagnostics = Vec::new();
     for problem in input.check(&WrittenValue::of(argument), &value, budget).problems {
         if VALUE_LINTS.contains(&problem.diagnostic.lint) {
@@ -128,17 +129,25 @@ fn check_argument(
         }
     }
 
-    let dropped = dropped_attributes(&name, argument, &input.constraint);
-    diagnostics.extend(dropped.into_iter().map(FullDiagnostic::from));
+    let attribute_diagnostics = dropped_attributes(&name, argument, &input.constraint);
+    diagnostics.extend(attribute_diagnostics.into_iter().map(FullDiagnostic::from));
     diagnostics
 }
 
+/// Converts a diagnostic whose spans are relative to an example into a diagnostic for the Markdown file.
+fn move_to_file(diagnostic: &mut FullDiagnostic, example: &ExampleCall<'_>) {
+    // Only the main span is converted, so the fix and the related places in the example are dropped.
+    diagnostic.refuse_fix_quietly(Refusal::MarkdownExample);
+    diagnostic.text_mut().related.retain(|related| related.file.is_some());
+    diagnostic.text_mut().span = example.span_in_file(diagnostic.span);
+}
+
 /// Returns the value of an argument. Its placeholders are unknown, and a value for a secret variable is hidden.
-fn shown_value(argument: Node<'_>, called: &ModuleInterface) -> Type {
+fn example_value(argument: Node<'_>, child: &ModuleInterface) -> Type {
     let mut value = without_placeholders(infer_constant(argument).value, EmptyValues::AreBlanks);
     if value.as_str() == Some("...") {
         value = Type::UNKNOWN;
     }
 
-    if called.is_secret_variable(&argument.name()) { value.hidden() } else { value }
+    if child.is_secret_variable(&argument.name()) { value.hidden() } else { value }
 }

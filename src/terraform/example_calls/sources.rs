@@ -7,17 +7,14 @@ use crate::db::Files;
 use crate::terraform::model::{Module, SourceKind, has_finite_calls};
 use std::path::{Path, PathBuf};
 
-/// Returns the module for a `source` in a Markdown file in `directory`.
-pub(super) fn called_directory(
-    source: &str,
-    directory: &Path,
-    files: Files<'_>,
-) -> Option<PathBuf> {
+/// Returns the directory of the module that a `source` in a Markdown file in `directory` means.
+pub(super) fn resolve_source(source: &str, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
     let without_query = source.split('?').next()?;
     let location = without_query.rsplit("://").next()?;
     let repository = files.repository(directory);
     let resolver = SourceResolver { source, location, directory, repository, files };
 
+    // `./modules/net`, `/modules/net` or `<path to this repository>/modules/net`
     if SourceKind::of(source) == SourceKind::Local || source.starts_with(['/', '<']) {
         resolver.resolve_path()
     } else {
@@ -38,78 +35,83 @@ struct SourceResolver<'a> {
 
 /// How much of a remote address has to match the repository.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum AddressMatch {
+enum MatchStrictness {
+    /// Both parts of `acme/infra` have to match.
     OwnerAndName,
-    /// The example is on a page of the module that it calls. Less evidence is needed there, so that a fork counts too.
+    /// Only `infra` has to match, so that a fork counts too. This is enough if the example is in the directory of the
+    /// module that it calls.
     Name,
 }
 
 impl SourceResolver<'_> {
     /// Resolves a path from the Markdown file, or else from the root of the repository.
     fn resolve_path(&self) -> Option<PathBuf> {
-        if let Some(module) = self.module_at(self.directory, self.source) {
+        if let Some(module) = self.find_module(self.directory, self.source) {
             return Some(module);
         }
-        if let Some(module) = self.module_at(&self.repository, self.source) {
+        if let Some(module) = self.find_module(&self.repository, self.source) {
             return Some(module);
         }
 
         // A path can start with the place of the reader's own copy, as `./vendor/infra/modules/net` does.
-        splits(self.location)
-            .find_map(|(_, subdirectory)| self.module_at(&self.repository, subdirectory))
+        splits_at_slashes(self.location)
+            .find_map(|(_, subdirectory)| self.find_module(&self.repository, subdirectory))
     }
 
     /// Resolves a source such as `github.com/acme/infra//modules/net` or `acme/net/aws`.
     fn resolve_remote(&self) -> Option<PathBuf> {
         let remotes = self.files.remotes(&self.repository);
         if let Some((address, subdirectory)) = self.location.split_once("//") {
-            return self.module_in_remote(address, subdirectory, &remotes);
+            return self.resolve_address(address, subdirectory, &remotes);
         }
 
         // Without `//`, the address of the repository can end at any slash, or be the whole source.
-        splits(self.location).chain([(self.location, ".")]).find_map(|(address, subdirectory)| {
-            self.module_in_remote(address, subdirectory, &remotes)
-        })
+        splits_at_slashes(self.location).chain([(self.location, ".")]).find_map(
+            |(address, subdirectory)| self.resolve_address(address, subdirectory, &remotes),
+        )
     }
 
     /// Returns the module in a `subdirectory` of the repository, if `address` means this repository.
-    fn module_in_remote(
+    fn resolve_address(
         &self,
         address: &str,
         subdirectory: &str,
         remotes: &[String],
     ) -> Option<PathBuf> {
-        let directory = self.module_at(&self.repository, subdirectory)?;
+        let directory = self.find_module(&self.repository, subdirectory)?;
 
         let is_on_page_of_module = directory != self.repository
             && self.directory.starts_with(&directory)
             && self.location.contains("//");
-        let required =
-            if is_on_page_of_module { AddressMatch::Name } else { AddressMatch::OwnerAndName };
-        if !is_address_of(address, &self.repository, remotes, required) {
+        let strictness = if is_on_page_of_module {
+            MatchStrictness::Name
+        } else {
+            MatchStrictness::OwnerAndName
+        };
+        if !means_repository(address, &self.repository, remotes, strictness) {
             return None;
         }
 
-        // The example in a wrapper can show the module that the wrapper calls itself.
+        // If the module itself calls this source, it wraps a remote module, and the example shows that remote module.
         let module = self.files.get::<Module>(&directory);
-        let mut called_sources = module.declarations.iter().filter_map(|call| call.source());
-        if called_sources.any(|source| *source.text == *self.source) {
+        let mut child_sources = module.declarations.iter().filter_map(|call| call.source());
+        if child_sources.any(|source| *source.text == *self.source) {
             return None;
         }
         Some(directory)
     }
 
     /// Returns the directory at `path` from `start`, if it has a module that can be analyzed.
-    fn module_at(&self, start: &Path, path: &str) -> Option<PathBuf> {
+    fn find_module(&self, start: &Path, path: &str) -> Option<PathBuf> {
         let directory = self.files.directory(start, path)?;
         let is_module = self.files.get::<Module>(&directory).has_primary_file()
             && has_finite_calls(&directory, self.files);
-        is_module.then_some(directory)
+        if is_module { Some(directory) } else { None }
     }
 }
 
-/// Returns the parts before and after each slash that is followed by a name.
-fn splits(location: &str) -> impl Iterator<Item = (&str, &str)> {
+/// Returns each way to split a location at a slash before a name: `a/b/c` gives `(a, b/c)` and `(a/b, c)`.
+fn splits_at_slashes(location: &str) -> impl Iterator<Item = (&str, &str)> {
     location
         .match_indices('/')
         .map(|(slash, _)| (&location[..slash], &location[slash + 1..]))
@@ -117,23 +119,23 @@ fn splits(location: &str) -> impl Iterator<Item = (&str, &str)> {
 }
 
 /// Checks whether a remote address means the repository with these `remotes`.
-fn is_address_of(
+fn means_repository(
     address: &str,
     repository: &Path,
     remotes: &[String],
-    required: AddressMatch,
+    strictness: MatchStrictness,
 ) -> bool {
     let candidates = RepositoryName::candidates(address);
 
     // A checkout can have any name, so its directory only counts if there is no remote with the real name.
     if remotes.is_empty() {
-        return required == AddressMatch::Name
+        return strictness == MatchStrictness::Name
             || candidates.iter().any(|candidate| repository.ends_with(&candidate.name));
     }
 
     remotes.iter().any(|remote| {
         let remote = RepositoryName::from_url(remote);
-        candidates.iter().any(|candidate| candidate.matches(&remote, required))
+        candidates.iter().any(|candidate| candidate.matches(&remote, strictness))
     })
 }
 
@@ -159,9 +161,10 @@ impl RepositoryName {
         [Self::from_url(address), in_registry]
     }
 
-    fn matches(&self, other: &Self, required: AddressMatch) -> bool {
+    fn matches(&self, other: &Self, strictness: MatchStrictness) -> bool {
         self.name.eq_ignore_ascii_case(&other.name)
-            && (required == AddressMatch::Name || self.owner.eq_ignore_ascii_case(&other.owner))
+            && (strictness == MatchStrictness::Name
+                || self.owner.eq_ignore_ascii_case(&other.owner))
     }
 }
 

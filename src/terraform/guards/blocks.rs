@@ -1,4 +1,18 @@
-//! The guards of blocks, and of the attributes in them.
+//! Finds the guards of blocks, and of the attributes in them.
+//!
+//! ```hcl
+//! resource "aws_instance" "web" {
+//!   count = var.on ? 1 : 0
+//!   ami   = var.image # guard: `var.on`
+//!
+//!   dynamic "ebs_block_device" {
+//!     for_each = var.large ? [1] : []
+//!     content {
+//!       volume_size = 100 # guard: `var.on && var.large`
+//!     }
+//!   }
+//! }
+//! ```
 
 use super::{Guard, GuardSource};
 use crate::syntax::document::Node;
@@ -8,7 +22,7 @@ use crate::terraform::typing::Typing;
 /// Maximum depth of nested blocks that are searched.
 const MAX_DEPTH: usize = 32;
 
-/// The items that name instances without needing them.
+/// The arguments that only list addresses. They are valid even if an address has no instance.
 const ADDRESS_LISTS: [&str; 3] = ["depends_on", "replace_triggered_by", "ignore_changes"];
 
 /// The module in which guards are read.
@@ -45,24 +59,30 @@ impl<'a> GuardContext<'a> {
         declaration: &Declaration,
         is_wanted: fn(Node<'_>) -> bool,
     ) -> Vec<(Node<'a>, Guard)> {
-        if declaration.variable().is_some() || !self.sources.nodes(declaration).any(is_wanted) {
+        if declaration.variable().is_some() {
+            return Vec::new();
+        }
+        if !self.sources.nodes(declaration).any(is_wanted) {
             return Vec::new();
         }
 
         let mut pending = if declaration.symbol.kind == SymbolKind::Local {
             // The last definition overrides the others.
-            let last = self.sources.nodes(declaration).last();
-            Vec::from_iter(last.map(|local| (local, Guard::default())))
+            let definition = self.sources.nodes(declaration).last();
+            Vec::from_iter(definition.map(|local| (local, Guard::default())))
         } else {
-            self.in_repeated_block(self.sources.items(declaration), &Guard::default(), is_wanted)
+            self.guard_items(self.sources.items(declaration), &Guard::default(), is_wanted)
         };
 
         // Each round goes one level deeper into the nested blocks.
         let mut attributes = Vec::new();
         for _ in 0..MAX_DEPTH {
             for (item, guard) in std::mem::take(&mut pending) {
+                if item.is_json() {
+                    continue;
+                }
                 let name = item.name();
-                if item.is_json() || ADDRESS_LISTS.contains(&&*name) {
+                if ADDRESS_LISTS.contains(&&*name) {
                     continue;
                 }
 
@@ -70,7 +90,7 @@ impl<'a> GuardContext<'a> {
                     attributes.push((item, guard));
                 } else if name == "dynamic" {
                     let nested_items = item.items().iter().collect();
-                    pending.extend(self.in_repeated_block(nested_items, &guard, is_wanted));
+                    pending.extend(self.guard_items(nested_items, &guard, is_wanted));
                 } else {
                     let nested_items = item.items().iter().filter(|nested| is_wanted(*nested));
                     pending.extend(nested_items.map(|nested| (nested, guard.clone())));
@@ -80,20 +100,21 @@ impl<'a> GuardContext<'a> {
         attributes
     }
 
-    /// Returns the wanted `items` of a block that can have `count` or `for_each`, each with its guard.
-    fn in_repeated_block(
+    /// Pairs the wanted `items` of a block that can have `count` or `for_each` with their guards. `outer_guard` is the
+    /// condition under which the block itself is evaluated.
+    fn guard_items(
         self,
         items: Vec<Node<'a>>,
-        outer: &Guard,
+        outer_guard: &Guard,
         is_wanted: fn(Node<'_>) -> bool,
     ) -> Vec<(Node<'a>, Guard)> {
-        let mut inner = outer.clone();
-        inner.extend(self.of_block(&items));
+        let mut inner_guard = outer_guard.clone();
+        inner_guard.extend(self.of_block(&items));
 
         let mut guarded_items = Vec::new();
         for item in items.into_iter().filter(|item| is_wanted(*item)) {
             // `count` and `for_each` themselves are evaluated even if they give no instances.
-            let guard = if is_repetition(item) { outer } else { &inner };
+            let guard = if is_repetition(item) { outer_guard } else { &inner_guard };
             guarded_items.push((item, guard.clone()));
         }
         guarded_items

@@ -1,4 +1,7 @@
 //! Splits conditions into the operands of a guard.
+//!
+//! Each condition comes with the value that it must have, called `holds`. For example, `a || !b` with `holds = false`
+//! gives the operands `!a` and `b`.
 
 use super::operand::{GuardOperand, GuardTerm};
 use super::{Guard, GuardContext, GuardSource};
@@ -23,6 +26,20 @@ pub(super) struct GuardBuilder<'a> {
     context: GuardContext<'a>,
 }
 
+/// What is known about the number of instances that a value of `count` or `for_each` gives.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum InstanceCount {
+    Zero,
+    AtLeastOne,
+    Unknown,
+}
+
+/// The expression that defines a local value.
+struct LocalDefinition<'a> {
+    file: FileId,
+    tree: ValueTree<'a>,
+}
+
 impl<'a> GuardBuilder<'a> {
     pub(super) fn new(guard: Guard, context: GuardContext<'a>) -> Self {
         Self { guard, expansions_left: MAX_EXPANSIONS, context }
@@ -36,24 +53,26 @@ impl<'a> GuardBuilder<'a> {
     /// they are not known.
     pub(super) fn add_repetition(&mut self, source: GuardSource<'_>, value: &Expression) {
         let value = unwrapped(value);
-        if let Some((file, tree)) = self.expand_local(value) {
+        if let Some(LocalDefinition { file, tree }) = self.expand_local(value) {
             self.add_repetition(GuardSource { file, tree: &tree }, tree.expression());
             return;
         }
 
         let Expression::Conditional(conditional) = value else {
             // A value that always gives instances needs no condition.
-            self.guard.is_partial |= self.gives_instances(source, value) != Some(true);
+            if self.instance_count(source, value) != InstanceCount::AtLeastOne {
+                self.guard.is_partial = true;
+            }
             return;
         };
 
         // Instances only exist if the branch that is not empty is taken.
         let Conditional { cond_expr: condition, true_expr, false_expr, .. } = &**conditional;
-        if self.gives_instances(source, false_expr) == Some(false) {
+        if self.instance_count(source, false_expr) == InstanceCount::Zero {
             // `var.on ? 1 : 0`
             self.add_condition(source, condition, true);
             self.add_repetition(source, true_expr);
-        } else if self.gives_instances(source, true_expr) == Some(false) {
+        } else if self.instance_count(source, true_expr) == InstanceCount::Zero {
             // `var.off ? 0 : 1`
             self.add_condition(source, condition, false);
             self.add_repetition(source, false_expr);
@@ -70,12 +89,14 @@ impl<'a> GuardBuilder<'a> {
         holds: bool,
     ) {
         let condition = unwrapped(condition);
-        if self.value(source, condition).as_bool() == Some(holds) {
+
+        // A condition that has this value for all inputs restricts nothing.
+        if self.known_value(source, condition).as_bool() == Some(holds) {
             return;
         }
 
         self.guard.decided.push((Fingerprint::of(condition), holds));
-        if let Some((file, tree)) = self.expand_local(condition) {
+        if let Some(LocalDefinition { file, tree }) = self.expand_local(condition) {
             self.add_condition(GuardSource { file, tree: &tree }, tree.expression(), holds);
             return;
         }
@@ -106,12 +127,12 @@ impl<'a> GuardBuilder<'a> {
         let operator = *operation.operator;
 
         // `x != ""`, `length(x) > 0` or `!(x == "")`
-        let is_test = match operator {
+        let is_presence_test = match operator {
             BinaryOperator::NotEq | BinaryOperator::Greater => holds,
             BinaryOperator::Eq => !holds,
             _ => false,
         };
-        if is_test {
+        if is_presence_test {
             let sides = [left, right].map(|side| Fingerprint::of(without_length(side)));
             self.guard.tested.extend(sides);
         }
@@ -125,7 +146,7 @@ impl<'a> GuardBuilder<'a> {
             // `a || b` or `!(a && b)`
             (BinaryOperator::Or, true) | (BinaryOperator::And, false) => {
                 let alternatives =
-                    [left, right].map(|side| self.separate_guard(source, side, holds));
+                    [left, right].map(|side| self.build_separately(source, side, holds));
                 self.add_unsplit(source, condition, holds, alternatives.into());
             }
             (BinaryOperator::Eq, _) => self.add_equality(source, left, right, holds),
@@ -143,14 +164,14 @@ impl<'a> GuardBuilder<'a> {
         holds: bool,
     ) {
         // `a == true` is `a`, and `a == false` is `!a`.
-        if let Some(value) = self.value(source, right).as_bool() {
+        if let Some(value) = self.known_value(source, right).as_bool() {
             self.add_condition(source, left, holds == value);
             return;
         }
 
         self.add_operand(GuardOperand {
             term: GuardTerm::new(source, left),
-            compared: Some(GuardTerm::new(source, right)),
+            right_side: Some(GuardTerm::new(source, right)),
             holds,
             alternatives: Vec::new(),
         });
@@ -167,11 +188,11 @@ impl<'a> GuardBuilder<'a> {
     ) {
         let Conditional { cond_expr: selector, true_expr, false_expr, .. } = conditional;
 
-        if self.value(source, false_expr).as_bool() == Some(!holds) {
+        if self.known_value(source, false_expr).as_bool() == Some(!holds) {
             // `a ? b : false` is `a && b`.
             self.add_condition(source, selector, true);
             self.add_condition(source, true_expr, holds);
-        } else if self.value(source, true_expr).as_bool() == Some(!holds) {
+        } else if self.known_value(source, true_expr).as_bool() == Some(!holds) {
             // `a ? false : b` is `!a && b`.
             self.add_condition(source, selector, false);
             self.add_condition(source, false_expr, holds);
@@ -180,7 +201,7 @@ impl<'a> GuardBuilder<'a> {
         }
     }
 
-    /// Adds a whole condition as one operand.
+    /// Adds a whole condition as one operand. Each of the `alternatives` implies the condition.
     fn add_unsplit(
         &mut self,
         source: GuardSource<'_>,
@@ -189,7 +210,7 @@ impl<'a> GuardBuilder<'a> {
         alternatives: Vec<Guard>,
     ) {
         let term = GuardTerm::new(source, condition);
-        self.add_operand(GuardOperand { term, compared: None, holds, alternatives });
+        self.add_operand(GuardOperand { term, right_side: None, holds, alternatives });
     }
 
     fn add_operand(&mut self, operand: GuardOperand) {
@@ -199,7 +220,7 @@ impl<'a> GuardBuilder<'a> {
     }
 
     /// Returns the guard of a single condition, and leaves the guard that is being built as it is.
-    fn separate_guard(
+    fn build_separately(
         &mut self,
         source: GuardSource<'_>,
         condition: &Expression,
@@ -212,12 +233,18 @@ impl<'a> GuardBuilder<'a> {
 
     /// If an expression is just `local.NAME`, returns the file and the tree of that local value. This counts
     /// against [`MAX_EXPANSIONS`].
-    fn expand_local(&mut self, expression: &Expression) -> Option<(FileId, ValueTree<'a>)> {
+    fn expand_local(&mut self, expression: &Expression) -> Option<LocalDefinition<'a>> {
         let ["local", name] = reference_names(expression)?[..] else { return None };
+
+        // `local.flags[0]` is only a part of the local value.
         if expression.as_traversal()?.operators.len() != 1 {
             return None;
         }
-        self.expansions_left = self.expansions_left.checked_sub(1)?;
+
+        if self.expansions_left == 0 {
+            return None;
+        }
+        self.expansions_left -= 1;
 
         let sources = self.context.sources;
         let local = sources.module.named(SymbolKind::Local, &[name])?;
@@ -225,21 +252,26 @@ impl<'a> GuardBuilder<'a> {
         if attribute.is_json() {
             return None;
         }
-        Some((attribute.file, attribute.tree()?))
+        Some(LocalDefinition { file: attribute.file, tree: attribute.tree()? })
     }
 
-    /// Returns whether a value of `count` or `for_each` gives any instances, if that is known.
-    fn gives_instances(&self, source: GuardSource<'_>, repetition: &Expression) -> Option<bool> {
-        let value = self.value(source, repetition);
-        match value.as_number() {
-            Some(count) => Some(!count.is_zero()),
-            None if value.is_present() => Some(value.length()? > 0),
-            None => None,
-        }
+    fn instance_count(&self, source: GuardSource<'_>, repetition: &Expression) -> InstanceCount {
+        let value = self.known_value(source, repetition);
+
+        let is_empty = if let Some(count) = value.as_number() {
+            count.is_zero()
+        } else if value.is_present()
+            && let Some(length) = value.length()
+        {
+            length == 0
+        } else {
+            return InstanceCount::Unknown;
+        };
+        if is_empty { InstanceCount::Zero } else { InstanceCount::AtLeastOne }
     }
 
     /// Returns what is known about an expression for all inputs.
-    fn value(&self, source: GuardSource<'_>, expression: &Expression) -> Type {
+    fn known_value(&self, source: GuardSource<'_>, expression: &Expression) -> Type {
         let types = &self.context.typing.types;
         types.get(source.file, source.span_of(expression)).unwrap_or(Type::UNKNOWN)
     }

@@ -26,15 +26,16 @@ use std::fmt;
 #[derive(Clone, Default)]
 pub(crate) struct Guard {
     operands: Vec<GuardOperand>,
-    /// The conditions and their parts as they are written, with their values.
+    /// Each condition and each of its parts, with the value that it must have. For `!var.legacy`, these are
+    /// `!var.legacy` with `true` and `var.legacy` with `false`.
     pub(crate) decided: Vec<(Fingerprint, bool)>,
-    /// The values that a test such as `x != ""` or `length(x) > 0` has passed.
+    /// The operands of the tests for presence that hold, such as `x` in `x != ""` or in `length(x) > 0`.
     pub(crate) tested: Vec<Fingerprint>,
     /// Whether the code also needs something that no operand expresses, such as an element in a collection.
     pub(crate) is_partial: bool,
 }
 
-/// The tree of the value of an attribute, with its file.
+/// The value of the attribute in which a condition is written.
 #[derive(Clone, Copy)]
 pub(crate) struct GuardSource<'t> {
     pub(crate) file: FileId,
@@ -55,10 +56,10 @@ impl Guard {
             Some(tree) if !attribute.is_json() => tree,
             _ => return Self { is_partial: true, ..Self::default() },
         };
+        let source = GuardSource { file: attribute.file, tree: &tree };
 
         let mut builder = GuardBuilder::new(Self::default(), context);
-        builder
-            .add_repetition(GuardSource { file: attribute.file, tree: &tree }, tree.expression());
+        builder.add_repetition(source, tree.expression());
         builder.finish()
     }
 
@@ -76,6 +77,8 @@ impl Guard {
     }
 
     /// Returns the guard of a part of a value, given that this is the guard of the whole value.
+    ///
+    /// In `var.on ? a : b`, the part `b` also needs `!var.on`.
     pub(crate) fn at(
         &self,
         source: GuardSource<'_>,
@@ -115,7 +118,7 @@ impl Guard {
         self.operands.is_empty()
     }
 
-    /// Returns what each operand says about the inputs.
+    /// Returns what each operand requires of the variables of the module.
     pub(crate) fn requirements(
         &self,
         typing: &Typing,
@@ -125,7 +128,7 @@ impl Guard {
 
     /// Returns the value that a condition has under this guard, if the guard decides it.
     pub(crate) fn value_of(&self, condition: &Fingerprint) -> Option<bool> {
-        let (_, holds) = self.decided.iter().find(|(decided, _)| decided == condition)?;
+        let (_, holds) = self.decided.iter().find(|(fingerprint, _)| fingerprint == condition)?;
         Some(*holds)
     }
 
@@ -140,14 +143,16 @@ impl Guard {
         self.operands.iter().any(|operand| other.denies(operand)) && !other.is_contradictory()
     }
 
+    /// Checks whether the guard has the negation of an operand.
     fn denies(&self, operand: &GuardOperand) -> bool {
         self.operands.iter().any(|other| other.is_opposite_of(operand))
     }
 
+    /// Checks whether an operand holds whenever the guard does. For example, `a && c` implies both `a` and `a || b`.
     fn implies(&self, operand: &GuardOperand) -> bool {
-        let implies_all =
+        let is_implied =
             |alternative: &Self| alternative.operands.iter().all(|part| self.implies(part));
-        self.operands.contains(operand) || operand.alternatives.iter().any(implies_all)
+        self.operands.contains(operand) || operand.alternatives.iter().any(is_implied)
     }
 }
 

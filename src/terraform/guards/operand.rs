@@ -18,15 +18,16 @@ pub(super) struct GuardOperand {
     /// The expression without negations. For `a == b`, only `a`.
     pub(super) term: GuardTerm,
     /// For `a == b`, the expression `b`.
-    pub(super) compared: Option<GuardTerm>,
+    pub(super) right_side: Option<GuardTerm>,
     /// `false` if the condition is negated, as in `!a` and `a != b`.
     pub(super) holds: bool,
     /// For `a || b`, the conditions `a` and `b`, each of which implies this operand.
     pub(super) alternatives: Vec<Guard>,
 }
 
-/// An operand of a guard, as a demand on the inputs.
+/// What an operand of a guard requires of the variables of the module.
 pub(crate) struct InputRequirement<'a> {
+    /// The place of the operand, without negations and without the right side of a comparison.
     pub(crate) place: (FileId, Span),
     /// The name and the value of a variable, if only that value fulfills the operand.
     pub(crate) input: Option<(&'a str, Type)>,
@@ -39,18 +40,22 @@ impl GuardOperand {
     }
 
     fn has_same_terms(&self, other: &Self) -> bool {
-        self.term == other.term && self.compared == other.compared
+        self.term == other.term && self.right_side == other.right_side
     }
 
     pub(super) fn requirement(&self, typing: &Typing) -> InputRequirement<'_> {
-        InputRequirement { place: self.term.place, input: self.required_input(typing) }
+        InputRequirement {
+            place: (self.term.file, self.term.span),
+            input: self.required_input(typing),
+        }
     }
 
+    /// Returns the name and the value of a variable, if only that value fulfills the operand.
     fn required_input(&self, typing: &Typing) -> Option<(&str, Type)> {
         let variable = self.term.variable.as_deref()?;
 
         // `var.on` or `!var.on`
-        let Some(compared) = &self.compared else {
+        let Some(right_side) = &self.right_side else {
             return Some((variable, Type::bool(self.holds)));
         };
 
@@ -60,9 +65,8 @@ impl GuardOperand {
         }
 
         // `var.stage == "prod"`
-        let (file, span) = compared.place;
-        let value = typing.types.get(file, span)?;
-        value.is_constant().then_some((variable, value))
+        let value = typing.types.get(right_side.file, right_side.span)?;
+        if value.is_constant() { Some((variable, value)) } else { None }
     }
 }
 
@@ -75,9 +79,9 @@ impl PartialEq for GuardOperand {
 impl fmt::Display for GuardOperand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = &self.term.text;
-        match &self.compared {
-            Some(compared) if self.holds => write!(f, "{text} == {}", compared.text),
-            Some(compared) => write!(f, "{text} != {}", compared.text),
+        match &self.right_side {
+            Some(right_side) if self.holds => write!(f, "{text} == {}", right_side.text),
+            Some(right_side) => write!(f, "{text} != {}", right_side.text),
             None if self.holds => match self.term.precedence {
                 TermPrecedence::Choice => write!(f, "({text})"),
                 TermPrecedence::Operation | TermPrecedence::Primary => f.write_str(text),
@@ -96,7 +100,8 @@ pub(super) struct GuardTerm {
     fingerprint: Fingerprint,
     /// The name, if the expression is just `var.NAME`.
     variable: Option<String>,
-    place: (FileId, Span),
+    file: FileId,
+    span: Span,
     /// The expression as it is written, in one line and without comments, for messages.
     text: String,
     precedence: TermPrecedence,
@@ -113,32 +118,33 @@ enum TermPrecedence {
     Primary,
 }
 
+impl TermPrecedence {
+    fn of(expression: &Expression) -> Self {
+        match expression {
+            Expression::Conditional(_) => Self::Choice,
+            Expression::BinaryOp(operation) if *operation.operator == BinaryOperator::Or => {
+                Self::Choice
+            }
+            Expression::BinaryOp(_) => Self::Operation,
+            _ => Self::Primary,
+        }
+    }
+}
+
 impl GuardTerm {
     pub(super) fn new(source: GuardSource<'_>, expression: &Expression) -> Self {
-        let written = expression.span().and_then(|range| source.tree.source().get(range));
-        let code = without_comments(written.unwrap_or_default());
-        let lines: Vec<&str> =
-            code.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
-
         let variable = match plain_reference(expression).as_deref() {
             Some(["var", name]) => Some((*name).to_owned()),
             _ => None,
-        };
-        let precedence = match expression {
-            Expression::Conditional(_) => TermPrecedence::Choice,
-            Expression::BinaryOp(operation) if *operation.operator == BinaryOperator::Or => {
-                TermPrecedence::Choice
-            }
-            Expression::BinaryOp(_) => TermPrecedence::Operation,
-            _ => TermPrecedence::Primary,
         };
 
         Self {
             fingerprint: Fingerprint::of(expression),
             variable,
-            place: (source.file, source.span_of(expression)),
-            text: lines.join(" "),
-            precedence,
+            file: source.file,
+            span: source.span_of(expression),
+            text: single_line_text(source, expression),
+            precedence: TermPrecedence::of(expression),
         }
     }
 }
@@ -147,4 +153,13 @@ impl PartialEq for GuardTerm {
     fn eq(&self, other: &Self) -> bool {
         self.fingerprint == other.fingerprint
     }
+}
+
+/// Returns the source of an expression in one line and without comments.
+fn single_line_text(source: GuardSource<'_>, expression: &Expression) -> String {
+    let text = expression.span().and_then(|range| source.tree.source().get(range));
+    let code = without_comments(text.unwrap_or_default());
+
+    let lines: Vec<&str> = code.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    lines.join(" ")
 }

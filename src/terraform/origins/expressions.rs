@@ -1,4 +1,6 @@
 //! Follows a value through the parts of an expression.
+//!
+//! The search *enters* an attribute when a reference leads to it, and then *follows* the expressions in its value.
 
 use super::{EnteredModule, EnteredValue, SelectedName, ValueOrigin, WantedPart};
 use crate::db::Files;
@@ -28,25 +30,25 @@ const PASSING_FUNCTIONS: [&str; 15] = [
     "values",
 ];
 
-/// Maximum number of definitions that are entered for one value.
-pub(super) const MAX_DEFINITIONS: usize = 2000;
+/// Maximum number of attributes that are entered for one value.
+pub(super) const MAX_ATTRIBUTES: usize = 2000;
 
-/// Maximum number of definitions in one chain of references.
+/// Maximum number of attributes in one chain of references.
 const MAX_DEPTH: usize = 24;
 
 /// The search for the origins of one value.
 pub(super) struct OriginSearch<'f> {
     pub(super) files: Files<'f>,
     pub(super) origins: Vec<ValueOrigin>,
-    /// The number of definitions that have been entered.
-    pub(super) entered: usize,
-    /// The number of definitions in the current chain of references.
+    /// The number of attributes that have been entered.
+    pub(super) entered_count: usize,
+    /// The number of attributes in the current chain of references.
     depth: usize,
 }
 
 impl<'f> OriginSearch<'f> {
     pub(super) const fn new(files: Files<'f>) -> Self {
-        Self { files, origins: Vec::new(), entered: 0, depth: 0 }
+        Self { files, origins: Vec::new(), entered_count: 0, depth: 0 }
     }
 
     /// Follows the value of an attribute in a module.
@@ -56,9 +58,9 @@ impl<'f> OriginSearch<'f> {
         attribute: Node<'_>,
         wanted: &WantedPart,
     ) {
-        self.entered += 1;
+        self.entered_count += 1;
 
-        let is_within_limits = self.entered <= MAX_DEFINITIONS && self.depth < MAX_DEPTH;
+        let is_within_limits = self.entered_count <= MAX_ATTRIBUTES && self.depth < MAX_DEPTH;
         if is_within_limits
             && !attribute.is_json()
             && let Some(tree) = attribute.tree()
@@ -98,27 +100,32 @@ impl<'f> OriginSearch<'f> {
                     self.origins.push(ValueOrigin::Null);
                 }
             }
-            Expression::Array(elements) => self.follow_all(value, elements, &wanted.in_element()),
+            Expression::Array(elements) => self.follow_all(value, elements, &wanted.for_elements()),
             object @ Expression::Object(entries) => {
-                if let Some(key) = keys(object).find(|key| key.name == wanted.name(0)) {
-                    self.follow(value, key.value, &wanted.skipping(1));
+                if let Some(key) = keys(object).find(|key| key.name == wanted.name_at(0)) {
+                    // `{ id = … }.id`
+                    self.follow(value, key.value, &wanted.skip_names(1));
                 } else {
                     // The object is a map, of which an index selects one element.
                     let elements = entries.iter().map(|(_, entry)| entry.expr());
-                    self.follow_all(value, elements, &wanted.in_element());
+                    self.follow_all(value, elements, &wanted.for_elements());
                 }
             }
             Expression::Conditional(conditional) => {
                 self.follow_conditional(value, conditional, wanted);
             }
             Expression::ForExpr(for_expr) => {
-                self.follow(value, &for_expr.value_expr, &wanted.in_element());
+                self.follow(value, &for_expr.value_expr, &wanted.for_elements());
             }
             Expression::FuncCall(call) if !call.name.is_namespaced() => {
                 self.follow_call(value, call, wanted);
             }
             Expression::Traversal(traversal) => {
-                self.follow(value, &traversal.expr, &wanted.after(value, &traversal.operators));
+                self.follow(
+                    value,
+                    &traversal.expr,
+                    &wanted.with_steps(value, &traversal.operators),
+                );
             }
             Expression::Variable(root) => {
                 self.follow_reference(value, root, value.tree.span_of(root), wanted);
@@ -144,8 +151,9 @@ impl<'f> OriginSearch<'f> {
         conditional: &Conditional,
         wanted: &WantedPart,
     ) {
-        // In `a != null ? a : b`, the `null` of `a` does not get through. A branch that is just `null` does.
-        let tests_for_null = has_null(&conditional.cond_expr);
+        // In `a != null ? a : b`, the result is not `null` just because `a` is. But a branch that is the literal `null`
+        // still makes the result `null`.
+        let tests_for_null = contains_null(&conditional.cond_expr);
 
         for branch in [&conditional.true_expr, &conditional.false_expr] {
             if tests_for_null && !unwrapped(branch).is_null() {
@@ -159,11 +167,12 @@ impl<'f> OriginSearch<'f> {
     fn follow_call(&mut self, value: EnteredValue<'_>, call: &FuncCall, wanted: &WantedPart) {
         let name = call.name.name.as_str();
         if name == "try" {
+            // The result is one of the arguments, unchanged.
             self.follow_all(value, &call.args, wanted);
         } else if name == "lookup" {
             self.follow_lookup(value, call, wanted);
         } else if PASSING_FUNCTIONS.contains(&name) {
-            self.follow_all(value, &call.args, &wanted.in_element());
+            self.follow_all(value, &call.args, &wanted.for_elements());
         } else {
             self.origins.push(ValueOrigin::Other);
         }
@@ -177,7 +186,7 @@ impl<'f> OriginSearch<'f> {
             return;
         };
 
-        let mut wanted_of_map = wanted.clone();
+        let mut wanted_in_map = wanted.clone();
         if let Some(name) = key.as_str() {
             let selected = SelectedName {
                 name: name.to_owned(),
@@ -186,16 +195,16 @@ impl<'f> OriginSearch<'f> {
                 // The span has quotes, so the name counts as one that cannot be changed.
                 is_across_modules: true,
             };
-            wanted_of_map.path.insert(0, selected);
+            wanted_in_map.path.insert(0, selected);
         }
 
-        self.follow(value, map, &wanted_of_map);
+        self.follow(value, map, &wanted_in_map);
         self.follow_all(value, arguments, wanted);
     }
 }
 
 /// Checks whether any part of an expression is the literal `null`.
-fn has_null(expression: &Expression) -> bool {
+fn contains_null(expression: &Expression) -> bool {
     let mut has_null = false;
     visit_parts(expression, &mut |part, _| has_null |= part.is_null());
     has_null

@@ -8,21 +8,21 @@ use hcl_edit::expr::ForExpr;
 
 /// Returns the `for_each` that defines an iterator in an attribute. The `name` is `each`, or the iterator of a `dynamic`
 /// block.
-pub(super) fn collection_of_iterator<'a>(
+pub(super) fn find_for_each<'a>(
     name: &str,
     attribute: Node<'_>,
     sources: &'a ModuleSources<'_>,
 ) -> Option<Node<'a>> {
-    let is_around =
+    let contains_attribute =
         |block: &Node<'_>| block.is_block() && block.extent().covers(attribute.extent());
-    let mut block = sources.top_level(attribute.file).find(is_around)?;
+    let mut block = sources.top_level(attribute.file).find(contains_attribute)?;
     if name == "each" {
         return block.attribute("for_each");
     }
 
     // The innermost `dynamic` block with this iterator hides the others.
     let mut innermost = None;
-    while let Some(nested_block) = block.items().iter().find(is_around) {
+    while let Some(nested_block) = block.items().iter().find(contains_attribute) {
         if let Some(dynamic) = block.dynamic_blocks().find(|dynamic| dynamic.iterator == name)
             && let Some(for_each) = dynamic.for_each()
         {
@@ -34,7 +34,11 @@ pub(super) fn collection_of_iterator<'a>(
 }
 
 /// Returns the innermost `for` expression that defines the `variable` which is used at a span.
-pub(super) fn loop_around(variable: &str, span: Span, tree: &ValueTree<'_>) -> Option<ForExpr> {
+pub(super) fn find_defining_loop(
+    variable: &str,
+    span: Span,
+    tree: &ValueTree<'_>,
+) -> Option<ForExpr> {
     let mut innermost = None;
     visit_parts(tree.expression(), &mut |part, _| {
         let Some(for_expr) = part.as_for_expr() else { return };
@@ -42,6 +46,7 @@ pub(super) fn loop_around(variable: &str, span: Span, tree: &ValueTree<'_>) -> O
 
         let defines_variable = intro.value_var.as_str() == variable
             || intro.key_var.as_ref().is_some_and(|key| key.as_str() == variable);
+        // In `[for a in a : a]`, the collection `a` is not the variable of the loop.
         let is_in_body =
             tree.span_of(part).covers(span) && !tree.span_of(&intro.collection_expr).covers(span);
         if defines_variable && is_in_body {

@@ -17,6 +17,7 @@
 mod expressions;
 mod iterators;
 mod references;
+mod wanted_part;
 
 use super::model::{Declaration, ModuleSources};
 use crate::db::Files;
@@ -26,6 +27,7 @@ use expressions::OriginSearch;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use std::path::PathBuf;
+use wanted_part::WantedPart;
 
 /// A source of a value, or of one of its elements.
 pub(crate) enum ValueOrigin {
@@ -47,7 +49,7 @@ pub(crate) struct ResourceAttribute {
     pub(crate) path: Vec<SelectedName>,
 }
 
-/// A name that is selected from a value, and the place at which that is written.
+/// A name that is selected from a value, such as `id` in `local.group.id`, and the place at which it is written.
 #[derive(Clone)]
 pub(crate) struct SelectedName {
     pub(crate) name: String,
@@ -67,7 +69,7 @@ impl ResourceAttribute {
     /// Returns the place that selects the attribute `name`, if the value is that whole attribute.
     pub(crate) fn selected_as(&self, name: &str) -> Option<&SelectedName> {
         let [selected] = &self.path[..] else { return None };
-        (selected.name == name).then_some(selected)
+        if selected.name == name { Some(selected) } else { None }
     }
 }
 
@@ -78,20 +80,29 @@ pub(crate) fn origins(
     files: Files<'_>,
 ) -> Vec<ValueOrigin> {
     let mut search = OriginSearch::new(files);
-    search.enter(EnteredModule { sources, call: None }, attribute, &WantedPart::WHOLE);
+    search.enter(
+        EnteredModule { sources, caller: ModuleCaller::Any },
+        attribute,
+        &WantedPart::WHOLE,
+    );
     search.origins
 }
 
-/// Like [`origins`], for an expression in the `tree` of the attribute, followed by some `steps`.
+/// Like [`origins`], for a part of the `tree` of the attribute. The part is the expression `start` followed by `steps`,
+/// as `local.group` is followed by `.id`.
 pub(crate) fn origins_of_part(
     (attribute, tree): (Node<'_>, &ValueTree<'_>),
     (start, steps): (&Expression, &[Decorated<TraversalOperator>]),
     sources: &ModuleSources<'_>,
     files: Files<'_>,
 ) -> Vec<ValueOrigin> {
-    let value = EnteredValue { module: EnteredModule { sources, call: None }, attribute, tree };
+    let value = EnteredValue {
+        module: EnteredModule { sources, caller: ModuleCaller::Any },
+        attribute,
+        tree,
+    };
     let mut search = OriginSearch::new(files);
-    search.follow(value, start, &WantedPart::WHOLE.after(value, steps));
+    search.follow(value, start, &WantedPart::WHOLE.with_steps(value, steps));
     search.origins
 }
 
@@ -99,74 +110,22 @@ pub(crate) fn origins_of_part(
 #[derive(Clone, Copy)]
 struct EnteredModule<'a> {
     sources: &'a ModuleSources<'a>,
-    /// The calling module and its `module` block. `None` if any caller may run the module.
-    call: Option<(&'a EnteredModule<'a>, &'a Declaration)>,
+    caller: ModuleCaller<'a>,
 }
 
-/// The attribute in which the search is.
+/// The caller that gives a module its inputs.
+#[derive(Clone, Copy)]
+enum ModuleCaller<'a> {
+    /// The search has started in the module or gone up into it, so any caller may run the module.
+    Any,
+    /// The search has followed an output of this `call` down from the `parent` module.
+    Call { parent: &'a EnteredModule<'a>, call: &'a Declaration },
+}
+
+/// The attribute whose value is being searched.
 #[derive(Clone, Copy)]
 struct EnteredValue<'a> {
     module: EnteredModule<'a>,
     attribute: Node<'a>,
     tree: &'a ValueTree<'a>,
-}
-
-/// The part of an expression that is searched for.
-#[derive(Clone)]
-struct WantedPart {
-    /// The names that are still to be selected.
-    path: Vec<SelectedName>,
-    /// Whether a `null` in that part becomes the whole result.
-    keeps_null: bool,
-}
-
-impl WantedPart {
-    /// The whole value.
-    const WHOLE: Self = Self { path: Vec::new(), keeps_null: true };
-
-    /// Returns what is wanted of the value from which `steps` select.
-    fn after(&self, value: EnteredValue<'_>, steps: &[Decorated<TraversalOperator>]) -> Self {
-        let file = &value.module.sources.module.files[value.attribute.file].path;
-
-        let mut path = Vec::new();
-        for step in steps {
-            if let TraversalOperator::GetAttr(name) = step.value() {
-                path.push(SelectedName {
-                    name: name.as_str().to_owned(),
-                    file: file.clone(),
-                    span: value.tree.span_of(name),
-                    is_across_modules: false,
-                });
-            }
-        }
-
-        path.extend_from_slice(&self.path);
-        Self { path, ..*self }
-    }
-
-    /// Returns the name at an index of the path, or an empty string after its end.
-    fn name(&self, index: usize) -> &str {
-        self.path.get(index).map_or("", |selected| &selected.name)
-    }
-
-    /// Returns what is wanted after the first `count` names have been selected.
-    fn skipping(&self, count: usize) -> Self {
-        Self { path: self.path.iter().skip(count).cloned().collect(), ..*self }
-    }
-
-    fn without_null(&self) -> Self {
-        Self { keeps_null: false, ..self.clone() }
-    }
-
-    /// Returns what is wanted of each element of a collection.
-    fn in_element(&self) -> Self {
-        if self.path.is_empty() { self.without_null() } else { self.clone() }
-    }
-
-    fn in_other_module(mut self) -> Self {
-        for selected in &mut self.path {
-            selected.is_across_modules = true;
-        }
-        self
-    }
 }

@@ -1,8 +1,10 @@
 //! Follows a reference to its definition, also into the callers of a module and into the modules that it calls.
 
-use super::expressions::{MAX_DEFINITIONS, OriginSearch};
-use super::iterators::{collection_of_iterator, loop_around};
-use super::{EnteredModule, EnteredValue, ResourceAttribute, ValueOrigin, WantedPart};
+use super::expressions::{MAX_ATTRIBUTES, OriginSearch};
+use super::iterators::{find_defining_loop, find_for_each};
+use super::{
+    EnteredModule, EnteredValue, ModuleCaller, ResourceAttribute, ValueOrigin, WantedPart,
+};
 use crate::db::Files;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -19,10 +21,10 @@ impl OriginSearch<'_> {
         span: Span,
         wanted: &WantedPart,
     ) {
-        // `[for key, root in collection : root]`
-        if let Some(for_expr) = loop_around(root, span, value.tree) {
+        // In `[for key, element in collection : …]`, only `element` comes from the collection.
+        if let Some(for_expr) = find_defining_loop(root, span, value.tree) {
             if for_expr.intro.value_var.as_str() == root {
-                self.follow(value, &for_expr.intro.collection_expr, &wanted.in_element());
+                self.follow(value, &for_expr.intro.collection_expr, &wanted.for_elements());
             } else {
                 self.origins.push(ValueOrigin::Other);
             }
@@ -30,10 +32,9 @@ impl OriginSearch<'_> {
         }
 
         // `each.value`, or the iterator of a `dynamic` block. The keys of a set are its values.
-        if let Some(for_each) = collection_of_iterator(root, value.attribute, value.module.sources)
-        {
-            if wanted.name(0) == "value" || is_converted_to_set(for_each) {
-                self.enter(value.module, for_each, &wanted.skipping(1).in_element());
+        if let Some(for_each) = find_for_each(root, value.attribute, value.module.sources) {
+            if wanted.name_at(0) == "value" || is_converted_to_set(for_each) {
+                self.enter(value.module, for_each, &wanted.skip_names(1).for_elements());
             } else {
                 self.origins.push(ValueOrigin::Other);
             }
@@ -45,10 +46,11 @@ impl OriginSearch<'_> {
 
     /// Follows a reference to a declaration. Its address is `root` with the first wanted names.
     fn follow_symbol(&mut self, module: EnteredModule<'_>, root: &str, wanted: &WantedPart) {
+        // `data.TYPE.NAME` has three names. `var.NAME`, `local.NAME`, `module.NAME` and `TYPE.NAME` have two.
         let (address, wanted) = if root == "data" {
-            (format!("data.{}.{}", wanted.name(0), wanted.name(1)), wanted.skipping(2))
+            (format!("data.{}.{}", wanted.name_at(0), wanted.name_at(1)), wanted.skip_names(2))
         } else {
-            (format!("{root}.{}", wanted.name(0)), wanted.skipping(1))
+            (format!("{root}.{}", wanted.name_at(0)), wanted.skip_names(1))
         };
 
         let sources = module.sources;
@@ -80,35 +82,52 @@ impl OriginSearch<'_> {
         variable: &Declaration,
         mut wanted: WantedPart,
     ) {
-        wanted.keeps_null &= module.sources.argument(variable, "nullable").is_none();
-        let wanted = wanted.in_other_module();
-
-        if let Some((caller, call)) = module.call {
-            self.follow_argument(*caller, call, module, variable, &wanted);
-            return;
+        // The argument is usually `nullable = false`, which replaces `null` with the default.
+        if module.sources.argument(variable, "nullable").is_some() {
+            wanted.keeps_null = false;
         }
+        let wanted = wanted.cross_module_boundary();
 
+        match module.caller {
+            ModuleCaller::Call { parent, call } => {
+                self.follow_argument(*parent, call, module, variable, &wanted);
+            }
+            ModuleCaller::Any => self.follow_all_calls(module, variable, &wanted),
+        }
+    }
+
+    /// Follows a variable into every call of its module in the repository.
+    fn follow_all_calls(
+        &mut self,
+        module: EnteredModule<'_>,
+        variable: &Declaration,
+        wanted: &WantedPart,
+    ) {
         // The user can set the variable too.
         self.origins.push(ValueOrigin::Other);
 
         let files = self.files;
         let directory = &module.sources.module.directory;
-        let callers = callers(directory, files);
-        if callers.is_empty() {
-            self.enter_argument(module, variable, "default", &wanted);
-            if wanted.keeps_null && selects_optional(module.sources, variable, &wanted, files) {
+        let caller_directories = callers(directory, files);
+
+        // Without a caller, the only values that are written in the code are the defaults.
+        if caller_directories.is_empty() {
+            self.enter_argument(module, variable, "default", wanted);
+            if wanted.keeps_null && selects_optional(module.sources, variable, wanted, files) {
                 self.origins.push(ValueOrigin::Null);
             }
+            return;
         }
 
-        for caller in callers.iter().take(MAX_DEFINITIONS.saturating_sub(self.entered)) {
-            let caller = files.get::<Module>(caller);
+        let attributes_left = MAX_ATTRIBUTES.saturating_sub(self.entered_count);
+        for caller_directory in caller_directories.iter().take(attributes_left) {
+            let caller = files.get::<Module>(caller_directory);
             let sources = ModuleSources::new(&caller, files);
-            let outer = EnteredModule { sources: &sources, call: None };
+            let parent = EnteredModule { sources: &sources, caller: ModuleCaller::Any };
 
             for call in caller.symbols(SymbolKind::Module) {
                 if caller.target(call, files).is_ok_and(|target| target == *directory) {
-                    self.follow_argument(outer, call, module, variable, &wanted);
+                    self.follow_argument(parent, call, module, variable, wanted);
                 }
             }
         }
@@ -136,12 +155,18 @@ impl OriginSearch<'_> {
         call: &Declaration,
         wanted: &WantedPart,
     ) {
-        if let Some(called) = module.sources.module.called(call, self.files)
-            && let Some(output) = called.named(SymbolKind::Output, &[wanted.name(0)])
+        if let Some(child_module) = module.sources.module.called(call, self.files)
+            && let Some(output) = child_module.named(SymbolKind::Output, &[wanted.name_at(0)])
         {
-            let sources = ModuleSources::new(&called, self.files);
-            let child = EnteredModule { sources: &sources, call: Some((&module, call)) };
-            self.enter_argument(child, output, "value", &wanted.skipping(1).in_other_module());
+            let sources = ModuleSources::new(&child_module, self.files);
+            let caller = ModuleCaller::Call { parent: &module, call };
+            let child = EnteredModule { sources: &sources, caller };
+            self.enter_argument(
+                child,
+                output,
+                "value",
+                &wanted.skip_names(1).cross_module_boundary(),
+            );
         } else {
             self.origins.push(ValueOrigin::Other);
         }
@@ -156,7 +181,8 @@ fn is_converted_to_set(for_each: Node<'_>) -> bool {
         .is_some_and(|call| !call.name.is_namespaced() && call.name.name.as_str() == "toset")
 }
 
-/// Checks whether the wanted part of a variable is an `optional` attribute without a default.
+/// Checks whether the wanted part of a variable is an `optional` attribute without a default, as `id` is in
+/// `type = object({ id = optional(string) })`.
 fn selects_optional(
     sources: &ModuleSources<'_>,
     variable: &Declaration,

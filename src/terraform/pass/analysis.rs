@@ -1,4 +1,6 @@
 //! The costly facts about a module, which are only computed if a lint or a check asks for them.
+//!
+//! See [`super::values`] for the terms *scenario* and *for all inputs*.
 
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
@@ -30,11 +32,11 @@ pub(crate) struct ModuleAnalysis<'a> {
     /// The values of the module in each scenario.
     scenario_values: OnceCell<Arc<ScenarioValues>>,
     /// The values from which [`Self::possible_values_at`] proves that a fix is right.
-    values_for_proof: OnceCell<ScenarioValues>,
+    proof_values: OnceCell<ScenarioValues>,
     pub(super) policies: OnceCell<ModulePolicies>,
-    /// The blocks of the declarations and of their overrides, by their files and starts.
+    /// The blocks of the declarations and of their overrides, by their file and their start offset.
     blocks: OnceCell<BTreeMap<(FileId, u32), IndexedBlock>>,
-    /// The module that the files belong to, if the directory only has values.
+    /// For a directory that only has variable files, the directory of the nearest module above it.
     owner: OnceCell<Option<PathBuf>>,
     /// The steps that are left for finding the causes of values.
     budget: StepBudget,
@@ -60,7 +62,7 @@ impl<'a> ModuleAnalysis<'a> {
             toolchain: Toolchain::of(module, files),
             typing: OnceCell::new(),
             scenario_values: OnceCell::new(),
-            values_for_proof: OnceCell::new(),
+            proof_values: OnceCell::new(),
             policies: OnceCell::new(),
             blocks: OnceCell::new(),
             owner: OnceCell::new(),
@@ -84,23 +86,23 @@ impl<'a> ModuleAnalysis<'a> {
         }
 
         let owner = self.owner.get_or_init(|| {
-            let is_module = self.module.configuration().next().is_some();
-            if is_module { None } else { nearest_module(&file.path, self.files) }
+            let has_code = self.module.configuration().next().is_some();
+            if has_code { None } else { nearest_module(&file.path, self.files) }
         });
         let owner = owner.as_deref()?;
 
         let was_checked = ScenarioResults::of(owner, self.files).mistakes_in(&file.path).is_some();
-        was_checked.then_some(owner)
+        if was_checked { Some(owner) } else { None }
     }
 
     /// Returns the mistakes in a variable file that the modules in other directories find.
     pub(crate) fn mistakes_in_values(&self, file: &ModuleFile) -> Vec<FullDiagnostic> {
-        let mut modules = Arc::unwrap_or_clone(users_of(&file.path, self.files));
-        modules.extend(self.module_of_values(file).map(Path::to_owned));
+        let mut directories = Arc::unwrap_or_clone(users_of(&file.path, self.files));
+        directories.extend(self.module_of_values(file).map(Path::to_owned));
 
         let mut mistakes = Vec::new();
-        for module in &modules {
-            let results = ScenarioResults::of(module, self.files);
+        for directory in &directories {
+            let results = ScenarioResults::of(directory, self.files);
             mistakes.extend_from_slice(results.mistakes_in(&file.path).unwrap_or_default());
         }
         mistakes
@@ -114,6 +116,7 @@ impl<'a> ModuleAnalysis<'a> {
     pub(super) fn declaration_at(&self, file: FileId, span: Span) -> Option<&'a Declaration> {
         let blocks = self.blocks.get_or_init(|| index_blocks(self.module));
 
+        // Blocks do not overlap, so only the last block that starts before the span can contain it.
         let (_, block) = blocks.range((file, 0)..=(file, span.start)).next_back()?;
         if span.end > block.end {
             return None;
@@ -127,35 +130,37 @@ impl<'a> ModuleAnalysis<'a> {
         file: FileId,
         span: Span,
     ) -> Option<Vec<Type>> {
-        let for_all_inputs = self.typing().types.get(file, span)?;
-        if for_all_inputs.is_constant() {
-            return Some(vec![for_all_inputs]);
+        let general_value = self.typing().types.get(file, span)?;
+        if general_value.is_constant() {
+            return Some(vec![general_value]);
         }
 
-        let proof = self.values_for_proof.get_or_init(|| {
+        let proof_values = self.proof_values.get_or_init(|| {
             ScenarioValues::new(&self.module.directory, EvaluationPurpose::Proof, self.files)
         });
 
         // An input or an instance that was not evaluated could give the expression any other value.
-        if !proof.is_exhaustive {
+        if !proof_values.is_exhaustive {
             return None;
         }
 
-        let evaluations = proof.evaluations(self.declaration_at(file, span)?);
+        let evaluations = proof_values.evaluations(self.declaration_at(file, span)?);
         let mut values = Vec::new();
 
         // A declaration is only evaluated in the scenarios that change it. In the scenarios before its first
         // evaluation, it has the value that holds for all inputs.
-        if evaluations.first().is_none_or(|first| first.scenario.index() > 0) {
-            values.push(for_all_inputs.clone());
+        let is_evaluated_from_start =
+            evaluations.first().is_some_and(|first| first.scenario.index() == 0);
+        if !is_evaluated_from_start {
+            values.push(general_value.clone());
         }
 
         for evaluation in evaluations {
             for instance in 0..evaluation.instance_count().unwrap_or(1) {
                 match &evaluation.values_at(instance, file, span)[..] {
                     // The scenario does not change this expression.
-                    [] => values.push(for_all_inputs.clone()),
-                    planned => values.extend(planned.iter().copied().cloned()),
+                    [] => values.push(general_value.clone()),
+                    instance_values => values.extend(instance_values.iter().copied().cloned()),
                 }
             }
         }
@@ -163,16 +168,24 @@ impl<'a> ModuleAnalysis<'a> {
     }
 
     /// Returns the inputs from which a scenario computes the expression at a span, for a mistake in an instance.
-    pub(super) fn causes(&self, instance: InstanceId, file: FileId, span: Span) -> MistakeCause {
+    pub(super) fn find_cause(
+        &self,
+        instance: InstanceId,
+        file: FileId,
+        span: Span,
+    ) -> MistakeCause {
         let Some(scenario) = instance.scenario else { return MistakeCause::default() };
         let Some(declaration) = self.declaration_at(file, span) else {
             return MistakeCause::default();
         };
 
+        // If the expression is in another declaration than the mistake, it is not known which instance is meant.
+        let index =
+            if declaration.id == instance.declaration { Some(instance.index) } else { None };
+
         let search = CauseSearch {
             scenario,
-            // It is not known which instance of another declaration is meant.
-            instance: (declaration.id == instance.declaration).then_some(instance.index),
+            instance: index,
             typing: self.typing(),
             sources: self.sources,
             budget: &self.budget,

@@ -1,4 +1,16 @@
 //! Finds blocks, or instances of one block, that exist together and have equal arguments.
+//!
+//! ```hcl
+//! resource "aws_s3_bucket" "logs" {
+//!   bucket = local.name
+//! }
+//!
+//! resource "aws_s3_bucket" "backups" {
+//!   bucket = local.name # equal to the argument above, even if the value is not known
+//! }
+//! ```
+//!
+//! See [`super::values`] for the terms *scenario* and *for all inputs*.
 
 use super::{ModuleContext, ScenarioInstance};
 use crate::eval::Number;
@@ -14,12 +26,12 @@ use std::collections::BTreeSet;
 use std::hash::Hash;
 
 /// Maximum number of earlier blocks with the same key that a block is compared with.
-const MAX_EARLIER: usize = 16;
+const MAX_COMPARISONS: usize = 16;
 
 /// An argument in the form in which it is compared. Equal keys mean equal values.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) enum ArgumentKey {
-    /// It is not written, is `null`, or is empty.
+    /// The argument is not written, is `null`, or is empty.
     Unset,
     /// The value is a constant, which is compared as a string.
     Value(String),
@@ -57,16 +69,28 @@ impl<'a> ModuleContext<'a> {
             return Some(ArgumentKey::Value(text.to_owned()));
         }
 
+        self.expression_key(instance, argument)
+    }
+
+    /// Returns the key of an argument whose value is not known, so that only its expression can be compared.
+    fn expression_key(
+        &self,
+        instance: &ScenarioInstance<'_>,
+        argument: Node<'_>,
+    ) -> Option<ArgumentKey> {
+        // Two calls of `uuid()` are equal expressions with different values.
         if may_be_random(argument) {
             return None;
         }
-        let tree = tree_of(argument)?;
+
+        let tree = template_tree(argument)?;
         let expression = Fingerprint::of(tree.expression());
-        if instance.declaration.repetition.is_none() || !uses_instance_key(argument, &tree) {
+        if instance.declaration.repetition.is_none() || !refers_to_instance(argument, &tree) {
             return Some(ArgumentKey::Expression(expression));
         }
 
-        // In a scenario, each instance has its own key, so equal expressions can have different values.
+        // In a scenario, each instance has its own `each.key` or `count.index`, so equal expressions can have
+        // different values.
         if instance.id.scenario.is_some() {
             return None;
         }
@@ -108,17 +132,16 @@ impl<'a> ModuleContext<'a> {
         }
 
         let mut pairs = Vec::new();
-        let mut by_key: HashMap<K, Vec<ScenarioInstance<'a>>> = HashMap::default();
+        let mut instances_by_key: HashMap<K, Vec<ScenarioInstance<'a>>> = HashMap::default();
         for second in instances {
             let Some(key) = key_of(&second) else { continue };
-            let earlier = by_key.entry(key).or_default();
+            let earlier_instances = instances_by_key.entry(key).or_default();
 
-            let first =
-                earlier.iter().take(MAX_EARLIER).find(|first| self.exist_together(first, &second));
-            if let Some(&first) = first {
+            let mut candidates = earlier_instances.iter().take(MAX_COMPARISONS);
+            if let Some(&first) = candidates.find(|first| self.exist_together(first, &second)) {
                 pairs.push(EqualPair { first, second });
             }
-            earlier.push(second);
+            earlier_instances.push(second);
         }
         pairs
     }
@@ -138,10 +161,13 @@ impl<'a> ModuleContext<'a> {
         if first.id.scenario.is_some() {
             return true;
         }
+
+        // A block without `count` and `for_each` always exists.
         if first.declaration.repetition.is_none() || second.declaration.repetition.is_none() {
             return true;
         }
 
+        // Blocks with the same `count` or `for_each` have the same instances.
         let repetition = self.repetition_fingerprint(first.declaration);
         repetition.is_some() && repetition == self.repetition_fingerprint(second.declaration)
     }
@@ -152,7 +178,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     fn repetition_fingerprint(&self, block: &Declaration) -> Option<Fingerprint> {
-        let tree = tree_of(self.repetition(block)?)?;
+        let tree = template_tree(self.repetition(block)?)?;
         Some(Fingerprint::of(tree.expression()))
     }
 }
@@ -164,12 +190,12 @@ pub(crate) fn may_be_random(attribute: Node<'_>) -> bool {
         return false;
     }
 
-    let Some(tree) = tree_of(attribute) else { return true };
+    let Some(tree) = template_tree(attribute) else { return true };
     calls_any(tree.expression(), &|name| STANDARD_FUNCTIONS.is(name, FunctionProperty::Impure))
 }
 
 /// Checks whether an attribute refers to `each` or `count`.
-fn uses_instance_key(attribute: Node<'_>, tree: &ValueTree<'_>) -> bool {
+fn refers_to_instance(attribute: Node<'_>, tree: &ValueTree<'_>) -> bool {
     ["each", "count"].into_iter().any(|root| {
         attribute.has_name_in_code(root)
             && selections(tree).iter().any(|selection| selection.root_named(root).is_some())
@@ -177,6 +203,6 @@ fn uses_instance_key(attribute: Node<'_>, tree: &ValueTree<'_>) -> bool {
 }
 
 /// Returns the tree of the value of an attribute. A string in JSON is read as a template.
-fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
+fn template_tree(attribute: Node<'_>) -> Option<ValueTree<'_>> {
     attribute.document().template_tree(attribute.value()?)
 }

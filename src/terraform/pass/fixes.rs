@@ -8,7 +8,7 @@ use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::Role;
+use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::purpose::sign_of_publication;
 
 impl ModuleContext<'_> {
@@ -19,10 +19,10 @@ impl ModuleContext<'_> {
         fixer: ModuleFixer,
         diagnostics: &mut [UnitDiagnostic],
     ) {
-        let mut of_lint: Vec<_> =
+        let mut lint_diagnostics: Vec<_> =
             diagnostics.iter_mut().filter(|candidate| candidate.diagnostic.lint == lint).collect();
-        if !of_lint.is_empty() {
-            fixer(self, &mut of_lint);
+        if !lint_diagnostics.is_empty() {
+            fixer(self, &mut lint_diagnostics);
         }
     }
 
@@ -70,13 +70,10 @@ impl ModuleContext<'_> {
         let files = self.files();
         let file = &self.module.files[id];
 
-        // `providers.gen.tf` or `generated_backend.tf`
-        let has_generated_name =
-            file.stem.split(['.', '_', '-']).any(|word| matches!(word, "gen" | "generated"));
-        if !file.is_own()
-            || has_generated_name
-            || !self.sources().valid_document(id).is_some_and(is_written_by_hand)
-        {
+        if !file.is_own() || has_generated_name(file) {
+            return Some(Refusal::NotWrittenByHand);
+        }
+        if !self.sources().valid_document(id).is_some_and(is_written_by_hand) {
             return Some(Refusal::NotWrittenByHand);
         }
 
@@ -84,12 +81,18 @@ impl ModuleContext<'_> {
             return Some(Refusal::OverrideFile);
         }
 
+        // An edit would also change the other modules that link the file, or that Terragrunt copies it into.
         let is_linked = files.aliases(&file.path).len() > 1;
         if is_linked || orchestrator(files).is_template(&file.path, files) {
             return Some(Refusal::SharedFile);
         }
         None
     }
+}
+
+/// Checks for a name such as `providers.gen.tf` or `generated_backend.tf`.
+fn has_generated_name(file: &ModuleFile) -> bool {
+    file.stem.split(['.', '_', '-']).any(|word| matches!(word, "gen" | "generated"))
 }
 
 /// Checks whether a document is in native syntax, and its first comments do not mark it as generated.

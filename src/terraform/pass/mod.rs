@@ -1,10 +1,12 @@
 //! The lint pass for Terraform modules, and the queries that its context offers to lints.
 //!
-//! Each answer is computed when a lint first needs it, and is then shared with the other lints.
+//! Each answer is computed when a lint first needs it, and is then shared with the other lints. See [`values`] for the
+//! terms *scenario* and *for all inputs*.
 
 mod analysis;
 mod equal_blocks;
 mod fixes;
+mod scenario_mistakes;
 mod settings;
 mod values;
 
@@ -37,7 +39,7 @@ use std::cell::{Cell, RefCell};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// Checks a module.
+/// The function with which a lint checks a module.
 pub(crate) struct ModulePass(pub(crate) fn(&ModuleContext<'_>));
 
 impl Pass for ModulePass {
@@ -57,13 +59,15 @@ pub(crate) trait ModuleQueries {
     /// Returns the module that a call runs, if it is local or installed.
     fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
 
-    /// Checks whether each chain of calls from a root module to this one has a module that passes `test`. That is how
-    /// version constraints work: the constraints of all modules apply. Searches the repository.
+    /// Checks whether each chain of calls from a root module to this module has a module that passes `test`. Searches
+    /// the repository.
+    ///
+    /// This suits version constraints, since a constraint in any module of a chain applies to the whole chain.
     fn is_passed_on_all_chains(&self, _test: &dyn Fn(&Module) -> bool) -> bool {
         false
     }
 
-    /// Returns the modules that call this one. Searches the repository.
+    /// Returns the modules that call this module. Searches the repository.
     fn callers(&self) -> Vec<Arc<Module>> {
         Vec::new()
     }
@@ -98,8 +102,10 @@ pub(crate) struct ModuleContext<'a> {
     pub(crate) options: LintOptions<'a>,
     /// The migrations that the configuration defines.
     pub(crate) migrations: &'a [Arc<Migration>],
+    /// The source of the answers that the context offers through `Deref`.
     queries: &'a dyn ModuleQueries,
     reporter: RefCell<ModuleReporter>,
+    /// The function that the pass has given to [`Self::fix_with`].
     fixer: Cell<Option<ModuleFixer>>,
 }
 
@@ -140,7 +146,8 @@ impl<'a> ModuleContext<'a> {
         self.queries.analysis().typing()
     }
 
-    /// Returns the managed resources of one type, such as `aws_vpc`.
+    /// Returns the managed resources of one type, such as `aws_vpc`, apart from those that are not
+    /// [reliable](Module::is_reliable).
     pub(crate) fn resources(
         &self,
         type_name: &'a str,
@@ -216,9 +223,10 @@ impl<'a> ModuleContext<'a> {
         self.typing().has_mistake_at(file, span) || self.scenarios().has_mistake_at(file, span)
     }
 
-    /// Returns a place for a diagnostic in the file `reported_in` to refer to.
+    /// Returns a place in `file` in the form in which a diagnostic in the file `reported_in` refers to it.
     pub(crate) fn location(&self, file: FileId, span: Span, reported_in: FileId) -> Location {
-        Location { file: (file != reported_in).then(|| self.related(file)), span }
+        let other_file = if file == reported_in { None } else { Some(self.related(file)) };
+        Location { file: other_file, span }
     }
 
     /// Reports the first of several mistakes that one change fixes, with the others as its related places.
@@ -230,6 +238,7 @@ impl<'a> ModuleContext<'a> {
         self.reporter.borrow_mut().report(file, diagnostic);
     }
 
+    /// Returns what the repository shows about the tool that runs the module, and about its version.
     pub(crate) fn toolchain(&self) -> &Toolchain<'_> {
         &self.queries.analysis().toolchain
     }

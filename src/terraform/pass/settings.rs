@@ -28,39 +28,33 @@ impl ModuleContext<'_> {
             return Ok((file, vec![edit]));
         }
 
+        // No file can be edited. The first file with a reason explains why.
         let refusal = self.module.configuration().find_map(|(id, _)| self.why_not_rewritable(id));
         Err(refusal.unwrap_or(Refusal::NotWrittenByHand))
     }
 
     /// Returns the editable `terraform` block that is best for a new setting.
     fn best_terraform_block(&self) -> Option<Node<'_>> {
-        // A block that only has the backend is the last choice, since scripts often replace its file.
-        let has_versions = |block: &Node<'_>| {
+        let mut blocks = self.sources().blocks("terraform", ModuleFile::is_primary);
+        blocks.retain(|block| self.why_not_rewritable(block.file).is_none());
+
+        // A block with `required_version` or `required_providers` is preferred. Other blocks usually only have the
+        // backend, and scripts often replace their files.
+        let has_requirements = |block: &&Node<'_>| {
             block.items().iter().any(|item| item.name().starts_with("required_"))
         };
-
-        self.sources()
-            .blocks("terraform", ModuleFile::is_primary)
-            .into_iter()
-            .filter(|block| self.why_not_rewritable(block.file).is_none())
-            .min_by_key(|block| !has_versions(block))
+        blocks.iter().find(has_requirements).or(blocks.first()).copied()
     }
 
-    /// Returns the editable file with the providers, or else `main.tf`, or else the first file. All fixes choose the same
-    /// place, so that only one of them adds the block.
+    /// Returns the editable file that gets a new `terraform` block. All fixes choose the same file, so that only one
+    /// fix adds the block.
     fn file_for_new_block(&self) -> Option<FileId> {
-        let rank = |file: &ModuleFile| {
-            let has_provider =
-                file.definitions.iter().any(|definition| definition.provider().is_some());
-            (!has_provider, &*file.stem != "main")
-        };
-
         self.module
             .configuration()
             .filter(|(id, file)| {
                 !file.definitions.is_empty() && self.why_not_rewritable(*id).is_none()
             })
-            .min_by_key(|(_, file)| rank(file))
+            .min_by_key(|(_, file)| rank_for_new_block(file))
             .map(|(id, _)| id)
     }
 
@@ -70,8 +64,8 @@ impl ModuleContext<'_> {
         let Document::Native { text, tokens, .. } = first_item.document() else { return None };
         let first_token = with_comments(tokens, first_item.extent()).start;
 
-        // Comments at the very top can be about the file or about its first block. They stay next to both if the new
-        // block goes to the end.
+        // Comments at the very top can be about the file or about its first block. To separate them from neither, the
+        // new block goes to the end of the file.
         let starts_with_comment = first_token == 0 && tokens[0].kind.is_comment();
         let (offset, code) = if starts_with_comment {
             (text.trim_end().len(), format!("\n\n{block}"))
@@ -79,5 +73,16 @@ impl ModuleContext<'_> {
             (tokens[first_token].span.start as usize, format!("{block}\n\n"))
         };
         Some(Edit::insert(offset, code.replace('\n', line_break(text))))
+    }
+}
+
+/// Ranks a file as the place for a new `terraform` block, from 0 for the best place.
+fn rank_for_new_block(file: &ModuleFile) -> u8 {
+    let has_provider = file.definitions.iter().any(|definition| definition.provider().is_some());
+    match &*file.stem {
+        "main" if has_provider => 0,
+        _ if has_provider => 1,
+        "main" => 2,
+        _ => 3,
     }
 }

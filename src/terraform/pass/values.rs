@@ -1,15 +1,13 @@
-//! The values of arguments in each scenario and instance, and diagnostics that show the inputs behind them.
+//! The values of arguments in each scenario and instance.
 //!
 //! A *scenario* is one set of inputs that the repository gives the module, such as `prod.tfvars`. A value
 //! *for all inputs* is what is known without any scenario.
 
 use super::{InstanceId, ModuleContext};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{FileId, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::evaluation::{DeclarationValues, MistakeCause, ScenarioValues};
+use crate::terraform::evaluation::{DeclarationValues, ScenarioValues};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use crate::types::{Marks, Type, infer_constant};
@@ -30,8 +28,8 @@ pub(crate) struct ScenarioInstance<'a> {
 /// The value of an attribute in one instance.
 pub(crate) struct InstanceValue {
     inferred: Type,
-    instance: InstanceId,
-    file: FileId,
+    pub(super) instance: InstanceId,
+    pub(super) file: FileId,
     pub(crate) span: Span,
 }
 
@@ -44,7 +42,7 @@ impl Deref for InstanceValue {
 }
 
 impl InstanceValue {
-    /// Checks whether any part of it must not appear in a message.
+    /// Checks whether any part of the value must not appear in a message.
     pub(crate) fn is_secret(&self) -> bool {
         self.inferred.all_marks().has(Marks::SECRET)
     }
@@ -57,7 +55,7 @@ impl ScenarioInstance<'_> {
         let value = self
             .value_at(attribute.file, attribute.value_span())
             .unwrap_or_else(|| infer_constant(attribute).value);
-        self.attribute_value(attribute, value)
+        self.wrap_value(attribute, value)
     }
 
     /// Returns the value of any expression in the declaration, if it was inferred.
@@ -70,17 +68,17 @@ impl ScenarioInstance<'_> {
     /// Checks whether the scenario or the key of the instance can give an attribute a value that differs from
     /// its value for all inputs.
     pub(crate) fn may_change(&self, attribute: Node<'_>) -> bool {
-        !self.planned_values(attribute).is_empty()
+        !self.values_in_scenario(attribute).is_empty()
     }
 
     /// Returns the values that the scenario gives an attribute. It has several in a `dynamic` block.
-    fn planned_values(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
+    fn values_in_scenario(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
         let Some(evaluation) = self.evaluation else { return Vec::new() };
         let values = evaluation.values_at(self.id.index, attribute.file, attribute.value_span());
-        values.into_iter().map(|value| self.attribute_value(attribute, value.clone())).collect()
+        values.into_iter().map(|value| self.wrap_value(attribute, value.clone())).collect()
     }
 
-    fn attribute_value(&self, attribute: Node<'_>, value: Type) -> InstanceValue {
+    fn wrap_value(&self, attribute: Node<'_>, value: Type) -> InstanceValue {
         InstanceValue {
             inferred: value,
             instance: self.id,
@@ -95,7 +93,7 @@ impl<'a> ModuleContext<'a> {
     /// changes any of its values.
     pub(crate) fn instances(&self, declaration: &'a Declaration) -> Vec<ScenarioInstance<'a>> {
         let mut instances = vec![self.for_all_inputs(declaration)];
-        instances.extend(self.planned_instances(declaration));
+        instances.extend(self.instances_in_all_scenarios(declaration));
         instances
     }
 
@@ -146,6 +144,7 @@ impl<'a> ModuleContext<'a> {
         let count = match evaluation.and_then(DeclarationValues::instance_count) {
             Some(count) => count,
             None if declaration.repetition.is_none() => 1,
+            // `count` or `for_each` is not known, so no instance is certain.
             None => 0,
         };
 
@@ -163,12 +162,16 @@ impl<'a> ModuleContext<'a> {
             return Vec::new();
         };
 
-        let mut values = vec![self.for_all_inputs(declaration).value_of(attribute)];
+        let general_value = self.for_all_inputs(declaration).value_of(attribute);
+
         // No scenario can change a constant.
-        if !values[0].is_constant() {
-            for instance in self.planned_instances(declaration) {
-                values.extend(instance.planned_values(attribute));
-            }
+        if general_value.is_constant() {
+            return vec![general_value];
+        }
+
+        let mut values = vec![general_value];
+        for instance in self.instances_in_all_scenarios(declaration) {
+            values.extend(instance.values_in_scenario(attribute));
         }
         values
     }
@@ -181,97 +184,29 @@ impl<'a> ModuleContext<'a> {
         self.queries.analysis().possible_values_at(file, span)
     }
 
-    /// Reports a mistake in a value. See [`Self::report_in`].
-    pub(crate) fn report_value(&self, value: &InstanceValue, diagnostic: Diagnostic) {
-        self.report_values(&[value], diagnostic);
-    }
-
-    /// Like [`Self::report_value`], for values of one scenario that do not fit together. The diagnostic is in
-    /// the file of the first value.
-    pub(crate) fn report_values(&self, values: &[&InstanceValue], diagnostic: Diagnostic) {
-        let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
-        let mut diagnostic = FullDiagnostic::from(diagnostic);
-        if values.iter().any(|value| value.is_secret()) {
-            diagnostic.text_mut().mark_as_quoting_no_secret();
-        }
-        self.report_because(values[0].instance, values[0].file, diagnostic, &places);
-    }
-
-    /// Reports a mistake in an instance, unless a mistake of another instance was reported at the same span.
-    ///
-    /// A mistake that only occurs in a scenario is a warning, and shows the inputs that cause it. It has no
-    /// fix, since other inputs may need the code as it is.
-    pub(crate) fn report_in(&self, instance: InstanceId, file: FileId, diagnostic: Diagnostic) {
-        let span = diagnostic.span;
-        self.report_because(instance, file, diagnostic, &[(file, span)]);
-    }
-
-    /// Like [`Self::report_in`], for a mistake that is due to the values at other places.
-    pub(crate) fn report_because(
-        &self,
-        instance: InstanceId,
-        file: FileId,
-        diagnostic: impl Into<FullDiagnostic>,
-        places: &[(FileId, Span)],
-    ) {
-        let Some(scenario) = instance.scenario else {
-            self.report(file, diagnostic);
-            return;
-        };
-
-        let mut diagnostic = diagnostic.into();
-        let runs = self.scenario_values().runs_with_values_of(instance.declaration, scenario);
-        diagnostic.set_failing_runs(runs);
-
-        let causes = || self.causes(instance, places, file);
-        self.reporter.borrow_mut().report_in(instance, file, diagnostic, causes);
-    }
-
-    /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.
-    fn causes(
-        &self,
-        instance: InstanceId,
-        places: &[(FileId, Span)],
-        file: FileId,
-    ) -> MistakeCause {
-        let mut combined = MistakeCause::default();
-        for &(value_file, span) in places {
-            let cause = self.queries.analysis().causes(instance, value_file, span);
-            combined.environment = combined.environment.or(cause.environment);
-            combined.input_files.extend(cause.input_files);
-
-            for mut note in cause.places {
-                // A note without a file is in `value_file`, but would be shown in the file of the diagnostic.
-                if note.file.is_none() && value_file != file {
-                    note.file = Some(self.related(value_file));
-                }
-                combined.places.push(note);
-            }
-        }
-        combined
-    }
-
     /// Returns the declaration whose block or attribute contains a span.
     pub(crate) fn declaration_at(&self, file: FileId, span: Span) -> Option<&'a Declaration> {
         self.queries.analysis().declaration_at(file, span)
     }
 
-    fn scenario_values(&self) -> &'a ScenarioValues {
+    pub(super) fn scenario_values(&self) -> &'a ScenarioValues {
         self.queries.analysis().scenario_values()
     }
 
     /// Returns the instances of a declaration in each scenario that changes any of its values.
-    fn planned_instances(&self, declaration: &'a Declaration) -> Vec<ScenarioInstance<'a>> {
+    fn instances_in_all_scenarios(
+        &self,
+        declaration: &'a Declaration,
+    ) -> Vec<ScenarioInstance<'a>> {
         let mut instances = Vec::new();
         for evaluation in self.scenario_values().evaluations(declaration) {
             let scenario = Some(evaluation.scenario);
             for index in 0..evaluation.instance_count().unwrap_or(0) {
                 let id = InstanceId { declaration: declaration.id, scenario, index };
-                let evaluation = Some(evaluation);
                 instances.push(ScenarioInstance {
                     declaration,
                     id,
-                    evaluation,
+                    evaluation: Some(evaluation),
                     typing: self.typing(),
                 });
             }

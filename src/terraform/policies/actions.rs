@@ -9,6 +9,11 @@
 use foldhash::HashMap;
 use std::sync::{LazyLock, OnceLock};
 
+/// The signs that can follow an action in `actions.txt`. An action without a sign has [`ActionScope::Any`].
+const SCOPE_SIGNS: [(char, ActionScope); 3] =
+    [('+', ActionScope::OwnService), ('/', ActionScope::Objects), ('.', ActionScope::Buckets)];
+
+/// All services, by their prefix.
 static SERVICES: LazyLock<HashMap<&str, IamService>> = LazyLock::new(|| {
     let mut services = HashMap::default();
     for line in include_str!("actions.txt").lines().filter(|line| !line.starts_with('#')) {
@@ -47,13 +52,9 @@ pub(crate) enum ActionScope {
 }
 
 impl IamAction {
+    /// Parses a word such as `GetObject/`.
     fn parse(word: &'static str) -> Self {
-        let signs = [
-            ('+', ActionScope::OwnService),
-            ('/', ActionScope::Objects),
-            ('.', ActionScope::Buckets),
-        ];
-        for (sign, scope) in signs {
+        for (sign, scope) in SCOPE_SIGNS {
             if let Some(name) = word.strip_suffix(sign) {
                 return Self { name, scope };
             }
@@ -86,12 +87,14 @@ impl IamService {
 
     /// Returns an action, in whichever case it is written.
     pub(crate) fn action(&self, name: &str) -> Option<IamAction> {
-        let lower = |text: &'static str| text.bytes().map(|byte| byte.to_ascii_lowercase());
-        let wanted = name.to_ascii_lowercase();
+        let lower_case_bytes =
+            |text: &'static str| text.bytes().map(|byte| byte.to_ascii_lowercase());
+        let lower_case_name = name.to_ascii_lowercase();
 
         let actions = self.actions();
-        let index =
-            actions.binary_search_by(|action| lower(action.name).cmp(wanted.bytes())).ok()?;
+        let index = actions
+            .binary_search_by(|action| lower_case_bytes(action.name).cmp(lower_case_name.bytes()))
+            .ok()?;
         Some(actions[index])
     }
 

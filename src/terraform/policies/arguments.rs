@@ -3,22 +3,26 @@
 use super::{KeyRule, PolicyKind, SizeLimit};
 
 /// The unit in which the size of a policy is limited.
-const UNIT: &str = "characters without white space";
+const SIZE_UNIT: &str = "characters without white space";
 
-/// The policy of a resource, whose statements may have `Resource` or not.
-const OF_RESOURCE: PolicyKind = PolicyKind::Resource(KeyRule::Optional);
-/// S3 rejects a statement without `Resource`, and KMS ignores it. Sources:
+/// A policy that is attached to a resource, and whose statements may have the key `Resource`.
+const RESOURCE_OPTIONAL: PolicyKind = PolicyKind::Resource(KeyRule::Optional);
+
+/// A policy whose statements need the key `Resource`. S3 rejects a statement without it, and KMS ignores such a
+/// statement. Sources:
 /// <https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-policy-language-overview.html>, and
 /// <https://docs.aws.amazon.com/kms/latest/developerguide/key-policy-overview.html>.
-const WITH_RESOURCE: PolicyKind = PolicyKind::Resource(KeyRule::Required);
-/// ECR answers "Invalid repository policy provided". Source: reports of users, and the examples at
+const RESOURCE_REQUIRED: PolicyKind = PolicyKind::Resource(KeyRule::Required);
+
+/// A policy whose statements must not have the key `Resource`. ECR answers "Invalid repository policy provided".
+/// Source: reports of users, and the examples at
 /// <https://docs.aws.amazon.com/AmazonECR/latest/userguide/repository-policy-examples.html>.
-const WITHOUT_RESOURCE: PolicyKind = PolicyKind::Resource(KeyRule::Forbidden);
+const RESOURCE_FORBIDDEN: PolicyKind = PolicyKind::Resource(KeyRule::Forbidden);
 
 /// All known arguments, sorted by resource type.
 static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
-    argument("aws_ecr_repository_policy", "policy", WITHOUT_RESOURCE),
-    argument("aws_efs_file_system_policy", "policy", OF_RESOURCE),
+    argument("aws_ecr_repository_policy", "policy", RESOURCE_FORBIDDEN),
+    argument("aws_efs_file_system_policy", "policy", RESOURCE_OPTIONAL),
     argument("aws_iam_group_policy", "policy", PolicyKind::Identity)
         .with_limit("the inline policies of a group", 5_120),
     argument("aws_iam_policy", "policy", PolicyKind::Identity)
@@ -29,15 +33,16 @@ static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
         .with_limit("the inline policies of a role", 10_240),
     argument("aws_iam_user_policy", "policy", PolicyKind::Identity)
         .with_limit("the inline policies of a user", 2_048),
-    argument("aws_kms_key", "policy", WITH_RESOURCE).with_limit("a key policy", 32_768),
-    argument("aws_kms_key_policy", "policy", WITH_RESOURCE).with_limit("a key policy", 32_768),
+    argument("aws_kms_key", "policy", RESOURCE_REQUIRED).with_limit("a key policy", 32_768),
+    argument("aws_kms_key_policy", "policy", RESOURCE_REQUIRED).with_limit("a key policy", 32_768),
     argument("aws_organizations_policy", "content", PolicyKind::ServiceControl),
-    argument("aws_s3_bucket_policy", "policy", WITH_RESOURCE).with_limit("a bucket policy", 20_480),
-    argument("aws_secretsmanager_secret_policy", "policy", OF_RESOURCE),
-    argument("aws_sns_topic", "policy", OF_RESOURCE),
-    argument("aws_sns_topic_policy", "policy", OF_RESOURCE),
-    argument("aws_sqs_queue", "policy", OF_RESOURCE),
-    argument("aws_sqs_queue_policy", "policy", OF_RESOURCE),
+    argument("aws_s3_bucket_policy", "policy", RESOURCE_REQUIRED)
+        .with_limit("a bucket policy", 20_480),
+    argument("aws_secretsmanager_secret_policy", "policy", RESOURCE_OPTIONAL),
+    argument("aws_sns_topic", "policy", RESOURCE_OPTIONAL),
+    argument("aws_sns_topic_policy", "policy", RESOURCE_OPTIONAL),
+    argument("aws_sqs_queue", "policy", RESOURCE_OPTIONAL),
+    argument("aws_sqs_queue_policy", "policy", RESOURCE_OPTIONAL),
     argument("aws_ssoadmin_permission_set_inline_policy", "inline_policy", PolicyKind::Identity),
 ];
 
@@ -66,14 +71,14 @@ impl PolicyArgument {
         Some(&POLICY_ARGUMENTS[index])
     }
 
-    /// Sets a hard limit. `what` is the name of the policy in messages.
-    const fn with_limit(self, what: &'static str, max: usize) -> Self {
-        Self { limit: Some(SizeLimit { subject: what, unit: UNIT, max, is_fixed: true }), ..self }
+    /// Sets a hard limit. `subject` is the name of the policy in messages.
+    const fn with_limit(self, subject: &'static str, max: usize) -> Self {
+        Self { limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_fixed: true }), ..self }
     }
 
     /// Like [`Self::with_limit`], for a limit that AWS raises on request.
-    const fn with_quota(self, what: &'static str, max: usize) -> Self {
-        Self { limit: Some(SizeLimit { subject: what, unit: UNIT, max, is_fixed: false }), ..self }
+    const fn with_quota(self, subject: &'static str, max: usize) -> Self {
+        Self { limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_fixed: false }), ..self }
     }
 }
 

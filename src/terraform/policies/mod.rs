@@ -1,10 +1,16 @@
 //! The policies of AWS IAM in a module, and other values whose size AWS limits.
+//!
+//! A policy can be written with `jsonencode`, as a string, or as an `aws_iam_policy_document`. All forms are read into
+//! the same tree, a [`PolicyPart`], so that lints only check that tree.
 
 mod actions;
 mod arguments;
+mod json;
 mod origin;
 mod part;
 mod reader;
+mod size;
+mod statement_blocks;
 
 pub(crate) use crate::types::partial::FIELD_GAP as FIELD;
 pub(crate) use actions::{ActionScope, IamService};
@@ -56,7 +62,7 @@ pub(super) const USER_DATA: SizeLimit =
     SizeLimit { subject: "user data", unit: "bytes", max: 16_384, is_fixed: true };
 
 /// The types of resources with a `user_data` argument.
-const WITH_USER_DATA: [&str; 3] =
+const TYPES_WITH_USER_DATA: [&str; 3] =
     ["aws_instance", "aws_launch_configuration", "aws_spot_instance_request"];
 
 /// A policy in an argument, or an `aws_iam_policy_document` on its own, in one instance.
@@ -79,8 +85,10 @@ pub(crate) struct LimitedSize {
     pub(crate) instance: InstanceId,
 }
 
-/// The policies and sizes in a module. Each is listed once with what is known for all inputs, and again for
-/// each scenario and instance in which more is known.
+/// The policies and sizes in a module.
+///
+/// Each is listed once with what is known for all inputs. It is listed again for each instance in each scenario (a set
+/// of inputs such as `prod.tfvars`) in which more is known.
 #[derive(Default)]
 pub(crate) struct ModulePolicies {
     pub(crate) documents: Vec<IamPolicy>,
@@ -102,11 +110,13 @@ impl ModulePolicies {
                 (SymbolKind::Data, Some(POLICY_DOCUMENT)) => {
                     policies.add_document(declaration, context);
                 }
-                (SymbolKind::Resource, Some(name)) if WITH_USER_DATA.contains(&name) => {
+                (SymbolKind::Resource, Some(type_name))
+                    if TYPES_WITH_USER_DATA.contains(&type_name) =>
+                {
                     policies.add_user_data(declaration, context);
                 }
-                (SymbolKind::Resource, Some(name)) => {
-                    policies.add_resource_policy(name, declaration, context);
+                (SymbolKind::Resource, Some(type_name)) => {
+                    policies.add_resource_policy(type_name, declaration, context);
                 }
                 _ => {}
             }
@@ -125,8 +135,8 @@ impl ModulePolicies {
         let Some(argument) = context.argument(resource, "user_data") else { return };
         for instance in context.instances(resource) {
             if let Some(text) = instance.value_of(argument).text() {
-                let least = known_parts(text).map(str::len).sum();
-                self.add_size(argument, least, USER_DATA, instance.id);
+                let min_size = known_parts(text).map(str::len).sum();
+                self.add_size(argument, min_size, USER_DATA, instance.id);
             }
         }
     }
@@ -144,7 +154,7 @@ impl ModulePolicies {
         let Some(argument) = context.argument(resource, name) else { return };
 
         for instance in instances_with_policy(resource, argument, context) {
-            // An organization has other types of policies too.
+            // `aws_organizations_policy` also takes other types of policies, such as tag policies.
             if kind == PolicyKind::ServiceControl
                 && let Some(policy_type) = context.argument(resource, "type")
                 && instance.value_of(policy_type).as_str() != Some("SERVICE_CONTROL_POLICY")
@@ -163,14 +173,14 @@ impl ModulePolicies {
     fn add_size(
         &mut self,
         argument: Node<'_>,
-        least: usize,
+        min_size: usize,
         limit: SizeLimit,
         instance: InstanceId,
     ) {
         self.sizes.push(LimitedSize {
             file: argument.file,
             name: argument.name_span(),
-            min_size: least,
+            min_size,
             limit,
             instance,
         });
@@ -188,9 +198,10 @@ fn instances_with_policy<'a>(
 
     // In `policy = data.aws_iam_policy_document.a.json`, the string usually stays unknown when a scenario
     // changes the document. So the scenarios are taken from the document or local value, not from the resource.
-    if let Some(source) = defining_declaration(argument, context.module) {
-        let scenarios =
-            context.scenarios_of(source).filter(|&scenario| context.exists_in(resource, scenario));
+    if let Some(definition) = defining_declaration(argument, context.module) {
+        let scenarios = context
+            .scenarios_of(definition)
+            .filter(|&scenario| context.exists_in(resource, scenario));
         instances.extend(scenarios.map(|scenario| context.in_scenario(resource, Some(scenario))));
     } else {
         let candidates = context.instances(resource).into_iter();

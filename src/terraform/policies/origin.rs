@@ -1,4 +1,10 @@
 //! Finds the position of a mistake in a policy that is read from a file, such as a template.
+//!
+//! ```hcl
+//! policy = templatefile("policy.json", { token = var.secret })
+//! ```
+//!
+//! If the policy is secret, a message cannot quote the wrong text. A position in `policy.json` lets users find it.
 
 use super::{ANY, FIELD, IamPolicy, PolicyPlace};
 use crate::db::{Derived, Files, SMALL_FILE};
@@ -37,7 +43,7 @@ impl ModuleContext<'_> {
         mut diagnostic: Diagnostic,
     ) {
         if place.is_secret
-            && let Some((file, span)) = self.find_in_read_files(place, text)
+            && let Some((file, span)) = self.find_in_policy_files(place, text)
         {
             diagnostic = diagnostic.related_in(file, span, "written here");
         }
@@ -45,8 +51,8 @@ impl ModuleContext<'_> {
     }
 
     /// Returns the file and the span of a `text` of the policy at `place`. The text is searched for in the files that
-    /// the declaration around that place reads, and then in the files that the callers of the module read.
-    fn find_in_read_files(
+    /// the declaration around `place` reads, and then in the files that the callers of the module read.
+    fn find_in_policy_files(
         &self,
         place: PolicyPlace,
         text: &str,
@@ -55,17 +61,18 @@ impl ModuleContext<'_> {
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
         let files = self.files();
 
-        let readers = self.readers(place);
+        let possible_readers = self.possible_readers(place);
         for (reader, path) in &self.scenarios().read_files {
-            if readers.contains(reader)
+            if possible_readers.contains(reader)
                 && let Some(origin) = find_in_file(path, longest_part, files)
             {
                 return Some(origin);
             }
         }
 
-        // The search starts with the module itself.
-        for caller in reachable(&self.module.directory, |called| callers(called, files)).skip(1) {
+        // The first directory is the module itself, whose files have been searched above.
+        let module_and_callers = reachable(&self.module.directory, |child| callers(child, files));
+        for caller in module_and_callers.skip(1) {
             for (_, path) in &ScenarioResults::of(&caller, files).read_files {
                 if let Some(origin) = find_in_file(path, longest_part, files) {
                     return Some(origin);
@@ -77,11 +84,11 @@ impl ModuleContext<'_> {
 
     /// Returns the ids of the declarations that may have read the policy at `place` from a file: the
     /// declaration around that place, and the local values that it uses, directly or not.
-    fn readers(&self, place: PolicyPlace) -> Vec<DeclarationId> {
-        let is_around = |declaration: &&Declaration| {
+    fn possible_readers(&self, place: PolicyPlace) -> Vec<DeclarationId> {
+        let contains_place = |declaration: &&Declaration| {
             declaration.file == place.file && declaration.span.covers(place.span)
         };
-        let Some(owner) = self.module.declarations.iter().find(is_around) else {
+        let Some(owner) = self.module.declarations.iter().find(contains_place) else {
             return Vec::new();
         };
 
@@ -99,40 +106,46 @@ impl ModuleContext<'_> {
     }
 }
 
-/// Returns the file at `path` with its text hidden, and the span of `wanted` in it.
-fn find_in_file(path: &Path, wanted: &str, files: Files<'_>) -> Option<(Arc<RelatedFile>, Span)> {
+/// Returns the file at `path` with its text hidden, and the span of `search_text` in it.
+fn find_in_file(
+    path: &Path,
+    search_text: &str,
+    files: Files<'_>,
+) -> Option<(Arc<RelatedFile>, Span)> {
     let HiddenFile(file) = &*files.get::<HiddenFile>(path);
-    let span = find_string(&file.text, wanted)?;
+    let span = find_string(&file.text, search_text)?;
     Some((Arc::clone(file), span))
 }
 
-/// Returns the span of `wanted` in `content`. An occurrence in quotes is preferred, since it is not a part
+/// Returns the span of `search_text` in `content`. An occurrence in quotes is preferred, since it is not a part
 /// of a longer text.
-fn find_string(content: &str, wanted: &str) -> Option<Span> {
-    let span_from = |start: usize| Span::new(start, start + wanted.len());
+fn find_string(content: &str, search_text: &str) -> Option<Span> {
+    let span_from = |start: usize| Span::new(start, start + search_text.len());
 
-    if let Some(quote) = content.find(&format!("\"{wanted}\"")) {
-        return Some(span_from(quote + 1));
+    if let Some(opening_quote) = content.find(&format!("\"{search_text}\"")) {
+        return Some(span_from(opening_quote + 1));
     }
-    if let Some(start) = content.find(wanted) {
+    if let Some(start) = content.find(search_text) {
         return Some(span_from(start));
     }
-    find_interpolated_string(content, wanted)
+    find_interpolated_string(content, search_text)
 }
 
-/// Returns the longest start of a string in `content` that is followed by an interpolation, and with which
-/// `wanted` starts. For `arn:aws:s3:::logs`, that is the text before the `$` in `"arn:aws:s3:::${name}"`.
-fn find_interpolated_string(content: &str, wanted: &str) -> Option<Span> {
+/// Finds a string in `content` whose interpolation may give `search_text`, and returns the part before the
+/// interpolation. The longest such part is chosen.
+///
+/// For `arn:aws:s3:::logs`, the result is the text before the `$` in `"arn:aws:s3:::${name}"`.
+fn find_interpolated_string(content: &str, search_text: &str) -> Option<Span> {
     content
         .match_indices('"')
-        .filter_map(|(quote, _)| prefix_before_interpolation(content, quote + 1, wanted))
+        .filter_map(|(quote, _)| prefix_before_interpolation(content, quote + 1, search_text))
         .max_by_key(|span| span.len())
 }
 
-/// Returns the span of the prefix that `wanted` shares with `content` from `start` on, if `${` follows that prefix.
-fn prefix_before_interpolation(content: &str, start: usize, wanted: &str) -> Option<Span> {
+/// Returns the span of the prefix that `search_text` shares with `content` from `start` on, if `${` follows that prefix.
+fn prefix_before_interpolation(content: &str, start: usize, search_text: &str) -> Option<Span> {
     let rest = &content.as_bytes()[start..];
-    let length = rest.iter().zip(wanted.as_bytes()).take_while(|(a, b)| a == b).count();
+    let length = rest.iter().zip(search_text.as_bytes()).take_while(|(a, b)| a == b).count();
     if length == 0 || !rest[length..].starts_with(b"${") {
         return None;
     }

@@ -11,7 +11,6 @@ use crate::terraform::nested_blocks::NestedBlock;
 use crate::text::spelled;
 use crate::types::{Marks, ObjectField, Type, convert, is_gap, known_parts};
 use foldhash::HashSet;
-use serde_json::Value as Json;
 
 /// The gap that stands for any text.
 pub(crate) const ANY: char = crate::types::UNKNOWN_GAP;
@@ -31,7 +30,7 @@ pub(crate) struct PolicyPlace {
     /// Whether the value must not appear in a message.
     pub(crate) is_secret: bool,
     /// Whether a `dynamic` block generates the value, so that it may not exist.
-    is_generated: bool,
+    pub(super) is_generated: bool,
 }
 
 /// The content of a [`PolicyPart`].
@@ -60,6 +59,7 @@ impl PolicyPlace {
         Self { file, span, is_secret: false, is_generated: false }
     }
 
+    /// Returns this place with another span in the same file.
     pub(super) const fn at(self, span: Span) -> Self {
         Self { span, ..self }
     }
@@ -82,7 +82,7 @@ impl PolicyPart {
     }
 
     /// Converts the result of type inference. The value and everything nested in it are reported at `place`.
-    pub(super) fn of_type(inferred: &Type, mut place: PolicyPlace) -> Self {
+    pub(super) fn from_inferred(inferred: &Type, mut place: PolicyPlace) -> Self {
         place.is_secret |= inferred.marks().has(Marks::SECRET);
 
         let value = if inferred.is_null() {
@@ -90,14 +90,14 @@ impl PolicyPart {
         } else if !inferred.is_present() {
             PolicyValue::Unknown
         } else if let Some(fields) = inferred.fields() {
-            let entry = |field: &ObjectField| PolicyEntry {
+            let to_entry = |field: &ObjectField| PolicyEntry {
                 key: field.name.to_string(),
                 place,
-                value: Self::of_type(&field.value, place),
+                value: Self::from_inferred(&field.value, place),
             };
-            PolicyValue::Object(fields.iter().map(entry).collect())
+            PolicyValue::Object(fields.iter().map(to_entry).collect())
         } else if let Some(items) = inferred.items() {
-            PolicyValue::List(items.iter().map(|item| Self::of_type(item, place)).collect())
+            PolicyValue::List(items.iter().map(|item| Self::from_inferred(item, place)).collect())
         } else if let Some(text) = text_with_gaps(inferred) {
             PolicyValue::Text(text)
         } else {
@@ -106,55 +106,8 @@ impl PolicyPart {
         Self { place, value }
     }
 
-    /// Parses a policy that is given as a string. It is unknown if the string is not valid JSON.
-    ///
-    /// `evaluated` is the value of the string, which can have gaps. `hcl_source` is the expression as it is
-    /// written at `place`, such as a heredoc. It is only used to find the spans of keys and strings.
-    pub(super) fn of_json(evaluated: &str, hcl_source: &str, place: PolicyPlace) -> Self {
-        let Ok(json) = serde_json::from_str(&escape_gaps(evaluated)) else {
-            return Self::unknown(place);
-        };
-
-        let line_length = hcl_source.find(['\r', '\n']).unwrap_or(hcl_source.len());
-        let first_line = place.at(Span::new(0, line_length).shifted(place.span.start));
-        Self::of_parsed_json(&json, hcl_source, first_line)
-    }
-
-    /// Converts parsed JSON. A key or a string gets its own place if `hcl_source` contains it exactly once.
-    /// Everything else is reported at the `first_line` of that source.
-    fn of_parsed_json(json: &Json, hcl_source: &str, first_line: PolicyPlace) -> Self {
-        let place_of = |text: &str| match find_unique_string(hcl_source, text) {
-            Some(span) => first_line.at(span.shifted(first_line.span.start)),
-            None => first_line,
-        };
-        let part = |json| Self::of_parsed_json(json, hcl_source, first_line);
-
-        let value = match json {
-            Json::Null => PolicyValue::Null,
-            Json::String(text) if text.chars().eq([ANY]) => PolicyValue::Unknown,
-            Json::String(text) => {
-                return Self { place: place_of(text), value: PolicyValue::Text(text.clone()) };
-            }
-            Json::Array(items) => PolicyValue::List(items.iter().map(part).collect()),
-            // A key with a gap could be any key, so no key is certainly missing.
-            Json::Object(entries) if entries.keys().any(|key| key.contains(ANY)) => {
-                PolicyValue::Unknown
-            }
-            Json::Object(entries) => {
-                let entry = |(key, value): (&String, _)| PolicyEntry {
-                    key: key.clone(),
-                    place: place_of(key),
-                    value: part(value),
-                };
-                PolicyValue::Object(entries.iter().map(entry).collect())
-            }
-            Json::Bool(_) | Json::Number(_) => PolicyValue::Text(json.to_string()),
-        };
-        Self { place: first_line, value }
-    }
-
-    /// Records the block that this part comes from. If that is a `dynamic` block, the part may not exist.
-    pub(super) const fn in_block(mut self, block: &NestedBlock<'_>) -> Self {
+    /// Records that the part may not exist, if the `block` that it comes from is a `dynamic` block.
+    pub(super) const fn mark_if_dynamic(mut self, block: &NestedBlock<'_>) -> Self {
         self.place.is_generated = block.is_dynamic;
         self
     }
@@ -162,8 +115,8 @@ impl PolicyPart {
     /// Removes the repeated texts of a list, as its conversion to a set does.
     pub(super) fn into_set(mut self) -> Self {
         if let PolicyValue::List(items) = &mut self.value {
-            let mut seen = HashSet::default();
-            items.retain(|item| item.text().is_none_or(|text| seen.insert(text.to_owned())));
+            let mut seen_texts = HashSet::default();
+            items.retain(|item| item.text().is_none_or(|text| seen_texts.insert(text.to_owned())));
         }
         self
     }
@@ -197,89 +150,6 @@ impl PolicyPart {
     pub(crate) fn constant(&self) -> Option<&str> {
         self.text().filter(|text| !text.contains([ANY, FIELD]))
     }
-
-    /// Returns the number of characters of its JSON without white space. Unknown and generated parts
-    /// count as empty.
-    pub(crate) fn min_size(&self) -> usize {
-        if self.place.is_generated {
-            return 0;
-        }
-
-        match &self.value {
-            PolicyValue::Unknown | PolicyValue::Null => 0,
-            PolicyValue::Text(text) => quoted_size(text),
-            // The provider writes a list of one element as that element.
-            PolicyValue::List(items) if items.len() == 1 => items[0].min_size(),
-            PolicyValue::List(items) => bracketed_size(items.iter().map(Self::min_size)),
-            PolicyValue::Object(entries) => {
-                bracketed_size(entries.iter().map(PolicyEntry::min_size))
-            }
-        }
-    }
-}
-
-impl PolicyEntry {
-    /// Returns the size of `"key":value`, or 0 if the value counts as empty.
-    fn min_size(&self) -> usize {
-        match self.value.min_size() {
-            0 => 0,
-            value_size => quoted_size(&self.key) + ":".len() + value_size,
-        }
-    }
-}
-
-/// Rewrites the gaps in `text` so that it can be parsed as JSON, which does not allow control characters.
-///
-/// A gap in a string becomes an escape sequence. Any other gap, as in `"Resource": ${local.arns}`, becomes a
-/// string that consists only of [`ANY`].
-fn escape_gaps(text: &str) -> String {
-    let mut json = String::with_capacity(text.len());
-    let mut is_in_string = false;
-    let mut is_escaped = false;
-
-    for character in text.chars() {
-        match character {
-            ANY if is_in_string => json.push_str("\\u0000"),
-            FIELD if is_in_string => json.push_str("\\u0003"),
-            ANY | FIELD => json.push_str("\"\\u0000\""),
-            _ => json.push(character),
-        }
-
-        if character == '"' && !is_escaped {
-            is_in_string = !is_in_string;
-        }
-        is_escaped = character == '\\' && !is_escaped;
-    }
-    json
-}
-
-/// Returns the span of the JSON string with the value `text` in `hcl_source`, if it occurs exactly once.
-fn find_unique_string(hcl_source: &str, text: &str) -> Option<Span> {
-    // In place of a gap, the source has an interpolation whose spelling is not known here. A text with a gap
-    // is therefore only searched for up to that gap, without the closing quote.
-    let known_start = known_parts(text).next().unwrap_or_default();
-    let closing_quote = if known_start.len() == text.len() { "\"" } else { "" };
-    let quoted = ["\"", known_start, closing_quote].concat();
-
-    let mut occurrences = memchr::memmem::find_iter(hcl_source.as_bytes(), &quoted);
-    let start = occurrences.next()?;
-    if occurrences.next().is_some() {
-        return None;
-    }
-    Some(Span::new(start, start + quoted.len()))
-}
-
-/// Returns the number of characters of a string with its quotes, without white space and gaps.
-fn quoted_size(text: &str) -> usize {
-    let is_counted = |c: &char| !c.is_whitespace() && ![ANY, FIELD].contains(c);
-    2 + text.chars().filter(is_counted).count()
-}
-
-/// Returns the size of a list or an object from the `sizes` of its elements, or 0 if these are all 0.
-fn bracketed_size(sizes: impl Iterator<Item = usize>) -> usize {
-    // Each element is followed by a comma or by the closing bracket.
-    let after_opening: usize = sizes.filter(|size| *size > 0).map(|size| size + 1).sum();
-    if after_opening == 0 { 0 } else { 1 + after_opening }
 }
 
 /// Returns a primitive value as a text in which all gaps are [`ANY`] or [`FIELD`].

@@ -1,7 +1,9 @@
 //! What a module or a file is for: to be deployed, to be called from elsewhere, or to be copied and filled in.
-//! Checks and fixes ask here, and do not guess it on their own.
+//! Checks and fixes use these functions, so that they all agree on the purpose.
 
+mod example_files;
 mod examples;
+mod input_lists;
 mod placeholders;
 mod shown_calls;
 mod values;
@@ -35,7 +37,7 @@ pub(crate) fn is_library(module: &Module, files: Files<'_>) -> bool {
     !module.configures_provider() && is_below_modules(module, files)
 }
 
-/// Checks whether all runs of a module use its lock file. Callers ignore that file, so it must be a root module.
+/// Checks whether all runs of a module use its lock file. Terraform only reads the lock file of a root module.
 pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
     if module.has_backend() {
         return true;
@@ -44,10 +46,14 @@ pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
         return false;
     }
 
-    // A module whose required variables nothing here sets is waiting for a caller.
+    if module.configures_provider() {
+        return true;
+    }
+
+    // If nothing sets the required variables, or if the module is published, it probably has callers elsewhere.
     let has_inputs = module.required_variables().next().is_none()
         || module.files.iter().any(|file| file.role == Role::Values);
-    module.configures_provider() || (has_inputs && sign_of_publication(module, files).is_none())
+    has_inputs && sign_of_publication(module, files).is_none()
 }
 
 /// Returns the evidence that a module is published, and so has callers in other repositories. Searches the repository.
@@ -67,6 +73,7 @@ pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<P
     }
 }
 
+/// Checks for a module such as `modules/network`.
 fn is_below_modules(module: &Module, files: Files<'_>) -> bool {
     files.ancestors(&module.directory).skip(1).any(|above| above.ends_with("modules"))
 }

@@ -28,43 +28,49 @@ pub(crate) enum EmptyValues {
 }
 
 impl EmptyValues {
-    /// Decides what the empty values in a file mean. They are blanks in an example, and in a form that has nothing but
-    /// empty strings, unless an environment declares the file.
+    /// Decides what the empty values in a variable file with these `attributes` mean.
     pub(crate) fn in_file(path: &Path, attributes: &[Node<'_>], files: Files<'_>) -> Self {
         let is_empty =
             |attribute: &Node<'_>| attribute.literal().is_some_and(|string| string.text.is_empty());
+        // A file with several variables that are all `""` is a form for users to fill in.
         let is_form = attributes.len() > 1 && attributes.iter().all(is_empty);
+        if !is_form && !is_example(parent(path), files) {
+            return Self::AreReal;
+        }
 
-        let are_blanks =
-            (is_form || is_example(parent(path), files)) && users_of(path, files).is_empty();
-        if are_blanks { Self::AreBlanks } else { Self::AreReal }
+        // A declared environment that loads the file shows that its values are used as they are.
+        let is_declared = !users_of(path, files).is_empty();
+        if is_declared { Self::AreReal } else { Self::AreBlanks }
     }
 }
 
 /// Replaces the placeholders in a value with unknown values.
-pub(crate) fn without_placeholders(value: Type, empty: EmptyValues) -> Type {
-    if !has_placeholder(&value, empty) {
+pub(crate) fn without_placeholders(value: Type, empty_values: EmptyValues) -> Type {
+    if !has_placeholder(&value, empty_values) {
         return value;
     }
 
-    let replace_in = |part: &Type| without_placeholders(part.clone(), empty);
+    let replace_placeholders = |part: &Type| without_placeholders(part.clone(), empty_values);
     if let Some(fields @ [_, ..]) = value.fields() {
-        Type::object(fields.iter().map(|field| field.with_value(replace_in(&field.value))))
+        Type::object(
+            fields.iter().map(|field| field.with_value(replace_placeholders(&field.value))),
+        )
     } else if let Some(items @ [_, ..]) = value.items() {
-        Type::tuple(items.iter().map(replace_in))
+        Type::tuple(items.iter().map(replace_placeholders))
     } else {
         // A value without parts is the placeholder itself.
         Type::UNKNOWN
     }
 }
 
-fn has_placeholder(value: &Type, empty: EmptyValues) -> bool {
-    let is_blank = empty == EmptyValues::AreBlanks
+/// Checks whether a value is a placeholder, or contains a placeholder at any depth.
+fn has_placeholder(value: &Type, empty_values: EmptyValues) -> bool {
+    let is_blank = empty_values == EmptyValues::AreBlanks
         && (value.as_str() == Some("") || value.length() == Some(0));
 
     is_blank
         || value.as_str().is_some_and(is_placeholder)
-        || value.parts().any(|part| has_placeholder(part, empty))
+        || value.parts().any(|part| has_placeholder(part, empty_values))
 }
 
 /// Checks whether a string stands for the real value.
@@ -92,7 +98,10 @@ fn has_marked_part(text: &str, start: &str, end: &str) -> bool {
     if inside.is_empty() {
         return false;
     }
-    start != "<" || !has_real_angle_brackets(text)
+
+    // Unlike the other marks, angle brackets also occur in real values.
+    let is_real_value = start == "<" && has_real_angle_brackets(text);
+    !is_real_value
 }
 
 /// Checks for HTML or XML, or for a mailbox such as `Operations <ops@example.com>`.

@@ -1,4 +1,6 @@
-//! Finds the `module` blocks in a text for people. Such examples have `...` and placeholders, so they are read line by line.
+//! Finds the `module` blocks that a document such as a README shows.
+//!
+//! Such examples have `...` and placeholders, and are often not valid HCL. So they are read line by line.
 
 use crate::span::Span;
 use crate::syntax::lexer::lex;
@@ -7,8 +9,9 @@ use crate::types::Type;
 
 /// A `module` block in a README or in a similar text.
 pub(crate) struct ShownCall {
-    /// Its lines in the text.
+    /// The lines of the block in the text.
     pub(crate) span: Span,
+    /// The label of the block.
     pub(crate) name: String,
     pub(super) arguments: Vec<ShownAssignment>,
 }
@@ -26,11 +29,11 @@ impl ShownCall {
             let span = Span::new(offset, offset + full_line.len());
             offset += full_line.len();
 
-            // A block can be in a quotation.
+            // In a Markdown quotation, each line starts with `>`.
             let line = full_line.trim_start_matches([' ', '\t', '>']);
 
             if depth == 0 {
-                let Some(name) = name_in_header(line) else { continue };
+                let Some(name) = parse_header(line) else { continue };
                 calls.push(Self { span, name: name.to_owned(), arguments: Vec::new() });
             } else if line.starts_with("```") {
                 // The end of a code block also ends a call that lacks its closing brace.
@@ -38,8 +41,10 @@ impl ShownCall {
                 continue;
             } else if let Some(call) = calls.last_mut() {
                 call.span.end = span.end;
+
+                // Deeper lines belong to the values of arguments.
                 if depth == 1 {
-                    call.arguments.extend(ShownAssignment::in_line(line));
+                    call.arguments.extend(ShownAssignment::parse_line(line));
                 }
             }
             depth = depth_after(line, depth);
@@ -55,7 +60,7 @@ impl ShownCall {
 }
 
 /// Returns `vpc` for the line `module "vpc" {`, but not for `module = {`.
-fn name_in_header(line: &str) -> Option<&str> {
+fn parse_header(line: &str) -> Option<&str> {
     let (label, _) = line.strip_prefix("module ")?.split_once('{')?;
     if label.contains('=') {
         return None;
@@ -80,7 +85,7 @@ pub(super) struct ShownAssignment {
 
 impl ShownAssignment {
     /// Reads `name = value` or `"name": value`. It can be commented out, as optional inputs often are.
-    pub(super) fn in_line(line: &str) -> Option<Self> {
+    pub(super) fn parse_line(line: &str) -> Option<Self> {
         let (name, value) =
             line.trim_start_matches([' ', '\t', '#', '/']).split_once(['=', ':'])?;
         Some(Self {

@@ -46,7 +46,7 @@ impl VariableFilePurpose {
 
         if configures_backend(path, names, module) {
             Self::BackendSettings
-        } else if has_word(path, &module.directory, &SAMPLE_WORDS) {
+        } else if path_has_word(path, &module.directory, &SAMPLE_WORDS) {
             Self::Sample
         } else {
             Self::Inputs
@@ -68,28 +68,35 @@ pub(crate) fn has_backend_settings(path: &Path, files: Files<'_>) -> bool {
         == VariableFilePurpose::BackendSettings
 }
 
-/// Checks whether a file that sets `names` configures a backend: most names are backend settings, and nothing
-/// shows that they are inputs. A name such as `region` can be both a setting and a variable.
+/// Checks whether a file that sets `names` configures a backend.
+///
+/// The names alone do not decide this, since a name such as `region` can be both a setting and a variable.
 fn configures_backend(path: &Path, names: &[&str], module: &Module) -> bool {
     let is_variable = |name: &&str| module.named(SymbolKind::Variable, &[name]).is_some();
-    let (settings, others): (Vec<&str>, Vec<&str>) =
+    let (settings, other_names): (Vec<&str>, Vec<&str>) =
         names.iter().partition(|name| is_backend_setting(name));
-    if settings.len() <= others.len() || others.iter().any(is_variable) {
+    if settings.len() <= other_names.len() {
         return false;
     }
 
-    if has_word(path, &module.directory, &["backend"]) {
+    // A variable that is not a backend setting shows that the file has inputs.
+    if other_names.iter().any(is_variable) {
+        return false;
+    }
+
+    // `backend.tfvars` or `backend/prod.tfvars`
+    if path_has_word(path, &module.directory, &["backend"]) {
         return true;
     }
 
     // Settings that are not variables are evidence for a backend. A module without a `backend` block can
-    // still get a generated one, but then two are needed: a single name may just be a stale input.
-    let least_undeclared = if module.has_backend() { 1 } else { 2 };
-    settings.iter().filter(|name| !is_variable(name)).count() >= least_undeclared
+    // still get a generated one, but then two such settings are needed: a single name may just be a stale input.
+    let min_undeclared_settings = if module.has_backend() { 1 } else { 2 };
+    settings.iter().filter(|name| !is_variable(name)).count() >= min_undeclared_settings
 }
 
 /// Checks whether one of the `words` is in the part of `path` below a directory.
-fn has_word(path: &Path, directory: &Path, words: &[&str]) -> bool {
+fn path_has_word(path: &Path, directory: &Path, words: &[&str]) -> bool {
     let relative_path = path.strip_prefix(directory).unwrap_or(path);
     let text = relative_path.to_string_lossy().to_lowercase();
     text.split(|c: char| !c.is_alphabetic()).any(|word| words.contains(&word))
@@ -106,8 +113,8 @@ pub(crate) fn is_sample_name(name: &str) -> bool {
     name.contains("tfvars") && !name.ends_with("tfvars") && !name.ends_with("tfvars.json")
 }
 
-/// A variable file with a string such as `"${PROJECT}"`. Such a file cannot refer to anything, so a program has to
-/// replace the reference.
+/// How certain it is that a variable file with a string such as `"${PROJECT}"` is a template. Terraform allows no
+/// references in a variable file, so another program has to replace them first.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum VariableFileTemplate {
     /// The path of the file also says that it is a template.
@@ -126,7 +133,7 @@ impl VariableFileTemplate {
             return None;
         }
 
-        let has_sample_path = has_word(path, &files.repository(parent(path)), &SAMPLE_WORDS);
+        let has_sample_path = path_has_word(path, &files.repository(parent(path)), &SAMPLE_WORDS);
         Some(if has_sample_path { Self::Certain } else { Self::Possible })
     }
 }

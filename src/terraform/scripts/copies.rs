@@ -12,11 +12,12 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::sync::Arc;
 
-/// Maximum number of paths in scripts that are compared with the files. With more, all files may be copied.
+/// Maximum number of paths in scripts that are compared with the files. If the scripts have more paths, every file
+/// counts as copied.
 const MAX_SOURCES: usize = 1_000;
 
-/// Returns a script that may copy a file that defines or uses `address`, which the file at `path` defines.
-/// Searches the repository.
+/// Returns a script that may copy the file at `path`, which defines `address`, or any other file that defines or uses
+/// that address. Searches the repository.
 pub(crate) fn script_that_copies(
     address: &str,
     path: &Path,
@@ -25,16 +26,18 @@ pub(crate) fn script_that_copies(
     let root = files.repository(parent(path));
 
     // The file itself is looked up first: a path such as `$DIR/*.tf` matches all files, which then need not be parsed.
-    if let Some(script) = files.get::<CopiedFiles>(&root).0.get(path.as_os_str()) {
+    if let Some(script) = files.get::<CopiedFiles>(&root).script_by_path.get(path.as_os_str()) {
         return Some(Arc::clone(script));
     }
-    files.get::<CopiedNames>(&root).0.get(address).cloned()
+    files.get::<CopiedAddresses>(&root).script_by_address.get(address).cloned()
 }
 
-/// The Terraform files of a repository that may be copied, each with its script. The keys are not
-/// `PathBuf`s, which are slower to compare.
+/// The Terraform files of a repository that a script may copy.
 #[derive(PartialEq, Eq)]
-struct CopiedFiles(BTreeMap<OsString, Arc<Path>>);
+struct CopiedFiles {
+    /// The keys are not `PathBuf`s, which are slower to compare.
+    script_by_path: BTreeMap<OsString, Arc<Path>>,
+}
 
 impl Derived for CopiedFiles {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -42,13 +45,13 @@ impl Derived for CopiedFiles {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let scripts = RepositoryScripts::around(root, files);
         let mut sources: BTreeMap<ScriptPathPattern<'_>, Arc<Path>> = BTreeMap::new();
-        for PathInScript { script, path } in &scripts.copied {
+        for PathInScript { script, path } in &scripts.copy_sources {
             let pattern = ScriptPathPattern::new(parent(script), path, files);
             sources.entry(pattern).or_insert_with(|| script.as_path().into());
         }
         let may_copy_all = sources.len() > MAX_SOURCES;
 
-        let mut paths = BTreeMap::new();
+        let mut script_by_path = BTreeMap::new();
         for entry in files.tree(root).files() {
             if entry.file_type.map(FileType::semantics) != Some(Semantics::Terraform) {
                 continue;
@@ -57,38 +60,40 @@ impl Derived for CopiedFiles {
             let source =
                 sources.iter().find(|(pattern, _)| may_copy_all || pattern.matches(&entry.path));
             if let Some((_, script)) = source {
-                paths.insert(entry.path.clone().into_os_string(), Arc::clone(script));
+                script_by_path.insert(entry.path.clone().into_os_string(), Arc::clone(script));
             }
         }
-        Self(paths)
+        Self { script_by_path }
     }
 }
 
-/// The addresses that the [`CopiedFiles`] of a repository define or use, each with a script.
+/// The addresses that the [`CopiedFiles`] of a repository define or use.
 #[derive(PartialEq, Eq)]
-struct CopiedNames(HashMap<Box<str>, Arc<Path>>);
+struct CopiedAddresses {
+    script_by_address: HashMap<Box<str>, Arc<Path>>,
+}
 
-impl Derived for CopiedNames {
+impl Derived for CopiedAddresses {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut addresses = HashMap::default();
-        for (path, script) in &files.get::<CopiedFiles>(root).0 {
+        let mut script_by_address = HashMap::default();
+        for (path, script) in &files.get::<CopiedFiles>(root).script_by_path {
             let path = Path::new(path);
             let Some(text) = files.text(path) else { continue };
 
-            // The syntax is not cached, since the check that would free it may be over.
+            // Cached syntax is freed after the check of its module. That check may already be over, so nothing is cached.
             ParsedFile::read_once(text, FileType::of(path), |file| {
                 let definitions = FileDefinitions::new(file.document(), path).definitions;
                 let references = FileReferences::new(file.document(), path).references;
 
-                let defined = definitions.iter().map(|definition| &definition.symbol);
-                let uses = references.iter().map(|reference| &reference.symbol);
-                for symbol in defined.chain(uses) {
-                    addresses.insert(symbol.address.clone(), Arc::clone(script));
+                let defined_symbols = definitions.iter().map(|definition| &definition.symbol);
+                let used_symbols = references.iter().map(|reference| &reference.symbol);
+                for symbol in defined_symbols.chain(used_symbols) {
+                    script_by_address.insert(symbol.address.clone(), Arc::clone(script));
                 }
             });
         }
-        Self(addresses)
+        Self { script_by_address }
     }
 }

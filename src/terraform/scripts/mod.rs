@@ -3,8 +3,9 @@
 //! Scripts are searched as plain text, and it is not known which module a script is for. So a match may only
 //! withhold a diagnostic or a fix.
 
+mod command;
 mod copies;
-mod copy_commands;
+mod copy_sources;
 mod path_pattern;
 mod script;
 mod test_inputs;
@@ -14,20 +15,21 @@ pub(crate) use test_inputs::may_pass_to_tests;
 
 use crate::db::{Derived, Files};
 use crate::version::MinorRelease;
-use script::{ScriptFacts, ScriptNames};
+use script::{ScriptFacts, ScriptNames, ScriptTests};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The names and paths in all scripts of a repository.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct RepositoryScripts {
+    /// The names in all scripts.
     names: ScriptNames,
     /// The names in the scripts that run tests.
     names_for_tests: ScriptNames,
     /// The variable files that scripts may pass to tests.
     files_for_tests: Vec<PathInScript>,
     /// The paths that may be the sources of copies.
-    copied: Vec<PathInScript>,
+    copy_sources: Vec<PathInScript>,
     /// The releases of Terraform or OpenTofu that scripts name, each with the path of its script.
     pub(crate) releases: Vec<(MinorRelease, PathBuf)>,
 }
@@ -60,24 +62,24 @@ impl RepositoryScripts {
 
     /// Adds what was found in the script at the path `script`.
     fn add(&mut self, script: &Path, facts: &ScriptFacts) {
-        let in_script =
+        let with_script =
             |path: &String| PathInScript { script: script.to_owned(), path: path.clone() };
 
         self.names.extend(&facts.names);
-        self.copied.extend(facts.copied.iter().map(in_script));
+        self.copy_sources.extend(facts.copy_sources.iter().map(with_script));
 
         if let Some(release) = facts.release {
             self.releases.push((release, script.to_owned()));
         }
-        if let Some(variable_files) = &facts.files_for_tests {
+        if let ScriptTests::Run { variable_files } = &facts.tests {
             self.names_for_tests.extend(&facts.names);
-            self.files_for_tests.extend(variable_files.iter().map(in_script));
+            self.files_for_tests.extend(variable_files.iter().map(with_script));
         }
     }
 
     /// Checks whether a script has `TF_VAR_name` or `-var name=…`.
     pub(crate) fn passes(&self, variable: &str) -> bool {
-        self.names.passed.contains(variable)
+        self.names.passed_variables.contains(variable)
     }
 
     /// Like [`Self::passes`], but also if a script computes the names of the variables that it passes.
@@ -89,8 +91,8 @@ impl RepositoryScripts {
     /// not count, since Terraform ignores such an environment variable if the variable is not declared.
     pub(crate) fn may_need(&self, variable: &str) -> bool {
         self.passes(variable)
-            || self.names.computes_arguments
-            || self.names.assigned.contains(variable)
+            || self.names.computes_flag_names
+            || self.names.assigned_names.contains(variable)
     }
 
     /// Checks whether a script or a template contains an address such as `local.name`.

@@ -1,8 +1,9 @@
-//! The files that a path in a script can stand for.
+//! Matches a path in a script, such as `$ROOT/sizes/*.tf`, against the files of the repository.
 
 use crate::db::{Files, parent};
 use crate::path::{file_name, is_same_path};
 use crate::types::may_equal;
+use std::ffi::OsStr;
 use std::path::Path;
 
 /// The placeholder for a wildcard or a variable in a name, which matches any text; see [`may_equal`].
@@ -15,14 +16,15 @@ pub(super) struct ScriptPathPattern<'a> {
     directory: Option<&'a Path>,
     /// The last components of their paths in reverse order, with [`ANY`] for unknown parts. For
     /// `$ROOT/sizes/a.tf`, they are `a.tf` and `sizes`.
-    names: Vec<String>,
+    reversed_names: Vec<String>,
 }
 
 impl<'a> ScriptPathPattern<'a> {
     pub(super) fn new(script_directory: &'a Path, path: &str, files: Files<'_>) -> Self {
+        // The part before a `..` does not show where the file is.
         let components = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
         let mut names: Vec<String> =
-            components.take_while(|name| *name != "..").map(to_pattern).collect();
+            components.take_while(|name| *name != "..").map(replace_unknown_parts).collect();
         let is_bare_name = names.len() == 1 && !path.contains("..");
 
         // A variable at the start can stand for any number of directories.
@@ -35,7 +37,7 @@ impl<'a> ScriptPathPattern<'a> {
         let is_beside_script =
             is_bare_name && (path.starts_with('*') || files.file(script_directory, path).is_some());
         let directory = is_beside_script.then_some(script_directory);
-        Self { directory, names }
+        Self { directory, reversed_names: names }
     }
 
     /// Checks whether the script may mean the file at `path`.
@@ -45,14 +47,9 @@ impl<'a> ScriptPathPattern<'a> {
         }
 
         let mut rest = path;
-        for pattern in &self.names {
+        for pattern in &self.reversed_names {
             let Some(name) = file_name(rest) else { return false };
-            let fits = if pattern.contains(ANY) {
-                may_equal(pattern, &name.to_string_lossy())
-            } else {
-                name == pattern.as_str()
-            };
-            if !fits {
+            if !name_matches(name, pattern) {
                 return false;
             }
             rest = parent(rest);
@@ -61,10 +58,18 @@ impl<'a> ScriptPathPattern<'a> {
     }
 }
 
+fn name_matches(name: &OsStr, pattern: &str) -> bool {
+    if pattern.contains(ANY) {
+        may_equal(pattern, &name.to_string_lossy())
+    } else {
+        name == pattern
+    }
+}
+
 /// Replaces the wildcards and variables in the name of a file or directory with [`ANY`]. Where a variable
 /// ends depends on the language of the script, so everything from its start to the extension is replaced:
 /// `vars-$stage-eu.tf` is treated like `vars-*.tf`.
-fn to_pattern(name: &str) -> String {
+fn replace_unknown_parts(name: &str) -> String {
     let Some(start) = name.find(['$', '{', '}', '%', '(', ')', '*', '?']) else {
         return name.to_owned();
     };

@@ -1,7 +1,7 @@
-//! The search of one script for names of variables, and for files that it copies.
+//! Searches one script for the variables that it sets, the files that it copies, and the release that it pins.
 
-use super::copy_commands::copied_paths;
-use super::test_inputs::{runs_tests, variable_files};
+use super::copy_sources::find_copy_sources;
+use super::test_inputs::{find_variable_files, runs_tests};
 use crate::db::{Derived, Files};
 use crate::version::MinorRelease;
 use foldhash::HashSet;
@@ -14,8 +14,8 @@ pub(super) fn ascii_regex(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
 
-/// Parts of words that show that a script has to do with Terraform. The last part is for the forms of OCI
-/// Resource Manager.
+/// Parts of words that show that a script has to do with Terraform. Some lack the first letter, to match both
+/// `terraform` and `Terraform`. `schemaVersion:` marks the forms of OCI Resource Manager.
 static TERRAFORM_MARKER: LazyLock<Regex> = LazyLock::new(|| {
     ascii_regex(r"erraform|ERRAFORM|erragrunt|tofu|TF_VAR_|-var|\.tf|schemaVersion:")
 });
@@ -23,13 +23,15 @@ static TERRAFORM_MARKER: LazyLock<Regex> = LazyLock::new(|| {
 /// Parts of words without which a script copies no Terraform file.
 static COPY_MARKER: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r"\.tf|\.tofu|cp |ln |rsync "));
 
-/// `TF_VAR_name`, or the start of a computed name. A computed name has no `name`, as in `TF_VAR_$key` or
-/// `"TF_VAR_" + key`, or it has a `suffix`, as in `TF_VAR_size_$key`.
-static ENVIRONMENT: LazyLock<Regex> =
+/// `TF_VAR_name`, or the start of a name that the script computes.
+///
+/// In `TF_VAR_$key` and `"TF_VAR_" + key`, the group `name` does not match. In `TF_VAR_size_$key`, the group `suffix`
+/// matches.
+static ENVIRONMENT_VARIABLE: LazyLock<Regex> =
     LazyLock::new(|| ascii_regex(r#"TF_VAR_(?:(?<name>[\w-]+)(?<suffix>[${])?|[${%\\"'])"#));
 
 /// `-var name=`, with any quotes in between, or the start of a computed name.
-static ARGUMENT: LazyLock<Regex> = LazyLock::new(|| {
+static VAR_FLAG: LazyLock<Regex> = LazyLock::new(|| {
     ascii_regex(r#"\B-var[\s=,\\"']+(?:f["'])?(?:(?<name>[\w-]+)\\?["']?=|[\w-]*[${%])"#)
 });
 
@@ -49,54 +51,57 @@ static RELEASE: LazyLock<Regex> = LazyLock::new(|| {
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct ScriptNames {
     /// The names after `TF_VAR_` or `-var`.
-    pub(super) passed: HashSet<Box<str>>,
+    pub(super) passed_variables: HashSet<Box<str>>,
     /// Whether a name after `TF_VAR_` is computed.
-    pub(super) computes_environment: bool,
+    pub(super) computes_environment_names: bool,
     /// Whether a name after `-var` is computed.
-    pub(super) computes_arguments: bool,
+    pub(super) computes_flag_names: bool,
     /// The names that get a value in any way, as in a test with Terratest or a generated `*.tfvars` file.
-    pub(super) assigned: HashSet<Box<str>>,
+    pub(super) assigned_names: HashSet<Box<str>>,
     /// Addresses such as `var.name`.
     pub(super) addresses: HashSet<Box<str>>,
 }
 
 impl ScriptNames {
     pub(super) fn extend(&mut self, other: &Self) {
-        self.passed.extend(other.passed.iter().cloned());
-        self.computes_environment |= other.computes_environment;
-        self.computes_arguments |= other.computes_arguments;
-        self.assigned.extend(other.assigned.iter().cloned());
+        self.passed_variables.extend(other.passed_variables.iter().cloned());
+        self.computes_environment_names |= other.computes_environment_names;
+        self.computes_flag_names |= other.computes_flag_names;
+        self.assigned_names.extend(other.assigned_names.iter().cloned());
         self.addresses.extend(other.addresses.iter().cloned());
     }
 
+    /// Checks whether a variable is passed by its name, or may be one of the computed names.
     pub(super) fn may_pass(&self, variable: &str) -> bool {
-        self.passed.contains(variable) || self.computes_arguments || self.computes_environment
+        self.passed_variables.contains(variable)
+            || self.computes_flag_names
+            || self.computes_environment_names
     }
 
     /// Adds the names that the `text` of a script passes to Terraform or assigns a value to.
     fn add_variables(&mut self, text: &str) {
-        for captures in ENVIRONMENT.captures_iter(text) {
+        for captures in ENVIRONMENT_VARIABLE.captures_iter(text) {
             if let Some(name) = captures.name("name")
                 && captures.name("suffix").is_none()
             {
-                self.passed.insert(name.as_str().into());
+                self.passed_variables.insert(name.as_str().into());
             } else {
-                self.computes_environment = true;
+                self.computes_environment_names = true;
             }
         }
 
-        for captures in ARGUMENT.captures_iter(text) {
+        for captures in VAR_FLAG.captures_iter(text) {
             if let Some(name) = captures.name("name") {
-                self.passed.insert(name.as_str().into());
+                self.passed_variables.insert(name.as_str().into());
             } else {
-                self.computes_arguments = true;
+                self.computes_flag_names = true;
             }
         }
 
         for assignment in ASSIGNMENT.find_iter(text) {
             let name =
                 assignment.as_str().trim_end_matches(|c: char| !c.is_alphanumeric() && c != '_');
-            self.assigned.insert(name.into());
+            self.assigned_names.insert(name.into());
         }
     }
 }
@@ -106,11 +111,21 @@ impl ScriptNames {
 pub(super) struct ScriptFacts {
     pub(super) names: ScriptNames,
     /// The paths of the files that it may copy, as they are written. They can have wildcards and variables.
-    pub(super) copied: Vec<String>,
-    /// The paths of the variable files that it may pass to tests, or `None` if it runs no tests.
-    pub(super) files_for_tests: Option<Vec<String>>,
+    pub(super) copy_sources: Vec<String>,
+    pub(super) tests: ScriptTests,
     /// The oldest release of Terraform or OpenTofu that it names.
     pub(super) release: Option<MinorRelease>,
+}
+
+/// Whether a script runs `terraform test`.
+#[derive(Default, PartialEq, Eq)]
+pub(super) enum ScriptTests {
+    #[default]
+    NotRun,
+    Run {
+        /// The paths of the variable files that the script may pass to the tests.
+        variable_files: Vec<String>,
+    },
 }
 
 impl Derived for ScriptFacts {
@@ -123,23 +138,23 @@ impl Derived for ScriptFacts {
 
 impl ScriptFacts {
     fn search(text: &str) -> Self {
-        let mut script = Self::default();
+        let mut facts = Self::default();
 
         if TERRAFORM_MARKER.is_match(text) {
-            script.names.add_variables(text);
-            script.release = oldest_release(text);
+            facts.names.add_variables(text);
+            facts.release = oldest_release(text);
             if runs_tests(text) {
-                script.files_for_tests = Some(variable_files(text));
+                facts.tests = ScriptTests::Run { variable_files: find_variable_files(text) };
             }
         }
 
         let addresses = ADDRESS.find_iter(text).map(|address| address.as_str().into());
-        script.names.addresses.extend(addresses);
+        facts.names.addresses.extend(addresses);
 
         if COPY_MARKER.is_match(text) {
-            script.copied = copied_paths(text);
+            facts.copy_sources = find_copy_sources(text);
         }
-        script
+        facts
     }
 }
 
@@ -172,22 +187,26 @@ mod tests {
             "run(['terraform', '-var', f'size={size}'])",
             "sh \"terraform plan -var \\\"size=1\\\"\"",
         ] {
-            let ScriptNames { passed, computes_arguments, computes_environment, .. } =
-                ScriptFacts::search(text).names;
-            assert_eq!(Vec::from_iter(passed), ["size".into()], "{text}");
-            assert!(!computes_arguments && !computes_environment, "{text}");
+            let ScriptNames {
+                passed_variables,
+                computes_flag_names,
+                computes_environment_names,
+                ..
+            } = ScriptFacts::search(text).names;
+            assert_eq!(Vec::from_iter(passed_variables), ["size".into()], "{text}");
+            assert!(!computes_flag_names && !computes_environment_names, "{text}");
         }
         for text in ["terraform plan -var-file=$stage.tfvars", "deploy --env-var size=1"] {
             let names = ScriptFacts::search(text).names;
-            assert!(names.passed.is_empty() && !names.computes_arguments, "{text}");
+            assert!(names.passed_variables.is_empty() && !names.computes_flag_names, "{text}");
         }
     }
 
     #[test]
     fn computed_names_are_noticed() {
-        assert!(ScriptFacts::search("export TF_VAR_${key}=1").names.computes_environment);
-        assert!(ScriptFacts::search("env['TF_VAR_' + key] = 1").names.computes_environment);
-        assert!(ScriptFacts::search("terraform plan -var \"$key=1\"").names.computes_arguments);
+        assert!(ScriptFacts::search("export TF_VAR_${key}=1").names.computes_environment_names);
+        assert!(ScriptFacts::search("env['TF_VAR_' + key] = 1").names.computes_environment_names);
+        assert!(ScriptFacts::search("terraform plan -var \"$key=1\"").names.computes_flag_names);
     }
 
     #[test]
@@ -211,7 +230,7 @@ mod tests {
             ("paths:\n  - '**/*.tf'\nrun: cp $PLAN out", &[]),
             ("install -m 644 parts/a.tf stack", &["parts/a.tf"]),
         ] {
-            assert_eq!(ScriptFacts::search(text).copied, expected, "{text}");
+            assert_eq!(ScriptFacts::search(text).copy_sources, expected, "{text}");
         }
     }
 }

@@ -4,6 +4,9 @@ use crate::config::terraform::TerraformTool;
 use crate::version::{MinorRelease, Version};
 use std::sync::LazyLock;
 
+/// The first release of a feature that is accepted in all releases.
+const ANY_RELEASE: MinorRelease = MinorRelease::new(0, 0);
+
 /// The latest releases that the table describes.
 pub(crate) const NEWEST: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 16), MinorRelease::new(1, 13));
@@ -11,9 +14,9 @@ pub(crate) const NEWEST: FirstReleases =
 /// The resource type `terraform_data`.
 pub(crate) const TERRAFORM_DATA: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 4), MinorRelease::new(1, 6));
-/// The block `store` of `terraform_data`. Nothing is known about OpenTofu.
+/// The block `store` of `terraform_data`. Nothing is known about OpenTofu, so all its releases are accepted.
 pub(crate) const DATA_STORE: FirstReleases =
-    FirstReleases::both(MinorRelease::new(1, 16), MinorRelease::new(0, 0));
+    FirstReleases::both(MinorRelease::new(1, 16), ANY_RELEASE);
 /// Calls such as `provider::aws::arn_parse(…)`.
 pub(crate) const PROVIDER_FUNCTIONS: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 8), MinorRelease::new(1, 7));
@@ -24,23 +27,25 @@ pub(crate) const OPEN_VALIDATIONS: FirstReleases =
 pub(crate) const SHORT_CIRCUIT: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 12), MinorRelease::new(1, 10));
 
-// The rules that early releases of Terraform 1 do not enforce. `tests/it/real_tools/releases.rs` looks for others.
+// The rules that early releases of Terraform 1 do not enforce. `tests/it/real_tools/releases.rs` looks for more such
+// rules. A *mark* is a property of a value, such as being sensitive.
 
 /// A conditional has the marks of its condition and of both branches, if its condition is not known yet.
 pub(crate) const MARKED_CONDITIONALS: MinorRelease = MinorRelease::new(1, 7);
-/// A conditional has these marks even if its condition is known.
+/// A conditional has the marks of its condition and of both branches even if its condition is known.
 pub(crate) const MARKED_KNOWN_CONDITIONALS: MinorRelease = MinorRelease::new(1, 10);
 
 /// The rows of `features.txt`.
 pub(crate) static TABLE: LazyLock<Vec<FeatureRow>> =
     LazyLock::new(|| include_str!("features.txt").lines().filter_map(FeatureRow::parse).collect());
 
-/// The first release of each tool with a feature, if there is one.
+/// The first release of each tool with a feature. `None` means that the tool has never had the feature.
 #[derive(Clone, Copy)]
 pub(crate) struct FirstReleases {
     terraform: Option<MinorRelease>,
     opentofu: Option<MinorRelease>,
-    /// Whether the release of OpenTofu is enough if the tool is not known.
+    /// Whether code with the feature is probably meant for OpenTofu. If the tool is not known, the release of OpenTofu
+    /// is then enough.
     pub(crate) suggests_opentofu: bool,
 }
 
@@ -108,7 +113,7 @@ impl FeatureRow {
 fn parse_release(word: &str) -> Option<MinorRelease> {
     match word.trim_end_matches('*') {
         "never" => None,
-        "any" => Some(MinorRelease::new(0, 0)),
+        "any" => Some(ANY_RELEASE),
         number => {
             Some(MinorRelease::of(&Version::parse(number).expect("the table has valid releases")))
         }

@@ -1,4 +1,7 @@
 //! The tool that runs a module, Terraform or OpenTofu, and the releases that it can have.
+//!
+//! A *pin* selects a tool and possibly its version, in the configuration of `rf` or in a version file such as
+//! `.terraform-version`. The *roots* of a module are the root modules that run it.
 
 pub(crate) mod features;
 mod opentofu;
@@ -11,24 +14,26 @@ use crate::diagnostic::Location;
 use crate::providers::CORE;
 use crate::terraform::model::{ModuleRequirements, VersionDemand, callers, reachable};
 use crate::version::{MinorRelease, VersionConstraint};
-use opentofu::OpenTofuEvidence;
+use opentofu::EvidenceSearch;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::path::Path;
 
 /// The newest release that the tables of the language describe. It is a release of Terraform, which is ahead
 /// of OpenTofu.
-const NEWEST: MinorRelease = MinorRelease::new(1, 17);
+const NEWEST_KNOWN_RELEASE: MinorRelease = MinorRelease::new(1, 17);
 
 /// What the repository says about the tool of a module. Each answer may need a search of the repository.
 pub(crate) struct Toolchain<'a> {
     module: &'a Module,
     files: Files<'a>,
     roots: RootModules<'a>,
-    // The cached results of the methods with these names.
-    is_opentofu: OnceCell<bool>,
-    selected: OnceCell<Option<ToolPin>>,
-    is_before: RefCell<BTreeMap<MinorRelease, bool>>,
+    /// Whether there is any evidence of OpenTofu, once it has been searched for.
+    has_opentofu_evidence: OnceCell<bool>,
+    /// The cached result of [`Self::selected`].
+    pin: OnceCell<Option<ToolPin>>,
+    /// The cached results of [`Self::is_before`].
+    is_before_cache: RefCell<BTreeMap<MinorRelease, bool>>,
 }
 
 impl<'a> Toolchain<'a> {
@@ -37,38 +42,39 @@ impl<'a> Toolchain<'a> {
             module,
             files,
             roots: RootModules::of(module, files),
-            is_opentofu: OnceCell::new(),
-            selected: OnceCell::new(),
-            is_before: RefCell::default(),
+            has_opentofu_evidence: OnceCell::new(),
+            pin: OnceCell::new(),
+            is_before_cache: RefCell::default(),
         }
     }
 
-    /// Returns the choice of the tool, if the configuration makes it, or all roots agree on it.
+    /// Returns the pin that selects the tool: the pin in the configuration, or else a pin on which all roots agree.
     pub(crate) fn selected(&self) -> Option<&ToolPin> {
-        let selected = self.selected.get_or_init(|| {
+        let pin = self.pin.get_or_init(|| {
             let configured = self.files.get::<ToolPins>(&self.module.directory).configured.clone();
-            configured.or_else(|| self.selected_by_roots())
+            configured.or_else(|| self.common_pin_of_roots())
         });
-        selected.as_ref()
+        pin.as_ref()
     }
 
     /// Returns the pin of the first root, if all roots pin the same tool.
-    fn selected_by_roots(&self) -> Option<ToolPin> {
+    fn common_pin_of_roots(&self) -> Option<ToolPin> {
         let mut roots = self.roots.iter();
-        let first = self.pin_of_root(&*roots.next()?)?;
+        let first_pin = self.pin_of_root(&*roots.next()?)?;
         for root in roots {
-            if self.pin_of_root(&root)?.tool != first.tool {
+            if self.pin_of_root(&root)?.tool != first_pin.tool {
                 return None;
             }
         }
 
-        // A `.terraform-version` can be left over from before a move to OpenTofu.
-        if first.tool == TerraformTool::Terraform
-            && opentofu::has_evidence(self.module, OpenTofuEvidence::File, self.files)
+        // A `.terraform-version` can be left over from before a move to OpenTofu. Syntax does not outweigh the version
+        // file, since the syntax can be a mistake.
+        if first_pin.tool == TerraformTool::Terraform
+            && opentofu::has_evidence(self.module, EvidenceSearch::Files, self.files)
         {
             return None;
         }
-        Some(first)
+        Some(first_pin)
     }
 
     /// Returns the pin in the configuration of a root, or else the pin in its only version file.
@@ -91,8 +97,9 @@ impl<'a> Toolchain<'a> {
             return pin.tool == TerraformTool::OpenTofu;
         }
 
-        let search = || opentofu::has_evidence(self.module, OpenTofuEvidence::Syntax, self.files);
-        *self.is_opentofu.get_or_init(search)
+        let search =
+            || opentofu::has_evidence(self.module, EvidenceSearch::FilesAndSyntax, self.files);
+        *self.has_opentofu_evidence.get_or_init(search)
     }
 
     /// Returns the tool whose releases the other methods are about.
@@ -105,10 +112,10 @@ impl<'a> Toolchain<'a> {
 
     /// Checks whether only releases before `release` are allowed.
     pub(crate) fn is_before(&self, release: MinorRelease) -> bool {
-        let mut cache = self.is_before.borrow_mut();
+        let mut cache = self.is_before_cache.borrow_mut();
         *cache
             .entry(release)
-            .or_insert_with(|| self.requires(|versions| versions.is_before(release)))
+            .or_insert_with(|| self.allowed_versions_pass(|versions| versions.is_before(release)))
     }
 
     /// Returns the place that rules out `release`, if the tool [is before](Self::is_before) it.
@@ -118,41 +125,46 @@ impl<'a> Toolchain<'a> {
         }
 
         let files = self.files;
-        let users = || reachable(&self.module.directory, |called| callers(called, files));
-        for directory in users() {
-            let is_limit = |demand: &&VersionDemand| {
-                demand.address == CORE && demand.constraint.is_before(release)
-            };
-            if let Some(demand) =
-                ModuleRequirements::of(&directory, files).demands.iter().find(is_limit)
-            {
+        let module_and_callers =
+            || reachable(&self.module.directory, |child| callers(child, files));
+        let excludes_release = |demand: &&VersionDemand| {
+            demand.address == CORE && demand.constraint.is_before(release)
+        };
+
+        // A `required_version` in the module or in one of its callers.
+        for directory in module_and_callers() {
+            let requirements = ModuleRequirements::of(&directory, files);
+            if let Some(demand) = requirements.demands.iter().find(excludes_release) {
                 return Some(Location { file: Some(files.get(&demand.path)), span: demand.span });
             }
         }
 
         // No constraint rules out the release, so the version file of a root does.
-        let root = users().find(|directory| self.roots.root(directory.clone()).is_some())?;
+        let root =
+            module_and_callers().find(|directory| self.roots.root(directory.clone()).is_some())?;
         Some(files.get::<ToolPins>(&root).for_tool(self.tool())?.location.clone())
     }
 
     /// Checks whether only `release` and later ones are allowed.
     pub(crate) fn is_at_least(&self, release: MinorRelease) -> bool {
-        self.requires(|versions| versions.is_at_least(release))
+        self.allowed_versions_pass(|versions| versions.is_at_least(release))
     }
 
     /// Checks whether only releases are allowed that the tables of the language do not describe yet.
     pub(crate) fn is_newer_than_tables(&self) -> bool {
-        self.is_at_least(NEWEST.next())
+        self.is_at_least(NEWEST_KNOWN_RELEASE.next())
     }
 
-    /// Checks whether the versions that the module allows pass the test, or the versions of each of its roots.
-    fn requires(&self, test: impl Fn(&VersionConstraint) -> bool) -> bool {
+    /// Checks whether the versions that may run the module pass a `test`.
+    fn allowed_versions_pass(&self, test: impl Fn(&VersionConstraint) -> bool) -> bool {
+        // A version in the configuration replaces all constraints.
         if self.configured_version(&self.module.directory).is_some() {
-            return test(&self.versions_of(self.module));
+            return test(&self.possible_versions(self.module));
         }
 
+        // The module itself can have the constraint, or else each of its roots needs it.
         test(&self.module.requirements.required_version())
-            || self.roots.all(&|root| test(&self.versions_of(root)))
+            || self.roots.all(&|root| test(&self.possible_versions(root)))
     }
 
     /// Returns the pin in the configuration for a directory, if it names a version.
@@ -162,18 +174,26 @@ impl<'a> Toolchain<'a> {
 
     /// Returns the versions that may run a root module: its configured version, or else the version in its version
     /// file, or else all versions that it allows.
-    fn versions_of(&self, root: &Module) -> VersionConstraint {
-        let allowed = root.requirements.required_version();
+    fn possible_versions(&self, root: &Module) -> VersionConstraint {
+        let allowed_versions = root.requirements.required_version();
         let pins = self.files.get::<ToolPins>(&root.directory);
         let Some(version) = pins.for_tool(self.tool()).and_then(|pin| pin.version.clone()) else {
-            return allowed;
+            return allowed_versions;
         };
 
-        // Terragrunt runs the module in the directory of a unit, where another file may apply. And a version
-        // that the module rejects cannot be in use.
-        let is_in_doubt = root.is_deployed || !allowed.allows(&version);
-        if is_in_doubt && self.configured_version(&root.directory).is_none() {
-            return allowed;
+        // The configuration is always trusted, but a version file is not.
+        if pins.configured.as_ref().is_some_and(|pin| pin.version.is_some()) {
+            return VersionConstraint::exactly(&version);
+        }
+
+        // Terragrunt runs the module in the directory of a unit, where another version file may apply.
+        if root.is_deployed {
+            return allowed_versions;
+        }
+
+        // A version that the module rejects cannot be in use.
+        if !allowed_versions.allows(&version) {
+            return allowed_versions;
         }
         VersionConstraint::exactly(&version)
     }

@@ -8,7 +8,7 @@ use crate::terraform::model::{Module, Role, callers, label_count, module_paths, 
 use crate::terraform::providers::LOCK_FILE;
 use std::path::{Path, PathBuf};
 
-/// Files that show the use of OpenTofu, each with the text that it then contains.
+/// Files that show the use of OpenTofu, each with the text that it must contain. Any content has the text `""`.
 const MARKER_FILES: [(&str, &str); 7] = [
     (LOCK_FILE, "registry.opentofu.org/"),
     (".opentofu-version", ""),
@@ -24,66 +24,78 @@ struct ExclusiveItem {
     /// The types of the top-level blocks that can contain it.
     block_types: &'static [&'static str],
     /// The names that lead from such a block to the item.
-    path: &'static [&'static str],
+    names: &'static [&'static str],
 }
 
 const EXCLUSIVE_ITEMS: [ExclusiveItem; 5] = [
     ExclusiveItem {
         block_types: &["data", "ephemeral", "module", "resource"],
-        path: &["lifecycle", "enabled"],
+        names: &["lifecycle", "enabled"],
     },
-    ExclusiveItem { block_types: &["language"], path: &["compatible_with"] },
-    ExclusiveItem { block_types: &["provider"], path: &["for_each"] },
-    ExclusiveItem { block_types: &["symbols"], path: &["source"] },
-    ExclusiveItem { block_types: &["terraform"], path: &["encryption"] },
+    ExclusiveItem { block_types: &["language"], names: &["compatible_with"] },
+    ExclusiveItem { block_types: &["provider"], names: &["for_each"] },
+    ExclusiveItem { block_types: &["symbols"], names: &["source"] },
+    ExclusiveItem { block_types: &["terraform"], names: &["encryption"] },
 ];
 
-/// The kinds of evidence, from the weakest. Syntax does not outweigh a version file, since it can be a mistake.
+/// The evidence that is searched for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum OpenTofuEvidence {
-    /// One of the [`EXCLUSIVE_ITEMS`].
-    Syntax,
+pub(super) enum EvidenceSearch {
     /// A `*.tofu` file, one of the [`MARKER_FILES`], or the configuration.
-    File,
+    Files,
+    /// One of the [`EXCLUSIVE_ITEMS`] counts too.
+    FilesAndSyntax,
 }
 
-/// Checks for evidence of OpenTofu that is at least as strong as `weakest`. Searches the repository.
-pub(super) fn has_evidence(module: &Module, weakest: OpenTofuEvidence, files: Files<'_>) -> bool {
+/// Checks for evidence that a module is run with OpenTofu. Searches the repository.
+pub(super) fn has_evidence(module: &Module, search: EvidenceSearch, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
     let modules = reachable(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);
-    let mut users = modules.chain(units.iter().map(|unit| unit.directory.clone()));
+    let mut directories = modules.chain(units.iter().map(|unit| unit.directory.clone()));
 
-    let shows_opentofu = |directory: &Path| {
-        files.get::<HasOpenTofuFile>(directory).0
-            || (weakest == OpenTofuEvidence::Syntax && files.get::<HasOpenTofuSyntax>(directory).0)
-    };
-    users.any(|user| files.ancestors(&user).any(shows_opentofu))
+    directories.any(|start| {
+        files.ancestors(&start).any(|directory| directory_has_evidence(directory, search, files))
+    })
 }
 
-/// Whether a directory has [`OpenTofuEvidence::File`]. It is cached, since many modules share their
+fn directory_has_evidence(directory: &Path, search: EvidenceSearch, files: Files<'_>) -> bool {
+    if files.get::<FileEvidence>(directory).exists {
+        return true;
+    }
+    search == EvidenceSearch::FilesAndSyntax && files.get::<SyntaxEvidence>(directory).exists
+}
+
+/// The evidence in the files of a directory, without parsing them. It is cached, since many modules share their
 /// callers and the directories above them.
 #[derive(PartialEq, Eq)]
-struct HasOpenTofuFile(bool);
+struct FileEvidence {
+    exists: bool,
+}
 
-impl Derived for HasOpenTofuFile {
+impl Derived for FileEvidence {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let is_tofu = |path: &PathBuf| Role::of_file(path) == Role::OpenTofu;
-        Self(has_marker(directory, files) || module_paths(directory, files).iter().any(is_tofu))
+        let is_tofu_file = |path: &PathBuf| Role::of_file(path) == Role::OpenTofu;
+        let exists =
+            has_marker(directory, files) || module_paths(directory, files).iter().any(is_tofu_file);
+        Self { exists }
     }
 }
 
-/// Whether a directory has [`OpenTofuEvidence::Syntax`], which takes much longer to find.
+/// The evidence in the syntax of the module in a directory, which takes much longer to find.
 #[derive(PartialEq, Eq)]
-struct HasOpenTofuSyntax(bool);
+struct SyntaxEvidence {
+    exists: bool,
+}
 
-impl Derived for HasOpenTofuSyntax {
+impl Derived for SyntaxEvidence {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(module_paths(directory, files).iter().any(|path| has_exclusive_item(path, files)))
+        let paths = module_paths(directory, files);
+        Self { exists: paths.iter().any(|path| has_exclusive_item(path, files)) }
     }
 }
 
@@ -108,22 +120,22 @@ fn has_exclusive_item(path: &Path, files: Files<'_>) -> bool {
 }
 
 impl ExclusiveItem {
-    fn occurs_in(&self, file_path: &Path, files: Files<'_>) -> bool {
+    fn occurs_in(&self, path: &Path, files: Files<'_>) -> bool {
         // The search of the text only avoids parsing a file that lacks one of the names.
-        let may_contain = |name: &&str| files.may_contain(file_path, name);
-        if !self.path.iter().all(may_contain) || !self.block_types.iter().any(may_contain) {
+        let may_contain = |name: &&str| files.may_contain(path, name);
+        if !self.names.iter().all(may_contain) || !self.block_types.iter().any(may_contain) {
             return false;
         }
 
-        let file = files.get::<ParsedFile>(file_path);
+        let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { return false };
         self.block_types
             .iter()
             .flat_map(|block_type| document.top_level().blocks(block_type, label_count(block_type)))
-            .any(|block| self.find_in(block).is_some())
+            .any(|block| self.find_in_block(block).is_some())
     }
 
-    fn find_in<'t>(&self, block: Node<'t>) -> Option<Node<'t>> {
-        self.path.iter().try_fold(block, |outer, name| outer.items().find(name))
+    fn find_in_block<'t>(&self, block: Node<'t>) -> Option<Node<'t>> {
+        self.names.iter().try_fold(block, |outer, name| outer.items().find(name))
     }
 }

@@ -1,8 +1,12 @@
-//! The steps of `rf upgrade` in the check of a module: it protects the callers that are not upgraded, and raises the
-//! constraints.
+//! The steps of `rf upgrade` in the check of one module.
+//!
+//! A *root* is a root module that runs the module, and it is *requested* if the user has asked to upgrade it. The
+//! steps raise the version constraints of the module, and withhold the fixes that would break a root that is not
+//! upgraded.
 
 mod constraints;
 mod protection;
+mod raised_constraint;
 
 pub(crate) use constraints::excludes_new_version;
 
@@ -29,13 +33,14 @@ pub(crate) struct UpgradeRun {
     pub(crate) directories: HashSet<PathBuf>,
     /// Whether the run reports and raises the version constraints too.
     pub(crate) raises_constraints: bool,
-    /// The versions in the roots of each module, before any constraint was raised.
+    /// For each module and provider, the versions that the roots had before any constraint was raised.
     pub(crate) roots_before: HashMap<ModuleProvider, Vec<RootVersion>>,
-    /// The first release that a module works with after its fixes. The fixed code no longer shows this release.
+    /// For each module and provider, the first release that the module works with after its fixes. It is recorded
+    /// because the fixed code no longer shows it.
     pub(crate) needed: HashMap<ModuleProvider, Version>,
-    /// The requested roots that keep their constraints, each with the reason why its modules are not all migrated.
+    /// The requested roots that keep their constraints, since one of their modules is not fully migrated.
     pub(crate) waiting: HashMap<PathBuf, WaitReason>,
-    /// The addresses of the providers that a requested root still locks at the old version that the user has named.
+    /// The addresses of the providers that some requested root still locks at the old version, such as 5 in `aws=5..6`.
     pub(crate) with_old_lock: HashSet<String>,
 }
 
@@ -69,12 +74,17 @@ pub(crate) fn crosses_major(
     upgrade: &ProviderUpgrade,
     run: Option<&UpgradeRun>,
 ) -> bool {
-    let Some(old) = upgrade.old_major else { return root.is_before(major) };
+    // With `aws=6`, only the root shows its old version. With `aws=5..6`, the user has named it.
+    let Some(old_major) = upgrade.old_major else { return root.is_before(major) };
+    if old_major >= major {
+        return false;
+    }
 
-    // If all lock files are new, a bot has raised them. If only some are, their roots were upgraded earlier.
+    // If all lock files have the new version, a bot has raised them, and they show nothing. If some root still locks
+    // the old version, then the roots with a newer lock file were really upgraded earlier.
     let are_locks_reliable = run.is_some_and(|run| run.with_old_lock.contains(&upgrade.address));
-    let is_done = are_locks_reliable && root.locked.is_some() && !root.is_before(major);
-    old < major && !is_done
+    let is_already_upgraded = are_locks_reliable && root.locked.is_some() && !root.is_before(major);
+    !is_already_upgraded
 }
 
 /// Returns the new versions of providers that the run checks against.
@@ -93,8 +103,8 @@ pub(crate) fn is_about_upgrade(diagnostic: &FullDiagnostic, files: Files<'_>) ->
 /// Returns the versions that the roots of a module had when the run started.
 pub(crate) fn roots_before(directory: &Path, address: &str, files: Files<'_>) -> Vec<RootVersion> {
     let key = (directory.to_owned(), address.to_owned());
-    let recorded = files.option::<UpgradeRun>().and_then(|run| run.roots_before.get(&key));
-    recorded.cloned().unwrap_or_else(|| RootVersion::in_all_roots(directory, address, files))
+    let recorded_roots = files.option::<UpgradeRun>().and_then(|run| run.roots_before.get(&key));
+    recorded_roots.cloned().unwrap_or_else(|| RootVersion::in_all_roots(directory, address, files))
 }
 
 /// Adds the diagnostics for constraints to the `diagnostics` of a module, and withholds the fixes that would break a
@@ -110,9 +120,11 @@ pub(super) fn complete(
 
         if run.raises_constraints {
             let needed = needed_release(&context.module.directory, upgrade, run, diagnostics);
-            let mut for_constraints = constraints::check(upgrade, needed, run, context);
-            protection.withhold_harmful_fixes(UpgradeFix::RaisedConstraint, &mut for_constraints);
-            diagnostics.extend(for_constraints);
+            let mut constraint_diagnostics =
+                constraints::check_constraints(upgrade, needed, run, context);
+            protection
+                .withhold_harmful_fixes(UpgradeFix::RaisedConstraint, &mut constraint_diagnostics);
+            diagnostics.extend(constraint_diagnostics);
         }
     }
 }
@@ -128,11 +140,11 @@ fn needed_release<'a>(
         return None;
     }
 
-    let recorded = run.needed.get(&(directory.to_owned(), upgrade.address.clone()));
+    let from_earlier_rounds = run.needed.get(&(directory.to_owned(), upgrade.address.clone()));
     diagnostics
         .iter()
         .filter_map(|UnitDiagnostic { diagnostic, .. }| release_needed_by_fix(diagnostic, upgrade))
-        .chain(recorded)
+        .chain(from_earlier_rounds)
         .max()
 }
 
@@ -142,13 +154,17 @@ pub(crate) fn release_needed_by_fix<'d>(
     upgrade: &ProviderUpgrade,
 ) -> Option<&'d Version> {
     let ProviderRelease { address, version } = diagnostic.fix_needs()?;
-    if !diagnostic.has_migration() || *address != upgrade.address {
+    if !diagnostic.has_migration() {
+        return None;
+    }
+    if *address != upgrade.address {
         return None;
     }
     Some(version)
 }
 
-/// Returns the diagnostics of the new versions in a file that Terragrunt generates in a directory.
+/// Checks a file that Terragrunt generates in a directory against the new versions. Returns a module with only that
+/// file, and the diagnostics that depend on the upgrade.
 pub(crate) fn check_generated(
     generated: &GeneratedSource,
     directory: &Path,

@@ -1,4 +1,7 @@
 //! Withholds the fixes in a shared module that would harm a root which is not upgraded.
+//!
+//! For example, `dev` and `prod` both call `modules/network`, and only `dev` is upgraded. A fix in the module must then
+//! still work with the old version, which `prod` keeps.
 
 use super::{UpgradeRun, excludes_new_version, release_needed_by_fix, roots_before};
 use crate::db::Files;
@@ -36,10 +39,13 @@ impl<'a> RootProtection<'a> {
         let directory = &context.module.directory;
         let files = context.files();
 
-        // In a module outside of the run, a better reason withholds all fixes.
-        let is_requested = run.directories.contains(directory);
         let mut roots_behind = roots_before(directory, &upgrade.address, files);
-        roots_behind.retain(|root| is_requested && !run.upgrades(root));
+        if run.directories.contains(directory) {
+            roots_behind.retain(|root| !run.upgrades(root));
+        } else {
+            // All fixes in a module that is not requested are withheld elsewhere, with a more helpful reason.
+            roots_behind.clear();
+        }
 
         Self { roots_behind, upgrade, run, files }
     }
@@ -53,13 +59,24 @@ impl<'a> RootProtection<'a> {
         for UnitDiagnostic { diagnostic, .. } in diagnostics {
             let Some(needed) = release_needed_by_fix(diagnostic, self.upgrade) else { continue };
 
-            // A root outside of the run is preferred, since it is the cause that users can remove.
-            let harmed = self.roots_behind.iter().filter(|root| self.is_harmed(root, fix, needed));
-            if let Some(root) = harmed.min_by_key(|root| self.is_waiting(root)) {
-                let reason = self.refusal(root, needed);
-                diagnostic.withhold_fix(reason);
+            if let Some(root) = self.find_harmed_root(fix, needed) {
+                let refusal = self.refusal(root, needed);
+                diagnostic.withhold_fix(refusal);
             }
         }
+    }
+
+    /// Returns the root that is named as the reason for withholding a fix, or `None` if the fix harms no root.
+    fn find_harmed_root(&self, fix: UpgradeFix, needed: &Version) -> Option<&RootVersion> {
+        let mut first_waiting_root = None;
+        for root in self.roots_behind.iter().filter(|root| self.is_harmed(root, fix, needed)) {
+            // A root that is not requested is preferred, since users can simply add it to the run.
+            if !self.is_waiting(root) {
+                return Some(root);
+            }
+            first_waiting_root.get_or_insert(root);
+        }
+        first_waiting_root
     }
 
     /// Checks whether a fix that only works since the `needed` release harms a root.
@@ -67,17 +84,21 @@ impl<'a> RootProtection<'a> {
         match fix {
             UpgradeFix::Migration => root.stays_before(needed),
             UpgradeFix::RaisedConstraint => {
-                root.stays_before(needed) || self.is_waiting(root) || self.loses_old_version(root)
+                root.stays_before(needed)
+                    || self.is_waiting(root)
+                    || self.relies_on_child_constraints(root)
             }
         }
     }
 
+    /// Checks whether a root is requested, but keeps its constraints until all of its modules are migrated.
     fn is_waiting(&self, root: &RootVersion) -> bool {
         self.run.waiting.contains_key(&root.directory)
     }
 
-    /// Checks whether only the constraints of its modules show that a root is on the old version.
-    fn loses_old_version(&self, root: &RootVersion) -> bool {
+    /// Checks whether only the constraints of its child modules keep a root on the old version. Raising them would
+    /// upgrade the root unnoticed.
+    fn relies_on_child_constraints(&self, root: &RootVersion) -> bool {
         let upgrade = self.upgrade;
         let module = self.files.get::<Module>(&root.directory);
         let has_own_bound = module.requirements.demands.iter().any(|demand| {

@@ -1,10 +1,14 @@
 //! The environments that users declare, in the configuration or with flags such as `--var-file`.
+//!
+//! In the configuration, each `[[terraform.environments]]` *table* declares environments for the modules that it matches.
 
+mod missing_files;
 mod tables;
 mod unused;
 mod users;
 
-pub(crate) use tables::{all_tables, missing_file_errors};
+pub(crate) use missing_files::missing_file_errors;
+pub(crate) use tables::all_tables;
 pub(crate) use unused::unused_names;
 pub(crate) use users::{all_users_of, users_of};
 
@@ -29,17 +33,19 @@ pub(crate) struct DeclaredEnvironments {
 /// One way to run a root module.
 #[derive(Default)]
 pub(crate) struct DeclaredEnvironment {
+    /// The name that diagnostics show, such as `prod`.
     pub(crate) name: String,
     /// The place of the name in a configuration. `None` for the command line.
     pub(crate) location: Option<Location>,
     /// The variable files and the inline values. A later source takes precedence.
     pub(crate) sources: Vec<ValueSource>,
+    /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<String>,
     /// Whether the values of [`ValueSource::Variable`] are secret.
     pub(crate) has_secret_variables: bool,
 }
 
-/// Something that gives values to variables in an [`DeclaredEnvironment`].
+/// Something that gives values to variables in a [`DeclaredEnvironment`].
 pub(crate) enum ValueSource {
     /// A variable file, as in `--var-file prod.tfvars`.
     File(PathBuf),
@@ -53,17 +59,19 @@ pub(crate) enum ValueSource {
 pub(crate) struct FlagEnvironment(pub(crate) Arc<DeclaredEnvironments>);
 
 impl FlagEnvironment {
-    /// Returns the option for an environment whose paths are as they were given. `key` makes a path absolute.
+    /// Creates the option from an environment whose paths are as the user has typed them.
     pub(crate) fn new(
         mut environment: DeclaredEnvironment,
-        key: impl Fn(&Path) -> PathBuf,
+        to_absolute: impl Fn(&Path) -> PathBuf,
     ) -> Self {
         for source in &mut environment.sources {
             if let ValueSource::File(path) = source {
-                *path = key(path);
+                *path = to_absolute(path);
             }
         }
-        Self(DeclaredEnvironments { present: vec![environment.into()], absent: Vec::new() }.into())
+
+        let present = vec![Arc::new(environment)];
+        Self(Arc::new(DeclaredEnvironments { present, absent: Vec::new() }))
     }
 }
 
@@ -71,21 +79,23 @@ impl DeclaredEnvironments {
     /// Returns the environments of a module in this run, or `None` if they have to be guessed.
     pub(crate) fn of(module: &Module, files: Files<'_>) -> Option<Arc<Self>> {
         let configured = Self::configured(&module.directory, files);
-        match files.option() {
-            Some(FlagEnvironment(flags)) if configured.is_some() || is_root(module, files) => {
-                Some(Arc::clone(flags))
-            }
-            _ => configured,
+
+        // The command line replaces the configuration. It does not apply to a module that only its callers run.
+        if let Some(FlagEnvironment(flags)) = files.option()
+            && (configured.is_some() || may_be_root(module, files))
+        {
+            return Some(Arc::clone(flags));
         }
+        configured
     }
 
-    /// Like [`Self::of`], without the command line.
+    /// Returns the environments that the configuration declares for a module, or `None` if no table matches it.
     pub(crate) fn configured(directory: &Path, files: Files<'_>) -> Option<Arc<Self>> {
         if files.config_in(directory).more.terraform.environments.is_empty() {
             return None;
         }
 
-        // Each table has a name, so a module without any environment is matched by no table.
+        // A table that matches adds at least one environment, which is either present or absent.
         let environments = files.get::<Self>(directory);
         if environments.present.is_empty() && environments.absent.is_empty() {
             return None;
@@ -93,6 +103,7 @@ impl DeclaredEnvironments {
         Some(environments)
     }
 
+    /// Returns the sources of all environments that the module has.
     pub(crate) fn sources(&self) -> impl Iterator<Item = &ValueSource> {
         self.present.iter().flat_map(|environment| &environment.sources)
     }
@@ -103,7 +114,8 @@ impl DeclaredEnvironments {
         Some(path)
     }
 
-    /// Checks whether some environments load the file at `path`, and each of them may replace its value for a variable.
+    /// Checks whether the value that the file at `path` gives to a variable may never be used: the file is loaded, but
+    /// every environment that loads it has a later source that may set the variable too.
     pub(crate) fn may_replace_value(&self, path: &Path, variable: &str, files: Files<'_>) -> bool {
         let mut is_loaded = false;
         for environment in &self.present {
@@ -118,10 +130,11 @@ impl DeclaredEnvironments {
 }
 
 impl DeclaredEnvironment {
-    /// Returns the sources that take precedence over a file, if it is loaded.
+    /// Returns the sources that take precedence over a file, or `None` if the environment does not load the file.
     fn sources_after(&self, path: &Path) -> Option<&[ValueSource]> {
         match self.sources.iter().rposition(|source| source.path() == Some(path)) {
             Some(position) => Some(&self.sources[position + 1..]),
+            // Terraform loads `terraform.tfvars` before all sources that are declared.
             None if is_loaded_automatically(path) => Some(&self.sources),
             None => None,
         }
@@ -136,7 +149,7 @@ impl ValueSource {
         }
     }
 
-    /// Checks whether it sets a variable. A file that cannot be read may set any variable.
+    /// Checks whether the source may set a variable. A file that cannot be read may set any variable.
     pub(crate) fn may_set(&self, variable: &str, files: Files<'_>) -> bool {
         match self {
             Self::File(path) => {
@@ -150,15 +163,18 @@ impl ValueSource {
     }
 }
 
-/// Checks whether the command line applies to a module. Callers below it are its examples and tests.
-fn is_root(module: &Module, files: Files<'_>) -> bool {
+/// Checks whether a module may be run directly, so that flags such as `--var-file` apply to it.
+fn may_be_root(module: &Module, files: Files<'_>) -> bool {
+    if module.has_backend() || module.files.iter().any(|file| file.role == Role::Values) {
+        return true;
+    }
+
+    // Callers below the module are its examples and tests.
     let directory = &module.directory;
-    module.has_backend()
-        || module.files.iter().any(|file| file.role == Role::Values)
-        || callers(directory, files).iter().all(|caller| caller.starts_with(directory))
+    callers(directory, files).iter().all(|caller| caller.starts_with(directory))
 }
 
-/// Checks whether a scenario can give anything to a module: variables, or a declared workspace.
+/// Checks whether runs of a module can differ: it has variables, or an environment may declare its workspace.
 pub(crate) fn takes_inputs(module: &Module, files: Files<'_>) -> bool {
     module.has_variables() || has_declarations(&module.directory, files)
 }

@@ -1,7 +1,9 @@
-//! Finds the names in flags and in `[[terraform.environments]]` that apply to no module. Each of them may be meant for
-//! only some modules, so a single module cannot tell that it is misspelled.
+//! Finds the variables and environments that flags or `[[terraform.environments]]` tables name, but that no module has.
+//!
+//! A name may be meant for only some modules, so the check of a single module cannot tell that it is misspelled.
 
-use super::tables::{all_tables, similar_file};
+use super::missing_files::similar_file_name;
+use super::tables::all_tables;
 use super::{DeclaredEnvironments, FlagEnvironment, ValueSource};
 use crate::config::terraform::{EnvironmentTable, InlineVariable};
 use crate::config::{LoadedConfig, Located};
@@ -25,8 +27,8 @@ pub(crate) fn unused_names(
 
     if let Some(FlagEnvironment(flags)) = files.option() {
         for source in flags.sources() {
-            if let ValueSource::Variable(inline) = source
-                && let Some(reason) = unknown_variable(inline, VariableSetting::Flag, units, files)
+            if let ValueSource::Variable(variable) = source
+                && let Some(reason) = check_variable(variable, VariableSetting::Flag, units, files)
             {
                 unused.push((PathBuf::from("."), reason));
             }
@@ -34,7 +36,7 @@ pub(crate) fn unused_names(
     }
 
     for (table, directory) in all_tables(configs) {
-        for reason in unused_in_repository(table, directory, units, files) {
+        for reason in check_table_in_repository(table, directory, units, files) {
             unused.push((table.source.path.clone(), reason));
         }
     }
@@ -42,7 +44,7 @@ pub(crate) fn unused_names(
 }
 
 /// Returns a reason for each name in a table that no module in the repository of `directory` has.
-fn unused_in_repository(
+fn check_table_in_repository(
     table: &EnvironmentTable,
     directory: &Path,
     units: &[&Path],
@@ -51,9 +53,13 @@ fn unused_in_repository(
     let is_matched =
         |module: &&Path| table.modules.matches(module) && has_configuration(module, files);
 
-    // The repository is only searched if the modules of the run leave a name unused.
     let modules_in_run: Vec<&Path> = units.iter().copied().filter(is_matched).collect();
-    if modules_in_run.is_empty() || unused_in_modules(table, &modules_in_run, files).is_empty() {
+    if modules_in_run.is_empty() {
+        return Vec::new();
+    }
+
+    // The repository is only searched if the modules of the run leave a name unused.
+    if check_table(table, &modules_in_run, files).is_empty() {
         return Vec::new();
     }
 
@@ -61,25 +67,25 @@ fn unused_in_repository(
     let mut modules: Vec<&Path> =
         tree.directories.iter().map(|(path, _)| path.as_path()).filter(is_matched).collect();
     modules.extend(modules_in_run);
-    unused_in_modules(table, &modules, files)
+    check_table(table, &modules, files)
 }
 
 /// Returns a reason for each variable and each environment in a table that none of the `modules` has.
-fn unused_in_modules(
+fn check_table(
     table: &EnvironmentTable,
     modules: &[&Path],
     files: Files<'_>,
 ) -> Vec<OmissionReason> {
     let mut reasons = Vec::new();
-    for inline in &table.variables {
-        reasons.extend(unknown_variable(inline, VariableSetting::EnvironmentTable, modules, files));
+    for variable in &table.variables {
+        reasons.extend(check_variable(variable, VariableSetting::EnvironmentTable, modules, files));
     }
 
-    let by_module: Vec<_> = modules
+    let module_environments: Vec<_> = modules
         .iter()
         .filter_map(|module| DeclaredEnvironments::configured(module, files))
         .collect();
-    let present_names: HashSet<&String> = by_module
+    let present_names: HashSet<&String> = module_environments
         .iter()
         .flat_map(|environments| &environments.present)
         .map(|environment| &environment.name)
@@ -91,12 +97,12 @@ fn unused_in_modules(
         }
 
         if let Some(path) =
-            by_module.iter().find_map(|environments| environments.missing_file(name))
+            module_environments.iter().find_map(|environments| environments.missing_file(name))
         {
             let missing_file = files.shown(path).to_owned();
             reasons.push(OmissionReason::Setting {
                 setting: UnusedSetting::AbsentEnvironment { name: name.clone(), missing_file },
-                suggestion: similar_file(path, files),
+                suggestion: similar_file_name(path, files),
             });
         }
     }
@@ -104,18 +110,23 @@ fn unused_in_modules(
 }
 
 /// Returns a reason if none of the `modules` can have the variable that a `setting` sets.
-fn unknown_variable(
-    inline: &InlineVariable,
+fn check_variable(
+    variable: &InlineVariable,
     setting: VariableSetting,
     modules: &[&Path],
     files: Files<'_>,
 ) -> Option<OmissionReason> {
-    let name = inline.name.as_str();
+    let name = variable.name.as_str();
 
     let mut searched_modules = Vec::new();
     for directory in modules {
         let module = files.get::<Module>(directory);
-        if module.named(SymbolKind::Variable, &[name]).is_some() || module.may_hide(&[name]) {
+        if module.named(SymbolKind::Variable, &[name]).is_some() {
+            return None;
+        }
+
+        // The variable may be declared in code that cannot be read.
+        if module.may_hide(&[name]) {
             return None;
         }
         searched_modules.push(module);
@@ -124,7 +135,7 @@ fn unknown_variable(
     let candidates: Vec<&str> = searched_modules
         .iter()
         .flat_map(|module| module.symbols(SymbolKind::Variable))
-        .map(|variable| variable.symbol.name())
+        .map(|declaration| declaration.symbol.name())
         .filter(|candidate| is_misspelled(name, candidate))
         .collect();
     Some(OmissionReason::Setting {

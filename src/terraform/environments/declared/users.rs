@@ -1,4 +1,4 @@
-//! The modules whose declared environments load a variable file.
+//! Finds the *users* of a variable file: the modules whose declared environments load it.
 
 use super::{DeclaredEnvironments, FlagEnvironment, ValueSource, has_declarations};
 use crate::db::{Derived, Files, parent};
@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// Returns the directories of the modules that load the file at `path`. Searches the repository.
 pub(crate) fn all_users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
     let users = files.get::<FileUsers>(&files.repository(parent(path)));
-    users.0.get(path).cloned().unwrap_or_default()
+    users.by_file.get(path).cloned().unwrap_or_default()
 }
 
 /// Like [`all_users_of`], but only searches if the configuration of the file itself declares environments.
@@ -21,7 +21,9 @@ pub(crate) fn users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> 
 
 /// For each variable file in a repository, the directories of the modules that load it.
 #[derive(Default, PartialEq, Eq)]
-struct FileUsers(HashMap<PathBuf, Arc<BTreeSet<PathBuf>>>);
+struct FileUsers {
+    by_file: HashMap<PathBuf, Arc<BTreeSet<PathBuf>>>,
+}
 
 impl Derived for FileUsers {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -29,9 +31,9 @@ impl Derived for FileUsers {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut users = Self::default();
         for (directory, _) in &files.tree(root).directories {
-            for environments in environments_in(directory, files) {
+            for environments in declared_environments(directory, files) {
                 for path in environments.sources().filter_map(ValueSource::path) {
-                    let modules = users.0.entry(path.to_owned()).or_default();
+                    let modules = users.by_file.entry(path.to_owned()).or_default();
                     Arc::make_mut(modules).insert(directory.clone());
                 }
             }
@@ -41,24 +43,29 @@ impl Derived for FileUsers {
 }
 
 /// Returns the environments that the configuration and the command line give to the module in a directory.
-fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Arc<DeclaredEnvironments>> {
+fn declared_environments(directory: &Path, files: Files<'_>) -> Vec<Arc<DeclaredEnvironments>> {
     if !has_declarations(directory, files) {
         return Vec::new();
     }
 
-    let mut paths = module_paths(directory, files);
-    paths.retain(|path| Role::of_file(path).is_configuration());
-    if paths.is_empty() {
+    let mut code_files = module_paths(directory, files);
+    code_files.retain(|path| Role::of_file(path).is_configuration());
+    if code_files.is_empty() {
         return Vec::new();
     }
 
     let mut environments = Vec::from_iter(DeclaredEnvironments::configured(directory, files));
 
     // The command line only applies to the modules of the run.
-    let is_in_run =
-        |path: &PathBuf| files.requested().0.binary_search(&path.as_path().into()).is_ok();
-    if files.option::<FlagEnvironment>().is_some() && paths.iter().any(is_in_run) {
+    if files.option::<FlagEnvironment>().is_some()
+        && code_files.iter().any(|path| is_requested(path, files))
+    {
         environments.extend(DeclaredEnvironments::of(&files.get::<Module>(directory), files));
     }
     environments
+}
+
+/// Checks whether the user has asked for a file to be checked.
+fn is_requested(path: &Path, files: Files<'_>) -> bool {
+    files.requested().0.binary_search(&path.into()).is_ok()
 }

@@ -1,19 +1,26 @@
 //! Guesses with which `*.tfvars` files a root module is run. It only looks at paths and at the names of
 //! variables; the [values](crate::terraform::evaluation::value_files) are read afterwards.
+//!
+//! ```text
+//! terraform.tfvars     automatic: Terraform always loads it
+//! env/common.tfvars    shared:    it is passed together with the file of each environment
+//! env/dev.tfvars       selected:  the environment `dev`
+//! env/prod.tfvars      selected:  the environment `prod`
+//! ```
 
-use super::candidates::{CandidateFile, collect_files_below};
-use super::declared::all_users_of;
-use super::value_files::{hidden_value_files, is_loaded_automatically};
+mod distant_files;
+
+pub(crate) use distant_files::{files_of_module_above, stray_files};
+
+use super::candidates::CandidateFile;
+use super::value_files::{collect_files_below, hidden_value_files, is_loaded_automatically};
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::Omissions;
 use crate::id::DeclarationId;
 use crate::sort;
 use crate::terraform::deployment::{Deployment, orchestrator};
-use crate::terraform::editor::nearest_module;
 use crate::terraform::evaluation::MAX_EVALUATIONS;
-use crate::terraform::model::{
-    Declaration, FileDefinitions, Module, Role, callers, has_configuration,
-};
+use crate::terraform::model::{Declaration, FileDefinitions, Module, Role, callers};
 use crate::terraform::providers::LOCK_FILE;
 use crate::terraform::typing::inputs::load_order;
 use std::collections::BTreeSet;
@@ -37,6 +44,7 @@ pub(crate) struct EnvironmentGuess {
     pub(crate) selected: Vec<GuessedEnvironment>,
     /// Whether no environment was left out because of a limit.
     pub(crate) is_complete: bool,
+    /// The broken variable files that were left out.
     pub(crate) omissions: Omissions,
     /// The variables that the shared files set.
     shared_variables: BTreeSet<DeclarationId>,
@@ -71,9 +79,11 @@ impl EnvironmentGuess {
         let mut guess = Self::default();
         let mut candidates = Vec::new();
         for (position, path) in paths.into_iter().enumerate() {
-            // The check of the module lists its own broken files.
             let file = files.get::<FileDefinitions>(&path);
-            let is_left_out = file.is_broken() && position >= module_file_count;
+
+            // A broken file of the module itself is kept, since the check of the module already lists it.
+            let is_module_file = position < module_file_count;
+            let is_left_out = file.is_broken() && !is_module_file;
             if is_left_out {
                 guess.omissions.add_unreadable(&path);
             }
@@ -86,16 +96,17 @@ impl EnvironmentGuess {
         }
 
         sort::by(&mut guess.automatic, |a, b| load_order(a).cmp(&load_order(b)));
-        guess.select(plausible_files(candidates));
+        guess.add_candidates(keep_plausible(candidates));
         guess
     }
 
     /// Sorts the candidates into environments and shared files.
-    fn select(&mut self, candidates: Vec<CandidateFile>) {
+    fn add_candidates(&mut self, candidates: Vec<CandidateFile>) {
         // Samples are only used if the repository has no real file for an environment.
         let (samples, mut used_files): (Vec<_>, Vec<_>) =
             candidates.into_iter().partition(|file| file.is_sample);
-        if used_files.iter().all(|file| file.is_shared(&used_files)) {
+        let has_real_environment = used_files.iter().any(|file| !file.is_shared(&used_files));
+        if !has_real_environment {
             used_files.extend(samples);
         }
 
@@ -129,7 +140,7 @@ impl EnvironmentGuess {
     ) -> BTreeSet<DeclarationId> {
         let from_shared_files = self.shared_variables.difference(&environment.variables);
 
-        // A file that sets none of the variables of the environment may be selected together with it too.
+        // A file that sets none of the variables of the environment may be passed in the same run.
         let from_other_files = self
             .unshared_variables
             .iter()
@@ -175,15 +186,17 @@ impl EnvironmentGuess {
             || callers(&module.directory, files).is_empty()
     }
 
-    /// Checks for a root module that no Terragrunt unit runs, or that has all that it needs without a unit.
+    /// Checks for a root module that is run directly, and not only through a Terragrunt unit.
     pub(crate) fn is_plain_root(&self, module: &Module, files: Files<'_>) -> bool {
         let units = orchestrator(files).deployments_of(&module.directory, files);
         let stands_alone = module.has_backend() && self.has_inputs();
-        let is_run_by = |unit: &Arc<Deployment>| {
+
+        // A module with a backend and inputs is also run directly, unless it is in the directory of the unit.
+        let takes_over = |unit: &Arc<Deployment>| {
             unit.modules.contains(&module.directory)
                 && (!stands_alone || unit.directory == module.directory)
         };
-        self.is_root(module, files) && !units.iter().any(is_run_by)
+        self.is_root(module, files) && !units.iter().any(takes_over)
     }
 
     /// Checks whether the module has a file with real inputs.
@@ -201,9 +214,9 @@ impl EnvironmentGuess {
     }
 }
 
-/// Keeps the files that fit their module. A file that is empty or mostly stale may still be deployed, so it is also
-/// kept if it is where the other environments are.
-fn plausible_files(mut candidates: Vec<CandidateFile>) -> Vec<CandidateFile> {
+/// Keeps the files that fit their module, and the files next to them. A file that is empty or mostly stale may still
+/// be deployed if it is where the other environments are.
+fn keep_plausible(mut candidates: Vec<CandidateFile>) -> Vec<CandidateFile> {
     let fitting_paths: Vec<_> = candidates
         .iter()
         .filter(|file| file.has_real_inputs())
@@ -220,55 +233,4 @@ fn plausible_files(mut candidates: Vec<CandidateFile>) -> Vec<CandidateFile> {
 fn is_sibling(a: &Path, b: &Path) -> bool {
     parent(a) == parent(b)
         || (a.file_name() == b.file_name() && parent(parent(a)) == parent(parent(b)))
-}
-
-/// Returns the variable files in the repository that fit a module, but are in no environment of any module.
-pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
-    let tree = files.tree(&module.directory);
-    tree.files()
-        .map(|entry| &entry.path)
-        .filter(|path| is_stray(path, module, files))
-        .cloned()
-        .collect()
-}
-
-fn is_stray(path: &PathBuf, module: &Module, files: Files<'_>) -> bool {
-    if Role::of_file(path) != Role::Values {
-        return false;
-    }
-
-    let candidate = CandidateFile::new(path.clone(), &files.get(path), module);
-    if !candidate.is_some_and(|file| file.has_real_inputs()) {
-        return false;
-    }
-
-    // The file can be in a declared environment, or in a guessed environment of the module above it.
-    if !all_users_of(path, files).is_empty() {
-        return false;
-    }
-    match nearest_module(path, files) {
-        Some(owner) => !EnvironmentGuess::of(&files.get(&owner), files).loads(path),
-        None => true,
-    }
-}
-
-/// Returns the files of the module above that fit `module` better, as `env/dev-cluster.tfvars` may fit `cluster`.
-pub(crate) fn files_of_module_above(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
-    let Some(above) = files.ancestors(&module.directory).nth(1) else { return Vec::new() };
-    if !has_configuration(above, files) {
-        return Vec::new();
-    }
-
-    let mut paths = Vec::new();
-    for GuessedEnvironment { path, variables, .. } in
-        EnvironmentGuess::of(&files.get(above), files).selected
-    {
-        if let Some(candidate) = CandidateFile::new(path.clone(), &files.get(&path), module)
-            && candidate.fits
-            && candidate.variables.len() > variables.len()
-        {
-            paths.push(path);
-        }
-    }
-    paths
 }

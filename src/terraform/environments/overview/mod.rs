@@ -1,5 +1,9 @@
 //! Describes the environments of a root module or a Terragrunt unit for `rf environments`, without any value.
 
+mod roots;
+
+pub(crate) use roots::{is_planned, is_uncalled_library};
+
 use super::declared::DeclaredEnvironments;
 use super::guess::EnvironmentGuess;
 use super::origin::EnvironmentOrigin;
@@ -9,14 +13,11 @@ use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::planner::Planner;
 use crate::terraform::evaluation::runs::ModuleRun;
 use crate::terraform::evaluation::scenario::Scenario;
-use crate::terraform::evaluation::sources::only_shares_variables;
 use crate::terraform::evaluation::{EvaluationPurpose, UnknownInputReason};
 use crate::terraform::model::{Module, ModuleSources, SymbolKind};
-use crate::terraform::providers::LOCK_FILE;
-use crate::terraform::purpose::is_library;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
-use crate::terraform::variable_setters::VariableSetters;
+use roots::is_plain_root;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -29,7 +30,9 @@ pub(crate) struct EnvironmentSummary {
     pub(crate) origin: EnvironmentOrigin,
     /// The files with its inputs, in the order of loading.
     pub(crate) files: Vec<String>,
+    /// The inputs to which the files give no known value.
     pub(crate) unknown: Vec<UnknownInput>,
+    /// The reason why the environment is not evaluated, if there is one.
     pub(crate) skipped: Option<SkippedEnvironment>,
     /// For a guessed environment, the required variables that none of its files sets.
     #[serde(skip)]
@@ -61,63 +64,11 @@ pub(crate) struct UnknownInput {
     pub(crate) reason: UnknownInputReason,
 }
 
-/// Checks whether a directory has a root module, a unit or a stack that can be planned there.
-pub(crate) fn is_planned(directory: &Path, files: Files<'_>) -> bool {
-    orchestrator(files).plans(directory, files) || is_plain_root(directory, files)
-}
-
-/// Checks for a root module that is run without Terragrunt.
-fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
-    let module = files.get::<Module>(directory);
-    if !module.has_primary_file() {
-        return false;
-    }
-    if DeclaredEnvironments::of(&module, files).is_some() {
-        return true;
-    }
-
-    // The `*.tf` files in the directory of a unit are a part of that unit.
-    let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
-    !is_unit
-        && EnvironmentGuess::of(&module, files).is_plain_root(&module, files)
-        && !only_shares_variables(&module, files)
-        && !only_has_templates(&module, files)
-}
-
-/// Checks for a module without a backend, all of whose files Terragrunt copies into other modules.
-fn only_has_templates(module: &Module, files: Files<'_>) -> bool {
-    !module.has_backend()
-        && module
-            .configuration()
-            .all(|(_, file)| orchestrator(files).is_template(&file.path, files))
-}
-
-/// Checks for a module that nothing calls, but that cannot be planned either: it is below `modules`, has no part
-/// of a root module, and nothing sets its required variables. Other repositories probably call it.
-pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
-    let module = files.get::<Module>(directory);
-    if module.required_variables().next().is_none() || !is_library(&module, files) {
-        return false;
-    }
-
-    let has_part_of_root = module.has_backend()
-        || files.file(directory, LOCK_FILE).is_some()
-        || DeclaredEnvironments::of(&module, files).is_some()
-        || EnvironmentGuess::of(&module, files).has_inputs();
-    if has_part_of_root || !is_plain_root(directory, files) {
-        return false;
-    }
-
-    let setters = VariableSetters::of(directory, files);
-    !module
-        .required_variables()
-        .any(|variable| setters.may_set_from_outside(variable.symbol.name()))
-}
-
 /// Returns the required variables that some guessed environment of the root module in a directory lacks.
 pub(crate) fn missing_variables(directory: &Path, files: Files<'_>) -> BTreeSet<String> {
     let module = files.get::<Module>(directory);
-    if DeclaredEnvironments::of(&module, files).is_some() || !is_plain_root(directory, files) {
+    let is_guessed = DeclaredEnvironments::of(&module, files).is_none();
+    if !is_guessed || !is_plain_root(directory, files) {
         return BTreeSet::new();
     }
 
@@ -138,7 +89,8 @@ pub(crate) fn missing_variables(directory: &Path, files: Files<'_>) -> BTreeSet<
         .collect()
 }
 
-/// Returns the environments of the root module, the Terragrunt unit or the stack in a directory. Others have none.
+/// Returns the environments of the root module, the Terragrunt unit or the stack in a directory. Any other directory
+/// has no environments.
 pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
     let mut summaries = Vec::new();
     if is_plain_root(directory, files) {
@@ -148,16 +100,19 @@ pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Environ
     let unit = orchestrator(files).deployment_in(directory, files);
     if orchestrator(files).plans(directory, files) {
         let run = ModuleRun::of_unit(&unit, EvaluationPurpose::Mistakes, files);
-        let module = unit.modules.first().unwrap_or(&unit.directory);
-        summaries.push(EnvironmentSummary::new(&run, module, files));
+        let module_directory = unit.modules.first().unwrap_or(&unit.directory);
+        summaries.push(EnvironmentSummary::new(&run, module_directory, files));
     }
     summaries
 }
 
+/// Returns the environments of a root module that is run without Terragrunt.
 fn environments_of_root(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
     let module = files.get::<Module>(directory);
-    let is_guessed = DeclaredEnvironments::of(&module, files).is_none();
-    let guess = is_guessed.then(|| EnvironmentGuess::of(&module, files));
+    let guess = match DeclaredEnvironments::of(&module, files) {
+        Some(_) => None,
+        None => Some(EnvironmentGuess::of(&module, files)),
+    };
 
     let mut summaries = Vec::new();
     for run in ModuleRun::of_root(&files.get(directory), files) {
@@ -228,7 +183,9 @@ impl EnvironmentSummary {
         }
     }
 
-    /// Checks whether its file may only be a layer on top of the file of `other`, which sets a variable that it lacks.
+    /// Checks whether the file of this environment may really be passed together with the file of `other`.
+    ///
+    /// For example, `eu.tfvars` only sets `region`, and lacks the required `stage` that only `prod.tfvars` sets.
     pub(super) fn may_be_layer_of(&self, other: &Self) -> bool {
         !self.own_variables.is_empty()
             && self.own_variables.is_disjoint(&other.own_variables)

@@ -1,0 +1,78 @@
+//! Decides whether a directory can be planned, and so has environments.
+
+use crate::db::Files;
+use crate::terraform::deployment::orchestrator;
+use crate::terraform::environments::declared::DeclaredEnvironments;
+use crate::terraform::environments::guess::EnvironmentGuess;
+use crate::terraform::evaluation::sources::only_shares_variables;
+use crate::terraform::model::Module;
+use crate::terraform::providers::LOCK_FILE;
+use crate::terraform::purpose::is_library;
+use crate::terraform::variable_setters::VariableSetters;
+use std::path::Path;
+
+/// Checks whether a directory has a root module, a unit or a stack that can be planned there.
+pub(crate) fn is_planned(directory: &Path, files: Files<'_>) -> bool {
+    orchestrator(files).plans(directory, files) || is_plain_root(directory, files)
+}
+
+/// Checks for a root module that is run without Terragrunt.
+pub(super) fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
+    let module = files.get::<Module>(directory);
+    if !module.has_primary_file() {
+        return false;
+    }
+    if DeclaredEnvironments::of(&module, files).is_some() {
+        return true;
+    }
+
+    // The `*.tf` files in the directory of a unit are a part of that unit.
+    let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
+    if is_unit {
+        return false;
+    }
+
+    EnvironmentGuess::of(&module, files).is_plain_root(&module, files)
+        && !only_shares_variables(&module, files)
+        && !only_has_templates(&module, files)
+}
+
+/// Checks for a module without a backend, all of whose files Terragrunt copies into other modules.
+fn only_has_templates(module: &Module, files: Files<'_>) -> bool {
+    !module.has_backend()
+        && module
+            .configuration()
+            .all(|(_, file)| orchestrator(files).is_template(&file.path, files))
+}
+
+/// Checks for a module that nothing calls, but that cannot be planned either: it is below `modules`, has no part
+/// of a root module, and nothing sets its required variables. Other repositories probably call it.
+pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
+    let module = files.get::<Module>(directory);
+
+    // A module without required variables can be planned as it is.
+    if module.required_variables().next().is_none() {
+        return false;
+    }
+    if !is_library(&module, files) {
+        return false;
+    }
+
+    let has_part_of_root = module.has_backend()
+        || files.file(directory, LOCK_FILE).is_some()
+        || DeclaredEnvironments::of(&module, files).is_some()
+        || EnvironmentGuess::of(&module, files).has_inputs();
+    if has_part_of_root {
+        return false;
+    }
+
+    // A module that another module or a unit runs is not taken for a root in the first place.
+    if !is_plain_root(directory, files) {
+        return false;
+    }
+
+    let setters = VariableSetters::of(directory, files);
+    !module
+        .required_variables()
+        .any(|variable| setters.may_set_from_outside(variable.symbol.name()))
+}

@@ -107,8 +107,8 @@ fn check_name(name: &Place, kind: SymbolKind, module: &Module) -> Option<Diagnos
 /// Returns the value of `deprecated` in a `variable` or `output` block.
 fn deprecation_text<'m>(declaration: &Declaration, module: &'m Module) -> Option<&'m str> {
     let deprecations = &module.files[declaration.file].deprecations;
-    let (_, text) = deprecations.iter().find(|(header, _)| *header == declaration.header)?;
-    Some(text)
+    let note = deprecations.iter().find(|note| note.header == declaration.header)?;
+    Some(&note.message)
 }
 
 fn has_deprecations(module: &Module) -> bool {

@@ -20,8 +20,8 @@ use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::SHORT_CIRCUIT;
 use crate::terraform::typing::OLDER_FUNCTIONS;
 use crate::types::{
-    Certainty, FunctionTable, InferenceScope, StepBudget, Type, TypeProblem, TypeShape,
-    ValueReference, infer,
+    Certainty, FunctionTable, InferenceScope, ResolvedSymbol, StepBudget, Type, TypeProblem,
+    TypeShape, ValueReference, infer,
 };
 use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOperator, Expression};
@@ -246,11 +246,15 @@ impl InferenceScope for NullScope<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         let attributes = &self.names[1..];
         let starts_with_names = reference.root == self.names[0]
             && attributes.iter().enumerate().all(|(step, name)| reference.name(step) == Some(name));
-        if starts_with_names { (Type::NULL, attributes.len()) } else { (Type::UNKNOWN, 0) }
+        if starts_with_names {
+            ResolvedSymbol::new(Type::NULL, attributes.len())
+        } else {
+            ResolvedSymbol::UNKNOWN
+        }
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {

@@ -8,8 +8,8 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
 use crate::types::{
-    FunctionTable, InferenceScope, Marks, STANDARD_FUNCTIONS, Type, TypeProblem, ValueReference,
-    infer_attribute, is_gap,
+    FunctionTable, InferenceScope, Marks, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
+    ValueReference, infer_attribute, is_gap,
 };
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
@@ -160,7 +160,7 @@ impl InferenceScope for PathCollector<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         self.scope.resolve(reference, problems)
     }
 

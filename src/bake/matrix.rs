@@ -15,8 +15,8 @@ use crate::syntax::document::ValueTree;
 use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use crate::table_checker::{NameMention, NamePattern, TableChecker, TableItem, has_placeholder};
 use crate::types::{
-    FunctionTable, InferenceScope, ObjectField, Type, TypeProblem, ValueReference, infer_attribute,
-    known_parts,
+    FunctionTable, InferenceScope, ObjectField, ResolvedSymbol, Type, TypeProblem, ValueReference,
+    infer_attribute, known_parts,
 };
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
@@ -141,10 +141,10 @@ impl InferenceScope for MatrixCombination<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         match self.values.iter().find(|(key, _)| *key == reference.root) {
-            Some(&(_, value)) => (value.clone(), 0),
-            None => (Type::UNKNOWN, 0),
+            Some(&(_, value)) => ResolvedSymbol::root(value.clone()),
+            None => ResolvedSymbol::UNKNOWN,
         }
     }
 

@@ -16,7 +16,7 @@ use crate::table_checker::{
     self, AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, NameDefiner, ReferenceForm,
     RepeatPolicy, TableChecker, TableItem, ToolLanguage, ToolNameKind, ToolRules, functions,
 };
-use crate::types::{Type, TypeProblem, ValueReference};
+use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use foldhash::HashSet;
 use other_files::{RepositoryNames, are_separate, is_compose_service, is_default_file};
 use std::path::Path;
@@ -64,21 +64,23 @@ impl ToolRules for BakeRules {
         attribute: TableItem<'a>,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> Option<(Type, usize)> {
+    ) -> Option<ResolvedSymbol> {
         // The parameters of a function and the keys of a matrix hide all other names.
         if user_functions::has_parameter(attribute.top(), reference.root)
             || matrix::resolve_key(checker, attribute, reference)
         {
-            return Some((Type::UNKNOWN, 0));
+            return Some(ResolvedSymbol::UNKNOWN);
         }
 
         let is_variable = !checker.names.find(&VARIABLE, reference.root).is_empty();
         match reference.root {
             "target" | "group" if !is_variable || !reference.steps.is_empty() => {
                 targets::check_reference(checker, attribute, reference, problems);
-                Some((Type::UNKNOWN, 0))
+                Some(ResolvedSymbol::UNKNOWN)
             }
-            "BAKE_CMD_CONTEXT" | "BAKE_LOCAL_PLATFORM" if !is_variable => Some((Type::STRING, 0)),
+            "BAKE_CMD_CONTEXT" | "BAKE_LOCAL_PLATFORM" if !is_variable => {
+                Some(ResolvedSymbol::root(Type::STRING))
+            }
             _ => Some(checker.resolve(&VARIABLE, attribute, reference, problems)),
         }
     }

@@ -16,7 +16,7 @@ use crate::table_checker::{
     AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, LOCAL, TableChecker,
     TableItem, ToolLanguage, ToolRules, VARIABLE, failure, functions, is_default,
 };
-use crate::types::{CollectionKind, Type, TypeProblem, ValueReference};
+use crate::types::{CollectionKind, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use std::path::Path;
 use std::sync::LazyLock;
 
@@ -87,7 +87,7 @@ impl ToolRules for NomadRules {
         attribute: TableItem<'a>,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> Option<(Type, usize)> {
+    ) -> Option<ResolvedSymbol> {
         if is_default(attribute) {
             return Some(checker.resolve_in_default(attribute, reference, problems));
         }
@@ -95,7 +95,7 @@ impl ToolRules for NomadRules {
         match reference.root {
             "var" | "local" => None,
             // Other names, such as `${NOMAD_PORT_http}`, stay in the job as text.
-            _ => Some((Type::UNKNOWN, 0)),
+            _ => Some(ResolvedSymbol::UNKNOWN),
         }
     }
 

@@ -20,7 +20,7 @@ use crate::table_checker::{
     ReferenceForm, RepeatPolicy, TableChecker, TableItem, ToolLanguage, ToolNameKind, ToolRules,
     VARIABLE, failure, functions, is_default, uniform_object,
 };
-use crate::types::{Type, TypeProblem, ValueReference};
+use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::version::MinorRelease;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -78,7 +78,7 @@ impl ToolRules for PackerRules {
         attribute: TableItem<'a>,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> Option<(Type, usize)> {
+    ) -> Option<ResolvedSymbol> {
         if is_default(attribute) {
             return Some(checker.resolve_in_default(attribute, reference, problems));
         }
@@ -99,7 +99,7 @@ impl ToolRules for PackerRules {
             "build" | "packer" => Type::UNKNOWN,
             _ => return None,
         };
-        Some((value, 0))
+        Some(ResolvedSymbol::root(value))
     }
 
     /// A default can call `env` and nothing else, and no other value can call it.

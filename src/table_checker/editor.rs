@@ -7,7 +7,9 @@ use crate::analysis::editor::{EditorCursor, LanguageEditor};
 use crate::schema::Item;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use crate::types::{FunctionTable, InferenceScope, Type, TypeProblem, ValueReference, infer_tree};
+use crate::types::{
+    FunctionTable, InferenceScope, ResolvedSymbol, Type, TypeProblem, ValueReference, infer_tree,
+};
 
 impl LanguageEditor for TableAnalyzer {
     /// Returns the items that depend on a label, and those in the `content` of a `dynamic` block. The grammar
@@ -69,13 +71,13 @@ impl InferenceScope for DefinedNames<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         for definition in &self.names.definitions {
             if let Some(steps) = steps_to_name(reference, &definition.mention) {
-                return (definition.value_type.clone(), steps);
+                return ResolvedSymbol::new(definition.value_type.clone(), steps);
             }
         }
-        (Type::UNKNOWN, 0)
+        ResolvedSymbol::UNKNOWN
     }
 }
 

@@ -43,7 +43,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::Family;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
-use crate::types::{FunctionTable, Type, TypeProblem, ValueReference};
+use crate::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -107,7 +107,7 @@ pub(crate) trait ToolRules: Sync {
         None
     }
 
-    /// Resolves a reference in an attribute like [`crate::types::Scope::resolve`]. Returns `None` to leave the
+    /// Resolves a reference in an attribute like [`crate::types::InferenceScope::resolve`]. Returns `None` to leave the
     /// reference to the kinds of names.
     fn resolve<'a>(
         &self,
@@ -115,7 +115,7 @@ pub(crate) trait ToolRules: Sync {
         attribute: TableItem<'a>,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> Option<(Type, usize)>;
+    ) -> Option<ResolvedSymbol>;
 
     /// Checks a call of a function. Returns `true` if the call must not be checked against the table of functions.
     fn check_function_call<'a>(

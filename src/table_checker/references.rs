@@ -6,7 +6,7 @@ use super::{
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
-use crate::types::{StepAccess, Type, TypeProblem, ValueReference};
+use crate::types::{ResolvedSymbol, StepAccess, Type, TypeProblem, ValueReference};
 
 impl<'a> TableChecker<'a> {
     /// Resolves a reference to a name of this kind, like [`crate::types::Scope::resolve`].
@@ -16,25 +16,25 @@ impl<'a> TableChecker<'a> {
         attribute: TableItem<'a>,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         let Some(ReferencedName { name, span, steps }) = ReferencedName::read(kind, reference)
         else {
             self.names.add_computed(kind, attribute.file, reference.span);
-            return (Type::UNKNOWN, 0);
+            return ResolvedSymbol::UNKNOWN;
         };
 
         if let Some(diagnostic) = self.add_use(kind, &name, attribute, span) {
             problems.push(failure(diagnostic));
         }
         let Some(id) = self.definition(kind, &name, attribute.file) else {
-            return (Type::UNKNOWN, steps);
+            return ResolvedSymbol::new(Type::UNKNOWN, steps);
         };
 
         // A validation refers to its own variable, which is not a cycle.
         if kind.is_value && !attribute.is_in("validation") {
             self.add_dependency(attribute, id, reference.span_to(steps));
         }
-        (self.type_of_definition(id), steps)
+        ResolvedSymbol::new(self.type_of_definition(id), steps)
     }
 
     /// Reports a reference in a default that has to be constant.
@@ -43,7 +43,7 @@ impl<'a> TableChecker<'a> {
         default: TableItem<'a>,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         let diagnostic = non_constant_value::reference(reference.span_to(1), default.name());
         problems.push(failure(diagnostic));
 
@@ -53,7 +53,7 @@ impl<'a> TableChecker<'a> {
         {
             self.names.uses.push(NameMention::new(kind, step.name, default, step.span));
         }
-        (Type::UNKNOWN, 0)
+        ResolvedSymbol::UNKNOWN
     }
 
     /// Records that the definition around `item` needs the definition `id`.

@@ -7,7 +7,7 @@ use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::types::{
     Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, Marks, ObjectField,
-    StepBudget, Type, TypeProblem, ValueReference,
+    ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference,
 };
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
@@ -23,9 +23,9 @@ impl InferenceScope for CheckerScope<'_, '_> {
         &mut self,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         if self.is_iterator(reference.root) {
-            return (uniform_object(&["key", "value"], &Type::UNKNOWN), 0);
+            return ResolvedSymbol::root(uniform_object(&["key", "value"], &Type::UNKNOWN));
         }
 
         let tool = self.checker.tool;
@@ -42,7 +42,7 @@ impl InferenceScope for CheckerScope<'_, '_> {
         if !self.attribute.node.is_json() {
             problems.push(failure(self.unknown_root(reference)));
         }
-        (Type::UNKNOWN, 0)
+        ResolvedSymbol::UNKNOWN
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {

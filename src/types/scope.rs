@@ -15,13 +15,33 @@ use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
 use std::sync::Arc;
 
+/// The symbol that a reference starts with, such as `var.zones` in `var.zones[0]`.
+pub(crate) struct ResolvedSymbol {
+    pub(crate) value: Type,
+    /// The number of steps that belong to the name of the symbol: 1 for `var.zones[0]`.
+    pub(crate) name_steps: usize,
+}
+
+impl ResolvedSymbol {
+    /// The result for a reference of which nothing is known.
+    pub(crate) const UNKNOWN: Self = Self::root(Type::UNKNOWN);
+
+    pub(crate) const fn new(value: Type, name_steps: usize) -> Self {
+        Self { value, name_steps }
+    }
+
+    /// Creates a symbol whose name is only the first name of the reference, such as a variable of a loop.
+    pub(crate) const fn root(value: Type) -> Self {
+        Self::new(value, 0)
+    }
+}
+
 /// Names, functions and files that an expression can use.
 ///
 /// Each call goes to [`Self::intercept_call`] first. Then a function that is not in the table goes to
 /// [`Self::check_unknown_call`], and any other to [`Self::evaluate_call`] before its built-in rule runs.
 pub(crate) trait InferenceScope {
-    /// Returns the type of the symbol that a reference starts with, and the number of steps that belong to
-    /// the name of that symbol: 1 for `var.zones[0]`.
+    /// Returns the symbol that a reference starts with.
     ///
     /// This is called for every reference, also in code that is never evaluated, and possibly more than once.
     /// The scope reports invalid names itself, and adds failures that `try` can catch to `problems`.
@@ -29,7 +49,7 @@ pub(crate) trait InferenceScope {
         &mut self,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize);
+    ) -> ResolvedSymbol;
 
     /// Returns the budget that limits the work for all values of the unit together. Without a budget, each value is
     /// only limited on its own.
@@ -133,8 +153,8 @@ pub(crate) trait InferenceScope {
 pub(crate) struct NoScope;
 
 impl InferenceScope for NoScope {
-    fn resolve(&mut self, _: &ValueReference<'_>, _: &mut Vec<TypeProblem>) -> (Type, usize) {
-        (Type::UNKNOWN, 0)
+    fn resolve(&mut self, _: &ValueReference<'_>, _: &mut Vec<TypeProblem>) -> ResolvedSymbol {
+        ResolvedSymbol::UNKNOWN
     }
 }
 

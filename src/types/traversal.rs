@@ -3,7 +3,7 @@
 use super::infer::{Inference, Reachability};
 use super::marks::Marks;
 use super::partial::may_equal;
-use super::scope::{Certainty, StepAccess, TraversalStep, ValueReference};
+use super::scope::{Certainty, ResolvedSymbol, StepAccess, TraversalStep, ValueReference};
 use super::splat::steps_inside_splat;
 use super::value::{CollectionKind, ObjectField, Type};
 use crate::diagnostic::Diagnostic;
@@ -71,9 +71,9 @@ impl<'a> Inference<'a> {
         steps: &[TraversalStep<'a>],
     ) -> Type {
         let reference = ValueReference { root, span, steps, loop_variables: &self.loop_variables };
-        let (value, name_steps) = match self.loop_variables.iter().rfind(|(name, _)| *name == root)
-        {
-            Some((_, value)) => (value.clone(), 0),
+        let loop_variable = self.loop_variables.iter().rfind(|(name, _)| *name == root);
+        let ResolvedSymbol { value, name_steps } = match loop_variable {
+            Some((_, value)) => ResolvedSymbol::root(value.clone()),
             None => self.scope.resolve(&reference, &mut self.problems),
         };
 

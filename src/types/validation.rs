@@ -1,6 +1,8 @@
 //! The scope for evaluating the `validation` of a variable with a given value.
 
-use super::{FunctionTable, InferenceScope, StepBudget, Type, TypeProblem, ValueReference};
+use super::{
+    FunctionTable, InferenceScope, ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference,
+};
 use std::rc::Rc;
 
 /// A scope in which only one variable is known.
@@ -18,13 +20,13 @@ impl InferenceScope for ValidationScope<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         match self.root {
             Some(root) if reference.root == root && reference.name(0) == Some(self.name) => {
-                (self.value.clone(), 1)
+                ResolvedSymbol::new(self.value.clone(), 1)
             }
-            None if reference.root == self.name => (self.value.clone(), 0),
-            _ => (Type::UNKNOWN, 0),
+            None if reference.root == self.name => ResolvedSymbol::root(self.value.clone()),
+            _ => ResolvedSymbol::UNKNOWN,
         }
     }
 

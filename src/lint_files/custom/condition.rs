@@ -8,8 +8,8 @@ use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::reach::visit_parts;
 use crate::types::{
-    Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, StepAccess,
-    StepBudget, Type, TypeProblem, ValueReference, convert, infer, infer_tree,
+    Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, ResolvedSymbol,
+    StepAccess, StepBudget, Type, TypeProblem, ValueReference, convert, infer, infer_tree,
 };
 use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
 use std::rc::Rc;
@@ -170,13 +170,17 @@ impl InferenceScope for BlockScope<'_, '_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         match (reference.root, item_name(reference)) {
             // Only this item is converted, so the first step counts as a part of the name.
-            (SELF, Some(name)) => (self.converter.convert_item(self.block, name, 0), 1),
-            (SELF, None) => (self.converter.convert_block(self.block, 0), 0),
+            (SELF, Some(name)) => {
+                ResolvedSymbol::new(self.converter.convert_item(self.block, name, 0), 1)
+            }
+            (SELF, None) => ResolvedSymbol::root(self.converter.convert_block(self.block, 0)),
             // `labels` is the only other name that `Condition::new` accepts.
-            _ => (Type::tuple(self.labels.iter().map(|label| Type::string(&*label.text))), 0),
+            _ => ResolvedSymbol::root(Type::tuple(
+                self.labels.iter().map(|label| Type::string(&*label.text)),
+            )),
         }
     }
 
@@ -222,7 +226,7 @@ impl InferenceScope for AnyBlockScope {
         &mut self,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         let value = match reference.root {
             SELF => {
                 self.record_read(reference);
@@ -236,7 +240,7 @@ impl InferenceScope for AnyBlockScope {
                 Type::UNKNOWN
             }
         };
-        (value, 0)
+        ResolvedSymbol::root(value)
     }
 
     fn functions(&self) -> Option<&'static FunctionTable> {

@@ -8,8 +8,8 @@ use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
 use crate::types::{
-    Certainty, FunctionTable, InferenceScope, STANDARD_FUNCTIONS, Type, TypeProblem,
-    ValueReference, infer, infer_tree,
+    Certainty, FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type,
+    TypeProblem, ValueReference, infer, infer_tree,
 };
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Conditional, Expression, UnaryOperator};
@@ -157,13 +157,13 @@ impl InferenceScope for OldValueScope<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         if reference.root != OLD {
             let help = "the value of a migration can only use `old`";
             let diagnostic = unknown_symbol::unavailable(reference.span, reference.root, help);
             problems.push(TypeProblem::mistake(diagnostic));
         }
-        (self.0.clone(), 0)
+        ResolvedSymbol::root(self.0.clone())
     }
 
     fn functions(&self) -> Option<&'static FunctionTable> {

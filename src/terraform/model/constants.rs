@@ -15,8 +15,8 @@ use crate::id::DeclarationId;
 use crate::syntax::document::Node;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::types::{
-    FunctionTable, InferenceScope, STANDARD_FUNCTIONS, Type, TypeProblem, ValueReference,
-    infer_attribute,
+    FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
+    ValueReference, infer_attribute,
 };
 use foldhash::HashMap;
 use hcl_edit::expr::FuncCall;
@@ -72,12 +72,14 @@ impl InferenceScope for ConstantScope<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         match (reference.root, reference.name(0)) {
-            ("local", Some(name)) => (self.evaluate_local(name).unwrap_or(Type::UNKNOWN), 1),
-            ("path", Some("module")) => (Type::gap(MODULE_GAP), 1),
-            ("path", Some(_)) => (Type::gap(ROOT_GAP), 1),
-            _ => (Type::UNKNOWN, 0),
+            ("local", Some(name)) => {
+                ResolvedSymbol::new(self.evaluate_local(name).unwrap_or(Type::UNKNOWN), 1)
+            }
+            ("path", Some("module")) => ResolvedSymbol::new(Type::gap(MODULE_GAP), 1),
+            ("path", Some(_)) => ResolvedSymbol::new(Type::gap(ROOT_GAP), 1),
+            _ => ResolvedSymbol::UNKNOWN,
         }
     }
 

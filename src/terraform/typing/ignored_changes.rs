@@ -14,7 +14,8 @@ use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::providers::BoundMember;
 use crate::types::{
-    InferenceScope, StepAccess, TraversalStep, Type, TypeProblem, ValueReference, infer_tree,
+    InferenceScope, ResolvedSymbol, StepAccess, TraversalStep, Type, TypeProblem, ValueReference,
+    infer_tree,
 };
 
 /// Checks the paths in `ignore_changes`. Each path can be in quotes.
@@ -68,7 +69,7 @@ impl InferenceScope for ResourceScope<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         // The root of the reference is the first attribute of the resource.
         let first_step =
             TraversalStep { access: StepAccess::Attribute(reference.root), span: reference.span };
@@ -77,6 +78,6 @@ impl InferenceScope for ResourceScope<'_> {
         let BoundMember { schema_fit, member } = self.resource;
         let outcome = schema_fit.follow(self.declaration, member, None, None, &steps);
         self.diagnostics.extend(outcome.mistake);
-        (Type::UNKNOWN, reference.steps.len())
+        ResolvedSymbol::new(Type::UNKNOWN, reference.steps.len())
     }
 }

@@ -8,7 +8,9 @@ use crate::messages::unknown_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::providers::BoundMember;
-use crate::types::{Certainty, InferenceScope, Type, TypeProblem, ValueReference, infer_tree};
+use crate::types::{
+    Certainty, InferenceScope, ResolvedSymbol, TypeProblem, ValueReference, infer_tree,
+};
 
 /// Returns the problem of a reference that selects an attribute that its resource does not have, such as
 /// `aws_instance.web.nmae`.
@@ -57,8 +59,8 @@ impl InferenceScope for TriggerScope<'_, '_> {
         &mut self,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         problems.extend(find_unknown_attribute(self.evaluator, reference));
-        (Type::UNKNOWN, 0)
+        ResolvedSymbol::UNKNOWN
     }
 }

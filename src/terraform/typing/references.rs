@@ -13,7 +13,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::reference_cycle;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::types::{Certainty, Type, TypeProblem, ValueReference};
+use crate::types::{Certainty, ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// Returns the value that a reference starts with, and the number of steps that lead to this value. See
 /// [`InferenceScope::resolve`](crate::types::InferenceScope::resolve).
@@ -21,18 +21,18 @@ pub(super) fn resolve_reference(
     evaluator: &mut BlockEvaluator<'_>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
-) -> (Type, usize) {
+) -> ResolvedSymbol {
     let root = reference.root;
 
     // The iterator of the innermost `dynamic` block shadows all other names.
     let iterators = &evaluator.context.iterators;
     if let Some(iterator) = iterators.iter().rfind(|iterator| *iterator.name == *root) {
-        return (iterator.element.clone(), 0);
+        return ResolvedSymbol::root(iterator.element.clone());
     }
 
     if evaluator.context.section == BlockSection::Test {
         problems.extend(check_test_reference(evaluator, reference));
-        return (Type::UNKNOWN, 0);
+        return ResolvedSymbol::UNKNOWN;
     }
 
     // After the root, the address `var.name` has one step, and `data.type.name` has two steps.
@@ -43,17 +43,17 @@ pub(super) fn resolve_reference(
         "data" => (SymbolKind::Data, 2),
         "ephemeral" => (SymbolKind::Ephemeral, 2),
         "resource" => (SymbolKind::Resource, 2),
-        "caller" | "self" if evaluator.context.is_in_action => return (Type::UNKNOWN, 0),
+        "caller" | "self" if evaluator.context.is_in_action => return ResolvedSymbol::UNKNOWN,
         // The values from a `symbols` block of OpenTofu, such as `symbols.library.name`, are not known.
-        "symbols" if reference.name(1).is_some() => return (Type::UNKNOWN, 0),
+        "symbols" if reference.name(1).is_some() => return ResolvedSymbol::UNKNOWN,
         // Without a `provider` block of this name, `unknown-symbol` reports the reference.
         "provider" if names_provider_block(evaluator, reference) => {
             let diagnostic = invalid_reference::provider_as_value(reference.span_to(1));
-            return (report_invalid(evaluator, diagnostic), 0);
+            return ResolvedSymbol::root(report_invalid(evaluator, diagnostic));
         }
-        "self" => return (resolve_self(evaluator, reference, problems), 0),
+        "self" => return ResolvedSymbol::root(resolve_self(evaluator, reference, problems)),
         "each" | "count" | "path" | "terraform" | "tofu" => {
-            return (resolve_built_in(evaluator, reference), 1);
+            return ResolvedSymbol::new(resolve_built_in(evaluator, reference), 1);
         }
         // Any other root is the type of a resource, as in `aws_vpc.main`.
         _ => (SymbolKind::Resource, 1),
@@ -64,18 +64,18 @@ pub(super) fn resolve_reference(
     if !replacements.is_empty()
         && let Some(value) = replacements.get(&address_text(reference, address_steps))
     {
-        return (value.clone(), address_steps);
+        return ResolvedSymbol::new(value.clone(), address_steps);
     }
 
     if let Some(value) = resolve_symbol(evaluator, kind, reference, address_steps, problems) {
-        return (value, address_steps);
+        return ResolvedSymbol::new(value, address_steps);
     }
 
     let reason = || {
         let address = address_text(reference, address_steps);
         format!("`{address}` has no single definition in the module")
     };
-    (evaluator.explain(Type::UNKNOWN, &reason), 0)
+    ResolvedSymbol::root(evaluator.explain(Type::UNKNOWN, &reason))
 }
 
 /// Reports an invalid reference, and returns its type.

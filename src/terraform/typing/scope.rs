@@ -15,8 +15,8 @@ use crate::terraform::tool::Toolchain;
 use crate::terraform::tool::features::{MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS};
 use crate::terraform::{identifiers, providers};
 use crate::types::{
-    AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, StepBudget,
-    TraversalStep, Type, TypeProblem, ValueReference,
+    AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, ResolvedSymbol,
+    StepBudget, TraversalStep, Type, TypeProblem, ValueReference,
 };
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
@@ -26,7 +26,7 @@ impl InferenceScope for BlockEvaluator<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         self.reference_counts.total += 1;
         resolve_reference(self, reference, problems)
     }

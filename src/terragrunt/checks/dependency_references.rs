@@ -3,7 +3,7 @@
 use super::DEPENDENCY;
 use super::dependencies::dependency_outputs;
 use super::mocks::MockOutputs;
-use super::references::{ResolvedStart, fitting_names};
+use super::references::fitting_names;
 use super::unit_module::type_in_state;
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Severity};
@@ -13,7 +13,7 @@ use crate::terragrunt::merge_strategy::may_merge_deeply;
 use crate::terragrunt::placement::runs_in_place;
 use crate::terragrunt::settings::required_version;
 use crate::terragrunt::unit::unit_configured_by;
-use crate::types::{Marks, Type, TypeProblem, ValueReference};
+use crate::types::{Marks, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::version::MinorRelease;
 use std::path::Path;
 
@@ -27,7 +27,7 @@ pub(super) fn check<'a>(
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
-) -> Option<ResolvedStart> {
+) -> Option<ResolvedSymbol> {
     // This call is only needed to record the use of the block, and to report an unknown label.
     checker.resolve(&DEPENDENCY, attribute, reference, problems);
 
@@ -40,7 +40,7 @@ pub(super) fn check<'a>(
         "outputs" => {
             let output = named_step(reference, 2)?;
             let output_type = check_output(checker, attribute, block, reference, output, problems)?;
-            return Some((output_type, OUTPUT_STEPS));
+            return Some(ResolvedSymbol::new(output_type, OUTPUT_STEPS));
         }
         "inputs" => unavailable_inputs(section, attribute.path(), checker.files),
         // An `expansion` repeats the block, so this step can be the key of an instance.

@@ -9,13 +9,13 @@
 
 use super::INCLUDE;
 use super::imported_files::{ImportKind, resolve_import};
-use super::references::{ResolvedStart, fitting_names};
+use super::references::fitting_names;
 use crate::messages::unknown_symbol;
 use crate::table_checker::{
     LOCAL, NameMention, TableChecker, TableItem, failure, named_step, unknown_name,
 };
 use crate::terragrunt::placement::runs_in_place;
-use crate::types::{Type, TypeProblem, ValueReference};
+use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// The number of steps after `include` in `include.root.locals.region`.
 const LOCAL_STEPS: usize = 3;
@@ -26,7 +26,7 @@ pub(super) fn check_include<'a>(
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
-) -> Option<ResolvedStart> {
+) -> Option<ResolvedSymbol> {
     // This call is only needed to record the use of the block, and to report an unknown label.
     checker.resolve(&INCLUDE, attribute, reference, problems);
 
@@ -56,7 +56,7 @@ pub(super) fn check_imported_local<'a>(
     reference: &ValueReference<'_>,
     kind: ImportKind,
     problems: &mut Vec<TypeProblem>,
-) -> Option<ResolvedStart> {
+) -> Option<ResolvedSymbol> {
     let import = named_step(reference, 0)?;
     if named_step(reference, 1)?.name != "locals" {
         return None;
@@ -87,5 +87,5 @@ pub(super) fn check_imported_local<'a>(
         problems.push(failure(diagnostic.label(label)));
         return None;
     };
-    Some((local_type.clone(), LOCAL_STEPS))
+    Some(ResolvedSymbol::new(local_type.clone(), LOCAL_STEPS))
 }

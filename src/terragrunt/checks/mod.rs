@@ -47,10 +47,9 @@ use crate::table_checker::{
     AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,
     ToolNameKind, ToolRules, failure, functions,
 };
-use crate::types::{TypeProblem, ValueReference};
+use crate::types::{ResolvedSymbol, TypeProblem, ValueReference};
 use crate::version::MinorRelease;
 use exported_locals::ExportedLocals;
-use references::ResolvedStart;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -128,7 +127,7 @@ impl ToolRules for TerragruntRules {
         attribute: TableItem<'a>,
         reference: &ValueReference<'_>,
         problems: &mut Vec<TypeProblem>,
-    ) -> Option<ResolvedStart> {
+    ) -> Option<ResolvedSymbol> {
         references::resolve(checker, attribute, reference, problems)
     }
 

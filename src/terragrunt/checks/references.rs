@@ -7,13 +7,7 @@ use crate::diagnostic::Severity;
 use crate::messages::unknown_symbol;
 use crate::table_checker::{LOCAL, TableChecker, TableItem, failure, fits_step, uniform_object};
 use crate::terragrunt::{ConfigReaders, STACK_FILE};
-use crate::types::{Type, TypeProblem, ValueReference};
-
-/// The type of the start of a reference, and the number of steps that this start has after the first name.
-pub(super) type ResolvedStart = (Type, usize);
-
-/// The result for a reference of which nothing is known.
-const UNKNOWN_REFERENCE: ResolvedStart = (Type::UNKNOWN, 0);
+use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
@@ -24,7 +18,7 @@ pub(super) fn resolve<'a>(
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
-) -> Option<ResolvedStart> {
+) -> Option<ResolvedSymbol> {
     let is_in_stack = attribute.path().ends_with(STACK_FILE);
 
     // An arm without a result still accepts the reference, whose type is then unknown.
@@ -44,7 +38,8 @@ pub(super) fn resolve<'a>(
             Some(resolved)
         }
         root if is_in_stack => return resolve_in_stack(attribute, root),
-        "values" => read_values_file(attribute.path(), checker.files).map(|values| (values, 0)),
+        "values" => read_values_file(attribute.path(), checker.files)
+            .map(|values| ResolvedSymbol::root(values)),
         // An `expansion` repeats its block, and defines these names.
         "each" | "count" if !attribute.top().select("expansion").is_empty() => None,
         "dependency" if attribute.top().name() == "locals" => {
@@ -56,14 +51,18 @@ pub(super) fn resolve<'a>(
         "feature" => resolve_feature(checker, attribute, reference, problems),
         _ => return None,
     };
-    Some(resolved.unwrap_or(UNKNOWN_REFERENCE))
+    Some(resolved.unwrap_or(ResolvedSymbol::UNKNOWN))
 }
 
 /// Accepts a name other than `local` in a stack, or returns `None` if a stack does not define it.
-fn resolve_in_stack(attribute: TableItem<'_>, root: &str) -> Option<ResolvedStart> {
+fn resolve_in_stack(attribute: TableItem<'_>, root: &str) -> Option<ResolvedSymbol> {
     // An `autoinclude` block is merged into the generated unit, so it can use a unit's names.
     let is_in_autoinclude = attribute.ancestors().any(|block| block.name() == "autoinclude");
-    if is_in_autoinclude || STACK_ROOTS.contains(&root) { Some(UNKNOWN_REFERENCE) } else { None }
+    if is_in_autoinclude || STACK_ROOTS.contains(&root) {
+        Some(ResolvedSymbol::UNKNOWN)
+    } else {
+        None
+    }
 }
 
 /// Returns the type of `feature.NAME`, if there is such a block.
@@ -72,12 +71,15 @@ fn resolve_feature<'a>(
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
-) -> Option<ResolvedStart> {
-    let (_, resolved_steps) = checker.resolve(&FEATURE, attribute, reference, problems);
-    if resolved_steps != 1 {
+) -> Option<ResolvedSymbol> {
+    let feature = checker.resolve(&FEATURE, attribute, reference, problems);
+    if feature.name_steps != 1 {
         return None;
     }
-    Some((uniform_object(&["name", "value"], &Type::UNKNOWN), resolved_steps))
+    Some(ResolvedSymbol::new(
+        uniform_object(&["name", "value"], &Type::UNKNOWN),
+        feature.name_steps,
+    ))
 }
 
 /// Reports `local.NAME` in an `include` block.

@@ -5,7 +5,7 @@ use super::scope::{ConfigScope, EvaluationState, step_name};
 use super::{EnvVariables, UnitConfig, native_tree};
 use crate::db::{ParsedFile, parent};
 use crate::syntax::document::Node;
-use crate::types::{ObjectField, Type, ValueReference};
+use crate::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
 use std::path::{Path, PathBuf};
 
 impl ConfigScope<'_, '_> {
@@ -26,12 +26,11 @@ impl ConfigScope<'_, '_> {
         files.file(unit_directory, path.as_str()?)
     }
 
-    /// Resolves a reference such as `include.root.locals.name`. Returns a value, and the number of steps up
-    /// to that value.
+    /// Resolves a reference such as `include.root.locals.name`.
     pub(super) fn resolve_include(
         &mut self,
         reference: &ValueReference<'_>,
-    ) -> Option<(Type, usize)> {
+    ) -> Option<ResolvedSymbol> {
         // The only `include` of a file needs no label, as in `include.locals.name`.
         let label = step_name(reference, 0).filter(|name| !matches!(*name, "locals" | "inputs"));
         let file = self.included_file(label)?;
@@ -42,10 +41,14 @@ impl ConfigScope<'_, '_> {
 
         match step_name(reference, section_index)? {
             "locals" => match step_name(reference, name_index) {
-                Some(name) => Some((self.evaluate_local(&file, name)?, name_index + 1)),
-                None => Some((self.evaluate_all_locals(&file)?, section_index + 1)),
+                Some(name) => {
+                    Some(ResolvedSymbol::new(self.evaluate_local(&file, name)?, name_index + 1))
+                }
+                None => {
+                    Some(ResolvedSymbol::new(self.evaluate_all_locals(&file)?, section_index + 1))
+                }
             },
-            "inputs" => Some((self.evaluate_inputs(&file)?, section_index + 1)),
+            "inputs" => Some(ResolvedSymbol::new(self.evaluate_inputs(&file)?, section_index + 1)),
             _ => None,
         }
     }

@@ -14,7 +14,7 @@ use crate::terragrunt::TERRAGRUNT;
 use crate::terragrunt::secrets::secret_spans;
 use crate::types::{
     AnswerSettings, Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, ObjectField,
-    StepBudget, Type, TypeProblem, ValueReference, infer,
+    ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, infer,
 };
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
@@ -161,18 +161,22 @@ impl InferenceScope for ConfigScope<'_, '_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         if let Some(variables) = self.template_variables {
-            return (variables.field(reference.root).cloned().unwrap_or(Type::UNKNOWN), 0);
+            return ResolvedSymbol::root(
+                variables.field(reference.root).cloned().unwrap_or(Type::UNKNOWN),
+            );
         }
 
         let file = self.config.file;
         let resolved = match (reference.root, step_name(reference, 0)) {
-            ("local", Some(name)) => self.evaluate_local(file, name).map(|value| (value, 1)),
+            ("local", Some(name)) => {
+                self.evaluate_local(file, name).map(|value| ResolvedSymbol::new(value, 1))
+            }
             ("include", _) => self.resolve_include(reference),
             _ => None,
         };
-        resolved.unwrap_or_else(|| (self.unknown_value(reference), 0))
+        resolved.unwrap_or_else(|| ResolvedSymbol::root(self.unknown_value(reference)))
     }
 
     fn answering(&self) -> Option<AnswerSettings> {

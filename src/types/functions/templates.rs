@@ -13,7 +13,7 @@ use crate::types::scope::{
 };
 use crate::types::template_file::TemplateFile;
 use crate::types::value::Type;
-use crate::types::{AnswerSettings, StepBudget};
+use crate::types::{AnswerSettings, ResolvedSymbol, StepBudget};
 use std::rc::Rc;
 
 /// Maximum number of problems of each kind that are reported for a template.
@@ -167,14 +167,14 @@ impl InferenceScope for TemplateScope<'_> {
         &mut self,
         reference: &ValueReference<'_>,
         _: &mut Vec<TypeProblem>,
-    ) -> (Type, usize) {
+    ) -> ResolvedSymbol {
         let value = if let Some(value) = self.variables.field(reference.root) {
             value.clone()
         } else {
             self.record_missing(reference);
             Type::UNKNOWN
         };
-        (value.due_to(self.variables.cause), 0)
+        ResolvedSymbol::root(value.due_to(self.variables.cause))
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {

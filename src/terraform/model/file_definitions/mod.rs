@@ -33,8 +33,8 @@ pub(crate) struct FileDefinitions {
     pub(crate) definitions: Vec<Arc<WrittenDefinition>>,
     /// The variables that a `*.tfvars` file sets.
     pub(crate) values: Vec<VariableArgument>,
-    /// The messages in `deprecated` of variables and outputs, each with the header of its block.
-    pub(crate) deprecations: Vec<(Span, Box<str>)>,
+    /// The messages in `deprecated` of variables and outputs.
+    pub(crate) deprecations: Vec<DeprecationNote>,
     pub(crate) required_providers: Vec<RequiredProvider>,
     pub(crate) required_versions: Vec<VersionText>,
     /// The headers of the `terraform` blocks.
@@ -57,6 +57,14 @@ impl Derived for FileDefinitions {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         Self::of_file(&files.get(path), path)
     }
+}
+
+/// An argument such as `deprecated = "Use zones instead."` in a variable or an output.
+#[derive(Debug)]
+pub(crate) struct DeprecationNote {
+    /// The header of the block.
+    pub(crate) header: Span,
+    pub(crate) message: Box<str>,
 }
 
 impl FileDefinitions {
@@ -169,7 +177,8 @@ impl FileDefinitions {
         if let Some(deprecated) = block.attribute("deprecated")
             && let Some(message) = infer_constant(deprecated).value.as_str()
         {
-            self.deprecations.push((block.header(), message.into()));
+            self.deprecations
+                .push(DeprecationNote { header: block.header(), message: message.into() });
         }
     }
 

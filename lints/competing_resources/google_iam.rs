@@ -136,7 +136,7 @@ fn report(pair: &EqualPair<'_>, scope: IamScope, context: &ModuleContext<'_>) {
     let arguments = [context.argument(second, "role"), context.repetition(second)];
     let causes: Vec<_> =
         arguments.iter().flatten().map(|cause| (cause.file, cause.value_span())).collect();
-    context.report_because(pair.second.id, second.file, diagnostic.help(help), &causes);
+    context.report_due_to_values(pair.second.id, second.file, diagnostic.help(help), &causes);
 }
 
 /// Splits a type such as `google_project_iam_member` into `google_project` and its scope.

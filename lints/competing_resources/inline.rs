@@ -59,7 +59,7 @@ fn check_entry<'a>(entry: &'a Declaration, list: &InlineList, context: &ModuleCo
     let diagnostic = Diagnostic::new(NAME, entry.header, message)
         .related_at(location, "each apply removes what is not listed here")
         .help(format!("use either `{}` or `{}` for all entries", list.name, list.entry_type));
-    context.report_in(conflict.entry.id, entry.file, diagnostic);
+    context.report_in_instance(conflict.entry.id, entry.file, diagnostic);
 }
 
 /// Returns the resource in a `link` of the form `argument = TYPE.NAME.attribute`, if `TYPE` is `type_name`.
@@ -79,7 +79,7 @@ fn linked_resource<'a>(
         return None;
     }
 
-    let resource = context.module.named(SymbolKind::Resource, &[root, name])?;
+    let resource = context.module.find_by_names(SymbolKind::Resource, &[root, name])?;
     context.module.is_reliable(resource).then_some(resource)
 }
 
@@ -97,7 +97,7 @@ fn find_conflict<'a>(
     }
 
     let conflict_in = |instance: ScenarioInstance<'a>| {
-        let owner = context.in_scenario(owner, instance.id.scenario);
+        let owner = context.single_instance_in(owner, instance.id.scenario);
         let inline_item = *items.iter().find(|item| sets_list(**item, list.name, &owner))?;
         if !adds_to(list, &instance, context) {
             return None;

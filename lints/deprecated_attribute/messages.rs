@@ -39,7 +39,7 @@ pub(crate) fn advice(replacement: Option<&str>) -> String {
 }
 
 /// Reports an output that exports a whole resource, including the deprecated attributes `names`.
-pub(crate) fn in_output(span: Span, names: &[&str]) -> Diagnostic {
+pub(crate) fn exported_by_output(span: Span, names: &[&str]) -> Diagnostic {
     let names = listed(names, "and");
     Diagnostic::new(NAME, span, format!("this output contains deprecated attributes: {names}"))
         .help("export only the attributes that are needed")

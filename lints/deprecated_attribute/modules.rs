@@ -19,7 +19,7 @@ pub(super) fn deprecated_uses(context: &ModuleContext<'_>) -> Vec<UnitDiagnostic
     let mut diagnostics = Vec::new();
 
     for call in context.module.symbols(SymbolKind::Module) {
-        if let Some(child_module) = context.called(call)
+        if let Some(child_module) = context.child_module_of(call)
             && has_deprecations(&child_module)
         {
             check_arguments(call, &child_module, context, &mut diagnostics);
@@ -96,7 +96,7 @@ fn check_variable_files(context: &ModuleContext<'_>, out: &mut Vec<UnitDiagnosti
 
 /// Returns a diagnostic if `module` deprecates its variable or output with this name.
 fn check_name(name: &Place, kind: SymbolKind, module: &Module) -> Option<Diagnostic> {
-    let declaration = module.named(kind, &[&name.name])?;
+    let declaration = module.find_by_names(kind, &[&name.name])?;
     let text = deprecation_text(declaration, module)?;
 
     // The message is set afterwards, since `Diagnostic::new` would escape its line breaks.

@@ -12,7 +12,7 @@ pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {
 }
 
 /// Reports a `noun`, such as "resource type", that a provider deprecates.
-pub(crate) fn of_provider(
+pub(crate) fn deprecated_provider_type(
     span: Span,
     noun: &str,
     name: &str,

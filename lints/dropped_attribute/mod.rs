@@ -15,7 +15,7 @@ use crate::syntax::document::Node;
 use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::typing::inputs::dropped_attributes;
+use crate::terraform::typing::inputs::find_dropped_attributes;
 use crate::types::{Type, TypeShape};
 use foldhash::HashMap;
 use std::cell::LazyCell;
@@ -57,7 +57,7 @@ fn check_module_calls(context: &ModuleContext<'_>) {
     let use_counts = LazyCell::new(|| count_uses(context));
 
     for call in context.module.symbols(SymbolKind::Module) {
-        let Some(child_module) = context.interface().called(call) else { continue };
+        let Some(child_module) = context.interface().called_interface(call) else { continue };
 
         for argument in context.sources().items(call) {
             let variable = argument.name();
@@ -88,7 +88,7 @@ fn check_value(
     attribute: Node<'_>,
     constraint: &Type,
 ) {
-    for diagnostic in dropped_attributes(variable, attribute, constraint) {
+    for diagnostic in find_dropped_attributes(variable, attribute, constraint) {
         context.report(attribute.file, diagnostic);
     }
 }
@@ -104,7 +104,7 @@ fn referenced_local<'a>(
 
     let tree = argument.tree()?;
     let ["local", name] = plain_reference(tree.expression())?[..] else { return None };
-    context.module.named(SymbolKind::Local, &[name])
+    context.module.find_by_names(SymbolKind::Local, &[name])
 }
 
 /// Returns the number of references to each symbol of the module.

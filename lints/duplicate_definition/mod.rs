@@ -25,7 +25,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     for duplicate in context.module.duplicates() {
-        let first = &context.module.declarations[duplicate.first];
+        let first = &context.module.declarations[duplicate.first_of_address];
         let first_location = context.location(first.file, first.header, duplicate.file);
 
         let symbol = &duplicate.symbol;

@@ -48,7 +48,7 @@ fn local_calls<'a>(context: &ModuleContext<'a>) -> IndexMap<&'a Path, Vec<&'a De
     let mut by_directory: IndexMap<&Path, Vec<&Declaration>> = IndexMap::new();
     for call in module.symbols(SymbolKind::Module).filter(|call| module.is_reliable(call)) {
         if call.source().is_some_and(|source| source.local_path().is_some())
-            && let Some(child_module) = context.interface().called(call)
+            && let Some(child_module) = context.interface().called_interface(call)
         {
             by_directory.entry(child_module.directory()).or_default().push(call);
         }
@@ -80,5 +80,5 @@ fn report(pair: &EqualPair<'_>, resource: &NamedResource, context: &ModuleContex
     let diagnostic = diagnostic
         .related_in(context.files().get(&resource.path), resource.header, "the resource")
         .help(help);
-    context.report_in(pair.second.id, second.file, diagnostic);
+    context.report_in_instance(pair.second.id, second.file, diagnostic);
 }

@@ -56,7 +56,7 @@ pub(super) struct ResourceIdentity {
 impl ResourceIdentity {
     /// Returns the identity of the type of a resource, from the most reliable source that has one.
     pub(super) fn of(resource: &Declaration, typing: &Typing) -> Option<Self> {
-        let schema = typing.schema(resource)?;
+        let schema = typing.resource_schema(resource)?;
         let identity_schema = typing.identity(resource);
 
         let mut identity = identity_schema

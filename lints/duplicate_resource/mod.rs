@@ -109,7 +109,7 @@ fn report(pair: &EqualPair<'_>, identity: &ResourceIdentity, context: &ModuleCon
             .related_at(context.location(first.file, first.header, file), "the other resource")
             .help(format!("remove one of them, or change its {names}"))
     };
-    context.report_because(pair.second.id, file, diagnostic, &causes);
+    context.report_due_to_values(pair.second.id, file, diagnostic, &causes);
 }
 
 fn value_location(argument: Node<'_>) -> (FileId, Span) {

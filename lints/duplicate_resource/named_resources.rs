@@ -161,7 +161,7 @@ fn may_configure_provider(module: &Module) -> bool {
 fn whole_variable<'m>(argument: Node<'_>, module: &'m Module) -> Option<&'m Declaration> {
     let tree = argument.document().template_tree(argument.value()?)?;
     let ["var", name] = plain_reference(tree.expression())?[..] else { return None };
-    module.named(SymbolKind::Variable, &[name])
+    module.find_by_names(SymbolKind::Variable, &[name])
 }
 
 /// Returns the variables that an argument of `resource` depends on, or `None` if its value can differ between

@@ -99,7 +99,7 @@ impl TryChecker<'_> {
 
     /// Checks whether any expression of the module may select an attribute with this name.
     fn may_be_read(&self, name: &str) -> bool {
-        self.context.module.configuration().any(|(file, _)| {
+        self.context.module.configuration_files().any(|(file, _)| {
             // A file that cannot be read may select anything.
             let Some(document) = self.context.sources().valid_document(file) else { return true };
             Selections::with_name(document, name).may_have(|selection| selection.selects(name))

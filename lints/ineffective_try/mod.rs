@@ -45,7 +45,7 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    for (file, _) in context.module.configuration() {
+    for (file, _) in context.module.configuration_files() {
         let Some(document) = context.sources().valid_document(file) else { continue };
         document.visit_trees_with(&["try"], |tree| {
             let mut checker = TryChecker { context, file, tree, loop_variables: Vec::new() };
@@ -182,7 +182,7 @@ impl TryChecker<'_> {
     /// Reports a numeric index on a module call that has neither `count` nor `for_each`.
     fn check_module_call(&self, argument: &TryArgument<'_>) -> Option<Diagnostic> {
         let module = self.context.module;
-        let call = module.named(SymbolKind::Module, &[argument.name])?;
+        let call = module.find_by_names(SymbolKind::Module, &[argument.name])?;
         let index = argument.steps.first()?;
         let is_number = match index.value() {
             TraversalOperator::Index(key) => unwrapped(key).is_number(),

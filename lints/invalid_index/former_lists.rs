@@ -10,7 +10,7 @@
 //!
 //! Inference finds some of these mistakes too, but not inside `try`, whose fallback would silently take over.
 
-use super::messages::{of_former_attribute, of_former_list};
+use super::messages::{index_on_former_list, lookup_of_removed};
 use crate::db::Files;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
@@ -111,7 +111,7 @@ impl FormerListChecker<'_> {
         let schema_fit = &former_list.schema_fit;
         let Some(new_version) = &schema_fit.upgrade else { return };
 
-        let mut diagnostic = FullDiagnostic::from(of_former_list(span, &former_list.name));
+        let mut diagnostic = FullDiagnostic::from(index_on_former_list(span, &former_list.name));
         diagnostic.set_migration(fix, Vec::new());
         diagnostic
             .set_fix_needs(schema_fit.provider.address(), &Version::start_of(new_version.major));
@@ -160,7 +160,7 @@ impl FormerListChecker<'_> {
         let origins = self.origins(resource, &[step]);
         if let Some(removed_attribute) = origins.iter().flatten().find(|origin| origin.is_removed())
         {
-            let diagnostic = of_former_attribute(self.tree.span_of(key), &removed_attribute.name);
+            let diagnostic = lookup_of_removed(self.tree.span_of(key), &removed_attribute.name);
             self.context
                 .report(self.attribute.file, removed_attribute.schema_fit.adjust_error(diagnostic));
         }
@@ -198,7 +198,7 @@ impl UpgradedAttribute {
         let schema_fit = typing.schema_fit(resource)?.clone();
 
         let (outermost, nested) = attribute.path.split_first()?;
-        let mut new = typing.schema(resource)?.get(&outermost.name);
+        let mut new = typing.resource_schema(resource)?.get(&outermost.name);
         for step in nested {
             new = new.and_then(|parent| parent.get(&step.name));
         }

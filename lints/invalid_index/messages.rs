@@ -14,7 +14,7 @@ pub(crate) fn not_indexable(span: Span, noun: &str) -> Diagnostic {
 
 /// Reports an index on a set. `set` is the span of the set, which the fix wraps in `tolist`. It is `None`
 /// inside of a splat.
-pub(crate) fn of_set(span: Span, set: Option<Span>) -> Diagnostic {
+pub(crate) fn index_on_set(span: Span, set: Option<Span>) -> Diagnostic {
     let diagnostic = not_indexable(span, "a set").label("the elements of a set have no order");
     match set {
         Some(set) => diagnostic.fix(Fix::call(set, "tolist")),
@@ -54,13 +54,13 @@ pub(crate) fn ambiguous_key(span: Span) -> Diagnostic {
 }
 
 /// Reports `lookup(resource, "name", default)` for an attribute that a provider has removed.
-pub(crate) fn of_former_attribute(span: Span, name: &str) -> Diagnostic {
+pub(crate) fn lookup_of_removed(span: Span, name: &str) -> Diagnostic {
     let message = format!("the attribute `{name}` is removed, so `lookup` returns its default");
     Diagnostic::new(NAME, span, message)
 }
 
 /// Reports the index after an attribute that a provider has changed from a list to an object.
-pub(crate) fn of_former_list(span: Span, name: &str) -> Diagnostic {
+pub(crate) fn index_on_former_list(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` is an object, and no longer a list"))
 }
 

@@ -96,7 +96,7 @@ fn check_instance(task: &ScenarioInstance<'_>, context: &ModuleContext<'_>) {
         let message =
             format!("Fargate has no tasks with {units} CPU units and {size} MiB of memory");
         let diagnostic = Diagnostic::new(NAME, memory.span, message).help(offered_memory.help());
-        context.report_values(&[&memory, &cpu], diagnostic);
+        context.report_conflicting_values(&[&memory, &cpu], diagnostic);
     }
 }
 

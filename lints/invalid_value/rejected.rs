@@ -27,7 +27,7 @@ fn check_argument(
     let MigrationMatch { migration, setting, .. } = matched;
     let [argument] = setting.items[..] else { return };
 
-    let values = context.values_of(argument);
+    let values = context.values_in_all_instances(argument);
     let Some(position) = values.iter().position(|value| is_rejected(value, &migration.rejects))
     else {
         return;

@@ -52,7 +52,7 @@ fn check(context: &ModuleContext<'_>) {
         .map(|provider| &provider.name.name)
         .collect();
 
-    for (file_id, file) in module.configuration() {
+    for (file_id, file) in module.configuration_files() {
         for provider in file.required_providers.iter().filter(|provider| provider.lacks_source()) {
             let name = &provider.name.name;
             if file.role != Role::Override && overridden_names.contains(name) {

@@ -29,19 +29,21 @@ declare_lint! {
 
 /// Checks the policies and the user data in a Terraform module.
 fn check_sizes(context: &ModuleContext<'_>) {
-    for &LimitedSize { file, name, min_size, limit, instance } in &context.policies().sizes {
+    for &LimitedSize { file, name_span: name, min_size, limit, instance } in
+        &context.policies().sizes
+    {
         // Parts of the value may be unknown, so only its minimum size is known.
         if min_size <= limit.max {
             continue;
         }
 
-        let SizeLimit { subject, unit, max, is_fixed } = limit;
+        let SizeLimit { subject, unit, max, is_hard_limit: is_fixed } = limit;
         let max = grouped(max);
         let size = grouped(min_size);
         let message = format!("{subject} must have at most {max} {unit}, found {size}");
 
         // Exceeding a limit that AWS raises on request is only a warning.
         let diagnostic = Diagnostic::new(NAME, name, message).at_most(Severity::error_if(is_fixed));
-        context.report_in(instance, file, diagnostic);
+        context.report_in_instance(instance, file, diagnostic);
     }
 }

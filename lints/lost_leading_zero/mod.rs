@@ -120,7 +120,7 @@ fn target_type(attribute: Node<'_>, file: FileId, context: &ModuleContext<'_>) -
         SymbolKind::Variable if name == "default" => {
             interface.variable_type(owner.symbol.name()).cloned()
         }
-        SymbolKind::Module => interface.called(owner)?.variable_type(&name).cloned(),
+        SymbolKind::Module => interface.called_interface(owner)?.variable_type(&name).cloned(),
         _ => {
             let argument = context.sources().node(file, Some(attribute.id()))?;
             Some(context.schema_of_argument(argument)?.constraint())

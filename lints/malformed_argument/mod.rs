@@ -48,7 +48,7 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 fn check_argument(argument: Node<'_>, syntax: &ArgumentSyntax, context: &ModuleContext<'_>) {
-    for value in context.values_of(argument) {
+    for value in context.values_in_all_instances(argument) {
         // An argument such as `members` has a list of strings.
         let mut strings = value.parts().chain([&*value]).filter(|part| is_real_value(part));
         let Some(reason) = strings.find_map(|string| (syntax.check)(string).err()) else {

@@ -30,10 +30,10 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     for call in module.symbols(SymbolKind::Module) {
-        let Some(child_module) = context.called(call) else { continue };
+        let Some(child_module) = context.child_module_of(call) else { continue };
         // A file of the called module that cannot be read may give a variable a default. Files that are only
         // generated later do not prevent the check, although they can add variables.
-        if child_module.configuration().any(|(_, file)| file.is_broken()) {
+        if child_module.configuration_files().any(|(_, file)| file.is_broken()) {
             continue;
         }
 

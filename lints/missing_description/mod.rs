@@ -78,7 +78,7 @@ fn check_terraform(context: &ModuleContext<'_>) {
 
     for declaration in &context.module.declarations {
         // An address that is defined several times is reported once.
-        if declaration.first != declaration.id {
+        if declaration.first_of_address != declaration.id {
             continue;
         }
 

@@ -49,7 +49,7 @@ fn check(context: &ModuleContext<'_>) {
         }
 
         // Fast path: most declarations refer to nothing with a `count`.
-        if !context.interface().referenced_by(user).any(has_count) {
+        if !context.interface().referenced_declarations(user).any(has_count) {
             continue;
         }
 
@@ -113,7 +113,7 @@ fn check_conditions(
     }
 
     // Only a `count` with a form such as `condition ? 1 : 0` can be compared.
-    let count_condition = Guard::of_count(count, context.guards());
+    let count_condition = Guard::from_repetition(count, context.guards());
     if count_condition.is_partial {
         return None;
     }

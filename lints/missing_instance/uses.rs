@@ -28,7 +28,7 @@ pub(super) fn uses_in<'a>(
     context: &'a ModuleContext<'a>,
 ) -> Vec<InstanceUse<'a>> {
     let mut instance_uses = Vec::new();
-    for (attribute, attribute_guard) in context.guards().attributes(user, may_have_index) {
+    for (attribute, attribute_guard) in context.guards().guarded_attributes(user, may_have_index) {
         if attribute_guard.is_partial {
             continue;
         }
@@ -44,7 +44,7 @@ pub(super) fn uses_in<'a>(
             }
 
             if let Some(mut instance_use) = unguarded_use(traversal, source, context.module) {
-                instance_use.guard = attribute_guard.at(source, reach, context.guards());
+                instance_use.guard = attribute_guard.for_part(source, reach, context.guards());
                 instance_uses.push(instance_use);
             }
         });
@@ -76,10 +76,10 @@ fn unguarded_use<'a>(
 
     // `address_steps` is the number of names between the root and the index: two in `data.aws_vpc.main[0]`.
     let (target, address_steps) = match traversal.expr.as_variable()?.as_str() {
-        "module" => (module.named(SymbolKind::Module, &[name(0)?])?, 1),
-        "data" => (module.named(SymbolKind::Data, &[name(0)?, name(1)?])?, 2),
-        "ephemeral" => (module.named(SymbolKind::Ephemeral, &[name(0)?, name(1)?])?, 2),
-        type_name => (module.named(SymbolKind::Resource, &[type_name, name(0)?])?, 1),
+        "module" => (module.find_by_names(SymbolKind::Module, &[name(0)?])?, 1),
+        "data" => (module.find_by_names(SymbolKind::Data, &[name(0)?, name(1)?])?, 2),
+        "ephemeral" => (module.find_by_names(SymbolKind::Ephemeral, &[name(0)?, name(1)?])?, 2),
+        type_name => (module.find_by_names(SymbolKind::Resource, &[type_name, name(0)?])?, 1),
     };
     if target.repetition != Some(Repetition::Count) {
         return None;

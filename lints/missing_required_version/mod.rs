@@ -45,7 +45,7 @@ fn check(context: &ModuleContext<'_>) {
     let Some((file, span)) = location else { return };
 
     // A `tflint-ignore` comment is where `tflint` reports the problem, which can differ from `span`.
-    let texts = |file| context.related(file);
+    let texts = |file| context.as_related_file(file);
     let mut comments = TflintComments::new(&texts);
     for (file, span) in tflint_locations {
         if comments.would_suppress(NAME, file, span) {
@@ -71,7 +71,7 @@ fn location_in_unconstrained_root(context: &ModuleContext<'_>) -> Option<(FileId
 
     // A module with a `provider` block can still be a called module. It then needs no constraint if its
     // callers have one.
-    if context.is_passed_on_all_chains(&has_constraint) {
+    if context.holds_on_all_call_chains(&has_constraint) {
         return None;
     }
     Some(location)
@@ -80,13 +80,13 @@ fn location_in_unconstrained_root(context: &ModuleContext<'_>) -> Option<(FileId
 /// Returns the file and the header of the first block that only a root module should have: a backend, or
 /// the configuration of a provider.
 fn first_root_block(module: &Module) -> Option<(FileId, Span)> {
-    for (file_id, file) in module.configuration() {
+    for (file_id, file) in module.configuration_files() {
         if let Some(backend) = file.backend {
             return Some((file_id, backend));
         }
 
         for definition in &file.definitions {
-            if definition.provider().is_some_and(|provider| !provider.is_passed) {
+            if definition.provider().is_some_and(|provider| !provider.is_passed_by_caller) {
                 return Some((file_id, definition.header));
             }
         }
@@ -98,16 +98,16 @@ fn first_root_block(module: &Module) -> Option<(FileId, Span)> {
 fn locations_in_tflint(module: &Module) -> Vec<(FileId, Span)> {
     let mut locations = Vec::new();
     for (file_id, file) in FileId::enumerate(&module.files) {
-        locations.extend(file.settings.iter().map(|&header| (file_id, header)));
+        locations.extend(file.terraform_headers.iter().map(|&header| (file_id, header)));
     }
     if !locations.is_empty() {
         return locations;
     }
 
-    let file_named = |stem| module.configuration().find(|(_, file)| &*file.stem == stem);
+    let file_named = |stem| module.configuration_files().find(|(_, file)| &*file.stem == stem);
     let main_file = file_named("terraform")
         .or_else(|| file_named("main"))
-        .or_else(|| module.configuration().next());
+        .or_else(|| module.configuration_files().next());
     if let Some((file_id, _)) = main_file {
         locations.push((file_id, Span::at(0)));
     }
@@ -141,10 +141,11 @@ fn selected_release(context: &ModuleContext<'_>) -> OrRefusal<MinorRelease> {
     let toolchain = context.toolchain();
     let pins = context.files().get::<ToolPins>(&context.module.directory);
 
-    let has_version = pins.configured.iter().chain(&pins.in_files).any(|pin| pin.version.is_some());
+    let has_version =
+        pins.configured_pin.iter().chain(&pins.version_file_pins).any(|pin| pin.version.is_some());
     refuse_if(!has_version, VersionRefusal::NoSelectedRelease)?;
 
-    if let Some(selected) = toolchain.selected()
+    if let Some(selected) = toolchain.selected_pin()
         && let Some(pin) = pins.for_tool(selected.tool)
         && let Some(release) = pin.version.as_ref().map(MinorRelease::of)
         && toolchain.is_at_least(release)

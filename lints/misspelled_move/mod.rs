@@ -29,7 +29,7 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    let has_moves = context.references().files.iter().any(|file| !file.moved.is_empty());
+    let has_moves = context.references().files.iter().any(|file| !file.moved_addresses.is_empty());
     if !has_moves {
         return;
     }
@@ -79,9 +79,9 @@ impl TypoFinder<'_> {
 
         for object in to.objects() {
             let module = child_module.as_deref().unwrap_or(self.module);
-            let symbol = to.symbol_of(object);
+            let symbol = to.object_symbol(object);
             if let Some(declaration) = module.symbol(&symbol) {
-                child_module = Some(module.called(declaration, self.files)?);
+                child_module = Some(module.child_module_of(declaration, self.files)?);
                 continue;
             }
 
@@ -134,7 +134,7 @@ fn from_addresses(sources: &ModuleSources<'_>) -> HashSet<String> {
 /// Returns an address up to one of its objects, without instance keys.
 fn path_to(address: &ObjectAddress, last: AddressedObject) -> String {
     let objects = address.objects().take_while(|object| object.end <= last.end);
-    objects.map(|object| address.symbol_of(object)).collect::<Vec<_>>().join(".")
+    objects.map(|object| address.object_symbol(object)).collect::<Vec<_>>().join(".")
 }
 
 /// Returns the defined address that differs from `symbol` by a typo in its name.

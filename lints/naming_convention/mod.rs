@@ -43,7 +43,7 @@ fn check(context: &ModuleContext<'_>) {
     for (file_id, file) in FileId::enumerate(&context.module.files) {
         let definitions =
             file.definitions.iter().filter_map(|definition| DefinedName::of_definition(definition));
-        let checks = file.checks.iter().map(DefinedName::of_check_block);
+        let checks = file.check_block_labels.iter().map(DefinedName::of_check_block);
 
         for name in definitions.chain(checks) {
             if let Some(diagnostic) = convention.check(&name) {

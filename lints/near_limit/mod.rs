@@ -46,8 +46,8 @@ fn check_terraform(context: &ModuleContext<'_>) {
     for size in &context.policies().sizes {
         let SizeLimit { max, unit, .. } = size.limit;
         if is_near(size.min_size, max, percent) {
-            let diagnostic = near_limit(size.name, "this value", size.min_size, max, unit);
-            context.report_in(size.instance, size.file, diagnostic);
+            let diagnostic = near_limit(size.name_span, "this value", size.min_size, max, unit);
+            context.report_in_instance(size.instance, size.file, diagnostic);
         }
     }
 }

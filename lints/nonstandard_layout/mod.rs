@@ -37,11 +37,11 @@ fn check_missing_files(context: &ModuleContext<'_>) {
         return;
     }
 
-    let mut file_ids = module.configuration().map(|(file_id, _)| file_id);
+    let mut file_ids = module.configuration_files().map(|(file_id, _)| file_id);
     let Some(first_file) = file_ids.find(|&file_id| !is_json(context, file_id)) else { return };
 
     let require_file = |stem: &str| {
-        if module.configuration().all(|(_, file)| &*file.stem != stem) {
+        if module.configuration_files().all(|(_, file)| &*file.stem != stem) {
             let message = format!("this module has no `{stem}.tf`");
             let diagnostic = Diagnostic::new(NAME, Span::at(0), message)
                 .help("create the file; it can be empty");
@@ -78,5 +78,5 @@ fn check_misplaced_definitions(context: &ModuleContext<'_>) {
 }
 
 fn is_json(context: &ModuleContext<'_>, file: FileId) -> bool {
-    context.related(file).path.extension().is_some_and(|extension| extension == "json")
+    context.as_related_file(file).path.extension().is_some_and(|extension| extension == "json")
 }

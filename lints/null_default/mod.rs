@@ -10,7 +10,7 @@
 //! }
 //! ```
 //!
-//! The module is evaluated with its defaults. Only the failures at certain [`places`] are reported. Elsewhere, such as
+//! The module is evaluated with its defaults. Only the failures at certain places are reported. Elsewhere, such as
 //! in an interpolation, the author usually uses `null` to say that the variable must be set.
 
 mod places;

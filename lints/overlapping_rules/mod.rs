@@ -15,7 +15,7 @@
 //! }
 //! ```
 //!
-//! This file compares the rules of one dialect. [`peers`] compares them with the rules of other dialects.
+//! This file compares the rules of one dialect. `peers` compares them with the rules of other dialects.
 
 mod peers;
 

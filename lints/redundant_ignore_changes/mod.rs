@@ -12,7 +12,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::providers::{SchemaMember, flag};
 use crate::syntax::document::Node;
-use crate::terraform::ignore_changes::whole_item;
+use crate::terraform::ignore_changes::whole_item_name;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
@@ -42,7 +42,7 @@ fn check(context: &ModuleContext<'_>) {
 /// Reports the entries of an `ignore_changes` list that are read-only in the `schema` of the resource.
 fn check_list(context: &ModuleContext<'_>, list: Node<'_>, schema: &SchemaMember) {
     for entry in list.elements().unwrap_or_default() {
-        let Some(name) = whole_item(list, entry) else { continue };
+        let Some(name) = whole_item_name(list, entry) else { continue };
         if !schema.get(&name).is_some_and(|member| member.is(flag::READ_ONLY)) {
             continue;
         }

@@ -7,7 +7,7 @@
 //! }
 //! ```
 //!
-//! The engine reports most cycles, with the functions in `messages.rs`. The pass only adds the cycles of [`providers`].
+//! The engine reports most cycles, with the functions in `messages.rs`. The pass only adds the cycles of `providers`.
 
 pub(crate) mod messages;
 mod providers;

@@ -90,10 +90,12 @@ fn dependencies<'a>(user: &Declaration, context: &'a ModuleContext<'_>) -> Vec<&
             .filter(|reference| user.span.covers(reference.span))
             .filter_map(|reference| context.module.symbol(&reference.symbol.address))
             .collect(),
-        SymbolKind::Local => context.interface().referenced_by(user).collect(),
-        SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-            context.interface().referenced_by(user).chain(provider_of(user, context)).collect()
-        }
+        SymbolKind::Local => context.interface().referenced_declarations(user).collect(),
+        SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => context
+            .interface()
+            .referenced_declarations(user)
+            .chain(provider_of(user, context))
+            .collect(),
         SymbolKind::Module | SymbolKind::Variable | SymbolKind::Output => Vec::new(),
     }
 }
@@ -101,7 +103,7 @@ fn dependencies<'a>(user: &Declaration, context: &'a ModuleContext<'_>) -> Vec<&
 /// Returns the `provider` block that a resource uses.
 fn provider_of<'a>(resource: &Declaration, context: &ModuleContext<'a>) -> Option<&'a Declaration> {
     let Some(selection) = context.argument(resource, "provider") else {
-        return context.module.named(SymbolKind::Provider, &[resource.provider_name()?]);
+        return context.module.find_by_names(SymbolKind::Provider, &[resource.provider_name()?]);
     };
 
     // `provider = aws` or `provider = aws.west`
@@ -110,7 +112,7 @@ fn provider_of<'a>(resource: &Declaration, context: &ModuleContext<'a>) -> Optio
         Some(name) => vec![name.as_str()],
         None => reference_names(tree.expression())?.to_vec(),
     };
-    context.module.named(SymbolKind::Provider, &names)
+    context.module.find_by_names(SymbolKind::Provider, &names)
 }
 
 /// Returns the outputs of calls that `user` refers to.
@@ -122,7 +124,7 @@ fn used_outputs<'a>(
     for reference in context.references().required_outputs(context.module) {
         if reference.file == user.file
             && user.span.covers(reference.output.span)
-            && let Some(call) = context.module.named(SymbolKind::Module, &[reference.call])
+            && let Some(call) = context.module.find_by_names(SymbolKind::Module, &[reference.call])
         {
             outputs.push(DependencyVertex { id: call.id, output: Some(&reference.output.name) });
         }
@@ -137,7 +139,7 @@ fn providers_of_output<'a>(
     context: &ModuleContext<'a>,
 ) -> Vec<&'a Declaration> {
     let module = context.module;
-    let Some(child_module) = context.called(call) else { return Vec::new() };
+    let Some(child_module) = context.child_module_of(call) else { return Vec::new() };
 
     // A `provider` block in the called module, or `providers` in the call, can replace what is inherited.
     let may_configure_providers = child_module.symbols(SymbolKind::Provider).next().is_some()
@@ -146,11 +148,11 @@ fn providers_of_output<'a>(
         return Vec::new();
     }
 
-    let Some(interface) = context.interface().called(call) else { return Vec::new() };
+    let Some(interface) = context.interface().called_interface(call) else { return Vec::new() };
     interface
-        .needed_by_output(output)
+        .output_dependencies(output)
         .filter_map(|resource| resource.provider_name())
         .filter(|name| child_module.requirements.address(name) == module.requirements.address(name))
-        .filter_map(|name| module.named(SymbolKind::Provider, &[name]))
+        .filter_map(|name| module.find_by_names(SymbolKind::Provider, &[name]))
         .collect()
 }

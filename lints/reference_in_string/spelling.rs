@@ -32,7 +32,7 @@ pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m D
     if needs_attribute && names.len() == address.len() {
         return None;
     }
-    module.named(kind, address)
+    module.find_by_names(kind, address)
 }
 
 /// Returns the name in `name`, `name[0]` or `name[*]`.

@@ -38,13 +38,14 @@ const LAST_PATCH_OF_1_0: u64 = 11;
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    let is_remote =
-        module.configuration().any(|(file_id, file)| has_remote_backend(context, file_id, file));
+    let is_remote = module
+        .configuration_files()
+        .any(|(file_id, file)| has_remote_backend(context, file_id, file));
     if !is_remote || !allows_1_0(module) {
         return;
     }
 
-    for (file_id, file) in module.configuration() {
+    for (file_id, file) in module.configuration_files() {
         // The file is read again, because the public view of a module has no syntax.
         let file_type = FileType { is_json: file.is_json(), ..FileType::TERRAFORM };
         let parsed = ParsedFile::new(context.text(file_id), file_type);

@@ -16,7 +16,7 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
 }
 
 /// Reports an argument in an example that the module in `directory` does not have.
-pub(crate) fn in_example(
+pub(crate) fn unknown_in_example(
     span: Span,
     name: &str,
     directory: &str,
@@ -32,7 +32,7 @@ pub(crate) fn in_example(
 
 /// Reports a value that a Terragrunt stack passes to a source, but that the source does not read. The source
 /// reads a value with a `similar` name, which is not set.
-pub(crate) fn of_stack(span: Span, name: &str, similar: &str) -> Diagnostic {
+pub(crate) fn unread_stack_value(span: Span, name: &str, similar: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the source does not read the value `{}`", spelled(name)))
         .suggest(span, similar)
 }

@@ -41,7 +41,7 @@ fn check(context: &ModuleContext<'_>) {
 /// Checks the arguments of `module` blocks against the variables of the called modules.
 fn check_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     for block in context.module.call_blocks() {
-        let Some(child_module) = context.called(block.merged) else { continue };
+        let Some(child_module) = context.child_module_of(block.merged) else { continue };
         let Some(source) = block.merged.source() else { continue };
 
         for argument in &block.call.arguments {
@@ -97,7 +97,7 @@ fn has_only_variables(module: &Module) -> bool {
 }
 
 fn may_have_variable(module: &Module, name: &str) -> bool {
-    module.named(SymbolKind::Variable, &[name]).is_some() || module.may_hide(&[name])
+    module.find_by_names(SymbolKind::Variable, &[name]).is_some() || module.may_hide(&[name])
 }
 
 /// Returns a diagnostic with this message if `module` has no variable for `argument`.
@@ -121,7 +121,7 @@ fn confirm_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut Unit
         let suggestion = fix.edits[0].text.clone();
 
         let Some(call) = context.declaration_at(*file, diagnostic.span) else { continue };
-        let Some(child_module) = context.interface().called(call) else { continue };
+        let Some(child_module) = context.interface().called_interface(call) else { continue };
         let Some(suggested_type) = child_module.variable_type(&suggestion) else { continue };
 
         let mut arguments = context.sources().items(call).into_iter();

@@ -14,7 +14,7 @@ pub(crate) enum UnknownNameHint<'a> {
     /// The edit replaces the name with this similar name.
     Rename(&'a str, Edit),
     /// This name is similar, but the body already uses it.
-    Used(&'a str),
+    AlreadyUsed(&'a str),
     /// No name is similar. Use another name, or move the item to a body that defines it.
     Other(NameAlternatives<'a>),
 }
@@ -48,7 +48,7 @@ impl UnknownNameHint<'_> {
     ) -> Diagnostic {
         match self {
             Self::Rename(suggestion, edit) => diagnostic.suggest_edit(suggestion, edit),
-            Self::Used(suggestion) => {
+            Self::AlreadyUsed(suggestion) => {
                 diagnostic.help(format!("did you mean `{suggestion}`? it can only be used once"))
             }
             Self::Other(alternatives) => {
@@ -107,7 +107,7 @@ pub(crate) fn unknown(
 }
 
 /// Reports an access to an attribute of an object that only has these `attributes`.
-pub(crate) fn of_object(span: Span, name: &str, attributes: &[&str]) -> Diagnostic {
+pub(crate) fn missing_in_object(span: Span, name: &str, attributes: &[&str]) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("this object has no attribute `{name}`"));
     let is_identifier = |name: &&str| hcl_edit::Ident::try_new(*name).is_ok();
     match similar_name(name, attributes).filter(is_identifier) {
@@ -117,10 +117,15 @@ pub(crate) fn of_object(span: Span, name: &str, attributes: &[&str]) -> Diagnost
     }
 }
 
-/// Like [`of_object`], for a resource type or a block with the name `owner`.
-pub(crate) fn of_named(span: Span, owner: &str, name: &str, attributes: &[&str]) -> Diagnostic {
+/// Like [`missing_in_object`], for a resource type or a block with the name `owner`.
+pub(crate) fn missing_in_type(
+    span: Span,
+    owner: &str,
+    name: &str,
+    attributes: &[&str],
+) -> Diagnostic {
     let message = on_one_line(format!("`{owner}` has no attribute `{name}`"));
-    Diagnostic { message, ..of_object(span, name, attributes) }
+    Diagnostic { message, ..missing_in_object(span, name, attributes) }
 }
 
 /// Reports a value for an attribute that only the provider sets.
@@ -150,13 +155,13 @@ pub(crate) fn removed(
 
 /// Reports an access to an attribute of a value that is not an object. `noun` describes the value, such as
 /// "a list".
-pub(crate) fn of_other_value(span: Span, name: &str, noun: &str) -> Diagnostic {
+pub(crate) fn access_on_non_object(span: Span, name: &str, noun: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("{noun} has no attribute `{name}`"))
 }
 
-/// Like [`of_other_value`], for a collection whose elements have attributes.
-pub(crate) fn of_collection(span: Span, name: &str, noun: &str) -> Diagnostic {
-    of_other_value(span, name, noun)
+/// Like [`access_on_non_object`], for a collection whose elements have attributes.
+pub(crate) fn access_on_collection(span: Span, name: &str, noun: &str) -> Diagnostic {
+    access_on_non_object(span, name, noun)
         .help(format!("select one element, or write `[*].{name}` for all"))
 }
 

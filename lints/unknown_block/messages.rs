@@ -30,7 +30,7 @@ pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
 /// block for which the provider does define the name, such as `data` instead of `resource`.
 ///
 /// There is no fix, since the type is a part of the address.
-pub(crate) fn of_provider(
+pub(crate) fn unknown_provider_type(
     span: Span,
     noun: &str,
     name: &str,
@@ -54,7 +54,7 @@ pub(crate) fn pack_in_dialect(span: Span, dialect: Location) -> Diagnostic {
 }
 
 /// Reports a block of a dialect in a policy pack.
-pub(crate) fn in_pack(span: Span, block_type: &str, pack: Location) -> Diagnostic {
+pub(crate) fn dialect_block_in_pack(span: Span, block_type: &str, pack: Location) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{block_type}` blocks are not allowed in a policy pack"))
         .code(CODE)
         .related_at(pack, "policy pack defined here")

@@ -32,7 +32,7 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Suggesti
     // The same undefined name can occur many times, and each search for a typo spends the budget.
     let mut evidence_by_symbol = HashMap::default();
 
-    for (file, reference) in context.references().undefined(module) {
+    for (file, reference) in context.references().undefined_references(module) {
         let symbol = &reference.symbol;
         let evidence = evidence_by_symbol
             .entry(symbol)
@@ -98,14 +98,16 @@ fn check_scoped_data_sources(context: &ModuleContext<'_>) {
 fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
     for output_use in context.references().required_outputs(module) {
-        let Some(call) = module.named(SymbolKind::Module, &[output_use.call]) else { continue };
+        let Some(call) = module.find_by_names(SymbolKind::Module, &[output_use.call]) else {
+            continue;
+        };
 
         // Inference reports the outputs that an installed module does not have.
         let is_local = call.source().is_some_and(|source| source.local_path().is_some());
         if !is_local {
             continue;
         }
-        let Some(child_module) = context.called(call) else { continue };
+        let Some(child_module) = context.child_module_of(call) else { continue };
 
         let output = output_use.output;
         let describe = || {
@@ -141,7 +143,7 @@ fn check_test_targets(context: &ModuleContext<'_>, budget: &mut SuggestionBudget
             let symbol = &reference.symbol;
             if reference.usage == Usage::Address
                 && module.symbol(&symbol.address).is_none()
-                && module.lacks(symbol.name()).is_some()
+                && module.severity_if_missing(symbol.name()).is_some()
             {
                 context.report(file, unknown_with_suggestion(module, reference, budget).warning());
             }
@@ -171,7 +173,7 @@ fn unknown_with_suggestion(
         return diagnostic.help(how_to_define(symbol));
     }
 
-    if let Some(intended) = module.intended(symbol) {
+    if let Some(intended) = module.suggest_symbol(symbol) {
         // The fix only replaces the last name of the address.
         if intended.kind == symbol.kind && intended.type_name() == symbol.type_name() {
             return diagnostic.suggest(reference.name, intended.name());
@@ -242,7 +244,7 @@ pub(crate) fn check_interface_name(
     describe: &dyn Fn() -> Diagnostic,
 ) -> Option<Diagnostic> {
     let name = &place.name;
-    if module.named(kind, &[name]).is_some() {
+    if module.find_by_names(kind, &[name]).is_some() {
         return None;
     }
 

@@ -44,7 +44,7 @@ fn check(context: &ModuleContext<'_>) {
     let revisions = RevisionPolicy::from_option(context.options.text("revisions"));
     let branches = context.options.pattern("branches");
 
-    let texts = |file| context.related(file);
+    let texts = |file| context.as_related_file(file);
     let mut comments = TflintComments::new(&texts);
 
     for block in context.module.call_blocks() {

@@ -70,7 +70,9 @@ fn lock_of<'l>(
     // If a provider is not declared, and HashiCorp is not known to have it, any namespace fits: `cloudflare` may be
     // locked as `cloudflare/cloudflare`.
     let is_hashicorp_provider = is_built_in(&address) && main_address(&address) == address;
-    if candidates.is_empty() && !requirements.declared.contains_key(name) && !is_hashicorp_provider
+    if candidates.is_empty()
+        && !requirements.provider_addresses.contains_key(name)
+        && !is_hashicorp_provider
     {
         let has_same_name = |lock: &&ProviderLock| lock.address.rsplit('/').next() == Some(name);
         candidates.extend(locks.providers.iter().filter(has_same_name));

@@ -50,7 +50,7 @@ fn check(context: &ModuleContext<'_>) {
     // Each provider is reported once: at its entry in `required_providers`, or else at its first use.
     let mut finished_providers = pinned_providers(module);
 
-    for (file_id, file) in module.configuration() {
+    for (file_id, file) in module.configuration_files() {
         for entry in &file.required_providers {
             let name = &*entry.name.name;
             let is_first_entry = finished_providers.insert(name);
@@ -119,7 +119,7 @@ fn pinned_providers(module: &Module) -> HashSet<&str> {
         }
     }
 
-    for (_, file) in module.configuration() {
+    for (_, file) in module.configuration_files() {
         for provider in &file.required_providers {
             if provider.is_pinned() {
                 pinned.insert(&*provider.name.name);
@@ -140,7 +140,7 @@ fn is_pinned_by_callers(context: &ModuleContext<'_>, name: &str) -> bool {
     let has_constraint = |caller: &Module| {
         caller.requirements.demands.iter().any(|demand| demand.address == address)
     };
-    context.is_passed_on_all_chains(&has_constraint)
+    context.holds_on_all_call_chains(&has_constraint)
 }
 
 /// Returns the providers that have a `tflint-ignore` comment at any of their uses. Any use counts, because
@@ -152,7 +152,7 @@ fn providers_with_tflint_comment(context: &ModuleContext<'_>) -> HashSet<Box<str
         return HashSet::default();
     }
 
-    let texts = |file| context.related(file);
+    let texts = |file| context.as_related_file(file);
     let mut comments = TflintComments::new(&texts);
 
     let mut suppressed_providers = HashSet::default();

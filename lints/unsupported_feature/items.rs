@@ -10,7 +10,7 @@
 
 use super::releases::report_if_unavailable;
 use crate::syntax::document::Node;
-use crate::terraform::grammar::non_constant;
+use crate::terraform::grammar::find_non_constant;
 use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::{FeatureKind, FeatureRow};
@@ -59,7 +59,8 @@ fn find_nested<'a>(block: Node<'a>, names: &[&str]) -> Option<Node<'a>> {
 }
 
 fn is_computed(item: Node<'_>) -> bool {
-    item.value().is_some_and(|value| non_constant(item.document(), &item.name(), value).is_some())
+    item.value()
+        .is_some_and(|value| find_non_constant(item.document(), &item.name(), value).is_some())
 }
 
 /// Describes a feature for the message, by the first name of its path and by the last name, if there are several.

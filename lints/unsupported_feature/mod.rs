@@ -43,7 +43,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     let mut unavailable_functions = Vec::new();
-    for row in features::TABLE.iter().filter(|row| is_unavailable(row.since, context)) {
+    for row in features::FEATURE_TABLE.iter().filter(|row| is_unavailable(row.since, context)) {
         for &name in &row.names {
             if EXPERIMENTS.contains(&name) && context.sources().has_experiments() {
                 continue;
@@ -60,7 +60,7 @@ fn check(context: &ModuleContext<'_>) {
     check_terraform_data(context);
     check_validations(context);
 
-    for (file, _) in module.configuration().filter(|(_, file)| file.is_own()) {
+    for (file, _) in module.configuration_files().filter(|(_, file)| file.is_own()) {
         let Some(document) = context.sources().valid_document(file) else { continue };
 
         check_calls(context, &unavailable_functions, file, document);
@@ -73,12 +73,12 @@ fn check(context: &ModuleContext<'_>) {
 /// Checks whether the module is known to run with one tool, or only with old releases of Terraform.
 fn has_known_limit(context: &ModuleContext<'_>) -> bool {
     let toolchain = context.toolchain();
-    if toolchain.selected().is_some() {
+    if toolchain.selected_pin().is_some() {
         return true;
     }
 
     // If the module only seems to use OpenTofu, its version constraints may be meant for either tool.
-    is_unavailable(features::NEWEST, context) && !toolchain.is_opentofu()
+    is_unavailable(features::NEWEST_RELEASES, context) && !toolchain.is_opentofu()
 }
 
 /// Reports `terraform_data` resources, and their `store` blocks.

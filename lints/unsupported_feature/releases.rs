@@ -26,7 +26,7 @@ pub(super) fn report_if_unavailable(
 /// Checks whether no release that can run the module has a feature.
 pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) -> bool {
     let toolchain = context.toolchain();
-    let Some(selected) = toolchain.selected() else {
+    let Some(selected) = toolchain.selected_pin() else {
         let assumed_tool = if since.suggests_opentofu {
             TerraformTool::OpenTofu
         } else {
@@ -40,7 +40,7 @@ pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) 
     }
 
     // Only the other tool has the feature, unless it came in a release that is newer than the table.
-    features::NEWEST
+    features::NEWEST_RELEASES
         .for_tool(selected.tool)
         .is_some_and(|newest| !toolchain.is_at_least(newest.next()))
 }
@@ -88,9 +88,9 @@ pub(super) fn report_with_cause(
     }
 
     let (cause, label) = if let Some(release) = since.for_tool(tool) {
-        (toolchain.limit(release), format!("this rules out {release}"))
+        (toolchain.limiting_location(release), format!("this rules out {release}"))
     } else {
-        let selection = toolchain.selected().map(|pin| pin.location.clone());
+        let selection = toolchain.selected_pin().map(|pin| pin.location.clone());
         (selection, format!("this selects {tool}"))
     };
 

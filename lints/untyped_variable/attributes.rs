@@ -18,7 +18,7 @@ pub(super) fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_
 
     let owner = context.declaration_at(attribute.file, attribute.name_span());
     if let Some(local) = owner.filter(|owner| owner.symbol.kind == SymbolKind::Local) {
-        return ValueUsage::Local(local.first);
+        return ValueUsage::Local(local.first_of_address);
     }
     if owner.is_some_and(|owner| is_count_of(owner, attribute, context)) {
         return AS_NUMBER;
@@ -28,7 +28,8 @@ pub(super) fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_
     if attribute.is("for_each") {
         return ValueUsage::Encoded;
     }
-    if let Some(child_module) = owner.and_then(|owner| context.interface().called(owner)) {
+    if let Some(child_module) = owner.and_then(|owner| context.interface().called_interface(owner))
+    {
         return match child_module.variable_type(&attribute.name()) {
             Some(target) if !target.is_open() => ValueUsage::converted_to(target),
             _ => ValueUsage::Encoded,

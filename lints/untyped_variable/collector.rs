@@ -24,7 +24,7 @@ pub(super) type UsagesByDeclaration = HashMap<DeclarationId, Vec<ValueUsage>>;
 /// Returns the usages in the configuration of a module, or `None` if a use may be in code that cannot be parsed.
 pub(super) fn collect_usages(context: &ModuleContext<'_>) -> Option<UsagesByDeclaration> {
     let mut usages = HashMap::default();
-    for (file, _) in context.module.configuration() {
+    for (file, _) in context.module.configuration_files() {
         for attribute in attributes_with_uses(file, context)? {
             if attribute.is_json() {
                 return None;
@@ -48,7 +48,8 @@ pub(super) fn collect_usages(context: &ModuleContext<'_>) -> Option<UsagesByDecl
 /// Returns the attributes in a file that may use a local value, or a variable without a type. Returns `None` if the
 /// attribute of such a use cannot be found.
 fn attributes_with_uses<'a>(file: FileId, context: &ModuleContext<'a>) -> Option<Vec<Node<'a>>> {
-    let FileReferences { references, unread, .. } = &*context.references().files[file];
+    let FileReferences { references, unparsed_values: unread, .. } =
+        &*context.references().files[file];
     let reference_spans = references
         .iter()
         .filter(|reference| is_local_or_untyped(reference, context.module))
@@ -296,5 +297,5 @@ fn referenced_value<'m>(traversal: &Traversal, module: &'m Module) -> Option<&'m
         _ => return None,
     };
     let name = step_name(traversal.operators.first()?)?;
-    module.named(kind, &[name])
+    module.find_by_names(kind, &[name])
 }

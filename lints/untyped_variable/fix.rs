@@ -157,7 +157,7 @@ impl<'a> TypeChooser<'a> {
         let has_unknown_input = if values.is_empty() {
             setters.may_set_in_code(name)
         } else {
-            setters.may_set_outside(name, &inputs.paths)
+            setters.may_set_except_in(name, &inputs.paths)
         };
         refuse_if(has_unknown_input, TypeRefusal::InputOfOtherType)?;
 

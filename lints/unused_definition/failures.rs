@@ -179,7 +179,7 @@ impl FailureSearch<'_> {
         else {
             return false;
         };
-        self.context.module.named(SymbolKind::Resource, &[root, name]).is_some()
+        self.context.module.find_by_names(SymbolKind::Resource, &[root, name]).is_some()
     }
 
     /// Checks whether the value at `span` is an object that has an attribute, whatever the inputs are.

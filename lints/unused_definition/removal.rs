@@ -15,7 +15,7 @@ use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::purpose::ModuleExamples;
-use crate::terraform::scripts::{RepositoryScripts, script_that_copies};
+use crate::terraform::scripts::{RepositoryScripts, find_copying_script};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
 use std::cell::OnceCell;
@@ -104,7 +104,7 @@ impl<'a> DefinitionRemover<'a> {
         refuse_if(scripts.mentions(address), RemovalRefusal::MentionedInScript)?;
 
         if let Some(script) =
-            script_that_copies(address, &module.files[declaration.file].path, files)
+            find_copying_script(address, &module.files[declaration.file].path, files)
         {
             let script = files.shown(&script).display().to_string();
             return Err(RemovalRefusal::CopiedByScript { script }.into());
@@ -119,7 +119,7 @@ impl<'a> DefinitionRemover<'a> {
         refuse_if(block.items().find("validation").is_some(), RemovalRefusal::HasValidation)?;
 
         let setters = self.setters.get_or_init(|| VariableSetters::of(directory, files));
-        if let Some(setter) = setters.setter_of(name) {
+        if let Some(setter) = setters.find_setter(name) {
             return Err(RemovalRefusal::MayBeSet(setter).into());
         }
         refuse_if(
@@ -133,7 +133,7 @@ impl<'a> DefinitionRemover<'a> {
 
 /// Checks whether a single block or attribute defines a symbol, so that one edit removes all of it.
 fn is_defined_once(declaration: &Declaration) -> bool {
-    declaration.first == declaration.id
+    declaration.first_of_address == declaration.id
         && declaration.alternatives.is_empty()
         && declaration.overrides.is_empty()
 }

@@ -68,11 +68,11 @@ fn used_symbols<'m>(
 
     // A misspelled reference is reported instead of the definition.
     let mut budget = SuggestionBudget::default();
-    for (_, reference) in references.undefined(module) {
+    for (_, reference) in references.undefined_references(module) {
         if !budget.spend() {
             return None;
         }
-        symbols.extend(module.intended(&reference.symbol));
+        symbols.extend(module.suggest_symbol(&reference.symbol));
     }
     Some(symbols)
 }
@@ -89,7 +89,7 @@ fn needs_reference(definition: &WrittenDefinition) -> bool {
         // Only a `provider` block with an alias, such as `aws.west`, needs a reference. Resources use the
         // block without an alias implicitly.
         DefinitionDetails::Provider(provider) => {
-            !provider.is_passed && definition.symbol.type_name().is_some()
+            !provider.is_passed_by_caller && definition.symbol.type_name().is_some()
         }
         DefinitionDetails::Output { .. } | DefinitionDetails::Call(_) => false,
     }
@@ -102,7 +102,7 @@ fn unread_words(context: &ModuleContext<'_>) -> Option<HashSet<String>> {
 
     let mut words = HashSet::default();
     for (file, references) in FileId::enumerate(&context.references().files) {
-        for span in &references.unread {
+        for span in &references.unparsed_values {
             let text = context.text(file);
             let value = text.get(span.range())?;
             // JSON can escape any character of a name.

@@ -12,7 +12,7 @@ use crate::migration::matches_in_sources;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{
-    Declaration, Module, ModuleSources, callers, local_calls, reachable,
+    Declaration, Module, ModuleSources, callers, local_calls, reachable_directories,
 };
 use crate::terraform::origins::{ResourceAttribute, ValueOrigin, origins};
 use crate::terraform::pass::ModuleContext;
@@ -79,7 +79,8 @@ fn check_types(types: &ChangedTypes, context: &ModuleContext<'_>) {
     }
 
     for attribute_use in &uses {
-        if let Some(selected) = attribute_use.attribute.selected_as(&attribute_use.change.from) {
+        if let Some(selected) = attribute_use.attribute.whole_selection(&attribute_use.change.from)
+        {
             report(attribute_use, selected, &uses, schema_fit, context);
         }
     }
@@ -105,8 +106,8 @@ fn connected_modules(context: &ModuleContext<'_>) -> BTreeSet<PathBuf> {
     let files = context.files();
 
     let mut directories = BTreeSet::new();
-    for caller in reachable(directory, |module| callers(module, files)) {
-        directories.extend(reachable(&caller, |module| local_calls(module, files)));
+    for caller in reachable_directories(directory, |module| callers(module, files)) {
+        directories.extend(reachable_directories(&caller, |module| local_calls(module, files)));
     }
     directories.remove(directory);
     directories

@@ -115,7 +115,7 @@ fn check_values(argument: Node<'_>, expected: &AwsIdentifier, context: &ModuleCo
     }
     let name = argument.name();
 
-    for value in context.values_of(argument) {
+    for value in context.values_in_all_instances(argument) {
         // The value is a list of IDs, or a single ID.
         let mut strings = value.parts().chain([&*value]);
         if let Some(message) = strings.find_map(|string| describe_wrong_id(string, expected, &name))

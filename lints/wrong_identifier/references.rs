@@ -63,7 +63,7 @@ impl<'e> IdentifierReference<'e> {
             "email" => resource_type.starts_with("google_"),
             _ => false,
         };
-        if !is_identifier || context.module.named(kind, &[resource_type, label]).is_none() {
+        if !is_identifier || context.module.find_by_names(kind, &[resource_type, label]).is_none() {
             return None;
         }
 

@@ -18,7 +18,11 @@ pub(crate) fn mismatch(span: Span, name: &str, reason: &str, missing: Option<&st
 }
 
 /// Reports a part of an expression, such as "the condition", that has the wrong type.
-pub(crate) fn in_expression(span: Span, subject: &dyn Display, reason: &str) -> Diagnostic {
+pub(crate) fn mismatch_in_expression(
+    span: Span,
+    subject: &dyn Display,
+    reason: &str,
+) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("wrong type for {subject}: {reason}"))
 }
 

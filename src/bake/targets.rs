@@ -136,8 +136,11 @@ pub(super) fn check_reference<'a>(
     {
         let attribute_names = names(BAKE.body(body), false);
         if !attribute_names.contains(&selected.name) {
-            let diagnostic =
-                unknown_attribute::of_object(selected.span, selected.name, &attribute_names);
+            let diagnostic = unknown_attribute::missing_in_object(
+                selected.span,
+                selected.name,
+                &attribute_names,
+            );
             problems.push(failure(error_if_typo(diagnostic)));
         }
     }

@@ -50,7 +50,7 @@ fn report_conversion(conversion: &TflintConversion, output: &mut CommandOutput) 
     match &conversion.result {
         Ok(converted) => {
             output.note(&format!("converted `{path}`"));
-            for name in &converted.skipped {
+            for name in &converted.unconverted_names {
                 output.warning(&format!("cannot convert `{name}`"));
             }
         }

@@ -44,7 +44,7 @@ fn print_settings(path: &Path, settings: &FileSettings, output: &mut CommandOutp
         }
     }
 
-    if let Some(reason) = &settings.skipped {
+    if let Some(reason) = &settings.skip_explanation {
         output.print_line(&format!("skipped: {reason}"));
         return;
     }

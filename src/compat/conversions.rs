@@ -37,7 +37,7 @@ impl FileIndex {
             has_required_version: !file.required_versions.is_empty(),
             backend: file.backend,
             incomplete: has_errors,
-            has_unread_values: !references.unread.is_empty(),
+            has_unread_values: !references.unparsed_values.is_empty(),
             references: references.references,
             stem: file.stem,
         }
@@ -62,7 +62,7 @@ impl FileIndex {
     /// Converts the definitions to the model. Where the view only knows that a text exists, the text is empty.
     pub(super) fn to_file(&self) -> ModuleFile {
         let to_provider = |requirement: &Requirement| {
-            RequiredProvider::named(requirement.name.clone(), requirement.has_version)
+            RequiredProvider::with_unknown_source(requirement.name.clone(), requirement.has_version)
         };
 
         let mut definitions = FileDefinitions {
@@ -99,7 +99,7 @@ impl FileIndex {
 
         // The view does not say where the unread values are, so their span is outside of any text.
         if self.has_unread_values {
-            file.unread.push(Span::at(u32::MAX as usize));
+            file.unparsed_values.push(Span::at(u32::MAX as usize));
         }
         file
     }
@@ -147,7 +147,7 @@ fn definition_to_view(definition: &model::WrittenDefinition) -> Definition {
         model::DefinitionDetails::Call(call) => Details::Call(Box::new(call_to_view(call))),
         model::DefinitionDetails::Provider(provider) => Details::Provider {
             has_version: provider.version.is_some(),
-            is_passed: provider.is_passed,
+            is_passed: provider.is_passed_by_caller,
         },
     };
 
@@ -189,7 +189,7 @@ fn definition_to_model(definition: &Definition) -> model::WrittenDefinition {
         Details::Provider { has_version, is_passed } => {
             model::DefinitionDetails::Provider(ProviderBlock {
                 version: has_version.then(VersionText::default),
-                is_passed: *is_passed,
+                is_passed_by_caller: *is_passed,
                 has_settings: false,
             })
         }

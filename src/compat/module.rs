@@ -66,7 +66,7 @@ impl<'a> Module<'a> {
 
         let mut symbols = HashMap::default();
         for declaration in &model.declarations {
-            if declaration.first == declaration.id
+            if declaration.first_of_address == declaration.id
                 && let Some(symbol) = Defined::new(declaration, &definitions)
             {
                 symbols.insert(&*symbol.first.symbol.address, symbol);
@@ -83,7 +83,7 @@ impl<'a> Module<'a> {
         }
 
         let is_complete =
-            model.is_complete && build_references(&files).sign_of_fragment(&model).is_none();
+            model.is_complete && build_references(&files).fragment_evidence(&model).is_none();
         Self { files, is_complete, symbols, duplicates }
     }
 
@@ -241,17 +241,17 @@ impl ModuleQueries for ViewQueries<'_, '_> {
         &self.references
     }
 
-    fn called(&self, call: &Declaration) -> Option<Arc<model::Module>> {
+    fn child_module_of(&self, call: &Declaration) -> Option<Arc<model::Module>> {
         let path = call.source()?.local_path()?;
         let child = (self.local)(&path)?;
         Some(Arc::new(child.to_model()))
     }
 
     fn text(&self, file: FileId) -> Arc<str> {
-        self.related(file).text.as_str().into()
+        self.as_related_file(file).text.as_str().into()
     }
 
-    fn related(&self, file: FileId) -> Arc<RelatedFile> {
+    fn as_related_file(&self, file: FileId) -> Arc<RelatedFile> {
         (self.texts)(file.index())
     }
 

@@ -1,5 +1,5 @@
 //! The configuration file `rf-lint.toml`: its settings ([`Settings`]), errors ([`ConfigError`]) and
-//! JSON Schema ([`json_schema`]), and finding the configuration of a file ([`ConfigFinder`]).
+//! JSON Schema ([`json_schema()`]), and finding the configuration of a file ([`ConfigFinder`]).
 //! Levels and options of lints are applied by [`crate::lint`].
 
 mod decode;

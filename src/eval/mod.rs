@@ -81,7 +81,7 @@ pub fn evaluate(expr: &Expression, text: &str) -> Constant {
     evaluate_with(expr, text, &[])
 }
 
-/// Like [`evaluate`], with the given variables defined.
+/// Like [`evaluate()`], with the given variables defined.
 pub fn evaluate_with(expr: &Expression, text: &str, variables: &[(&str, Value)]) -> Constant {
     let mut evaluator = ConstantEvaluator::new(text);
     for (name, value) in variables {

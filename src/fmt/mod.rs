@@ -1,4 +1,4 @@
-//! The formatter: canonical form, then layout, and checks that nothing was lost. The optional [`full`] style
+//! The formatter: canonical form, then layout, and checks that nothing was lost. The optional `full` style
 //! also adds line breaks.
 
 pub mod canonical;

@@ -80,7 +80,7 @@ impl ItemRewriter<'_> {
                 ValueOrigin::Attribute(selected)
                     if selected.has_resource_type(&reference.types) =>
                 {
-                    selected.selected_as(&reference.from)?
+                    selected.whole_selection(&reference.from)?
                 }
                 _ => return None,
             };

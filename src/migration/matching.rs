@@ -33,7 +33,7 @@ pub(crate) fn migration_matches<'a>(
     MatchFinder::new(migrations, Some(context)).search_module(context.sources())
 }
 
-/// Like [`matches_in`], in any module. Only literals are known in the conditions.
+/// Like [`migration_matches`], in any module. Only literals are known in the conditions.
 pub(crate) fn matches_in_sources<'a>(
     sources: &'a ModuleSources<'a>,
     migrations: &[&'a Migration],
@@ -102,7 +102,8 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
     ) -> Vec<MigrationMatch<'a>> {
         for (id, file) in FileId::enumerate(&sources.module.files) {
             if file.is_own() && !file.is_broken() {
-                let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
+                let schema =
+                    BlockSchema::of(grammar::grammar_of_file(&file.path).map(BuiltIn::root));
                 self.visit_top_level(&mut sources.top_level(id), schema);
             }
         }

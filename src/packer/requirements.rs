@@ -91,7 +91,7 @@ fn check_plugin<'a>(checker: &mut TableChecker<'a>, plugin: TableItem<'a>) {
 /// Returns a diagnostic for the first unknown key of a plugin, or else for the first missing key.
 fn check_keys(plugin: TableItem<'_>, requirement: &Type) -> Option<Diagnostic> {
     if let Some(key) = requirement.names().into_iter().find(|key| !PLUGIN_KEYS.contains(key)) {
-        return Some(unknown_attribute::of_object(plugin.span(), key, &PLUGIN_KEYS));
+        return Some(unknown_attribute::missing_in_object(plugin.span(), key, &PLUGIN_KEYS));
     }
 
     let key = PLUGIN_KEYS.iter().find(|key| requirement.field(key).is_none())?;

@@ -43,7 +43,7 @@ pub(super) fn install(workspace: &mut Workspace) {
 pub(super) fn grammars() -> Vec<(&'static str, &'static BuiltIn)> {
     let mut grammars = Vec::new();
     for (name, file) in [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")] {
-        if let Some(grammar) = grammar::of_file(file.as_ref()) {
+        if let Some(grammar) = grammar::grammar_of_file(file.as_ref()) {
             grammars.push((name, grammar));
         }
     }

@@ -183,7 +183,7 @@ impl Project {
     }
 
     /// Applies `work` to all `items`, with the requested number of threads.
-    pub(crate) fn map<I: Sync, T: Send>(
+    pub(crate) fn map_in_parallel<I: Sync, T: Send>(
         &self,
         items: &[I],
         work: impl Fn(&I) -> T + Sync,

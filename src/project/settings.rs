@@ -18,7 +18,7 @@ pub(crate) struct FileSettings {
     pub(crate) language: &'static str,
     /// Its configuration, followed by the configurations that this one extends.
     pub(crate) configurations: Vec<PathBuf>,
-    pub(crate) skipped: Option<UncheckedReason>,
+    pub(crate) skip_explanation: Option<UncheckedReason>,
     /// The lints for its language with their levels, sorted by name.
     pub(crate) levels: Vec<(&'static str, Level)>,
 }
@@ -56,7 +56,7 @@ impl Project {
         let skipped = self.why_not_found(path, &config).or_else(|| self.why_skipped(path));
 
         let configurations = config.path.iter().chain(&config.extended).cloned().collect();
-        FileSettings { language, configurations, skipped, levels }
+        FileSettings { language, configurations, skip_explanation: skipped, levels }
     }
 
     /// Returns the built-in and custom lints for `language` with their levels in a file, sorted by name.

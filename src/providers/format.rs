@@ -29,7 +29,7 @@ const MAX_LAYERS: usize = 8 * WORD / LAYER_BITS;
 pub(super) mod provider_field {
     pub(crate) const ADDRESS: usize = 0;
     pub(crate) const VERSION: usize = 1;
-    /// The bodies are in the order of [`Kind`](crate::providers::Kind).
+    /// The bodies are in the order of [`DefinitionKind`](crate::providers::DefinitionKind).
     pub(crate) const FIRST_BODY: usize = 2;
     pub(crate) const IS_FROM_BINDINGS: usize = 10;
 }

@@ -225,7 +225,7 @@ impl ProviderSchema {
         Some((self.oldest().version.major, member))
     }
 
-    /// Like [`Self::removed`], but also searches the built-in releases before the previous major version.
+    /// Like [`Self::removed_member`], but also searches the built-in releases before the previous major version.
     pub(crate) fn removed_at_any_time(
         &self,
         kind: DefinitionKind,

@@ -114,7 +114,7 @@ pub(super) fn line(text: &str) -> String {
     out
 }
 
-/// Returns `text` as in [`line`], wrapped into lines of at most `width` cells. Source in backticks
+/// Returns `text` as in [`line()`], wrapped into lines of at most `width` cells. Source in backticks
 /// and long words are not broken.
 pub(crate) fn wrapped(text: &str, width: usize) -> String {
     let line = line(text);

@@ -14,7 +14,7 @@ use std::path::PathBuf;
 /// Maximum number of causes that are named for a kind of omissions.
 const MAX_CAUSES: usize = 3;
 
-/// Maximum number of names in the [`description`] of an omission.
+/// Maximum number of names in the [description](describe_omission) of an omission.
 const MAX_NAMES: usize = 10;
 
 /// What a run has not checked, for the end of a report.

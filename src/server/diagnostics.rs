@@ -86,7 +86,7 @@ impl Session {
         for ProjectFolder { project, .. } in &mut self.folders {
             paths.extend(project.config_errors().iter().map(config_path));
             if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
-                self.unpublished.extend(project.take_rechecked());
+                self.unpublished.extend(project.take_rechecked_paths());
             }
         }
 

@@ -4,7 +4,7 @@
 //! waiting, so that typing is never slower than the checks. The open documents come first, and the other
 //! files follow in small steps, so that a request never waits for all of them.
 //!
-//! Each group of requests has its own file, with functions that take the [`Session`] and the parameters of
+//! Each group of requests has its own file, with functions that take the `Session` and the parameters of
 //! a request.
 
 mod code_actions;

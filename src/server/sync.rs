@@ -113,8 +113,9 @@ fn affects_any_project(session: &Session, path: &Path, change: FileChangeType) -
     if !is_new_or_removed && session.documents.contains_key(path) {
         return projects.any(|project| project.is_configured_by(path));
     }
-    projects
-        .any(|project| project.may_depend_on(path) || (is_new_or_removed && project.may_list(path)))
+    projects.any(|project| {
+        project.may_depend_on(path) || (is_new_or_removed && project.depends_on_listing(path))
+    })
 }
 
 /// Searches the disk for changes, unless the last search was too recent.

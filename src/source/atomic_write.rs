@@ -1,5 +1,5 @@
 //! Writing files atomically. A [`Replacer`] replaces the text of a file that was read before with a
-//! new one, by renaming a temporary file from [`super::temp_file`].
+//! new one, by renaming a temporary file from `temp_file.rs`.
 
 use super::locked_file::{FileContent, LockedFile};
 use super::raw_bytes::ByteEscapes;

@@ -1,6 +1,6 @@
 //! Reading files ([`Source`]), positions in their text ([`text`]), and replacing them atomically
-//! ([`atomic_write`]) with temporary files ([`temp_file`]) that are removed on signals
-//! ([`signals`]).
+//! ([`atomic_write`]) with temporary files (`temp_file`) that are removed on signals
+//! (`signals`).
 
 mod access;
 pub mod atomic_write;

@@ -9,7 +9,7 @@ use crate::span::Span;
 use crate::types::{ResolvedSymbol, StepAccess, Type, TypeProblem, ValueReference};
 
 impl<'a> TableChecker<'a> {
-    /// Resolves a reference to a name of this kind, like [`crate::types::Scope::resolve`].
+    /// Resolves a reference to a name of this kind, like [`crate::types::InferenceScope::resolve`].
     pub(crate) fn resolve(
         &mut self,
         kind: &'static ToolNameKind,

@@ -171,13 +171,13 @@ impl ObjectAddress {
     }
 
     /// Returns the instance key of an object in the address.
-    pub(crate) fn key_of(&self, object: AddressedObject) -> Option<&AddressStep> {
+    pub(crate) fn instance_key_of(&self, object: AddressedObject) -> Option<&AddressStep> {
         self.steps.get(object.end - 1).filter(|step| !matches!(step, AddressStep::Name(_)))
     }
 
     /// Returns the address of an object in its own module, without its key: `aws_instance.a` for the resource in
     /// `module.m.aws_instance.a[0]`.
-    pub(crate) fn symbol_of(&self, object: AddressedObject) -> String {
+    pub(crate) fn object_symbol(&self, object: AddressedObject) -> String {
         // The optional prefix `resource.` is not a part of the address of a symbol.
         let start = object.start + usize::from(self.name(object.start) == Some("resource"));
         let names: Vec<&str> =

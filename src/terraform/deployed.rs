@@ -35,7 +35,7 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
         gaps.push(ModuleGap::unknown(GapReason::UnknownGeneratedNames));
     }
 
-    if deployments.iter().any(|deployment| deployment.is_partial) {
+    if deployments.iter().any(|deployment| deployment.may_generate_more) {
         gaps.push(ModuleGap::unknown(GapReason::UnknownAddedFiles));
     }
 

@@ -29,7 +29,7 @@ pub(crate) struct Deployment {
     /// The files that the `generate` blocks of the unit write.
     pub(crate) generated: Vec<GeneratedSource>,
     /// Whether the unit may generate files that are not in `generated`.
-    pub(crate) is_partial: bool,
+    pub(crate) may_generate_more: bool,
     /// The files whose text the unit reads, as with `file("provider.tf")`.
     pub(crate) templates: Vec<PathBuf>,
 }
@@ -70,7 +70,7 @@ pub(crate) struct InputsObject {
     pub(crate) is_complete: bool,
     /// The value of any other variable that an incomplete object may set. The value can carry the reason why
     /// it is unknown.
-    pub(crate) other: Type,
+    pub(crate) fallback_value: Type,
 }
 
 impl InputsObject {
@@ -81,7 +81,7 @@ impl InputsObject {
                 return Some(input.value.clone());
             }
             if !object.is_complete {
-                return Some(object.other.clone());
+                return Some(object.fallback_value.clone());
             }
         }
         None
@@ -102,7 +102,7 @@ pub(crate) trait Orchestrator: Sync {
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
 
     /// Checks whether a directory has a unit or a stack that is planned in place. Searches the repository.
-    fn plans(&self, directory: &Path, files: Files<'_>) -> bool;
+    fn is_planned_in_place(&self, directory: &Path, files: Files<'_>) -> bool;
 
     /// Returns the deployments that run or may run a module. Searches the repository.
     fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>>;

@@ -5,7 +5,7 @@
 
 use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use super::editor::owning_module;
-use super::environments::declared::{DeclaredEnvironments, ValueSource, users_of};
+use super::environments::declared::{DeclaredEnvironments, ValueSource, find_file_users};
 use super::environments::guess::{EnvironmentGuess, files_of_module_above};
 use super::model::{
     ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, has_finite_calls,
@@ -33,7 +33,7 @@ pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> 
     }
 
     for variable_file in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
-        edges.extend(UnitEdge::all(EdgeReason::Uses, users_of(variable_file, files).iter()));
+        edges.extend(UnitEdge::all(EdgeReason::Uses, find_file_users(variable_file, files).iter()));
     }
 
     for unit in orchestrator(files).deployments_of(directory, files) {
@@ -48,7 +48,7 @@ pub(crate) fn call_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let calls = files.get::<LocalCalls>(directory);
 
     let mut edges = UnitEdge::all(EdgeReason::Calls, calls.directories.iter());
-    for source in &calls.other_sources {
+    for source in &calls.unresolved_sources {
         edges.extend(source_edges(EdgeReason::Calls, directory, source, files));
     }
     edges
@@ -94,7 +94,8 @@ fn edges_to_matching_directories(
     // A source that is completely unknown fits every directory, but it probably does not name a root module.
     let has_known_part = path.contains(char::is_alphanumeric);
     let is_root = |directory: &Path| {
-        files.get::<Module>(directory).has_backend() || orchestrator(files).plans(directory, files)
+        files.get::<Module>(directory).has_backend()
+            || orchestrator(files).is_planned_in_place(directory, files)
     };
 
     let mut edges = Vec::new();
@@ -229,7 +230,7 @@ fn path_edges(module: &Module, files: Files<'_>) -> Vec<UnitEdge> {
         directory: &module.directory,
         edges: &mut edges,
     };
-    for block in module.configuration().flat_map(|(file, _)| sources.top_level(file)) {
+    for block in module.configuration_files().flat_map(|(file, _)| sources.top_level(file)) {
         collector.add_item(block, &block.name());
     }
     edges

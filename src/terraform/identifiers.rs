@@ -38,7 +38,7 @@ pub(super) fn is_always_set(root: &str, steps: &[TraversalStep<'_>]) -> bool {
 }
 
 /// Returns the text, with gaps, of a reference to an ARN or to one field of an ARN.
-pub(super) fn arn_form(expression: &Expression) -> Option<&'static str> {
+pub(super) fn partial_arn_text(expression: &Expression) -> Option<&'static str> {
     match reference_names(expression)?[..] {
         ["aws_s3_bucket", _, "arn"] => Some(BUCKET_ARN),
         [type_name, _, "arn"] if type_name.starts_with("aws_") => Some(SOME_ARN),

@@ -13,7 +13,7 @@ pub(crate) fn may_cover(ignore_changes: Node<'_>, name: &str) -> bool {
 }
 
 /// Returns the name in an `entry` of `ignore_changes` that covers a whole item, such as `tags`.
-pub(crate) fn whole_item(ignore_changes: Node<'_>, entry: ValueRef<'_>) -> Option<String> {
+pub(crate) fn whole_item_name(ignore_changes: Node<'_>, entry: ValueRef<'_>) -> Option<String> {
     match &parse_entry(ignore_changes, entry)?.steps[..] {
         [AddressStep::Name(name)] => Some(name.clone()),
         _ => None,

@@ -30,15 +30,15 @@ pub(crate) const ENOUGH_RELATED: usize = 10;
 pub(crate) struct ValueFinding {
     pub(super) file: FileId,
     pub(super) diagnostic: FullDiagnostic,
-    /// The [keys](super::typing::context::Context::keys) of the instance with the mistake.
+    /// The [keys](super::typing::context::ValueContext::known_keys) of the instance with the mistake.
     pub(super) keys: Vec<Type>,
     /// Whether the value is only a mistake in a root module.
-    pub(super) only_in_root: bool,
+    pub(super) is_only_in_root: bool,
 }
 
 impl ValueFinding {
     pub(super) fn new(file: FileId, diagnostic: impl Into<FullDiagnostic>) -> Self {
-        Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), only_in_root: false }
+        Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), is_only_in_root: false }
     }
 
     /// Returns the finding for a problem in a value. The `occasions` say when Terraform evaluates the value.
@@ -165,7 +165,7 @@ impl ModuleReporter {
     }
 
     /// Reports a mistake of a lint that only shows in a scenario. See [`Self::report_failure`].
-    pub(crate) fn report_in(
+    pub(crate) fn report_in_instance(
         &mut self,
         instance: InstanceId,
         file: FileId,
@@ -251,7 +251,7 @@ impl ModuleReporter {
             if is_reported_by_lint {
                 continue;
             }
-            if finding.only_in_root && *is_called {
+            if finding.is_only_in_root && *is_called {
                 continue;
             }
             if !is_wanted(finding.file, &finding.diagnostic) {
@@ -259,7 +259,7 @@ impl ModuleReporter {
             }
 
             // Without a backend or a deployment, the module may still be called from another repository.
-            let may_be_valid_in_child = finding.only_in_root && !is_root;
+            let may_be_valid_in_child = finding.is_only_in_root && !is_root;
 
             // The version of Terraform that runs a legacy module has different rules.
             let is_error = finding.diagnostic.severity() == Severity::Error
@@ -280,7 +280,7 @@ impl ModuleReporter {
     }
 
     /// Checks whether the lint of a finding has a diagnostic at exactly its span.
-    pub(super) fn has_place_of(&self, finding: &ValueFinding) -> bool {
+    pub(super) fn has_finding_at_site(&self, finding: &ValueFinding) -> bool {
         self.first_findings.contains_key(&FindingSite::of(finding))
     }
 
@@ -334,7 +334,7 @@ fn merge_repeat(first: &mut FullDiagnostic, repeat: FullDiagnostic) {
 /// Adds the environment, the files and the places of the inputs that cause a mistake.
 fn add_cause(
     diagnostic: &mut FullDiagnostic,
-    MistakeCause { places, environment, input_files }: MistakeCause,
+    MistakeCause { related_notes: places, environment, input_files }: MistakeCause,
 ) {
     diagnostic.add_inputs(environment.as_slice(), &input_files);
 

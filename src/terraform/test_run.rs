@@ -119,7 +119,7 @@ fn variable_file_may_set(directory: &Path, variable: &str, files: Files<'_>) -> 
 
 /// Checks whether a `run` block certainly runs the module that its file belongs to, and not the module in a
 /// `module` block.
-pub(super) fn is_of_own_module(run: Node<'_>) -> bool {
+pub(super) fn runs_own_module(run: Node<'_>) -> bool {
     !run.is_json() && run.items().find("module").is_none()
 }
 
@@ -134,7 +134,7 @@ fn addresses_in(list: Node<'_>) -> Vec<(String, Span)> {
         if let Some(address) = ObjectAddress::of(list.document().text(), element)
             && let Some(object) = address.first_object()
         {
-            addresses.push((address.symbol_of(object), element.span()));
+            addresses.push((address.object_symbol(object), element.span()));
         }
     }
     addresses

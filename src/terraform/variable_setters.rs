@@ -48,7 +48,7 @@ impl<'a> VariableSetters<'a> {
     }
 
     /// Returns what in the repository may set the variable `name`.
-    pub(crate) fn setter_of(&self, name: &str) -> Option<VariableSetter> {
+    pub(crate) fn find_setter(&self, name: &str) -> Option<VariableSetter> {
         if self.arguments.names.contains(name) {
             Some(VariableSetter::Caller)
         } else if self.may_set_in_code(name) {
@@ -72,7 +72,7 @@ impl<'a> VariableSetters<'a> {
 
     /// Checks whether a test, an unresolved call or a variable file may set a variable. The local calls of the
     /// module and the variable files in `ignored_files` do not count.
-    pub(crate) fn may_set_outside(&self, name: &str, ignored_files: &BTreeSet<PathBuf>) -> bool {
+    pub(crate) fn may_set_except_in(&self, name: &str, ignored_files: &BTreeSet<PathBuf>) -> bool {
         let is_outside = |receiver: &ValueReceiver| match receiver {
             ValueReceiver::VariableFile { file, .. } => !ignored_files.contains(&**file),
             _ => true,
@@ -81,7 +81,7 @@ impl<'a> VariableSetters<'a> {
     }
 
     /// Checks whether a script, or a variable file outside of the module, may set a variable.
-    pub(crate) fn may_set_from_outside(&self, name: &str) -> bool {
+    pub(crate) fn may_set_from_other_directory(&self, name: &str) -> bool {
         let is_other_file = |receiver: &ValueReceiver| match receiver {
             ValueReceiver::VariableFile { module, .. } => module.as_deref() != Some(self.directory),
             _ => false,
@@ -113,7 +113,7 @@ impl<'a> VariableSetters<'a> {
         let Self { directory, files, .. } = *self;
 
         // Flags on the command line can replace the environments of the configuration, so both count.
-        let configured_environments = DeclaredEnvironments::configured(directory, files);
+        let configured_environments = DeclaredEnvironments::from_configuration(directory, files);
         let active_environments = DeclaredEnvironments::of(&files.get(directory), files);
 
         configured_environments
@@ -132,7 +132,10 @@ impl<'a> VariableSetters<'a> {
     /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.
     fn may_receive(&self, receiver: &ValueReceiver, name: &str) -> bool {
         let has_variable = |directory: &PathBuf| {
-            self.files.get::<Module>(directory).named(SymbolKind::Variable, &[name]).is_some()
+            self.files
+                .get::<Module>(directory)
+                .find_by_names(SymbolKind::Variable, &[name])
+                .is_some()
         };
 
         match receiver {
@@ -187,7 +190,7 @@ impl Derived for PassedArguments {
         let module = files.get::<Module>(directory);
         let mut names_by_module: HashMap<PathBuf, HashSet<_>> = HashMap::default();
         for block in module.call_blocks() {
-            if let Ok(target) = module.target(block.merged, files) {
+            if let Ok(target) = module.call_directory(block.merged, files) {
                 names_by_module
                     .entry(target)
                     .or_default()

@@ -19,7 +19,7 @@ impl Orchestrator for Terragrunt {
         Arc::clone(&files.get::<TerragruntUnit>(directory).deployment)
     }
 
-    fn plans(&self, directory: &Path, files: Files<'_>) -> bool {
+    fn is_planned_in_place(&self, directory: &Path, files: Files<'_>) -> bool {
         let unit_file = find_unit_file(directory, files);
         let stack_file = files.file(directory, STACK_FILE);
         unit_file.iter().chain(&stack_file).any(|config| is_planned_in(directory, config, files))

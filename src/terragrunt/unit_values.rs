@@ -66,7 +66,7 @@ fn check_inputs_apply(
         return Err(UnknownUnitInputs::UncertainModule);
     }
 
-    let may_change_module = unit.is_partial
+    let may_change_module = unit.may_generate_more
         || replaces_code(unit, files)
         || unit.generated.iter().any(|file| affects_variables(file, files));
     if may_change_module {

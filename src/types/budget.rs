@@ -29,7 +29,7 @@ impl StepBudget {
         Self::with_steps(BASE_STEPS + STEPS_PER_BYTE * bytes)
     }
 
-    /// Returns a budget with this number of steps, such as the [rest](Self::left) of another
+    /// Returns a budget with this number of steps, such as the [rest](Self::remaining_steps) of another
     /// budget.
     pub(crate) fn with_steps(steps: usize) -> Self {
         Self { remaining: Cell::new(steps), counted: RefCell::default() }

@@ -75,8 +75,8 @@ impl<'a> Inference<'a> {
         self.infer_and_convert(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
     }
 
-    /// Like [`Self::infer_condition`], but lets the scope [assume](super::Scope::witness) or
-    /// [choose](super::Scope::choose) an unknown value.
+    /// Like [`Self::infer_condition`], but lets the scope [assume](super::InferenceScope::witness) or
+    /// [choose](super::InferenceScope::choose) an unknown value.
     pub(super) fn infer_or_choose_condition(&mut self, expr: &'a Expression) -> Type {
         let condition = self.infer_condition(expr);
 
@@ -192,7 +192,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Adjusts the `marks` of a conditional to the release of the tool. If an
-    /// [older release](super::Scope::marks_conditionals) does not make the result sensitive, it is hidden instead.
+    /// [older release](super::InferenceScope::marks_conditionals) does not make the result sensitive, it is hidden instead.
     pub(super) fn marks_in_release(
         &self,
         marks: Marks,

@@ -261,7 +261,7 @@ impl<'a> Inference<'a> {
             Ok(converted) if !value.is_null() => return converted,
             Ok(_) => {
                 let reason = value.instead_of(target.noun());
-                let diagnostic = wrong_type::in_expression(span, subject, &reason);
+                let diagnostic = wrong_type::mismatch_in_expression(span, subject, &reason);
                 return self.fail(Certainty::of(value), diagnostic);
             }
             Err(mut mismatches) => mismatches.swap_remove(0),
@@ -282,7 +282,7 @@ impl<'a> Inference<'a> {
         } else {
             format!("{} at `{}`", mismatch.reason, PathKey::format_path(&mismatch.path))
         };
-        self.fail(certainty, wrong_type::in_expression(span, subject, &reason))
+        self.fail(certainty, wrong_type::mismatch_in_expression(span, subject, &reason))
     }
 
     /// Infers the type of `expr`, and converts it like [`Self::require`].

@@ -46,7 +46,7 @@ impl<'a> Inference<'a> {
 
         if collection.is_null() || collection.is_primitive() {
             let reason = collection.instead_of("a collection");
-            let diagnostic = wrong_type::in_expression(self.span(expr), &"`for`", &reason);
+            let diagnostic = wrong_type::mismatch_in_expression(self.span(expr), &"`for`", &reason);
             self.fail(Certainty::of(&collection), diagnostic);
 
             // The body can have mistakes of its own.

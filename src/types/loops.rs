@@ -59,7 +59,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Checks whether the only entry of a loop keeps its value although its key is unknown. A
-    /// [witness](super::Scope::witness) has one element, whose key does not matter. This only applies while the
+    /// [witness](super::InferenceScope::witness) has one element, whose key does not matter. This only applies while the
     /// witness assumes no conditions.
     fn is_only_entry_of_witness(&self, expr: &ForExpr, entry: &LoopEntry) -> bool {
         let has_only_unknown_key = entry.filter.is_constant() && !entry.key.is_constant();

@@ -185,7 +185,7 @@ impl<'a> Inference<'a> {
             return self.fail(certainty, invalid_index::not_indexable(span, noun));
         }
         if value.kind() == Some(CollectionKind::Set) {
-            return self.fail(certainty, invalid_index::of_set(span, value_span));
+            return self.fail(certainty, invalid_index::index_on_set(span, value_span));
         }
         if value.is_unknown() && !key.is_null() {
             return Type::UNKNOWN;
@@ -288,13 +288,13 @@ fn matches_no_key(value: &Type, key: &Type) -> bool {
 /// Returns the diagnostic for the attribute `name`, which `value` does not have.
 fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
     if value.is_null() {
-        return unknown_attribute::of_other_value(span, name, "`null`");
+        return unknown_attribute::access_on_non_object(span, name, "`null`");
     }
     if value.is_sequence() && value.element().is_keyed() {
-        return unknown_attribute::of_collection(span, name, value.noun());
+        return unknown_attribute::access_on_collection(span, name, value.noun());
     }
     if value.fields().is_none() {
-        return unknown_attribute::of_other_value(span, name, value.noun());
+        return unknown_attribute::access_on_non_object(span, name, value.noun());
     }
 
     // The message must not list names that are part of a secret value.
@@ -302,7 +302,7 @@ fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
     let is_secret =
         marks.has(Marks::HIDDEN) || (marks.has(Marks::CONFIDENTIAL) && value.is_present());
     let names = if is_secret { Vec::new() } else { value.names() };
-    unknown_attribute::of_object(span, name, &names)
+    unknown_attribute::missing_in_object(span, name, &names)
 }
 
 /// Returns the diagnostic for the string `key`, which `value` does not have. It shows no secret names.

@@ -172,7 +172,9 @@ impl<'args> LintReport<'args> {
         for batch in reports.chunks(BATCH_SIZE) {
             let forks: Vec<_> =
                 batch.iter().map(|report| (self.reporter.fork(report), report)).collect();
-            for text in project.map(&forks, |(reporter, report)| reporter.clone().file(report)) {
+            for text in
+                project.map_in_parallel(&forks, |(reporter, report)| reporter.clone().file(report))
+            {
                 self.print(&text, output);
             }
         }

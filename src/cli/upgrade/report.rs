@@ -36,7 +36,7 @@ impl UpgradeReport<'_> {
 
         let mut diagnostics = reporter.begin().into_owned();
         let mut counts = Counts::default();
-        for file in self.upgraded.remaining(self.project) {
+        for file in self.upgraded.leftover_diagnostics(self.project) {
             let path = file.path.display().to_string();
             let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
                 .hiding(file.sensitive);
@@ -93,14 +93,14 @@ impl UpgradeReport<'_> {
         }
         self.warn_of_missed_providers(output);
 
-        for note in &self.upgraded.notes {
+        for note in &self.upgraded.default_notes {
             output.note(note);
         }
     }
 
     fn warn_of_missed_providers(&self, output: &mut CommandOutput) {
         for upgrade in self.project.upgrades() {
-            if self.upgraded.is_beyond(upgrade) {
+            if self.upgraded.has_newer_root(upgrade) {
                 output.warning(&format!(
                     "a root module already needs a later version of `{}` than {}",
                     upgrade.address, upgrade.first.major

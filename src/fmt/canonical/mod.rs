@@ -102,7 +102,7 @@ pub fn format(
     format_in_style(text, reader, options.into(), scratch)
 }
 
-/// Like [`format`], with all settings.
+/// Like [`format()`], with all settings.
 pub(super) fn format_in_style(
     text: &str,
     reader: &mut Reader,

@@ -34,7 +34,7 @@ pub(crate) fn format(text: &str, reader: &mut Reader) -> Result<Option<String>, 
     Ok(Some(formatted))
 }
 
-/// Like [`format`], for the order of the items in blocks.
+/// Like [`format()`], for the order of the items in blocks.
 pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
     let sorted = order::sort_file(&TokenDocument::new(text, reader), TerraformOrder::TopLevel);
     if sorted == text {

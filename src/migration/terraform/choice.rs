@@ -13,7 +13,7 @@ use crate::migration::to_attribute::takes_objects;
 use crate::providers::{SchemaMember, flag};
 use crate::syntax::document::Node;
 use crate::terraform::providers::SchemaFit;
-use crate::terraform::typing::broken_rules;
+use crate::terraform::typing::find_broken_rules;
 use crate::types::{Type, convert};
 use foldhash::HashSet;
 
@@ -174,7 +174,7 @@ impl<'a> MigrationFixer<'a> {
         for body in setting.bodies() {
             let Some(attribute) = body.attribute(key) else { continue };
 
-            let values = self.context.values_of(attribute);
+            let values = self.context.values_in_all_instances(attribute);
             let mut keys: HashSet<_> =
                 values.iter().filter_map(|value| value.as_str()).map(str::to_owned).collect();
 
@@ -235,7 +235,7 @@ fn accepts_item(
 
     let accepts_value = |value: &Type| {
         convert(value, &member.constraint()).is_ok()
-            && broken_rules(item, value, member, schema_fit, &|| None).problems.is_empty()
+            && find_broken_rules(item, value, member, schema_fit, &|| None).problems.is_empty()
     };
 
     let old_values = rewriter.possible_values(item);

@@ -24,7 +24,7 @@ impl<'a> DependentsGraph<'a> {
         let declarations = &context.module.declarations;
         let mut direct_dependents = vec![Vec::new(); declarations.len()];
         for dependent in declarations {
-            for dependency in context.typing().interface.referenced_by(dependent) {
+            for dependency in context.typing().interface.referenced_declarations(dependent) {
                 direct_dependents[dependency.id].push(dependent);
             }
         }

@@ -4,7 +4,9 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
 use crate::languages::{FileType, Semantics};
 use crate::migration::error::MigrationError;
-use crate::terraform::model::{FileReferences, Module, Role, callers, module_directory, reachable};
+use crate::terraform::model::{
+    FileReferences, Module, Role, callers, module_directory, reachable_directories,
+};
 use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
@@ -32,7 +34,8 @@ impl MockFile {
 pub(super) fn find_mock_files(module: &Module, files: Files<'_>) -> Vec<MockFile> {
     let tests = files.get::<RepositoryTests>(&files.repository(&module.directory));
     let module_and_callers = LazyCell::new(|| {
-        reachable(&module.directory, |child| callers(child, files)).collect::<HashSet<_>>()
+        reachable_directories(&module.directory, |child| callers(child, files))
+            .collect::<HashSet<_>>()
     });
 
     let mut is_exclusive_by_path = BTreeMap::new();

@@ -108,8 +108,8 @@ pub(super) fn selected_resource<'m>(
 ) -> Option<&'m Declaration> {
     let first_step = &selection.step(0)?.text;
     let declaration = match &*selection.root.as_ref()?.text {
-        "data" => module.named(SymbolKind::Data, &[first_step, &selection.step(1)?.text]),
-        type_name => module.named(SymbolKind::Resource, &[type_name, first_step]),
+        "data" => module.find_by_names(SymbolKind::Data, &[first_step, &selection.step(1)?.text]),
+        type_name => module.find_by_names(SymbolKind::Resource, &[type_name, first_step]),
     };
     declaration.filter(|declaration| declaration.resource().is_some())
 }

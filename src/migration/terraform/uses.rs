@@ -14,7 +14,9 @@ use crate::span::{Name, Span};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::selections::{SelectionChain, Selections, selections};
-use crate::terraform::model::{Declaration, Module, SymbolKind, callers, local_calls, reachable};
+use crate::terraform::model::{
+    Declaration, Module, SymbolKind, callers, local_calls, reachable_directories,
+};
 use crate::text::find_word;
 use hcl_edit::expr::TraversalOperator;
 use std::rc::Rc;
@@ -241,10 +243,11 @@ impl MigrationFixer<'_> {
     /// Checks whether any direct or indirect caller, or any child module, may select an attribute `name`.
     fn may_be_selected_by(&self, relation: ModuleRelation, name: &str) -> bool {
         let files = self.context.files();
-        let directories = reachable(&self.context.module.directory, |directory| match relation {
-            ModuleRelation::Caller => callers(directory, files),
-            ModuleRelation::Child => local_calls(directory, files),
-        });
+        let directories =
+            reachable_directories(&self.context.module.directory, |directory| match relation {
+                ModuleRelation::Caller => callers(directory, files),
+                ModuleRelation::Child => local_calls(directory, files),
+            });
 
         // The first directory is the directory of the module itself.
         directories

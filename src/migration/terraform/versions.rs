@@ -5,7 +5,7 @@ use crate::db::Files;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint_files::migrations::Migration;
 use crate::migration::error::{MigrationError, MigrationResult};
-use crate::terraform::model::{Module, callers, reachable};
+use crate::terraform::model::{Module, callers, reachable_directories};
 use crate::terraform::providers::{LockedProviders, provider_usage};
 use crate::terraform::purpose::may_rely_on_lock_file;
 use crate::version::{Version, VersionConstraint};
@@ -81,7 +81,8 @@ fn oldest_allowed(module: &Module, address: &str, files: Files<'_>) -> Option<Ve
         return Some(version);
     }
 
-    let directories = reachable(&module.directory, |directory| callers(directory, files));
+    let directories =
+        reachable_directories(&module.directory, |directory| callers(directory, files));
     directories.filter_map(|caller| oldest_in_module(&files.get(&caller), address, files)).min()
 }
 
@@ -90,7 +91,7 @@ fn oldest_in_module(module: &Module, address: &str, files: Files<'_>) -> Option<
     let locks = files.get::<LockedProviders>(&module.directory);
     match locks.providers.iter().find(|lock| lock.address == address) {
         Some(lock) if may_rely_on_lock_file(module, files) => Some(lock.version.clone()),
-        _ => module.requirements.oldest(address),
+        _ => module.requirements.oldest_allowed_version(address),
     }
 }
 

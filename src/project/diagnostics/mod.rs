@@ -51,8 +51,9 @@ impl Project {
     pub(crate) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostics<'_>> {
         let files: Vec<&ProjectFile> =
             self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
-        let results_by_file =
-            self.map(&files, |file| self.reported_diagnostics(file, FixTexts::WithoutSecrets));
+        let results_by_file = self.map_in_parallel(&files, |file| {
+            self.reported_diagnostics(file, FixTexts::WithoutSecrets)
+        });
 
         let mut seen = HashSet::default();
         let mut reported = Vec::new();
@@ -175,7 +176,7 @@ impl Project {
     pub(crate) fn files_with_unrelated_warnings(&self) -> usize {
         let affected: Vec<&ProjectFile> =
             self.files.iter().filter(|file| file.hides_unrelated_warnings()).collect();
-        self.map(&affected, |file| self.has_unrelated_warnings(file))
+        self.map_in_parallel(&affected, |file| self.has_unrelated_warnings(file))
             .into_iter()
             .filter(|has_unrelated| *has_unrelated)
             .count()

@@ -126,7 +126,7 @@ fn is_unchecked_recipient(directory: &Path, project: &Project) -> bool {
     let module = files.get::<Module>(directory);
 
     module.has_variables()
-        && module.configuration().all(|(_, file)| {
+        && module.configuration_files().all(|(_, file)| {
             project.position(&file.path).is_none() && !files.is_excluded(&file.path)
         })
 }

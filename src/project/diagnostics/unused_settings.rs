@@ -9,7 +9,7 @@ use crate::lint::{CancelledEntry, cancelled_entries};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::sort;
-use crate::terraform::environments::declared::unused_names;
+use crate::terraform::environments::declared::find_unmatched_names;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ pub(super) fn find_unused_settings(project: &Project) -> Vec<(PathBuf, Omission)
     let mut units: Vec<&Path> = project.files.iter().filter_map(ProjectFile::unit).collect();
     units.dedup();
 
-    let mut reasons = unused_names(&configs, &units, project.workspace.files());
+    let mut reasons = find_unmatched_names(&configs, &units, project.workspace.files());
     for config in &configs {
         reasons.extend(unmatched_globs(config, project));
     }

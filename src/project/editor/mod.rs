@@ -76,7 +76,7 @@ impl Project {
     }
 
     /// Returns the paths of the files that were checked since the last call.
-    pub(crate) fn take_rechecked(&mut self) -> Vec<PathBuf> {
+    pub(crate) fn take_rechecked_paths(&mut self) -> Vec<PathBuf> {
         mem::take(&mut self.files.rechecked)
             .into_iter()
             .map(|index| self.files[index].entry.path.clone())

@@ -118,7 +118,7 @@ impl Project {
         };
 
         let requested: Vec<_> = self.files.requested().collect();
-        let by_file = self.map(&requested, |file| {
+        let by_file = self.map_in_parallel(&requested, |file| {
             let mut definitions = occurrences(&file.key, self.workspace.files());
             definitions.retain(is_match);
             self.file_occurrences(&file.key, definitions)

@@ -62,7 +62,7 @@ impl Project {
     }
 
     /// Checks whether a result depends on the listing of the directory that has the entry at `path`.
-    pub(crate) fn may_list(&self, path: &Path) -> bool {
+    pub(crate) fn depends_on_listing(&self, path: &Path) -> bool {
         self.workspace.is_watched_directory(parent(path))
             || self.workspace.is_watched_directory(parent(&self.workspace.key(path)))
     }

@@ -11,7 +11,7 @@ use super::Project;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::terraform::environments::declared::{DeclaredEnvironment, FlagEnvironment};
-use crate::terraform::evaluation::question::{QuestionSubject, RunAnswer, ask};
+use crate::terraform::evaluation::question::{QuestionSubject, RunAnswer, answer_question};
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::evaluation::runs::ModuleRun;
 use crate::text::quoted;
@@ -68,13 +68,13 @@ impl Project {
         let mut request = EvalRequest {
             directory: self.workspace.key(options.directory),
             environment: options.environment.map(str::to_owned),
-            added: None,
+            flag_inputs: None,
             shows_files: options.shows_files,
         };
 
         if let Some(inputs) = options.inputs {
             let flags = FlagEnvironment::new(inputs, |path| self.workspace.key(path));
-            request.added = Some(Arc::clone(&flags.0.present[0]));
+            request.flag_inputs = Some(Arc::clone(&flags.0.present[0]));
             if options.environment.is_none() {
                 self.workspace.set_option(flags);
             }
@@ -113,7 +113,7 @@ impl ModuleEvaluator<'_> {
 
     /// Returns the result of an expression in each run, or the mistakes that do not depend on a run.
     pub(crate) fn evaluate(&self, expression: &str) -> Result<Vec<RunResult<'_>>, Vec<Diagnostic>> {
-        let answers = ask(expression, &self.module, self.files)?;
+        let answers = answer_question(expression, &self.module, self.files)?;
         let results = self.module.runs.iter().zip(answers);
         Ok(results.map(|(run, answer)| RunResult { run, answer }).collect())
     }

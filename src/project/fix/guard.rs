@@ -225,7 +225,8 @@ fn count_errors(units: &WatchedUnits, project: &Project) -> ErrorCounts {
     for (unit, watched) in units {
         members.extend(watched.members.iter().map(|member| (unit, member)));
     }
-    let errors_by_member = project.map(&members, |(_, member)| errors_in_file(member, project));
+    let errors_by_member =
+        project.map_in_parallel(&members, |(_, member)| errors_in_file(member, project));
 
     let mut counts = ErrorCounts::new();
     for ((unit, _), errors) in members.into_iter().zip(errors_by_member) {

@@ -68,7 +68,8 @@ struct RoundBuilder<'a> {
 impl RoundBuilder<'_> {
     /// Returns the diagnostics whose fixes are to be applied.
     fn select(&self) -> Vec<SelectedFix> {
-        let by_file = self.project.map(&self.files_to_fix(), |&index| self.select_in_file(index));
+        let by_file =
+            self.project.map_in_parallel(&self.files_to_fix(), |&index| self.select_in_file(index));
         by_file.into_iter().flatten().collect()
     }
 
@@ -118,9 +119,9 @@ impl RoundBuilder<'_> {
             }
         }
 
-        let pending = self
-            .project
-            .map(&Vec::from_iter(by_file), |(index, fixes)| self.try_fix_file(*index, fixes));
+        let pending = self.project.map_in_parallel(&Vec::from_iter(by_file), |(index, fixes)| {
+            self.try_fix_file(*index, fixes)
+        });
         pending.into_iter().flatten().collect()
     }
 

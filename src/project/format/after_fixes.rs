@@ -16,7 +16,7 @@ use std::path::PathBuf;
 impl Project {
     /// Formats, in memory, the files that the last check has reported as unformatted, and adds the
     /// changes to `fixes`. Returns the paths of these files.
-    pub(crate) fn format_after(&mut self, fixes: &mut Fixes) -> HashSet<PathBuf> {
+    pub(crate) fn format_after_fixes(&mut self, fixes: &mut Fixes) -> HashSet<PathBuf> {
         let changes = self.formatting_changes();
         for change in &changes {
             self.set_document(&change.path, Some(&change.after.text));
@@ -51,7 +51,7 @@ impl Project {
             .filter(|file| file.purpose == FilePurpose::Requested && file.unformatted().is_some())
             .collect();
 
-        let changes = self.map(&unformatted, |file| self.formatting_change(file));
+        let changes = self.map_in_parallel(&unformatted, |file| self.formatting_change(file));
         changes.into_iter().flatten().collect()
     }
 

@@ -81,7 +81,8 @@ impl AffectedRoots {
             .filter(|path| Role::of_file(path) == Role::Values && is_in_affected_root(path))
             .collect();
 
-        affected.overview = EnvironmentOverview::of_roots(&causes, &variable_files, files);
+        affected.overview =
+            EnvironmentOverview::for_affected_roots(&causes, &variable_files, files);
         affected.removed_roots = removed_roots.iter().map(|root| files.shown_name(root)).collect();
         affected
     }
@@ -148,7 +149,7 @@ impl<'r> RootSearch<'_, 'r> {
         let module = directory.map(|directory| files.get::<Module>(&directory));
         for name in change.variables.iter() {
             if let Some(module) = &module
-                && module.named(SymbolKind::Variable, &[name]).is_some()
+                && module.find_by_names(SymbolKind::Variable, &[name]).is_some()
             {
                 continue;
             }
@@ -201,7 +202,7 @@ impl<'r> RootSearch<'_, 'r> {
                 file: self.files.shown_name(&self.change.path),
                 reason: FileUse::MayUse,
                 is_certain: false,
-                loaded_as: Vec::new(),
+                variable_file_paths: Vec::new(),
                 variables: Arc::default(),
             });
         }

@@ -17,7 +17,7 @@ pub(super) use dependents::{UnitGraph, may_be_read_as_data, with_removed_directo
 use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::Files;
 use crate::terraform::edges::call_edges;
-use crate::terraform::environments::declared::all_users_of;
+use crate::terraform::environments::declared::find_all_file_users;
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 
@@ -38,6 +38,6 @@ pub(super) fn modules_behind(edges: Vec<UnitEdge>, files: Files<'_>) -> IndexSet
 
 /// Returns the modules that get inputs from the file at `path` in a declared environment.
 pub(super) fn modules_with_values_in(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let roots = UnitEdge::all(EdgeReason::Runs, all_users_of(path, files).iter());
+    let roots = UnitEdge::all(EdgeReason::Runs, find_all_file_users(path, files).iter());
     modules_behind(roots, files).into_iter().map(|edge| edge.to).collect()
 }

@@ -24,7 +24,7 @@ pub(super) fn edges_of_plan(
     files: Files<'_>,
 ) -> Vec<UnitEdge> {
     let mut root_edges = terraform::edges::root_input_edges(root, files);
-    root_edges.extend(terragrunt::edges::of_plan(root, files));
+    root_edges.extend(terragrunt::edges::unit_plan_edges(root, files));
 
     let modules = modules_behind(root_edges.clone(), files);
     let mut paths: IndexSet<UnitEdge> =

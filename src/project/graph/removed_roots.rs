@@ -76,7 +76,8 @@ fn has_roots_as_children(directory: &Path, index: &RootIndex<'_>, files: Files<'
     // Below `modules`, a module that nothing calls is not enough.
     if files.ancestors(directory).any(|above| above.ends_with("modules")) {
         let is_deployed = |sibling: &&Path| {
-            files.get::<Module>(sibling).has_backend() || orchestrator(files).plans(sibling, files)
+            files.get::<Module>(sibling).has_backend()
+                || orchestrator(files).is_planned_in_place(sibling, files)
         };
         return siblings.iter().any(is_deployed);
     }

@@ -7,7 +7,7 @@ use crate::db::{Files, parent};
 use crate::path::is_hidden;
 use crate::project::discover::belongs_to_tool;
 use crate::terraform::environments::listing::{AffectingFile, FileUse};
-use crate::terraform::environments::overview::{is_planned, missing_variables};
+use crate::terraform::environments::overview::{can_be_planned, missing_variables};
 use crate::terraform::model::Module;
 use foldhash::HashMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -110,7 +110,7 @@ fn is_root(directory: &Path, repository: &Path, files: Files<'_>) -> bool {
 
     let is_cache = belongs_to_tool(relative)
         || (relative.iter().any(is_hidden) && files.is_skipped(directory));
-    !is_cache && is_planned(directory, files)
+    !is_cache && can_be_planned(directory, files)
 }
 
 /// What is kept of one root, so that its code can be freed.
@@ -177,7 +177,7 @@ fn describe_cause(
         file: files.shown_name(&change.path),
         reason,
         is_certain: best.is_certain,
-        loaded_as,
+        variable_file_paths: loaded_as,
         variables: Arc::clone(&change.variables),
     })
 }

@@ -55,7 +55,7 @@ impl Project {
     /// old versions, which the raised constraints no longer show.
     pub(crate) fn arguments_to_recheck_defaults(&self, outcome: &UpgradeOutcome) -> Vec<String> {
         let has_changed_default = outcome
-            .remaining(self)
+            .leftover_diagnostics(self)
             .iter()
             .flat_map(|file| &file.diagnostics)
             .any(|(_, diagnostic)| diagnostic.lint == changed_default::NAME);

@@ -31,7 +31,7 @@ use crate::source::is_outside;
 use crate::span::{Span, merged};
 use crate::syntax::named_values::literal_arguments;
 use crate::terraform::analyzer::secrets_in_other_file;
-use crate::terraform::purpose::is_variables_file;
+use crate::terraform::purpose::has_variable_file_name;
 use literals::revealing_parts;
 use std::path::Path;
 use std::sync::Arc;
@@ -66,12 +66,12 @@ impl Derived for FileSecrets {
             }
             None => whole_values.extend(secrets_in_other_file(path, files)),
         }
-        if is_variables_file(path) && files.is_confidential(path) {
+        if has_variable_file_name(path) && files.is_confidential(path) {
             whole_values.extend(all_value_spans(path, text));
         }
 
         // In these files, what looks like a name can be a value that lacks its quotes.
-        if is_broken || report.file_type.is_json || is_variables_file(path) {
+        if is_broken || report.file_type.is_json || has_variable_file_name(path) {
             whole_values.append(&mut code_values);
         }
 

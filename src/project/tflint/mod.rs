@@ -26,7 +26,7 @@ pub(crate) struct ConvertedSettings {
     /// The table for `varfile` and `variables`, if one of them is set.
     pub(super) environment_table: Option<String>,
     /// The names of the settings that were not converted.
-    pub(crate) skipped: Vec<String>,
+    pub(crate) unconverted_names: Vec<String>,
 }
 
 /// Reason why a configuration of `tflint` cannot be converted.
@@ -48,7 +48,11 @@ pub(super) fn convert(path: &Path) -> Result<ConvertedSettings, TflintError> {
     let mut settings = TflintSettings::read(path)?;
     let lint_lines = levels::lint_lines(&mut settings);
     let environment_table = environment::environment_table(&mut settings);
-    Ok(ConvertedSettings { lint_lines, environment_table, skipped: settings.into_unconverted() })
+    Ok(ConvertedSettings {
+        lint_lines,
+        environment_table,
+        unconverted_names: settings.into_unconverted(),
+    })
 }
 
 /// Returns the path of the configuration of `tflint` in a directory.

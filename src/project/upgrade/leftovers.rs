@@ -28,7 +28,10 @@ enum LeftoverKind {
 
 impl UpgradeOutcome {
     /// Returns the diagnostics that a person has to look at, by file.
-    pub(crate) fn remaining<'p>(&self, project: &'p Project) -> Vec<FullDiagnostics<'p>> {
+    pub(crate) fn leftover_diagnostics<'p>(
+        &self,
+        project: &'p Project,
+    ) -> Vec<FullDiagnostics<'p>> {
         let mut files = Vec::new();
 
         for mut file in project.full_diagnostics() {

@@ -81,7 +81,7 @@ impl Project {
         }
 
         obstacles::add_obstacles(self, &run);
-        UpgradeOutcome { fixes, notes, upgrades, run, earlier_diagnostics }
+        UpgradeOutcome { fixes, default_notes: notes, upgrades, run, earlier_diagnostics }
     }
 
     /// Applies the migrations of each step in turn. If a migration writes an old default into the code, its advice is
@@ -131,7 +131,7 @@ impl Project {
                 .requested_roots(upgrade)
                 .any(|root| root.locked.is_some() && root.is_before(old_major + 1));
             if has_old_lock {
-                run.with_old_lock.insert(upgrade.address.clone());
+                run.providers_with_old_lock.insert(upgrade.address.clone());
             }
         }
     }
@@ -180,7 +180,7 @@ impl Project {
 fn uses_provider(module: &Module, address: &str) -> bool {
     let used_names =
         module.declarations.iter().filter_map(|declaration| declaration.provider_name());
-    let declared_names = module.requirements.declared.keys().map(String::as_str);
+    let declared_names = module.requirements.provider_addresses.keys().map(String::as_str);
     used_names.chain(declared_names).any(|name| module.requirements.address(name) == address)
 }
 

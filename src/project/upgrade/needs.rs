@@ -14,7 +14,9 @@ use crate::migration::release_needed_by;
 use crate::project::Project;
 use crate::providers::{ProviderUpgrade, schema_address};
 use crate::span::Span;
-use crate::terraform::model::{Module, ModuleDirectories, ModuleSources, callers, reachable};
+use crate::terraform::model::{
+    Module, ModuleDirectories, ModuleSources, callers, reachable_directories,
+};
 use crate::terraform::upgrade::{UpgradeRun, release_needed_by_fix};
 use crate::version::Version;
 use foldhash::HashSet;
@@ -108,14 +110,17 @@ fn record_need(
     files: Files<'_>,
 ) {
     // A module without a constraint relies on the constraints of its callers.
-    let constraining_callers =
-        |module: &Path| match files.get::<Module>(module).requirements.oldest(address) {
-            Some(_) => ModuleDirectories::default(),
-            None => callers(module, files),
-        };
+    let constraining_callers = |module: &Path| match files
+        .get::<Module>(module)
+        .requirements
+        .oldest_allowed_version(address)
+    {
+        Some(_) => ModuleDirectories::default(),
+        None => callers(module, files),
+    };
 
-    for module in reachable(directory, constraining_callers) {
-        let need = run.needed.entry((module, address.to_owned())).or_default();
+    for module in reachable_directories(directory, constraining_callers) {
+        let need = run.needed_releases.entry((module, address.to_owned())).or_default();
         *need = version.max(need).clone();
     }
 }

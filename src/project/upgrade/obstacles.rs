@@ -15,8 +15,8 @@ use crate::syntax::document::Node;
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::deployment::{GeneratedSource, orchestrator};
 use crate::terraform::model::{
-    Declaration, Module, ModuleSources, Role, SymbolKind, VersionDemand, called_directories,
-    reachable,
+    Declaration, Module, ModuleSources, Role, SymbolKind, VersionDemand, child_directories,
+    reachable_directories,
 };
 use crate::terraform::upgrade::{
     UpgradeRun, check_generated, excludes_new_version, is_about_upgrade, upgrades,
@@ -108,11 +108,12 @@ impl ObstacleSearch<'_> {
         if !is_remote {
             return;
         }
-        let Ok(installed_directory) = caller.target(call, files) else { return };
+        let Ok(installed_directory) = caller.call_directory(call, files) else { return };
 
         let mut constraints = Vec::new();
         let mut errors = Vec::new();
-        for directory in reachable(&installed_directory, |module| called_directories(module, files))
+        for directory in
+            reachable_directories(&installed_directory, |module| child_directories(module, files))
         {
             let module = files.get::<Module>(&directory);
             for (demand, _) in excluding_constraints(&module, files) {
@@ -275,7 +276,7 @@ fn find_new_errors(directory: &Path, module: &Module, files: Files<'_>) -> Vec<B
     let report = Terraform.report(directory, files);
 
     let mut errors = Vec::new();
-    for (_, file) in module.configuration() {
+    for (_, file) in module.configuration_files() {
         let Some(member) = report.member(&file.path) else { continue };
         for diagnostic in &member.diagnostics {
             if is_about_upgrade(diagnostic, files)

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 pub(crate) struct UpgradeOutcome {
     pub(crate) fixes: Fixes,
     /// The advice on each old default that a fix has written into the code.
-    pub(crate) notes: BTreeSet<String>,
+    pub(crate) default_notes: BTreeSet<String>,
     pub(super) upgrades: Vec<ProviderUpgrade>,
     pub(super) run: UpgradeRun,
     pub(super) earlier_diagnostics: EarlierDiagnostics,
@@ -24,7 +24,7 @@ impl UpgradeOutcome {
     }
 
     /// Checks whether a requested root is already past an upgrade, as a root with `>= 7.0` is for `aws=6`.
-    pub(crate) fn is_beyond(&self, upgrade: &ProviderUpgrade) -> bool {
+    pub(crate) fn has_newer_root(&self, upgrade: &ProviderUpgrade) -> bool {
         self.run.requested_roots(upgrade).any(|root| root.is_after(upgrade.first.major))
     }
 
@@ -37,7 +37,7 @@ impl UpgradeOutcome {
             for root in self.run.requested_roots(upgrade) {
                 let has_new_lock =
                     root.locked.as_ref().is_some_and(|locked| *locked >= *upgrade.version);
-                if self.run.upgrades(root) && !has_new_lock {
+                if self.run.upgrades_root(root) && !has_new_lock {
                     directories.insert(files.shown_directory(&root.directory).to_owned());
                 }
             }
@@ -61,7 +61,7 @@ impl UpgradeOutcome {
         }
 
         // No constraint was raised, so the code still shows the old version.
-        if !self.run.requested_roots(upgrade).any(|root| self.run.upgrades(root)) {
+        if !self.run.requested_roots(upgrade).any(|root| self.run.upgrades_root(root)) {
             return None;
         }
 

@@ -22,7 +22,7 @@ struct PendingMigration<'p> {
     diagnostic: FullDiagnostic,
 }
 
-/// Fills [`UpgradeRun::waiting`]. The project must have been checked with the new versions.
+/// Fills [`UpgradeRun::waiting_roots`]. The project must have been checked with the new versions.
 pub(super) fn find_waiting_roots(
     modules: &BTreeSet<PathBuf>,
     run: &mut UpgradeRun,
@@ -61,14 +61,14 @@ fn propagate_waiting(migrations: &[PendingMigration<'_>], run: &mut UpgradeRun, 
     let files = project.workspace.files();
 
     loop {
-        let count_before = run.waiting.len();
+        let count_before = run.waiting_roots.len();
         for PendingMigration { directory, diagnostic } in migrations {
             if is_held_back(diagnostic, directory, run) {
                 let module = files.shown_directory(directory).display().to_string();
                 make_roots_wait(directory, &WaitReason::CallerNotUpgraded { module }, run, project);
             }
         }
-        if run.waiting.len() == count_before {
+        if run.waiting_roots.len() == count_before {
             return;
         }
     }
@@ -93,15 +93,15 @@ fn is_held_back(diagnostic: &FullDiagnostic, directory: &Path, run: &UpgradeRun)
 
     let key = (directory.to_owned(), release.address.clone());
     let Some(roots) = run.roots_before.get(&key) else { return false };
-    roots.iter().any(|root| !run.upgrades(root) && root.stays_before(&release.version))
+    roots.iter().any(|root| !run.upgrades_root(root) && root.stays_before(&release.version))
 }
 
 /// Records that the requested roots which run the module in `directory` have to wait.
 fn make_roots_wait(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project: &Project) {
     for ProviderUpgrade { address, .. } in project.upgrades() {
         for root in roots_before(directory, address, project.workspace.files()) {
-            if run.upgrades(&root) {
-                run.waiting.insert(root.directory, reason.clone());
+            if run.upgrades_root(&root) {
+                run.waiting_roots.insert(root.directory, reason.clone());
             }
         }
     }
@@ -114,7 +114,7 @@ fn find_unknown_code(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
         let path = files.shown_directory(directory).display().to_string();
         return Some(WaitReason::Unreadable { path });
     }
-    if let Some((_, broken)) = module.configuration().find(|(_, file)| file.is_broken()) {
+    if let Some((_, broken)) = module.configuration_files().find(|(_, file)| file.is_broken()) {
         let path = files.shown(&broken.path).display().to_string();
         return Some(WaitReason::Unreadable { path });
     }
@@ -125,7 +125,7 @@ fn find_unknown_code(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
 
     let lacks_source = |call: &&Declaration| {
         let is_local = call.source().is_some_and(|source| source.local_path().is_some());
-        is_local && module.target(call, files).is_err()
+        is_local && module.call_directory(call, files).is_err()
     };
     let call = module.symbols(SymbolKind::Module).find(lacks_source)?;
     Some(WaitReason::MissingSource { call: call.symbol.address.to_string() })

@@ -3,7 +3,9 @@
 use crate::db::parent;
 use crate::project::fix::write::UpgradedFile;
 use crate::project::{Change, Project};
-use crate::terraform::model::{Module, ModuleDirectories, callers, local_calls, reachable};
+use crate::terraform::model::{
+    Module, ModuleDirectories, callers, local_calls, reachable_directories,
+};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
@@ -25,7 +27,7 @@ pub(super) fn group_by_calls(
         let path = project.workspace.key(&change.path);
         let module = parent(&path);
         if !group_by_module.contains_key(module) {
-            for connected in reachable(module, callers_and_children) {
+            for connected in reachable_directories(module, callers_and_children) {
                 group_by_module.insert(connected, module.to_owned());
             }
         }

@@ -7,7 +7,7 @@
 //! true and the values for which it is false. Sets of integers are stored as intervals, sets of
 //! strings as a list of included or excluded strings.
 //!
-//! [`review`] returns the problems as data. The lints in `lints/` create the diagnostics and fixes.
+//! [`review()`] returns the problems as data. The lints in `lints/` create the diagnostics and fixes.
 //! Invalid expressions are reported by [`crate::rootform::typing`] and ignored here.
 
 mod conjunction;

@@ -13,7 +13,7 @@ use super::root::Root;
 /// Color of unreachable nodes and edges.
 const RED: &str = "#c0392b";
 
-/// Graph that can be printed with [`dot`] or [`mermaid`].
+/// Graph that can be printed with [`dot()`] or [`mermaid()`].
 #[derive(Debug)]
 pub struct Graph {
     nodes: Vec<GraphNode>,

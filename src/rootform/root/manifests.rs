@@ -134,7 +134,7 @@ impl RootChecker<'_> {
 
             for (block_type, header) in definitions.chain(rules) {
                 let manifest = self.location(file, manifest);
-                self.push(file, unknown_block::in_pack(header, block_type, manifest));
+                self.push(file, unknown_block::dialect_block_in_pack(header, block_type, manifest));
             }
         }
     }

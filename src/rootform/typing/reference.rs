@@ -108,7 +108,7 @@ pub fn reference<'t>(
     None
 }
 
-/// Like [`reference`], for the traversal at `span`.
+/// Like [`reference()`], for the traversal at `span`.
 pub(super) fn check_symbol<'t>(
     span: Span,
     traversal: &Traversal<'t>,

@@ -107,7 +107,7 @@ fn hint_for_unknown<'s>(
     };
 
     if context.full.contains(&suggestion) {
-        return UnknownNameHint::Used(suggestion);
+        return UnknownNameHint::AlreadyUsed(suggestion);
     }
 
     let replacement =

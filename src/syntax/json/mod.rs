@@ -1,5 +1,5 @@
 //! JSON syntax of HCL and Rootform. [`parse`] returns a tree with the position of every value, or
-//! the first error. [`duplicates`] finds duplicate names. The schema decides what values mean
+//! the first error. [`duplicates()`] finds duplicate names. The schema decides what values mean
 //! (blocks, expressions), and [`crate::fmt::json`] formats them.
 //!
 //! `serde_json` checks the syntax, exactly as RFC 8259 defines it, and finds the error. The
@@ -30,7 +30,7 @@ use crate::diagnostic::Diagnostic;
 /// Maximum number of open brackets, as in the JSON decoder of Go.
 pub const MAX_DEPTH: usize = 10_000;
 
-/// Parses `text`, or returns its first error. See [`visit_tokens`].
+/// Parses `text`, or returns its first error. See `visit_tokens`.
 pub fn parse(text: &str) -> Result<Document, Vec<Diagnostic>> {
     let mut builder = build::TreeBuilder::default();
     visit_tokens(text, |token| builder.add(text, token))?;

@@ -61,7 +61,7 @@ impl CheckedModule {
         // Terragrunt may generate the definition of an undefined name. The search is then needed in any case,
         // so a first check without the added files could be wasted.
         let has_undefined_name = passes.need_analysis_of(Family::Terraform)
-            && ModuleReferences::of(module, files).undefined(module).next().is_some();
+            && ModuleReferences::of(module, files).undefined_references(module).next().is_some();
 
         let mut without_added_files = None;
         if !has_undefined_name {
@@ -146,7 +146,7 @@ fn may_need_interface(module: &Module, files: Files<'_>) -> bool {
 
     let has_tests_or_variable_files = module.files.iter().any(|file| !file.role.is_configuration());
     if has_tests_or_variable_files
-        || ScenarioResults::of(&module.directory, files).has_other_files()
+        || ScenarioResults::of(&module.directory, files).has_external_files()
     {
         return true;
     }

@@ -52,7 +52,7 @@ fn declarations_depending_on_inputs(interface: &ModuleInterface) -> Vec<&Declara
     // In a cycle, a declaration can be visited before its dependency, so all declarations count as dependent.
     let mut depends_on_inputs = vec![order.has_cycle; count];
     for id in order.vertices {
-        let child_module = graph.called[id].as_ref();
+        let child_module = graph.called_interfaces[id].as_ref();
         let reads_input = module.declarations[id].symbol.kind == SymbolKind::Variable
             || !graph.workspace_uses(id).is_empty()
             || child_module.is_some_and(|child| child.graph.needs_workspace);

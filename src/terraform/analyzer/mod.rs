@@ -97,7 +97,7 @@ impl Analyzer for Terraform {
     }
 
     fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
-        Some(grammar::of_file(path)?.root())
+        Some(grammar::grammar_of_file(path)?.root())
     }
 
     fn editor(&self) -> &'static dyn LanguageEditor {

@@ -104,7 +104,7 @@ impl<'a> ModuleCheck<'a> {
     /// by one.
     fn check_fragment(&mut self) -> Option<Module> {
         let ModuleAnalysis { module, files, .. } = *self.analysis;
-        let (file, reference) = self.queries.references().sign_of_fragment(module)?;
+        let (file, reference) = self.queries.references().fragment_evidence(module)?;
         if is_whole_module(module, files) {
             return None;
         }
@@ -258,7 +258,7 @@ impl<'a> ModuleCheck<'a> {
 
         if let Some(upgrade_run) = analysis.files.option() {
             let context = ModuleContext::new(module, &queries, LintOptions::none(&passes.options));
-            upgrade::complete(upgrade_run, &context, &mut diagnostics);
+            upgrade::apply_upgrade_steps(upgrade_run, &context, &mut diagnostics);
         }
         diagnostics
     }
@@ -278,11 +278,11 @@ fn is_whole_module(module: &Module, files: Files<'_>) -> bool {
 fn find_unknown_outputs(module: &Module, queries: &CachedQueries<'_>) -> BTreeSet<(FileId, u32)> {
     let mut starts = BTreeSet::new();
     for required in queries.references().required_outputs(module) {
-        if let Some(call) = module.named(SymbolKind::Module, &[required.call])
+        if let Some(call) = module.find_by_names(SymbolKind::Module, &[required.call])
             && let Some(source) = call.source()
             && source.local_path().is_some()
-            && let Some(child) = queries.called(call)
-            && child.named(SymbolKind::Output, &[&required.output.name]).is_none()
+            && let Some(child) = queries.child_module_of(call)
+            && child.find_by_names(SymbolKind::Output, &[&required.output.name]).is_none()
         {
             starts.insert((required.file, required.output.span.start));
         }

@@ -9,7 +9,7 @@ use crate::diagnostic::omission::{
     UncheckedInputs, UncheckedValues,
 };
 use crate::sort;
-use crate::terraform::environments::declared::{DeclaredEnvironments, users_of};
+use crate::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::terraform::evaluation::add_declared_omissions;
 use crate::terraform::model::{
     FileReferences, Module, ModuleFile, ModuleReferences, NameAbsence, Role, SymbolKind,
@@ -38,7 +38,7 @@ fn add_unchecked_names(module: &Module, references: &ModuleReferences, omissions
     }
 
     let undefined: BTreeSet<_> = references
-        .undefined(module)
+        .undefined_references(module)
         .filter(|(file, _)| module.files[*file].is_own())
         .map(|(_, reference)| (&*reference.symbol.address, reference.symbol.name()))
         .collect();
@@ -90,9 +90,9 @@ fn add_omissions_of_users(
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {
-    for user in users_of(variable_file, files).iter() {
+    for user in find_file_users(variable_file, files).iter() {
         if seen_users.insert(user.clone())
-            && let Some(environments) = DeclaredEnvironments::configured(user, files)
+            && let Some(environments) = DeclaredEnvironments::from_configuration(user, files)
         {
             add_declared_omissions(&environments, omissions, files);
         }
@@ -106,11 +106,11 @@ fn why_values_are_unchecked(
     module: &Module,
     queries: &dyn ModuleQueries,
 ) -> Option<OmissionReason> {
-    if !references.unread.is_empty() {
+    if !references.unparsed_values.is_empty() {
         return Some(OmissionReason::Values(UncheckedValues::RejectedByParser));
     }
 
-    let has_configuration = || module.configuration().next().is_some();
+    let has_configuration = || module.configuration_files().next().is_some();
     if !file.values.is_empty() && !has_configuration() && queries.module_of_values(file).is_none() {
         // A file for `init -backend-config` sets no variables.
         if has_backend_settings(&file.path, queries.analysis().files) {
@@ -134,7 +134,7 @@ fn add_unchecked_calls(module: &Module, queries: &dyn ModuleQueries, omissions: 
     sort::by_key(&mut calls, |call| &call.symbol.address);
 
     for call in calls {
-        if let Some(child) = queries.called(call)
+        if let Some(child) = queries.child_module_of(call)
             && !child.is_complete
         {
             let reason = UncheckedCall::IncompleteModule { gaps: gap_reasons(&child) };

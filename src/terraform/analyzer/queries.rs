@@ -8,7 +8,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::reach::{null_test, visit_parts};
-use crate::terraform::environments::declared::users_of;
+use crate::terraform::environments::declared::find_file_users;
 use crate::terraform::model::{
     Declaration, Module, ModuleFile, ModuleReferences, ModuleSources, callers,
 };
@@ -78,13 +78,16 @@ impl ModuleQueries for CachedQueries<'_> {
         self.references.get_or_init(|| ModuleReferences::of(self.module, self.files))
     }
 
-    fn called(&self, call: &Declaration) -> Option<Arc<Module>> {
+    fn child_module_of(&self, call: &Declaration) -> Option<Arc<Module>> {
         let mut child_modules = self.child_modules.borrow_mut();
-        child_modules.entry(call.id).or_insert_with(|| self.module.called(call, self.files)).clone()
+        child_modules
+            .entry(call.id)
+            .or_insert_with(|| self.module.child_module_of(call, self.files))
+            .clone()
     }
 
-    fn is_passed_on_all_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
-        self.roots.is_passed_on_all_chains(test)
+    fn holds_on_all_call_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+        self.roots.holds_on_all_chains(test)
     }
 
     fn callers(&self) -> Vec<Arc<Module>> {
@@ -96,7 +99,7 @@ impl ModuleQueries for CachedQueries<'_> {
         Arc::clone(&self.sources.parsed(file).text)
     }
 
-    fn related(&self, file: FileId) -> Arc<RelatedFile> {
+    fn as_related_file(&self, file: FileId) -> Arc<RelatedFile> {
         let module_file = &self.module.files[file];
         if module_file.is_own() {
             return self.files.get(&module_file.path);
@@ -119,12 +122,12 @@ impl ModuleQueries for CachedQueries<'_> {
         }
 
         // The file is not next to any module, so it is for the first module whose environments load it.
-        let users = users_of(&file.path, self.files);
+        let users = find_file_users(&file.path, self.files);
         Some(self.files.get(users.first()?))
     }
 
     fn modules_that_load(&self, file: &ModuleFile) -> Vec<Arc<Module>> {
-        users_of(&file.path, self.files).iter().map(|user| self.files.get(user)).collect()
+        find_file_users(&file.path, self.files).iter().map(|user| self.files.get(user)).collect()
     }
 
     fn analysis(&self) -> &ModuleAnalysis<'_> {
@@ -144,7 +147,7 @@ impl TypedUnit for CachedQueries<'_> {
             return Some(declaration.resource().is_some() && declaration.repetition.is_none());
         }
 
-        let mut undefined = self.references().undefined(self.module);
+        let mut undefined = self.references().undefined_references(self.module);
         // An undefined name may be defined in any way in a file that is missing.
         if undefined.any(|(_, reference)| *reference.symbol.address == *address) {
             return None;
@@ -174,7 +177,7 @@ mod tests {
         for network in context.resources("aws_vpc") {
             let Some(range) = context.argument(network, "cidr_block") else { continue };
 
-            for value in context.values_of(range) {
+            for value in context.values_in_all_instances(range) {
                 if value.as_str() == Some("0.0.0.0/0") {
                     let message = "this network contains all addresses";
                     context.report_value(&value, Diagnostic::new(NAME, value.span, message));

@@ -4,7 +4,7 @@
 
 use crate::db::Files;
 use crate::terraform::deployed::with_added_files;
-use crate::terraform::model::{Module, ModuleDirectories, callers, reachable};
+use crate::terraform::model::{Module, ModuleDirectories, callers, reachable_directories};
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
@@ -29,12 +29,13 @@ impl<'a> RootModules<'a> {
 
     /// Returns the roots. Each root is only read when the iterator gets to it.
     pub(crate) fn iter(&self) -> impl Iterator<Item = Arc<Module>> {
-        let module_and_callers = reachable(self.directory, |child| callers(child, self.files));
-        module_and_callers.filter_map(|directory| self.root(directory))
+        let module_and_callers =
+            reachable_directories(self.directory, |child| callers(child, self.files));
+        module_and_callers.filter_map(|directory| self.root_at(directory))
     }
 
     /// Checks whether there is at least one root, and the `predicate` holds for each root.
-    pub(crate) fn all(&self, predicate: &dyn Fn(&Module) -> bool) -> bool {
+    pub(crate) fn holds_for_all(&self, predicate: &dyn Fn(&Module) -> bool) -> bool {
         let mut roots = self.iter().peekable();
         roots.peek().is_some() && roots.all(|root| predicate(&root))
     }
@@ -42,8 +43,8 @@ impl<'a> RootModules<'a> {
     /// Checks whether the `predicate` holds for at least one module on each chain of calls from a root to this module.
     ///
     /// For example, if `prod` calls `network`, which calls this module, it has to hold for one of these three.
-    pub(crate) fn is_passed_on_all_chains(&self, predicate: &dyn Fn(&Module) -> bool) -> bool {
-        let matches_predicate = |directory: &Path| match self.root(directory.to_owned()) {
+    pub(crate) fn holds_on_all_chains(&self, predicate: &dyn Fn(&Module) -> bool) -> bool {
+        let matches_predicate = |directory: &Path| match self.root_at(directory.to_owned()) {
             Some(root) => predicate(&root),
             None => predicate(&self.files.get(directory)),
         };
@@ -59,7 +60,7 @@ impl<'a> RootModules<'a> {
         };
 
         let mut has_matching_chain = false;
-        for directory in reachable(self.directory, callers_to_search) {
+        for directory in reachable_directories(self.directory, callers_to_search) {
             // An excluded caller must not cause diagnostics.
             if directory != self.directory && self.files.is_excluded(&directory) {
                 continue;
@@ -67,7 +68,7 @@ impl<'a> RootModules<'a> {
 
             if matches_predicate(&directory) {
                 has_matching_chain = true;
-            } else if self.root(directory).is_some() {
+            } else if self.root_at(directory).is_some() {
                 return false;
             }
         }
@@ -75,7 +76,7 @@ impl<'a> RootModules<'a> {
     }
 
     /// Returns the module in a directory, if it is a root.
-    pub(crate) fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
+    pub(crate) fn root_at(&self, directory: PathBuf) -> Option<Arc<Module>> {
         let mut cache = self.cache.borrow_mut();
         let root = cache.entry(directory).or_insert_with_key(|path| read_root(path, self.files));
         root.clone()
@@ -114,7 +115,7 @@ mod tests {
         let roots = RootModules::of(&module, files);
         let is_read = |name| roots.cache.borrow().contains_key(&repository.join(name));
 
-        assert!(!roots.all(&|root| root.directory.ends_with("a")));
+        assert!(!roots.holds_for_all(&|root| root.directory.ends_with("a")));
         assert_eq!(["a", "b", "c"].map(is_read), [true, true, false]);
     }
 }

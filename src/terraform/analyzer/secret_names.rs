@@ -7,7 +7,7 @@ use crate::suggest::{self, SuggestionBudget};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::editor::owning_module;
-use crate::terraform::environments::declared::users_of;
+use crate::terraform::environments::declared::find_file_users;
 use crate::terraform::model::{Module, NameAbsence, SymbolKind};
 use crate::terraform::typing::ModuleInterface;
 use crate::terraform::typing::secrets::{SECRET_FLAGS, has_secret_flag};
@@ -48,13 +48,13 @@ impl<'a> SecretNames<'a> {
 
     /// Returns the names for the modules that load the file at `path`, and for the module that it belongs to.
     pub(super) fn for_users_of(path: &Path, files: Files<'a>) -> Self {
-        let mut modules = Arc::unwrap_or_clone(users_of(path, files));
+        let mut modules = Arc::unwrap_or_clone(find_file_users(path, files));
         modules.extend(owning_module(path, files));
         Self::new(Vec::from_iter(modules), path, files)
     }
 
     /// Returns the names of the secret variables of the known modules.
-    pub(crate) fn declared(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn declared_secrets(&self) -> impl Iterator<Item = &str> {
         self.modules.iter().flat_map(TargetModule::secret_variable_names)
     }
 
@@ -99,7 +99,7 @@ impl TargetModule {
     }
 
     pub(super) fn declares_variable(&self, name: &str) -> bool {
-        self.module.named(SymbolKind::Variable, &[name]).is_some()
+        self.module.find_by_names(SymbolKind::Variable, &[name]).is_some()
     }
 
     /// Checks whether the module has a secret variable, or probably has one in a part that cannot be read.

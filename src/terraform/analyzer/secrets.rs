@@ -15,11 +15,11 @@ use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::editor::{nearest_module, owning_module};
-use crate::terraform::environments::declared::{FlagEnvironment, users_of};
+use crate::terraform::environments::declared::{FlagEnvironment, find_file_users};
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::grammar::is_backend_setting;
 use crate::terraform::model::{FileDefinitions, Module, Role, module_directory};
-use crate::terraform::providers::{ModuleProviders, PROVIDER_BLOCK, secret_arguments};
+use crate::terraform::providers::{ModuleProviders, PROVIDER_BLOCK, find_secret_arguments};
 use crate::terraform::purpose::has_backend_settings;
 use crate::terraform::typing::Typing;
 use crate::text::find_word;
@@ -51,7 +51,7 @@ pub(super) fn secrets_in_file(path: &Path, files: Files<'_>) -> Vec<Span> {
 /// Returns the secret values in a file whose name does not show that it is for Terraform. An environment can load
 /// such a file as a variable file, and `init -backend-config` can read it.
 pub(crate) fn secrets_in_other_file(path: &Path, files: Files<'_>) -> Vec<Span> {
-    if users_of(path, files).is_empty() {
+    if find_file_users(path, files).is_empty() {
         return find_backend_credentials(path, files);
     }
 
@@ -85,12 +85,12 @@ pub(crate) fn secrets_in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span>
 /// Checks whether the command line adds variables or variable files.
 fn has_input_flags(files: Files<'_>) -> bool {
     files.option::<FlagEnvironment>().is_some()
-        || files.option::<EvalRequest>().is_some_and(|request| request.added.is_some())
+        || files.option::<EvalRequest>().is_some_and(|request| request.flag_inputs.is_some())
 }
 
 /// Checks whether an environment loads a variable file for a module that does not own the file.
 fn is_loaded_by_other_module(path: &Path, files: Files<'_>) -> bool {
-    let users = users_of(path, files);
+    let users = find_file_users(path, files);
     match users.len() {
         0 => false,
         1 => owning_module(path, files).is_some_and(|owner| !users.contains(&owner)),
@@ -209,7 +209,7 @@ fn find_provider_secrets(test: Document<'_>, path: &Path, files: Files<'_>) -> V
             && let Some(definition) =
                 schema_fit.provider.get(DefinitionKind::Configuration, PROVIDER_BLOCK)
         {
-            let secrets = secret_arguments(block, Some(&definition));
+            let secrets = find_secret_arguments(block, Some(&definition));
             spans.extend(secrets.iter().map(|secret| secret.attribute.value_span()));
         }
     }

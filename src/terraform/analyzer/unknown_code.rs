@@ -3,7 +3,7 @@
 use crate::db::{Files, parent};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{
-    Module, Role, SymbolKind, callers, local_calls, module_directory, reachable,
+    Module, Role, SymbolKind, callers, local_calls, module_directory, reachable_directories,
 };
 use crate::text::find_word;
 use std::path::Path;
@@ -18,11 +18,12 @@ pub(crate) fn may_lack_values(path: &Path, has_broken_files: bool, files: Files<
     }
 
     // A child module can pass on the outputs of a module that is incomplete or cannot be found.
-    let modules = reachable(module_directory(path, files), |caller| local_calls(caller, files));
+    let modules =
+        reachable_directories(module_directory(path, files), |caller| local_calls(caller, files));
     modules.skip(1).any(|directory| {
         let module = files.get::<Module>(&directory);
         let mut calls = module.symbols(SymbolKind::Module);
-        !module.is_complete || calls.any(|call| module.called(call, files).is_none())
+        !module.is_complete || calls.any(|call| module.child_module_of(call, files).is_none())
     })
 }
 

@@ -13,7 +13,7 @@ use crate::diagnostic::Location;
 use crate::messages::{conflicting_attributes, invalid_address, unknown_symbol};
 use crate::terraform::grammar::is_provider_name;
 use crate::terraform::model::{
-    Declaration, Module, ProviderBlock, SymbolKind, called_directories, reachable,
+    Declaration, Module, ProviderBlock, SymbolKind, child_directories, reachable_directories,
 };
 use std::path::Path;
 
@@ -29,7 +29,7 @@ impl BuiltInChecks<'_> {
             if file.is_broken() || !call.overrides.is_empty() {
                 continue;
             }
-            let Some(child) = self.queries.called(call) else { continue };
+            let Some(child) = self.queries.child_module_of(call) else { continue };
 
             self.check_meta_arguments(call, &child);
             self.check_provider_types(call, &child);
@@ -41,7 +41,7 @@ impl BuiltInChecks<'_> {
     /// Reports a call that does not pass all `configuration_aliases` of the child module.
     fn check_passed_aliases(&mut self, call: &Declaration, child: &Module) {
         // A `provider` block in the child module can take the place of an alias that is not passed.
-        if primary_providers(child).any(|(_, provider)| !provider.is_passed) {
+        if primary_providers(child).any(|(_, provider)| !provider.is_passed_by_caller) {
             return;
         }
 
@@ -58,8 +58,10 @@ impl BuiltInChecks<'_> {
         let Some(details) = call.call() else { return };
 
         for entry in details.passed_providers() {
-            let name = &entry.in_module;
-            let Some(declaration) = child.named(SymbolKind::Provider, &[name]) else { continue };
+            let name = &entry.child_configuration;
+            let Some(declaration) = child.find_by_names(SymbolKind::Provider, &[name]) else {
+                continue;
+            };
             let has_settings = declaration.provider().is_some_and(|provider| provider.has_settings);
             let file = &child.files[declaration.file];
             if !has_settings || !file.is_primary() {
@@ -96,13 +98,15 @@ impl BuiltInChecks<'_> {
     /// Reports entries of `providers` whose two names stand for different providers, as in `{ aws = google }`.
     fn check_provider_types(&mut self, call: &Declaration, child: &Module) {
         // A missing file can have the `required_providers` that give a name its source.
-        let Some(caller_severity) = self.module.lacks("required_providers") else { return };
-        let Some(child_severity) = child.lacks("required_providers") else { return };
+        let Some(caller_severity) = self.module.severity_if_missing("required_providers") else {
+            return;
+        };
+        let Some(child_severity) = child.severity_if_missing("required_providers") else { return };
         let severity = caller_severity.min(child_severity);
 
         let Some(details) = call.call() else { return };
         for entry in details.passed_providers() {
-            let child_name = entry.name_in_module();
+            let child_name = entry.name_in_child();
             let caller_name = entry.name_in_caller();
             if !is_provider_name(child_name) || !is_provider_name(caller_name) {
                 continue;
@@ -148,7 +152,7 @@ impl Derived for ProviderBelow {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         // `reachable` starts with `directory` itself, which is skipped.
         let mut descendants =
-            reachable(directory, |caller| called_directories(caller, files)).skip(1);
+            reachable_directories(directory, |caller| child_directories(caller, files)).skip(1);
         Self { exists: descendants.any(|child| has_provider_with_settings(&files.get(&child))) }
     }
 }

@@ -15,7 +15,7 @@ use crate::id::FileId;
 use crate::messages::non_constant_value;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::grammar::{find_unavailable_reference, non_constant};
+use crate::terraform::grammar::{find_non_constant, find_unavailable_reference};
 use crate::terraform::model::{Declaration, ModuleFile, Symbol, SymbolKind};
 use crate::version::MinorRelease;
 use foldhash::HashSet;
@@ -71,7 +71,7 @@ impl BuiltInChecks<'_> {
 
     fn check_terraform_blocks(&mut self) {
         let has_terraform_block =
-            |file: &ModuleFile| file.role.is_configuration() && !file.settings.is_empty();
+            |file: &ModuleFile| file.role.is_configuration() && !file.terraform_headers.is_empty();
 
         for terraform_block in self.sources.blocks("terraform", has_terraform_block) {
             for block in terraform_block.items().iter() {
@@ -92,7 +92,7 @@ impl BuiltInChecks<'_> {
         for setting in block.items().iter().chain(workspace_settings) {
             let Some(value) = setting.value() else { continue };
             let name = setting.name();
-            let Some(cause) = non_constant(setting.document(), &name, value) else { continue };
+            let Some(cause) = find_non_constant(setting.document(), &name, value) else { continue };
 
             // The grammar reports the references that no tool can evaluate during `init`.
             if find_unavailable_reference(setting.document(), value).is_some() {
@@ -114,7 +114,7 @@ impl BuiltInChecks<'_> {
             if !matches!(&*key.text, "source" | "version") {
                 continue;
             }
-            let Some(diagnostic) = non_constant(document, &key.text, value) else { continue };
+            let Some(diagnostic) = find_non_constant(document, &key.text, value) else { continue };
 
             // The grammar reports the references that no tool can evaluate during `init`.
             if find_unavailable_reference(document, value).is_some() {
@@ -159,7 +159,8 @@ impl BuiltInChecks<'_> {
             let Some(lifecycle) = resource.items().find("lifecycle") else { continue };
             let Some(attribute) = lifecycle.attribute("prevent_destroy") else { continue };
             let Some(value) = attribute.value() else { continue };
-            let Some(diagnostic) = non_constant(attribute.document(), &attribute.name(), value)
+            let Some(diagnostic) =
+                find_non_constant(attribute.document(), &attribute.name(), value)
             else {
                 continue;
             };

@@ -67,14 +67,14 @@ impl BuiltInChecks<'_> {
                 return None;
             }
 
-            let local_address = to.address.symbol_of(object);
+            let local_address = to.address.object_symbol(object);
             let declaration = module.symbol(&local_address);
             local_addresses.push(local_address);
             let address = local_addresses.join(".");
 
             let Some(declaration) = declaration else {
                 let name = address.rsplit('.').next()?;
-                let severity = module.lacks(name)?;
+                let severity = module.severity_if_missing(name)?;
 
                 // Terraform can only generate the configuration of a resource in the root module.
                 let can_be_generated = child.is_none() && object.kind == SymbolKind::Resource;
@@ -91,13 +91,13 @@ impl BuiltInChecks<'_> {
                 return None;
             }
 
-            let key = to.address.key_of(object);
+            let key = to.address.instance_key_of(object);
             if let Some(reason) = key_mismatch_reason(key, declaration.repetition) {
                 return Some(invalid_address::missing_import_instance(span, &address, reason));
             }
 
             // Only a module call leads further, so this returns after the resource.
-            child = Some(module.called(declaration, self.files)?);
+            child = Some(module.child_module_of(declaration, self.files)?);
         }
         None
     }

@@ -120,9 +120,11 @@ impl BuiltInChecks<'_> {
 
         // A package is downloaded to a directory with the name of its call.
         let call_name = package_path.split(['/', '.']).next().unwrap_or_default();
-        let may_have_unknown_calls =
-            self.module.lacks(call_name) != Some(Severity::Error) || self.module.is_deployed;
-        may_have_unknown_calls || self.module.named(SymbolKind::Module, &[call_name]).is_some()
+        let may_have_unknown_calls = self.module.severity_if_missing(call_name)
+            != Some(Severity::Error)
+            || self.module.is_deployed;
+        may_have_unknown_calls
+            || self.module.find_by_names(SymbolKind::Module, &[call_name]).is_some()
     }
 }
 

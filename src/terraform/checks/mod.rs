@@ -78,7 +78,7 @@ impl BuiltInChecks<'_> {
 
     /// Converts a position to a related location of a diagnostic in the file `from`.
     fn location(&self, from: FileId, ModuleSpan { file, span }: ModuleSpan) -> Location {
-        let other_file = if file == from { None } else { Some(self.queries.related(file)) };
+        let other_file = if file == from { None } else { Some(self.queries.as_related_file(file)) };
         Location { file: other_file, span }
     }
 }

@@ -19,7 +19,7 @@ impl BuiltInChecks<'_> {
             if !module.lacks_base(declaration) {
                 continue;
             }
-            let Some(severity) = module.lacks(symbol.name()) else { continue };
+            let Some(severity) = module.severity_if_missing(symbol.name()) else { continue };
 
             let diagnostic = unknown_symbol::nothing_to_override(
                 definition.header,

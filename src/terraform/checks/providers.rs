@@ -41,7 +41,9 @@ impl BuiltInChecks<'_> {
             if module.symbol(&symbol.address).is_some() {
                 continue;
             }
-            let Some(severity_if_undefined) = module.lacks(symbol.name()) else { continue };
+            let Some(severity_if_undefined) = module.severity_if_missing(symbol.name()) else {
+                continue;
+            };
 
             let alias = symbol.full_name();
             let is_passed = *passed_by_alias
@@ -52,7 +54,7 @@ impl BuiltInChecks<'_> {
             }
 
             let fix = if suggestion_budget.spend()
-                && let Some(intended) = module.intended(symbol)
+                && let Some(intended) = module.suggest_symbol(symbol)
                 && intended.kind == SymbolKind::Provider
             {
                 Some((reference.name, intended.name()))
@@ -73,13 +75,15 @@ impl BuiltInChecks<'_> {
 
     /// Reports a call such as `provider::aws::arn_parse(arn)` if `required_providers` has no entry for `aws`.
     pub(super) fn check_provider_functions(&mut self) {
-        let Some(severity) = self.module.lacks("required_providers") else { return };
-        for (file, _) in self.module.configuration() {
+        let Some(severity) = self.module.severity_if_missing("required_providers") else { return };
+        for (file, _) in self.module.configuration_files() {
             let Some(document) = self.sources.valid_document(file) else { continue };
 
             for ProviderCall { provider, .. } in provider_calls(document) {
                 let name = &*provider.text;
-                if is_provider_name(name) && !self.module.requirements.declared.contains_key(name) {
+                if is_provider_name(name)
+                    && !self.module.requirements.provider_addresses.contains_key(name)
+                {
                     let diagnostic = unknown_function::undeclared_provider(provider.span, name);
                     self.report(file, diagnostic.at_most(severity));
                 }

@@ -135,7 +135,7 @@ impl<'a> BuiltInChecks<'a> {
         let mut child: Option<Arc<Module>> = None;
         for object in address.objects() {
             let module = child.as_deref().unwrap_or(self.module);
-            let Some(declaration) = module.symbol(&address.symbol_of(object)) else { return };
+            let Some(declaration) = module.symbol(&address.object_symbol(object)) else { return };
             let defining_file = &module.files[declaration.file];
             if !defining_file.is_primary() {
                 return;
@@ -157,12 +157,12 @@ impl<'a> BuiltInChecks<'a> {
 
             // A move starts in one instance of a call, which may be gone. A removal applies to all instances.
             let has_instances =
-                declaration.repetition.is_some() || address.key_of(object).is_some();
+                declaration.repetition.is_some() || address.instance_key_of(object).is_some();
             if has_instances && refactoring == RefactoringBlock::Moved {
                 return;
             }
 
-            let Some(next_child) = module.called(declaration, self.files) else { return };
+            let Some(next_child) = module.child_module_of(declaration, self.files) else { return };
             child = Some(next_child);
         }
     }
@@ -173,7 +173,7 @@ impl<'a> BuiltInChecks<'a> {
         if !address.ends_with(object) {
             return false;
         }
-        let Some(declaration) = self.module.symbol(&address.symbol_of(object)) else {
+        let Some(declaration) = self.module.symbol(&address.object_symbol(object)) else {
             return false;
         };
 
@@ -190,7 +190,7 @@ impl<'a> BuiltInChecks<'a> {
             return false;
         }
 
-        match (declaration.repetition, address.key_of(object)) {
+        match (declaration.repetition, address.instance_key_of(object)) {
             (None, None) => true,
             (Some(repetition), Some(AddressStep::Key(key))) => {
                 let argument = items.into_iter().find(|item| item.is(repetition.argument()));
@@ -248,7 +248,7 @@ fn instance_name(
     address: &ObjectAddress,
     object: AddressedObject,
 ) -> String {
-    match address.key_of(object) {
+    match address.instance_key_of(object) {
         Some(AddressStep::Key(key)) => format!("{}[{key}]", declaration.symbol.address),
         _ => declaration.symbol.address.to_string(),
     }

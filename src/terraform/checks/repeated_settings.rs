@@ -46,7 +46,7 @@ impl BuiltInChecks<'_> {
     pub(super) fn check_repeated_settings(&mut self) {
         let mut first_positions = HashMap::default();
         let has_terraform_block = |file: &ModuleFile| {
-            !file.settings.is_empty() && (file.role == Role::Override || file.is_primary())
+            !file.terraform_headers.is_empty() && (file.role == Role::Override || file.is_primary())
         };
 
         for terraform_block in self.sources.blocks("terraform", has_terraform_block) {

@@ -3,7 +3,7 @@
 use super::BuiltInChecks;
 use crate::diagnostic::Severity;
 use crate::id::{FileId, Id};
-use crate::terraform::grammar::non_constant;
+use crate::terraform::grammar::find_non_constant;
 use crate::terraform::model::{Role, SymbolKind};
 
 impl BuiltInChecks<'_> {
@@ -14,7 +14,7 @@ impl BuiltInChecks<'_> {
                 continue;
             }
 
-            for diagnostic in self.queries.analysis().mistakes_in_values(file) {
+            for diagnostic in self.queries.analysis().variable_file_mistakes(file) {
                 self.report(file_id, diagnostic);
             }
             self.check_constant_values(file_id);
@@ -26,12 +26,12 @@ impl BuiltInChecks<'_> {
         for attribute in self.sources.top_level(file) {
             let name = attribute.name();
             let Some(value) = attribute.value() else { continue };
-            let Some(diagnostic) = non_constant(attribute.document(), &name, value) else {
+            let Some(diagnostic) = find_non_constant(attribute.document(), &name, value) else {
                 continue;
             };
 
             // Terraform does not read the value of an undeclared variable.
-            let is_declared = self.module.named(SymbolKind::Variable, &[&name]).is_some();
+            let is_declared = self.module.find_by_names(SymbolKind::Variable, &[&name]).is_some();
             self.report(file, diagnostic.at_most(Severity::error_if(is_declared)));
         }
     }

@@ -77,7 +77,7 @@ pub(super) fn child_modules<'a>(module: &'a Module, files: Files<'_>) -> Vec<Chi
     let mut children = Vec::new();
 
     for call in module.symbols(SymbolKind::Module) {
-        let Ok(directory) = module.target(call, files) else { continue };
+        let Ok(directory) = module.call_directory(call, files) else { continue };
         let audience = module.files[call.file].audience();
 
         // In a cycle of calls, `TransitiveDemands` would wait for itself.

@@ -134,7 +134,8 @@ impl BuiltInChecks<'_> {
         }
 
         // An override file that is not there yet can replace a constraint.
-        let is_certain = self.module.lacks("required_providers") == Some(Severity::Error);
+        let is_certain =
+            self.module.severity_if_missing("required_providers") == Some(Severity::Error);
         self.report(file, diagnostic.at_most(Severity::error_if(is_certain)));
     }
 

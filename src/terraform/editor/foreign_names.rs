@@ -40,7 +40,7 @@ fn known_tool(cursor: &EditorCursor<'_>) -> Option<TerraformTool> {
     let module = cursor.files.get::<Module>(module_directory(&cursor.path, cursor.files));
     let toolchain = Toolchain::of(&module, cursor.files);
 
-    match toolchain.selected() {
+    match toolchain.selected_pin() {
         Some(pin) => Some(pin.tool),
         None if toolchain.is_opentofu() => Some(TerraformTool::OpenTofu),
         None => None,
@@ -49,7 +49,7 @@ fn known_tool(cursor: &EditorCursor<'_>) -> Option<TerraformTool> {
 
 /// Returns the names of the features of one kind that no release of a tool has.
 fn missing_features(tool: TerraformTool, kind: FeatureKind) -> impl Iterator<Item = &'static str> {
-    features::TABLE
+    features::FEATURE_TABLE
         .iter()
         .filter(move |feature| feature.kind == kind && feature.since.for_tool(tool).is_none())
         .flat_map(|feature| feature.names.iter().copied())

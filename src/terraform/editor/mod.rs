@@ -55,8 +55,8 @@ impl LanguageEditor for Terraform {
             }
             (_, ["module"], Some(name)) => {
                 let module = module_of(cursor);
-                let call = module.named(SymbolKind::Module, &[name]);
-                call.and_then(|call| module.target(call, *files).ok())
+                let call = module.find_by_names(SymbolKind::Module, &[name]);
+                call.and_then(|call| module.call_directory(call, *files).ok())
             }
             (_, [.., block_type], Some(label)) => {
                 return items_by_label(block_type, label).unwrap_or_default();
@@ -73,7 +73,7 @@ impl LanguageEditor for Terraform {
             return labels;
         }
 
-        match grammar::by_label(&header.block_type) {
+        match grammar::schemas_by_label(&header.block_type) {
             Some(bodies) if header.labels.is_empty() => to_strings(&bodies.names()),
             _ => Vec::new(),
         }
@@ -139,13 +139,14 @@ impl LanguageEditor for Terraform {
 
     fn type_at(&self, cursor: &EditorCursor<'_>) -> Option<(Span, Type)> {
         let module = module_of(cursor);
-        typing::type_at(&module, cursor.files, cursor_position(cursor, &module)?)
+        typing::type_at_position(&module, cursor.files, cursor_position(cursor, &module)?)
     }
 
     fn type_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         let module = module_of(cursor);
         let position = cursor_position(cursor, &module)?;
-        let type_of = |source: &str| typing::type_of(&module, cursor.files, position, source);
+        let type_of =
+            |source: &str| typing::type_of_source(&module, cursor.files, position, source);
 
         // These names are not values themselves, so their type is built from the types of their attributes.
         let names: &[&str] = match source {
@@ -197,7 +198,7 @@ impl LanguageEditor for Terraform {
 
 /// Returns the items of a block whose label selects its body, such as `backend "s3"`.
 fn items_by_label(block_type: &str, label: &str) -> Option<Vec<Item>> {
-    let (schema, body) = grammar::by_label(block_type)?.named(label)?;
+    let (schema, body) = grammar::schemas_by_label(block_type)?.named(label)?;
     Some(schema.body(body).items.clone())
 }
 

@@ -63,7 +63,7 @@ pub(super) fn add_moved_block(
     // Existing `moved` blocks keep the old name, so that the new block extends their chain.
     for (path, occurrences) in &mut rename.uses.occurrences_by_path {
         let references = files.get::<FileReferences>(path);
-        occurrences.retain(|occurrence| !is_in_any_span(&references.moved, occurrence));
+        occurrences.retain(|occurrence| !is_in_any_span(&references.moved_addresses, occurrence));
     }
     Ok(())
 }
@@ -76,8 +76,8 @@ fn check_earlier_addresses(
 ) -> Result<(), String> {
     for (path, occurrence) in rename.uses_of_new_name(files).all() {
         let references = files.get::<FileReferences>(path);
-        if is_in_any_span(&references.moved, occurrence)
-            || is_in_any_span(&references.removed, occurrence)
+        if is_in_any_span(&references.moved_addresses, occurrence)
+            || is_in_any_span(&references.removed_addresses, occurrence)
         {
             let reason = format!("`{}` is an earlier address in the block", block.to);
             return Err(rename.refusal(&reason, path, occurrence.name, files));
@@ -86,7 +86,7 @@ fn check_earlier_addresses(
 
     for (path, occurrence) in rename.uses.all() {
         let references = files.get::<FileReferences>(path);
-        if is_in_any_span(&references.removed, occurrence) {
+        if is_in_any_span(&references.removed_addresses, occurrence) {
             let reason = "its address is used by the `removed` block";
             return Err(rename.refusal(reason, path, occurrence.name, files));
         }

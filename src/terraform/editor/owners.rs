@@ -5,7 +5,7 @@
 
 use crate::db::Files;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::environments::declared::users_of;
+use crate::terraform::environments::declared::find_file_users;
 use crate::terraform::model::{Module, Role, SymbolKind, has_configuration, module_directory};
 use std::path::{Path, PathBuf};
 
@@ -17,7 +17,7 @@ pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
         return Some(nearest);
     }
 
-    let users = users_of(path, files);
+    let users = find_file_users(path, files);
     if users.len() == 1 { users.first().cloned() } else { None }
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn follow_module_step(
     }
 
     let module = files.get::<Module>(directory);
-    let call = module.named(SymbolKind::Module, &[step])?;
+    let call = module.find_by_names(SymbolKind::Module, &[step])?;
     let source = call.source()?.local_path()?;
     files.directory(directory, &*source)
 }

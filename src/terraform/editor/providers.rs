@@ -77,7 +77,7 @@ pub(super) fn provider_functions(cursor: &EditorCursor<'_>) -> Vec<PluginFunctio
     let mut providers = ModuleProviders::new(&module, cursor.files);
 
     let mut functions = Vec::new();
-    for local_name in module.requirements.declared.keys() {
+    for local_name in module.requirements.provider_addresses.keys() {
         let Some(provider) = providers.get(local_name) else { continue };
         let names = provider.names(DefinitionKind::Function).into_iter();
         for function in names.filter_map(|name| provider.get(DefinitionKind::Function, name)) {

@@ -10,7 +10,9 @@ use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::environments::declared::{DeclaredEnvironments, ValueSource, all_users_of};
+use crate::terraform::environments::declared::{
+    DeclaredEnvironments, ValueSource, find_all_file_users,
+};
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{
     CallSelector, FileDefinitions, FileReferences, Module, ModuleReferences, Role, SymbolKind,
@@ -56,28 +58,28 @@ pub(crate) struct UseSearch<'a> {
 
 impl UseSearch<'_> {
     /// Checks whether the renamed symbol is of this kind.
-    pub(crate) fn is(&self, kind: SymbolKind) -> bool {
+    pub(crate) fn renames_kind(&self, kind: SymbolKind) -> bool {
         self.rename.symbol.kind == kind.noun()
     }
 
     /// Checks whether callers use the symbol by its name.
     pub(crate) fn is_in_interface(&self) -> bool {
-        self.is(SymbolKind::Variable) || self.is(SymbolKind::Output)
+        self.renames_kind(SymbolKind::Variable) || self.renames_kind(SymbolKind::Output)
     }
 
     /// Returns the name of the symbol before the rename.
-    pub(crate) fn name(&self) -> &str {
+    pub(crate) fn name_before_rename(&self) -> &str {
         &self.rename.symbol.name
     }
 
     /// Returns the searched files that may contain the old name.
-    pub(crate) fn candidates(&self) -> impl Iterator<Item = &Path> {
+    pub(crate) fn candidate_files(&self) -> impl Iterator<Item = &Path> {
         let paths = self.rename.searched.iter().map(PathBuf::as_path);
-        paths.filter(|path| self.files.may_contain(path, self.name()))
+        paths.filter(|path| self.files.may_contain(path, self.name_before_rename()))
     }
 
     /// Refuses the rename at `span` in the file at `path`. Without a span, nothing was found and the rename can go on.
-    pub(crate) fn refuse(&self, reason: &str, path: &Path, span: Option<Span>) -> RenameVerdict {
+    pub(crate) fn refuse_at(&self, reason: &str, path: &Path, span: Option<Span>) -> RenameVerdict {
         match span {
             Some(span) => Err(self.rename.refusal(reason, path, span, self.files)),
             None => Ok(()),
@@ -85,9 +87,14 @@ impl UseSearch<'_> {
     }
 
     /// Refuses the rename if the file at `path` contains `word`.
-    pub(crate) fn refuse_word(&self, reason: &str, path: &Path, word: &str) -> RenameVerdict {
+    pub(crate) fn refuse_if_mentioned(
+        &self,
+        reason: &str,
+        path: &Path,
+        word: &str,
+    ) -> RenameVerdict {
         let Some(text) = self.files.text(path) else { return Ok(()) };
-        self.refuse(reason, path, find_word(&text, word).map(Span::from))
+        self.refuse_at(reason, path, find_word(&text, word).map(Span::from))
     }
 
     /// Refuses the rename if the module, a Terragrunt unit, a caller or any other file may hide a use.
@@ -96,7 +103,7 @@ impl UseSearch<'_> {
         orchestrator(self.files).check_rename(self)?;
 
         // Nothing outside of its module can refer to a local value.
-        if self.is(SymbolKind::Local) {
+        if self.renames_kind(SymbolKind::Local) {
             return Ok(());
         }
 
@@ -104,7 +111,7 @@ impl UseSearch<'_> {
             self.check_caller(caller)?;
         }
 
-        for path in self.candidates() {
+        for path in self.candidate_files() {
             let file_type = FileType::of(path);
             let is_terraform_language =
                 file_type.language.name == FileType::TERRAFORM.language.name;
@@ -112,13 +119,17 @@ impl UseSearch<'_> {
                 self.check_file(path)?;
             } else if is_terraform_language && self.is_in_interface() {
                 // The files of stacks count as Terraform, but are not analyzed, so any mention may be a use.
-                self.refuse_word("a stack may use it", path, self.name())?;
+                self.refuse_if_mentioned("a stack may use it", path, self.name_before_rename())?;
             }
         }
 
-        if self.is(SymbolKind::Variable) {
+        if self.renames_kind(SymbolKind::Variable) {
             for path in hidden_value_files(self.home, self.files) {
-                self.refuse_word("a hidden file may set it", &path, self.name())?;
+                self.refuse_if_mentioned(
+                    "a hidden file may set it",
+                    &path,
+                    self.name_before_rename(),
+                )?;
             }
             self.check_declared_environments()?;
         }
@@ -127,20 +138,25 @@ impl UseSearch<'_> {
 
     /// Refuses to rename a variable that an environment sets in a place that the rename does not change.
     fn check_declared_environments(&self) -> RenameVerdict {
-        let Some(environments) = DeclaredEnvironments::configured(self.home, self.files) else {
+        let Some(environments) = DeclaredEnvironments::from_configuration(self.home, self.files)
+        else {
             return Ok(());
         };
 
         for source in environments.sources() {
             match source {
-                ValueSource::Variable(inline) if inline.name == self.name() => {
+                ValueSource::Variable(inline) if inline.name == self.name_before_rename() => {
                     return Err(format!(
                         "cannot rename `{}`: `variables` in the configuration sets it",
                         inline.name
                     ));
                 }
                 ValueSource::File(path) if !self.changes_file(path) => {
-                    self.refuse_word("an environment may set it", path, self.name())?;
+                    self.refuse_if_mentioned(
+                        "an environment may set it",
+                        path,
+                        self.name_before_rename(),
+                    )?;
                 }
                 _ => {}
             }
@@ -166,11 +182,11 @@ impl UseSearch<'_> {
         self.rename.check_syntax(path, self.files)?;
 
         let text = self.files.text(path).unwrap_or_default();
-        for value in &self.files.get::<FileReferences>(path).unread {
-            if let Some(range) = find_word(&text[value.range()], self.name()) {
+        for value in &self.files.get::<FileReferences>(path).unparsed_values {
+            if let Some(range) = find_word(&text[value.range()], self.name_before_rename()) {
                 let span = Span::from(range).shifted(value.start);
                 let reason = "an expression that cannot be analyzed may use it";
-                return self.refuse(reason, path, Some(span));
+                return self.refuse_at(reason, path, Some(span));
             }
         }
         Ok(())
@@ -180,7 +196,7 @@ impl UseSearch<'_> {
     /// example by passing on the whole `module.NAME`.
     fn check_caller(&self, caller: &Path) -> RenameVerdict {
         self.check_module_is_readable(caller)?;
-        if !self.is(SymbolKind::Output) {
+        if !self.renames_kind(SymbolKind::Output) {
             return Ok(());
         }
 
@@ -192,7 +208,7 @@ impl UseSearch<'_> {
                 // module.db[var.output]
                 Some(CallSelector::Element | CallSelector::Splat) => true,
                 // module.db
-                None => call_use.escapes,
+                None => call_use.is_value_passed_on,
             };
             if !may_use_any_output {
                 continue;
@@ -201,7 +217,7 @@ impl UseSearch<'_> {
             let child_module = follow_module_step(caller, &call_use.call.name, self.files);
             if child_module.as_deref() == Some(self.home) {
                 let reason = format!("any output of `module.{}` may be used", call_use.call.name);
-                self.refuse(&reason, &module.files[file].path, Some(call_use.call.span))?;
+                self.refuse_at(&reason, &module.files[file].path, Some(call_use.call.span))?;
             }
         }
         Ok(())
@@ -209,12 +225,15 @@ impl UseSearch<'_> {
 
     /// Checks whether the module in `directory` has a variable with the old name.
     fn declares_variable(&self, directory: &Path) -> bool {
-        self.files.get::<Module>(directory).named(SymbolKind::Variable, &[self.name()]).is_some()
+        self.files
+            .get::<Module>(directory)
+            .find_by_names(SymbolKind::Variable, &[self.name_before_rename()])
+            .is_some()
     }
 
     /// Checks whether another module loads the variable file at `path`, and has a variable with the old name.
     fn is_loaded_for_other_variable(&self, path: &Path) -> bool {
-        let users = all_users_of(path, self.files);
+        let users = find_all_file_users(path, self.files);
         users.iter().any(|user| user != self.home && self.declares_variable(user))
     }
 
@@ -223,14 +242,18 @@ impl UseSearch<'_> {
         let owner = owning_module(path, self.files);
         if owner.as_deref() == Some(self.home) {
             self.check_file_is_readable(path)?;
-            if self.is(SymbolKind::Variable) && self.is_loaded_for_other_variable(path) {
-                self.refuse_word("an environment sets it for another module", path, self.name())?;
+            if self.renames_kind(SymbolKind::Variable) && self.is_loaded_for_other_variable(path) {
+                self.refuse_if_mentioned(
+                    "an environment sets it for another module",
+                    path,
+                    self.name_before_rename(),
+                )?;
             }
         } else {
             self.check_file_of_other_module(path, owner.as_deref())?;
         }
 
-        if self.is(SymbolKind::Variable) {
+        if self.renames_kind(SymbolKind::Variable) {
             self.check_shared_test_variable(path, owner.as_deref())?;
         }
         Ok(())
@@ -250,14 +273,18 @@ impl UseSearch<'_> {
         if self.is_in_interface()
             && module.symbols(SymbolKind::Module).any(|call| call.source().is_none())
         {
-            self.refuse_word("a module with a computed `source` may use it", path, self.name())?;
+            self.refuse_if_mentioned(
+                "a module with a computed `source` may use it",
+                path,
+                self.name_before_rename(),
+            )?;
         }
 
         let is_root_module = callers(self.home, self.files).is_empty();
-        if is_root_module && self.is(SymbolKind::Output) {
+        if is_root_module && self.renames_kind(SymbolKind::Output) {
             self.check_remote_state(path)?;
         }
-        if is_root_module && self.is(SymbolKind::Variable) {
+        if is_root_module && self.renames_kind(SymbolKind::Variable) {
             self.check_values_outside_module(path, &file, owner)?;
         }
         Ok(())
@@ -269,11 +296,11 @@ impl UseSearch<'_> {
 
         let file = self.files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else {
-            return self.refuse_word(REASON, path, self.name());
+            return self.refuse_if_mentioned(REASON, path, self.name_before_rename());
         };
         let selections = Selections::with_name(document, "outputs");
         if !selections.is_complete {
-            return self.refuse_word(REASON, path, self.name());
+            return self.refuse_if_mentioned(REASON, path, self.name_before_rename());
         }
 
         // data.terraform_remote_state.network.outputs.NAME
@@ -282,8 +309,8 @@ impl UseSearch<'_> {
             .iter()
             .flat_map(|selection| selection.steps_after("outputs"))
             .flatten()
-            .find(|output| output.text == self.name());
-        self.refuse(REASON, path, output.map(|output| output.span))
+            .find(|output| output.text == self.name_before_rename());
+        self.refuse_at(REASON, path, output.map(|output| output.span))
     }
 
     /// Refuses to rename a variable of a root module if a file elsewhere sets it, since any file can be
@@ -299,9 +326,9 @@ impl UseSearch<'_> {
             return Ok(());
         }
 
-        let value = file.values.iter().find(|value| *value.name.name == *self.name());
+        let value = file.values.iter().find(|value| *value.name.name == *self.name_before_rename());
         let span = value.map(|value| value.name.span);
-        self.refuse("a file outside of the module may set it", path, span)
+        self.refuse_at("a file outside of the module may set it", path, span)
     }
 
     /// Refuses to rename a variable at the top of a test if it is also set for another module. Such
@@ -317,7 +344,8 @@ impl UseSearch<'_> {
     fn check_shared_test_variable(&self, path: &Path, owner: Option<&Path>) -> RenameVerdict {
         let references = self.files.get::<FileReferences>(path);
         let mentions = references.mentions.iter().filter(|mention| {
-            mention.symbol.kind == SymbolKind::Variable && mention.symbol.name() == self.name()
+            mention.symbol.kind == SymbolKind::Variable
+                && mention.symbol.name() == self.name_before_rename()
         });
 
         // A mention is a name in a `variables` block. It has a source if its `run` block has a `module` block.
@@ -343,7 +371,7 @@ impl UseSearch<'_> {
             if is_set_for_both_modules {
                 let top_level_mention = mentions.clone().find(|mention| mention.source.is_none());
                 let span = top_level_mention.map(|mention| mention.name);
-                return self.refuse("a test sets it for several modules", path, span);
+                return self.refuse_at("a test sets it for several modules", path, span);
             }
         }
         Ok(())

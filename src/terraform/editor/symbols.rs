@@ -62,7 +62,7 @@ impl SymbolResolver for Terraform {
                 addresses.insert(address.to_string());
             }
 
-            if let Some(child) = module.called(declaration, files) {
+            if let Some(child) = module.child_module_of(declaration, files) {
                 for output in child.symbols(SymbolKind::Output) {
                     addresses.insert(format!("{address}.{}", output.symbol.name()));
                 }

@@ -113,7 +113,7 @@ fn computed_arguments(
 
     let sources = ModuleSources::new(module, *files);
     let scenario_values = &files.get::<AnswerValues>(directory).0;
-    let scenarios = scenario_values.names(directory, environment, *files);
+    let scenarios = scenario_values.scenario_labels(directory, environment, *files);
     let lookup = ValueLookup { typing: &typing, scenario_values, scenarios };
 
     // An override file can replace an argument, so the value that is written here may not apply.
@@ -220,7 +220,7 @@ impl ValueLookup<'_> {
     fn display(&self, declaration: &Declaration, argument: Node<'_>, value: &Type) -> String {
         let is_secret = self.typing.interface.is_secret(declaration.id);
         let value = if is_secret { value.hidden() } else { value.clone() };
-        self.typing.without_secret(argument, value).written()
+        self.typing.hide_if_secret(argument, value).written()
     }
 }
 

@@ -32,7 +32,7 @@ impl CandidateFile {
         } else {
             names
                 .iter()
-                .filter_map(|name| module.named(SymbolKind::Variable, &[name]))
+                .filter_map(|name| module.find_by_names(SymbolKind::Variable, &[name]))
                 .map(|variable| variable.id)
                 .collect()
         };
@@ -102,6 +102,6 @@ enum SharedName {
 fn is_first_unknown_name_typo(names: &[&str], module: &Module) -> bool {
     names
         .iter()
-        .find(|name| module.named(SymbolKind::Variable, &[name]).is_none())
+        .find(|name| module.find_by_names(SymbolKind::Variable, &[name]).is_none())
         .is_some_and(|name| module.name_correction(SymbolKind::Variable, name).is_some())
 }

@@ -51,7 +51,7 @@ impl ArgumentConverter<'_> {
         let instances = plan_instances(evaluator, items)?;
         let arguments: Vec<_> =
             items.iter().copied().filter(|item| !META_ARGUMENTS.contains(&&*item.name())).collect();
-        let schema = self.typing.schema(resource);
+        let schema = self.typing.resource_schema(resource);
 
         let values = instances.contexts().into_iter().map(|instance| {
             evaluator.context = instance;
@@ -114,7 +114,7 @@ impl ArgumentConverter<'_> {
                 add_blocks(&name, NestedBlocks::Known(vec![object]));
             } else {
                 let value = convert_argument(evaluator.infer(item), schema_of(&name));
-                fields.insert(name.into_owned(), self.typing.without_secret(item, value));
+                fields.insert(name.into_owned(), self.typing.hide_if_secret(item, value));
             }
         }
 

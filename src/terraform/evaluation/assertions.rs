@@ -28,7 +28,7 @@ use crate::syntax::reach::visit_parts;
 use crate::terraform::environments::guess::EnvironmentGuess;
 use crate::terraform::model::{ModuleSources, SymbolKind};
 use crate::terraform::reporter::ValueFinding;
-use crate::terraform::test_run::{TestRun, is_of_own_module};
+use crate::terraform::test_run::{TestRun, runs_own_module};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::types::{
@@ -95,7 +95,7 @@ fn conditions_to_decide(run: TestRun<'_>) -> Vec<Node<'_>> {
     let items = run.block.items();
     let is_partial =
         items.find("expect_failures").is_some() || items.find("plan_options").is_some();
-    if is_partial || !is_of_own_module(run.block) {
+    if is_partial || !runs_own_module(run.block) {
         return Vec::new();
     }
 
@@ -145,7 +145,7 @@ fn define_test_symbols(planner: &mut Planner<'_>, run: TestRun<'_>) {
 
     for output in planner.facts.module.symbols(SymbolKind::Output) {
         let value = planner.values.by_declaration[output.id].clone().unwrap_or(Type::UNKNOWN);
-        planner.values.in_question.insert(format!("output.{}", output.symbol.name()), value);
+        planner.values.replaced_values.insert(format!("output.{}", output.symbol.name()), value);
     }
 
     // A `variable` block in the test file may convert a value, or make it sensitive.
@@ -155,8 +155,8 @@ fn define_test_symbols(planner: &mut Planner<'_>, run: TestRun<'_>) {
     for attribute in run.values() {
         let name = attribute.name();
         if typing.interface.variable(&name).is_none() {
-            let value = typing.without_secret(attribute, typing.value_of(attribute));
-            planner.values.in_question.insert(format!("var.{name}"), value);
+            let value = typing.hide_if_secret(attribute, typing.value_of(attribute));
+            planner.values.replaced_values.insert(format!("var.{name}"), value);
         }
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn plan_body(evaluator: &mut BlockEvaluator<'_>, items: &[Node<'_>]) 
 
 /// Evaluates an argument or a nested block, if the scenario affects it.
 fn plan_item(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
-    if !evaluator.needs(item) {
+    if !evaluator.needs_item(item) {
         return;
     }
 

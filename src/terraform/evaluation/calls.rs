@@ -13,7 +13,7 @@ use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::guards::GuardContext;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::calls::check_arguments;
-use crate::terraform::typing::directories::into_called;
+use crate::terraform::typing::directories::value_for_callee;
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::{Marks, Type, TypeShape};
 use std::path::PathBuf;
@@ -37,7 +37,8 @@ impl Planner<'_> {
     pub(super) fn plan_call(&mut self, visit: &mut DeclarationVisit<'_>) -> InstanceValues {
         let DeclarationVisit { declaration: call, scenario, .. } = *visit;
         let items = self.facts.sources.items(call);
-        let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
+        let mut arguments =
+            self.typing.given_values.arguments.get(&call.id).cloned().unwrap_or_default();
 
         let Some(instances) = self.evaluate_repetition(visit, &items) else {
             self.plan_unknown_instances(visit, &items, arguments);
@@ -84,7 +85,7 @@ impl Planner<'_> {
 
         // The call may have no instance in this environment, so a mistake in the child module must not name it.
         let without_environment = Scenario {
-            environment: None,
+            environment_path: None,
             declared_environment: None,
             workspace: None,
             ..scenario.clone()
@@ -104,7 +105,7 @@ impl Planner<'_> {
         caller_scenario: &Scenario,
     ) -> Option<Scenario> {
         let call = visit.declaration;
-        let child = self.facts.called[call.id].as_ref()?;
+        let child = self.facts.called_interfaces[call.id].as_ref()?;
         let module = self.facts.module;
 
         // The arguments of a call with overrides are in several files, and a layer has only one file.
@@ -117,7 +118,7 @@ impl Planner<'_> {
         let site = CallSite {
             caller: Arc::clone(&self.typing.interface),
             id: call.id,
-            keys: visit.instance.keys(),
+            keys: visit.instance.known_keys(),
             layers: caller_scenario.layers.as_slice().into(),
         };
         // Only the diagnostics in local modules name the runs that fail.
@@ -130,7 +131,10 @@ impl Planner<'_> {
         let depth = caller_scenario.callers.len();
         let passed_values = arguments
             .iter()
-            .map(|given| GivenValue { value: into_called(&given.value, depth), ..given.clone() })
+            .map(|given| GivenValue {
+                value: value_for_callee(&given.value, depth),
+                ..given.clone()
+            })
             .collect();
         let path = module.files[call.file].path.clone();
         let layer = InputLayer {
@@ -145,7 +149,7 @@ impl Planner<'_> {
         Some(Scenario {
             layers: vec![layer],
             unset,
-            environment: caller_scenario.environment.clone(),
+            environment_path: caller_scenario.environment_path.clone(),
             declared_environment: caller_scenario.declared_environment.clone(),
             workspace,
             callers: caller_scenario.callers.iter().chain([&module.directory]).cloned().collect(),
@@ -156,7 +160,7 @@ impl Planner<'_> {
 
     /// Records the scenarios that a call gives to a local module.
     fn add_child_scenarios(&mut self, call: &Declaration, scenarios: Vec<Scenario>) {
-        let Some(child) = self.facts.called[call.id].as_ref() else { return };
+        let Some(child) = self.facts.called_interfaces[call.id].as_ref() else { return };
 
         // The module with this call records its calls when it is evaluated in its own scenarios.
         if self.purpose == EvaluationPurpose::Outputs {
@@ -201,7 +205,7 @@ fn update_arguments(arguments: &mut [GivenValue], updates: Vec<GivenValue>) {
 /// }
 /// ```
 fn assume_enabled(items: &[Node<'_>], arguments: &mut [GivenValue], guards: GuardContext<'_>) {
-    let guard = guards.of_block(items);
+    let guard = guards.block_guard(items);
     if guard.is_empty() {
         return;
     }
@@ -217,7 +221,7 @@ fn assume_enabled(items: &[Node<'_>], arguments: &mut [GivenValue], guards: Guar
             && matches!(value.shape(), TypeShape::Bool(None))
         {
             *value = Type::bool(holds).marked(value.marks());
-        } else if guard.tested.contains(&argument) {
+        } else if guard.tested_values.contains(&argument) {
             // A type cannot express "not empty", so a mark records that the value has passed a test.
             *value = value.clone().marked(Marks::GUARD);
         }

@@ -36,7 +36,7 @@ impl<'m> CustomLintState<'m> {
         files: Files<'_>,
     ) -> Self {
         let mut blocks = HashMap::default();
-        for mut subject in typing.subjects(&check, sources) {
+        for mut subject in typing.custom_lint_subjects(&check, sources) {
             if let Some(declaration) = subject.declaration {
                 let possible_tags = possible_default_tags(declaration, &check, sources, files);
                 subject.block.default_tags = shared_tags(&possible_tags);
@@ -59,7 +59,9 @@ impl Typing {
             RecordedValues(|value: Node<'_>| self.types.get(value.file, value.value_span()));
 
         let mut diagnostics = Vec::new();
-        for CustomLintSubject { mut block, declaration } in self.subjects(check, sources) {
+        for CustomLintSubject { mut block, declaration } in
+            self.custom_lint_subjects(check, sources)
+        {
             let possible_tags = match declaration {
                 Some(declaration) => possible_default_tags(declaration, check, sources, files),
                 None => vec![Type::UNKNOWN],
@@ -122,7 +124,7 @@ fn possible_default_tags(
     if !check.reads_all_tags() {
         return vec![Type::UNKNOWN];
     }
-    files.get::<DefaultTags>(&sources.module.directory).of_resource(block, sources)
+    files.get::<DefaultTags>(&sources.module.directory).values_for_resource(block, sources)
 }
 
 impl Planner<'_> {
@@ -184,7 +186,7 @@ impl Planner<'_> {
 
             // The inputs are searched from the item whose value the scenario has changed.
             let span = affected_item.unwrap_or_default();
-            let causes = || self.find_causes(visit, &visit.instance.keys(), file, span);
+            let causes = || self.find_causes(visit, &visit.instance.known_keys(), file, span);
             lints.reporter.report_with_causes(finding, FindingOrigin::Plan, causes);
         }
         self.custom_lints = Some(lints);
@@ -212,7 +214,7 @@ impl<'m> AttributeValues<'m> for ScenarioLookup<'_, '_> {
 
     fn may_have_new_values(&mut self, items: &mut dyn Iterator<Item = Node<'m>>) -> bool {
         for item in items {
-            if !self.has_focus || self.evaluator.needs(item) {
+            if !self.has_focus || self.evaluator.needs_item(item) {
                 self.affected_item.set(Some(item.extent()));
                 return true;
             }

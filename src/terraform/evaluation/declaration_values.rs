@@ -48,7 +48,12 @@ impl DeclarationValues {
 
     /// Returns what all values of an expression in one instance have in common, or `None` if the scenario does not
     /// affect the expression.
-    pub(crate) fn value_at(&self, instance: usize, file: FileId, span: Span) -> Option<Type> {
+    pub(crate) fn common_value_at(
+        &self,
+        instance: usize,
+        file: FileId,
+        span: Span,
+    ) -> Option<Type> {
         match self.values_at(instance, file, span)[..] {
             [] => None,
             [value] => Some(value.clone()),

@@ -16,7 +16,7 @@ use super::scenario::Scenario;
 use super::visit::DeclarationVisit;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::typing::bodies::{OutputValue, output_value};
+use crate::terraform::typing::bodies::{OutputValue, infer_output_value};
 use crate::terraform::typing::body_rules::check_body_rules;
 use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::types::{Marks, Type};
@@ -84,8 +84,9 @@ impl Planner<'_> {
         }
 
         let evaluated_output =
-            self.evaluate(visit, |evaluator| output_value(evaluator, output, &items));
-        if let Some(OutputValue { value, is_unmarked }) = evaluated_output {
+            self.evaluate(visit, |evaluator| infer_output_value(evaluator, output, &items));
+        if let Some(OutputValue { value, is_undeclared_sensitive: is_unmarked }) = evaluated_output
+        {
             self.values.by_declaration[output.id] =
                 Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
         }
@@ -101,7 +102,7 @@ impl Planner<'_> {
         items: &[Node<'_>],
     ) -> Option<BlockInstances> {
         let block = &self.facts.module.declarations[visit.declaration.id];
-        let is_known_without_scenario = self.typing.with_known_instances.contains(&block.id);
+        let is_known_without_scenario = self.typing.known_instance_blocks.contains(&block.id);
         let instances = self.evaluate(visit, |evaluator| {
             if is_known_without_scenario {
                 plan_instances(evaluator, items)
@@ -170,7 +171,7 @@ impl Planner<'_> {
 
         // Without any input, `each` can still be known, and a precondition can be false.
         let is_worth_evaluating = is_affected
-            || self.typing.with_known_instances.contains(&resource.id)
+            || self.typing.known_instance_blocks.contains(&resource.id)
             || resource.resource().is_some_and(|details| details.has_conditions);
         if !is_worth_evaluating {
             self.states[resource.id].presence = InstancePresence::Unknown;

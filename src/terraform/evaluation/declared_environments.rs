@@ -15,9 +15,9 @@ use crate::messages::invalid_value;
 use crate::terraform::environments::declared::{
     DeclaredEnvironment, DeclaredEnvironments, ValueSource,
 };
-use crate::terraform::grammar::non_constant;
+use crate::terraform::grammar::find_non_constant;
 use crate::terraform::model::{FileDefinitions, ModuleSources, SymbolKind};
-use crate::terraform::typing::WrittenValue;
+use crate::terraform::typing::ValueSite;
 use crate::terraform::typing::evaluator::item_named;
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::{Type, infer_constant};
@@ -77,7 +77,7 @@ impl ValueReader<'_> {
         environment: &DeclaredEnvironment,
     ) -> Option<InputLayer> {
         let interface = &self.typing.interface;
-        let variable = interface.find(SymbolKind::Variable, &inline.name)?;
+        let variable = interface.find_declaration(SymbolKind::Variable, &inline.name)?;
         let input = interface.input(variable)?;
 
         // Terraform parses the text of `-var` for every type that is not primitive, including `any`.
@@ -105,7 +105,7 @@ impl ValueReader<'_> {
         let value = if is_secret { value.hidden() } else { value };
 
         let unchecked_value = GivenValue::unknown(variable);
-        let written_value = WrittenValue {
+        let written_value = ValueSite {
             name: inline.name.as_str().into(),
             span: unchecked_value.value_span,
             syntax: None,
@@ -131,7 +131,7 @@ pub(super) fn has_type(variable: DeclarationId, sources: &ModuleSources<'_>) -> 
 pub(super) fn parse_value(text: &str) -> Option<Type> {
     ParsedFile::read_once(format!("value = (\n{text}\n)\n").into(), FileType::HCL, |file| {
         let attribute = file.valid_document()?.top_level().find("value")?;
-        if non_constant(attribute.document(), "value", attribute.value()?).is_some() {
+        if find_non_constant(attribute.document(), "value", attribute.value()?).is_some() {
             return None;
         }
         Some(infer_constant(attribute).value)

@@ -41,7 +41,7 @@ impl Derived for DefaultTags {
 
 impl DefaultTags {
     /// Returns the values for a resource. There is at least one value, which can be unknown.
-    pub(crate) fn of_resource(
+    pub(crate) fn values_for_resource(
         &self,
         resource: &Declaration,
         sources: &ModuleSources<'_>,
@@ -79,7 +79,10 @@ impl DefaultTags {
             let module = files.get::<Module>(caller);
             let caller_tags = files.get::<Self>(caller);
             for block in module.call_blocks() {
-                if module.target(block.merged, files).is_ok_and(|target| target == directory) {
+                if module
+                    .call_directory(block.merged, files)
+                    .is_ok_and(|target| target == directory)
+                {
                     tags_by_call.push(caller_tags.for_child_module(block.call.providers.as_ref()));
                 }
             }
@@ -99,7 +102,10 @@ impl DefaultTags {
         match providers {
             Some(PassedProviders::Listed(entries)) => {
                 for entry in entries {
-                    by_configuration.insert(entry.in_module.clone(), self.get(&entry.in_caller));
+                    by_configuration.insert(
+                        entry.child_configuration.clone(),
+                        self.get(&entry.caller_configuration),
+                    );
                 }
             }
             Some(PassedProviders::Unknown) => by_configuration.clear(),
@@ -120,7 +126,7 @@ impl DefaultTags {
             let Some(block) = declaration.provider() else { continue };
 
             // In a child module, an empty block stands for a configuration of the caller.
-            if block.has_settings || (is_root && !block.is_passed) {
+            if block.has_settings || (is_root && !block.is_passed_by_caller) {
                 tags.add_provider(declaration, &typing, &sources, files);
             }
         }

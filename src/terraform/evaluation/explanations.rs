@@ -12,7 +12,7 @@ use super::visit::DeclarationVisit;
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::ValueSource;
-use crate::terraform::environments::guess::stray_files;
+use crate::terraform::environments::guess::find_stray_files;
 use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, ModuleSources};
 use crate::terraform::typing::Typing;
@@ -47,7 +47,7 @@ impl<'m> Planner<'m> {
     }
 
     /// Returns the reason why a scenario gives a variable no known value.
-    pub(crate) fn why_unknown(
+    pub(crate) fn find_unknown_reason(
         &self,
         variable: &Declaration,
         scenario: &Scenario,
@@ -56,7 +56,7 @@ impl<'m> Planner<'m> {
             if scenario.unset == UnsetVariables::Unknown {
                 return Some(UnknownInputReason::UnknownKeys);
             }
-            return match self.typing.given.defaults.get(&variable.id) {
+            return match self.typing.given_values.defaults.get(&variable.id) {
                 Some(default) => self.doubt_about_default(default, variable.symbol.name()),
                 None => Some(UnknownInputReason::NoDefault),
             };
@@ -72,7 +72,7 @@ impl<'m> Planner<'m> {
         }
 
         // A value without a name only stands for whatever its file may set.
-        if scenario.environment.as_ref() == Some(&layer.path) {
+        if scenario.environment_path.as_ref() == Some(&layer.path) {
             return Some(UnknownInputReason::DoubtfulFile);
         }
 
@@ -144,7 +144,7 @@ impl<'m> Planner<'m> {
             return "no known run sets it".to_owned();
         }
 
-        match self.why_unknown(variable, scenario) {
+        match self.find_unknown_reason(variable, scenario) {
             Some(reason) => format!("{reason}; pass `--var`"),
             None => "a part of it is a placeholder or invalid; pass `--var`".to_owned(),
         }
@@ -154,7 +154,7 @@ impl<'m> Planner<'m> {
     pub(super) fn describe_assumptions(&self, run: &ModuleRun, scenario: &Scenario) -> Vec<String> {
         let ModuleFacts { module, files, .. } = self.facts;
         let is_guessed = run.origin == EnvironmentOrigin::Guessed && scenario.callers.is_empty();
-        let stray_paths = LazyCell::new(|| stray_files(module, files));
+        let stray_paths = LazyCell::new(|| find_stray_files(module, files));
 
         let mut notes = run.notes.clone();
         for &id in &self.order.vertices {
@@ -190,7 +190,7 @@ impl<'m> Planner<'m> {
             }
         }
 
-        let default = self.typing.given.defaults.get(&variable.id)?;
+        let default = self.typing.given_values.defaults.get(&variable.id)?;
         if default.is_empty && self.refined_value(variable.id).is_some() {
             return Some(format!("{name} has its empty default, which CI may replace"));
         }

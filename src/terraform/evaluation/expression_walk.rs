@@ -17,9 +17,9 @@ pub(super) struct ExpressionWalk<'s> {
 impl ModuleWalk for ExpressionWalk<'_> {
     fn observe(&mut self, _: FileId, _: Span, _: &Type) {}
 
-    fn note(&mut self, _: WalkEvent<'_>) {}
+    fn on_event(&mut self, _: WalkEvent<'_>) {}
 
-    fn keeps(&self, problem: &TypeProblem, _: Occasions) -> bool {
+    fn keeps_problem(&self, problem: &TypeProblem, _: Occasions) -> bool {
         let is_deprecation =
             matches!(problem.diagnostic.lint, deprecated_attribute::NAME | deprecated_block::NAME);
         problem.certainty >= Certainty::Evaluated && !is_deprecation

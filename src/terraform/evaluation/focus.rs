@@ -86,7 +86,7 @@ impl ModuleWalk for Focus {
         }
     }
 
-    fn note(&mut self, event: WalkEvent<'_>) {
+    fn on_event(&mut self, event: WalkEvent<'_>) {
         match event {
             WalkEvent::Secret => self.has_secret = true,
             WalkEvent::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
@@ -95,17 +95,17 @@ impl ModuleWalk for Focus {
     }
 
     /// Only an item that refers to a refined declaration or to an iterator can have a new value.
-    fn needs(&self, item: Node<'_>, context: &ValueContext) -> bool {
+    fn needs_item(&self, item: Node<'_>, context: &ValueContext) -> bool {
         self.covers_all_items
             || self.has_reference_in(item)
             || (context.each.is_some() && item.has_name_in_code("each"))
-            || (context.index.is_some() && item.has_name_in_code("count"))
+            || (context.count_index.is_some() && item.has_name_in_code("count"))
             || context.iterators.iter().any(|iterator| item.has_name_in_code(&iterator.name))
     }
 
     /// A scenario only reports what makes its plan fail. Any other problem was already reported without a
     /// scenario, or may not happen with these inputs.
-    fn keeps(&self, problem: &TypeProblem, occasions: Occasions) -> bool {
+    fn keeps_problem(&self, problem: &TypeProblem, occasions: Occasions) -> bool {
         !problem.is_reported_in_try
             && problem.certainty >= Certainty::Evaluated
             && occasions.is_validated_without_guard()

@@ -47,7 +47,8 @@ impl BlockInstances {
 
     /// Returns the context of each instance that is evaluated.
     pub(super) fn contexts(&self) -> Vec<ValueContext> {
-        let with_index = |index| ValueContext { index: Some(index), ..ValueContext::default() };
+        let with_index =
+            |index| ValueContext { count_index: Some(index), ..ValueContext::default() };
         let with_each = |element| ValueContext { each: Some(element), ..ValueContext::default() };
 
         match self {
@@ -134,7 +135,9 @@ pub(super) fn plan_instances_if_affected(
     items: &[Node<'_>],
 ) -> Option<BlockInstances> {
     match find_repetition(items) {
-        Some(repetition) if evaluator.needs(repetition) => plan_repetition(evaluator, repetition),
+        Some(repetition) if evaluator.needs_item(repetition) => {
+            plan_repetition(evaluator, repetition)
+        }
         Some(_) => None,
         None => plan_single_instance(evaluator, items),
     }

@@ -66,7 +66,7 @@ impl<'a> RunMocks<'a> {
                 overrides.iter().any(|candidate| candidate.block.is("override_module"));
             if is_replaced || (self.has_state && may_keep_old_values(declaration, sources)) {
                 let address = declaration.symbol.address.to_string();
-                planner.values.in_question.insert(address, Type::UNKNOWN);
+                planner.values.replaced_values.insert(address, Type::UNKNOWN);
             }
 
             if let Some(values) = self.mocked_values(declaration, &overrides) {

@@ -12,8 +12,8 @@ use super::visit::DeclarationVisit;
 use crate::analysis::cycles::TopologicalOrder;
 use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
-use crate::terraform::typing::block_references::{any_instances, call_instance};
-use crate::terraform::typing::directories::into_caller;
+use crate::terraform::typing::block_references::{call_instance, unknown_instances};
+use crate::terraform::typing::directories::value_for_caller;
 use crate::terraform::typing::{ModuleInterface, Typing};
 use crate::types::{Marks, ObjectField, Type};
 use std::collections::BTreeSet;
@@ -59,7 +59,7 @@ impl Planner<'_> {
         // There may be no instance, so the values of the outputs are not certain. A sensitive output stays sensitive.
         let any_instance = with_sensitive_outputs(&instance_type, instance_values.first()?)?;
         Some(match call.repetition {
-            Some(repetition) => any_instances(repetition, any_instance),
+            Some(repetition) => unknown_instances(repetition, any_instance),
             None => any_instance,
         })
     }
@@ -67,7 +67,7 @@ impl Planner<'_> {
     /// Checks whether the child module is ignored or excluded. The diagnostics of a caller must not show the values of
     /// such a module. They only show if a user asks for a check of the child module itself.
     fn calls_skipped_module(&self, call: &Declaration) -> bool {
-        let child = self.typing.interface.called(call);
+        let child = self.typing.interface.called_interface(call);
         child.is_some_and(|child| self.facts.files.is_skipped(child.directory()))
     }
 
@@ -80,7 +80,7 @@ impl Planner<'_> {
     ) -> Vec<Type> {
         let call = visit.declaration;
         let interface = &self.typing.interface;
-        let Some(child) = interface.called(call) else { return Vec::new() };
+        let Some(child) = interface.called_interface(call) else { return Vec::new() };
 
         let outputs_by_call = self
             .used_outputs
@@ -195,7 +195,7 @@ fn instance_value(
             || values[id] != child.outputs[id];
         let is_unmarked_secret = child.unmarked_sensitive_outputs.contains(&id);
         let value = if is_more_precise {
-            into_caller(value, caller_depth)
+            value_for_caller(value, caller_depth)
         } else if is_unmarked_secret {
             output_type.clone()
         } else {

@@ -201,7 +201,7 @@ impl<'m> Planner<'m> {
 
         let graph = &self.typing.interface.graph;
         for &id in &self.order.vertices {
-            if !graph.workspace_uses(id).is_empty() || graph.called[id].is_some() {
+            if !graph.workspace_uses(id).is_empty() || graph.called_interfaces[id].is_some() {
                 self.states[id].is_evaluated = false;
             }
         }
@@ -346,7 +346,7 @@ impl<'m> Planner<'m> {
 
         // In `module.network.vpc_id`, only that output counts. Most outputs of a refined call are not refined.
         if let Some(output) = reference.output()
-            && let Some(child) = &self.facts.called[id]
+            && let Some(child) = &self.facts.called_interfaces[id]
             && self.facts.module.declarations[id].repetition.is_none()
         {
             let name = child.module.declarations[output].symbol.name();

@@ -45,10 +45,12 @@ impl QuestionSubject {
         };
 
         let module = files.get::<Module>(directory);
-        if module.configuration().next().is_none() && unit.configs.is_empty() {
+        if module.configuration_files().next().is_none() && unit.configs.is_empty() {
             return Err("it has no Terraform module and no Terragrunt unit".to_owned());
         }
-        if let Some((_, broken_file)) = module.configuration().find(|(_, file)| file.is_broken()) {
+        if let Some((_, broken_file)) =
+            module.configuration_files().find(|(_, file)| file.is_broken())
+        {
             let path = files.shown(&broken_file.path).display();
             return Err(format!("`{path}` cannot be read or has a syntax error"));
         }
@@ -90,7 +92,7 @@ pub(crate) struct RunAnswer {
 }
 
 /// Returns an answer for each run, or the mistakes that do not depend on a run.
-pub(crate) fn ask(
+pub(crate) fn answer_question(
     expression: &str,
     subject: &QuestionSubject,
     files: Files<'_>,
@@ -139,7 +141,9 @@ fn unknown_name_diagnostic(reference: &Reference, module: &Module) -> Diagnostic
         unknown_symbol::unknown_without_fix(reference.span, symbol.kind.noun(), name, suggestion)
     };
 
-    let Some(suggestion) = module.intended(symbol) else { return report(&symbol.address, None) };
+    let Some(suggestion) = module.suggest_symbol(symbol) else {
+        return report(&symbol.address, None);
+    };
     let differs_only_in_name =
         suggestion.kind == symbol.kind && suggestion.type_name() == symbol.type_name();
     if differs_only_in_name {
@@ -171,7 +175,7 @@ impl Question<'_> {
         let targets: Vec<_> = self.declarations().map(|declaration| declaration.id).collect();
         let mut planner = Planner::for_answer(&targets, self.typing, self.sources, self.files);
         planner.run(scenario);
-        planner.values.in_question.clone_from(&self.unit_values);
+        planner.values.replaced_values.clone_from(&self.unit_values);
         if !self.selects_attribute() {
             self.reduce_resources_to_arguments(&mut planner, scenario);
         }
@@ -239,7 +243,7 @@ impl Question<'_> {
                 resource_values.push((resource.symbol.address.to_string(), value));
             }
         }
-        planner.values.in_question.extend(resource_values);
+        planner.values.replaced_values.extend(resource_values);
     }
 
     /// Evaluates the expression after a plan, and explains the parts of its value that are not known.

@@ -72,7 +72,7 @@ impl Planner<'_> {
     ) {
         // The reporter itself merges the mistakes that several scenarios have at the same place.
         let skips_overlap_check =
-            reporter.has_place_of(&finding) || finding.diagnostic.is_superseded();
+            reporter.has_finding_at_site(&finding) || finding.diagnostic.is_superseded();
         if !skips_overlap_check && !self.reported_places.insert(&mut finding, visit.run_names()) {
             return;
         }

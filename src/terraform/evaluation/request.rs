@@ -2,7 +2,7 @@
 
 use crate::db::Files;
 use crate::languages::FileType;
-use crate::terraform::environments::declared::{DeclaredEnvironment, all_users_of};
+use crate::terraform::environments::declared::{DeclaredEnvironment, find_all_file_users};
 use crate::types::Marks;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,14 +18,14 @@ pub(crate) struct EvalRequest {
     /// The name of the selected environment.
     pub(crate) environment: Option<String>,
     /// The values of flags such as `--var` and `--var-file`, which apply on top of each environment.
-    pub(crate) added: Option<Arc<DeclaredEnvironment>>,
+    pub(crate) flag_inputs: Option<Arc<DeclaredEnvironment>>,
     /// Whether `--show-files` is passed.
     pub(crate) shows_files: bool,
 }
 
 impl EvalRequest {
     /// Returns an address in backticks, with the directory of its module unless the user asks in that directory.
-    pub(crate) fn qualified(address: &str, module: &Path, files: Files<'_>) -> String {
+    pub(crate) fn qualify_address(address: &str, module: &Path, files: Files<'_>) -> String {
         match files.option::<Self>() {
             Some(request) if request.directory != module => {
                 format!("`{address}` of `{}`", files.shown_name(module))
@@ -52,5 +52,5 @@ fn may_have_secrets(path: &Path, files: Files<'_>) -> bool {
         || files.is_confidential(path)
         || files.may_contain(path, "PRIVATE KEY")
         || FileType::recognize(path).is_some()
-        || !all_users_of(path, files).is_empty()
+        || !find_all_file_users(path, files).is_empty()
 }

@@ -67,7 +67,7 @@ impl ScenarioResults {
     }
 
     /// Checks whether any variable file in another directory is checked against the module.
-    pub(crate) fn has_other_files(&self) -> bool {
+    pub(crate) fn has_external_files(&self) -> bool {
         !self.checked_files.is_empty()
     }
 

@@ -98,7 +98,9 @@ fn find_calls(caller: &ModuleInterface, directory: &Path) -> Vec<DeclarationId> 
     caller
         .module
         .symbols(SymbolKind::Module)
-        .filter(|call| caller.called(call).is_some_and(|child| child.directory() == directory))
+        .filter(|call| {
+            caller.called_interface(call).is_some_and(|child| child.directory() == directory)
+        })
         .map(|call| call.id)
         .collect()
 }

@@ -148,7 +148,7 @@ impl ModuleRun {
             reader.read_automatic_files(&EnvironmentGuess::of(&typing.interface.module, files));
 
         let scenario = Scenario {
-            environment: unit.configs.first().cloned(),
+            environment_path: unit.configs.first().cloned(),
             ..scenario_of_unit(&values, &automatic_layers, &mut reader)
         };
         let scenario = with_flag_inputs(scenario, &mut reader);
@@ -181,7 +181,7 @@ impl ModuleRun {
 
 /// Returns the name of a guessed environment of the module in `directory`, such as `env/prod` for `env/prod.tfvars`.
 fn guessed_name(scenario: &Scenario, directory: &Path) -> String {
-    if let Some(path) = &scenario.environment
+    if let Some(path) = &scenario.environment_path
         && let Ok(relative_path) = path.strip_prefix(directory)
     {
         let name = relative_path.to_string_lossy();
@@ -192,7 +192,7 @@ fn guessed_name(scenario: &Scenario, directory: &Path) -> String {
 
 /// Adds the flags of `rf eval` to the scenario of a root module.
 fn with_flag_inputs(mut scenario: Scenario, reader: &mut ValueReader<'_>) -> Scenario {
-    if let Some(EvalRequest { added: Some(flags), .. }) = reader.files.option() {
+    if let Some(EvalRequest { flag_inputs: Some(flags), .. }) = reader.files.option() {
         scenario.layers.extend(reader.read_sources(flags, FileAssociation::AdHoc));
         scenario.workspace = flags.workspace.as_deref().map(Arc::from).or(scenario.workspace);
     }

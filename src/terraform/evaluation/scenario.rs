@@ -18,7 +18,7 @@ pub(crate) struct Scenario {
     /// What the variables get that no layer sets.
     pub(crate) unset: UnsetVariables,
     /// The variable file or the Terragrunt unit with which the root module is run.
-    pub(crate) environment: Option<PathBuf>,
+    pub(crate) environment_path: Option<PathBuf>,
     /// The environment of the root module, if the configuration or the command line declares it. It replaces the file.
     pub(super) declared_environment: Option<Arc<DeclaredEnvironment>>,
     /// The value of `terraform.workspace`, if it is known.

@@ -18,7 +18,7 @@ impl Scenario {
             return Some(declared.name.clone());
         }
 
-        let path = self.environment.as_ref().or(self.callers.first())?;
+        let path = self.environment_path.as_ref().or(self.callers.first())?;
         let relative_path = from_repository(path, files);
         if relative_path.as_os_str().is_empty() {
             return None;
@@ -47,7 +47,7 @@ impl Scenario {
     pub(super) fn name(&self, files: Files<'_>) -> String {
         let environment = match &self.declared_environment {
             Some(declared) => Some(format!("environment `{}`", declared.name)),
-            None => self.environment.as_ref().map(|path| quoted_path(path, files)),
+            None => self.environment_path.as_ref().map(|path| quoted_path(path, files)),
         };
         let last_layer = match self.layers.last() {
             Some(layer) if !layer.is_inline() => layer,

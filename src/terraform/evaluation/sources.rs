@@ -118,7 +118,8 @@ impl ModuleScenarios {
         if purpose == EvaluationPurpose::Proof {
             // A fix has to be right for every environment, so no kind of environment replaces another kind.
             if has_flags
-                && let Some(configured) = DeclaredEnvironments::configured(&module.directory, files)
+                && let Some(configured) =
+                    DeclaredEnvironments::from_configuration(&module.directory, files)
             {
                 self.add_declared_environments(&configured, &automatic_layers, &mut reader);
             }
@@ -214,7 +215,7 @@ impl ModuleScenarios {
             Ok(values) => scenario_of_unit(&values, automatic_layers, reader),
             Err(reason) => {
                 self.omissions.add(OmissionKind::Values, reason, None);
-                self.add(&Scenario { environment, ..Scenario::default() }, files);
+                self.add(&Scenario { environment_path: environment, ..Scenario::default() }, files);
                 return;
             }
         };
@@ -227,12 +228,12 @@ impl ModuleScenarios {
             let unit_name = if directory.is_empty() { None } else { Some(directory) };
             self.omissions.add(OmissionKind::Values, UncheckedInputs::UnknownKeys, unit_name);
         }
-        self.add(&Scenario { environment, ..scenario }, files);
+        self.add(&Scenario { environment_path: environment, ..scenario }, files);
     }
 }
 
 /// Checks whether a directory has nothing but variables, which other modules have through symlinks.
 pub(crate) fn only_shares_variables(module: &Module, files: Files<'_>) -> bool {
     module.declarations.iter().all(|declaration| declaration.variable().is_some())
-        && module.configuration().any(|(_, file)| files.is_target_of_links(&file.path))
+        && module.configuration_files().any(|(_, file)| files.is_target_of_links(&file.path))
 }

@@ -5,9 +5,9 @@ use super::layers::InputLayer;
 use super::scenario::{Scenario, ScenarioOrigin, UnsetVariables};
 use crate::db::Files;
 use crate::terraform::model::{ModuleSources, Role, SymbolKind};
-use crate::terraform::test_run::{TestRun, is_of_own_module};
+use crate::terraform::test_run::{TestRun, runs_own_module};
 use crate::terraform::typing::inputs::GivenValue;
-use crate::terraform::typing::{Typing, WrittenValue};
+use crate::terraform::typing::{Typing, ValueSite};
 use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::rc::Rc;
@@ -75,7 +75,7 @@ pub(super) fn scenario_of_run(
     Scenario {
         layers,
         unset: UnsetVariables::RealDefault,
-        environment: Some(path.clone()),
+        environment_path: Some(path.clone()),
         origin: ScenarioOrigin::Test,
         ..Scenario::default()
     }
@@ -86,7 +86,7 @@ pub(super) fn scenario_of_run(
 fn plans_whole_module(run: TestRun<'_>) -> bool {
     const RESTRICTIONS: [&str; 3] = ["expect_failures", "plan_options", "override_module"];
 
-    is_of_own_module(run.block)
+    runs_own_module(run.block)
         && RESTRICTIONS.iter().all(|name| run.block.items().find(name).is_none())
         && run.top_level.find("override_module").is_none()
 }
@@ -102,13 +102,14 @@ fn read_run_values(
 
     let mut values = Vec::new();
     for attribute in run.values() {
-        let Some(variable) = interface.find(SymbolKind::Variable, &attribute.name()) else {
+        let Some(variable) = interface.find_declaration(SymbolKind::Variable, &attribute.name())
+        else {
             continue;
         };
         let Some(input) = interface.input(variable) else { continue };
 
         let value = typing.value_of(attribute);
-        let mut check_result = input.check(&WrittenValue::of(attribute), &value, budget);
+        let mut check_result = input.check(&ValueSite::of(attribute), &value, budget);
 
         // This call is only here for its side effect: it marks the diagnostic at the variable as superseded. The check
         // of the test file reports the warnings themselves.

@@ -76,7 +76,7 @@ fn unconverted_input(
     directory: &Path,
     files: Files<'_>,
 ) -> Option<Type> {
-    let flags = files.option::<EvalRequest>().and_then(|request| request.added.as_ref());
+    let flags = files.option::<EvalRequest>().and_then(|request| request.flag_inputs.as_ref());
     let flag_sources = flags.iter().flat_map(|flags| &flags.sources);
     let last_source = unit
         .arguments

@@ -6,7 +6,7 @@ use super::scenario::{Scenario, UnsetVariables};
 use super::value_files::{FileAssociation, ValueReader};
 use crate::terraform::deployment::{InputsObject, UnitValues};
 use crate::terraform::model::{ModuleSources, SymbolKind};
-use crate::terraform::typing::WrittenValue;
+use crate::terraform::typing::ValueSite;
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::{Marks, Type, TypeShape, convert};
 use std::borrow::Cow;
@@ -24,7 +24,7 @@ pub(super) fn scenario_of_unit(
             scenario.layers.clear();
             scenario.unset = UnsetVariables::Unknown;
         }
-        if inputs.other.has_cause() {
+        if inputs.fallback_value.has_cause() {
             scenario.layers.push(layer_of_unknown_keys(inputs, reader));
         }
         scenario.layers.push(layer_of_known_keys(inputs, reader));
@@ -43,7 +43,7 @@ fn layer_of_unknown_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> Inp
     let values = module
         .symbols(SymbolKind::Variable)
         .map(|variable| GivenValue {
-            value: inputs.other.clone(),
+            value: inputs.fallback_value.clone(),
             ..GivenValue::unknown(variable.id)
         })
         .collect();
@@ -59,7 +59,9 @@ fn layer_of_known_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> Input
 
     let mut values = Vec::new();
     for input in &inputs.values {
-        let Some(variable) = interface.find(SymbolKind::Variable, &input.name) else { continue };
+        let Some(variable) = interface.find_declaration(SymbolKind::Variable, &input.name) else {
+            continue;
+        };
         let Some(variable_input) = interface.input(variable) else { continue };
 
         // A variable without a type gets the text of the environment variable as it is.
@@ -79,7 +81,7 @@ fn layer_of_known_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> Input
         if value.is_unknown() {
             values.push(GivenValue { value, ..given });
         } else {
-            let written_value = WrittenValue {
+            let written_value = ValueSite {
                 name: Cow::Borrowed(&input.name),
                 span: input.value_span,
                 syntax: None,

@@ -37,18 +37,17 @@ impl UsedOutputs {
             if let Some(output) = reference.output() {
                 // `module.network.vpc_id`
                 by_call.entry(target).or_default().insert(output);
-            } else if graph.called[target].is_some() {
+            } else if graph.called_interfaces[target].is_some() {
                 // `module.network`
                 calls_used_as_whole.insert(target);
             }
         }
 
         for call in calls_used_as_whole {
-            let Some(child) = &graph.called[call] else { continue };
-            let outputs = child
-                .module
-                .symbols(SymbolKind::Output)
-                .filter_map(|output| child.find(SymbolKind::Output, output.symbol.name()));
+            let Some(child) = &graph.called_interfaces[call] else { continue };
+            let outputs = child.module.symbols(SymbolKind::Output).filter_map(|output| {
+                child.find_declaration(SymbolKind::Output, output.symbol.name())
+            });
             by_call.insert(call, outputs.collect());
         }
         Self { by_call }

@@ -8,12 +8,12 @@ use crate::messages::invalid_value;
 use crate::path::is_same_path;
 use crate::source::is_outside;
 use crate::syntax::document::{Document, Node};
-use crate::terraform::environments::declared::{DeclaredEnvironments, users_of};
+use crate::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::terraform::environments::guess::{EnvironmentGuess, GuessedEnvironment};
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::model::{Role, SymbolKind, missing_generated_files};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::inputs::{GivenValue, MistakePlacement, ValueFile};
+use crate::terraform::typing::inputs::{GivenValue, MistakePlacement, VariableFile};
 use crate::types::StepBudget;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -93,7 +93,7 @@ impl<'a> ValueReader<'a> {
         let mut scenarios = Vec::new();
         for environment in &guess.selected {
             let mut scenario =
-                Scenario { environment: Some(environment.path.clone()), ..base.clone() };
+                Scenario { environment_path: Some(environment.path.clone()), ..base.clone() };
             scenario.layers.push(self.read_guessed(environment, guess));
             scenarios.push(scenario);
         }
@@ -119,7 +119,9 @@ impl<'a> ValueReader<'a> {
             values = self.without_sample_values(&values);
         }
 
-        values.extend(guess.set_elsewhere(environment).into_iter().map(GivenValue::unknown));
+        values.extend(
+            guess.variables_set_elsewhere(environment).into_iter().map(GivenValue::unknown),
+        );
         InputLayer::new(path.clone(), values, self.files)
     }
 
@@ -154,7 +156,7 @@ impl<'a> ValueReader<'a> {
         // A file of the module itself has been checked with the module.
         let module = &self.typing.interface.module;
         if let Some(id) = module.file_ids().find(|id| is_same_path(&module.files[*id].path, path))
-            && let Some(values) = self.typing.given.files.get(&id)
+            && let Some(values) = self.typing.given_values.files.get(&id)
         {
             return values.clone();
         }
@@ -190,7 +192,7 @@ impl<'a> ValueReader<'a> {
             MistakePlacement::Nowhere
         };
 
-        let file = ValueFile {
+        let file = VariableFile {
             path,
             is_confidential,
             placement,
@@ -203,7 +205,7 @@ impl<'a> ValueReader<'a> {
         if is_associated {
             self.checked_files.insert(path.to_owned(), checked_file.warnings);
         }
-        checked_file.given
+        checked_file.values
     }
 
     /// Checks whether a variable file in another directory shows its mistakes itself. It does if `rf lint` finds the
@@ -219,7 +221,7 @@ impl<'a> ValueReader<'a> {
 
         Role::of_file(path) == Role::Values
             && !is_hidden
-            && users_of(path, self.files).contains(directory)
+            && find_file_users(path, self.files).contains(directory)
     }
 
     /// Returns an unknown value for each variable of the module.
@@ -248,7 +250,7 @@ impl<'a> ValueReader<'a> {
     /// Makes the values of a sample unknown. A value that only repeats its default does not ask for a change, and is
     /// left out.
     fn without_sample_values(&self, sample: &[GivenValue]) -> Vec<GivenValue> {
-        let defaults = &self.typing.given.defaults;
+        let defaults = &self.typing.given_values.defaults;
         let repeats_default = |given: &GivenValue| {
             defaults.get(&given.variable).is_some_and(|default| default.value == given.value)
         };

@@ -37,7 +37,7 @@ pub(crate) struct ScenarioValues {
     pub(crate) is_exhaustive: bool,
 }
 
-/// The module, the scenario and the instance in which [`ScenarioValues::causes`] searches.
+/// The module, the scenario and the instance in which [`ScenarioValues::find_causes`] searches.
 pub(crate) struct CauseSearch<'a> {
     pub(crate) scenario: ScenarioId,
     /// The index of the instance, if it is known.
@@ -77,7 +77,7 @@ impl ScenarioValues {
         }
 
         // An excerpt lacks a part of its module, and a directory without configuration has nothing to evaluate.
-        if module.is_excerpt || module.configuration().next().is_none() {
+        if module.is_excerpt || module.configuration_files().next().is_none() {
             return Self::default();
         }
 
@@ -210,7 +210,7 @@ impl ScenarioValues {
 
     /// Returns the id and the name of each scenario. If an `environment` is selected, only returns the scenarios of
     /// its runs, under the names of these runs.
-    pub(crate) fn names(
+    pub(crate) fn scenario_labels(
         &self,
         directory: &Path,
         environment: Option<&str>,
@@ -243,7 +243,7 @@ impl ScenarioValues {
     }
 
     /// Returns the inputs from which an instance in a scenario computes the expression at a span.
-    pub(crate) fn causes(
+    pub(crate) fn find_causes(
         &self,
         search: &CauseSearch<'_>,
         declaration: &Declaration,

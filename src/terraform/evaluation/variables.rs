@@ -87,7 +87,9 @@ impl Planner<'_> {
         let interface = &self.typing.interface;
 
         // If two variables have the same name, callers only set the first.
-        if interface.find(SymbolKind::Variable, variable.symbol.name()) != Some(variable.id) {
+        if interface.find_declaration(SymbolKind::Variable, variable.symbol.name())
+            != Some(variable.id)
+        {
             return None;
         }
         let input = interface.input(variable.id)?;
@@ -123,7 +125,7 @@ impl Planner<'_> {
             return self.unset_value_for_proof(variable, input);
         }
 
-        let default = self.typing.given.defaults.get(&variable.id)?;
+        let default = self.typing.given_values.defaults.get(&variable.id)?;
         let applies = match scenario.unset {
             UnsetVariables::Unknown => false,
             UnsetVariables::RealDefault if scenario.is_made_up() && default.is_empty => false,
@@ -147,7 +149,7 @@ impl Planner<'_> {
         input: &VariableInput,
     ) -> Option<ResolvedValue> {
         let value = if input.has_default {
-            self.typing.given.defaults.get(&variable.id)?.value.clone()
+            self.typing.given_values.defaults.get(&variable.id)?.value.clone()
         } else {
             self.typing.declaration_values[variable.id].clone()?.not_null()
         };

@@ -51,6 +51,6 @@ impl<'a> DeclarationVisit<'a> {
 
     /// Takes the values in the current instance, and prepares the focus for the next instance.
     pub(super) fn finish_instance(&mut self) -> ObservedValues {
-        self.focus.finish_instance().with_keys(self.instance.keys())
+        self.focus.finish_instance().with_keys(self.instance.known_keys())
     }
 }

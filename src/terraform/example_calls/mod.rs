@@ -8,8 +8,8 @@ mod sources;
 
 use super::model::SymbolKind;
 use super::purpose::{EmptyValues, without_placeholders};
-use super::typing::inputs::dropped_attributes;
-use super::typing::{ModuleInterface, WrittenValue};
+use super::typing::inputs::find_dropped_attributes;
+use super::typing::{ModuleInterface, ValueSite};
 use crate::analysis::symbols::SymbolResolver;
 use crate::analysis::{Analyzer, EdgeReason, UnitEdge, UnitReport};
 use crate::db::{Files, ParsedFile};
@@ -111,8 +111,12 @@ fn check_argument(
 
         let directory = files.shown_directory(child.directory()).to_string_lossy();
         let suggestion = child.module.name_correction(SymbolKind::Variable, &name);
-        let diagnostic =
-            unknown_argument::in_example(argument.name_span(), &name, &directory, suggestion);
+        let diagnostic = unknown_argument::unknown_in_example(
+            argument.name_span(),
+            &name,
+            &directory,
+            suggestion,
+        );
         return vec![diagnostic.into()];
     };
 
@@ -123,13 +127,13 @@ fn check_argument(
 
     let value = example_value(argument, child);
     let mut diagnostics = Vec::new();
-    for problem in input.check(&WrittenValue::of(argument), &value, budget).problems {
+    for problem in input.check(&ValueSite::of(argument), &value, budget).problems {
         if VALUE_LINTS.contains(&problem.diagnostic.lint) {
             diagnostics.push(problem.diagnostic);
         }
     }
 
-    let attribute_diagnostics = dropped_attributes(&name, argument, &input.constraint);
+    let attribute_diagnostics = find_dropped_attributes(&name, argument, &input.constraint);
     diagnostics.extend(attribute_diagnostics.into_iter().map(FullDiagnostic::from));
     diagnostics
 }

@@ -1,6 +1,6 @@
 //! Checks which items a block can contain or combine, and which type its label can select.
 
-use super::{GrammarRules, by_label};
+use super::{GrammarRules, schemas_by_label};
 use crate::diagnostic::Severity;
 use crate::id::FileId;
 use crate::messages::{
@@ -168,7 +168,7 @@ impl<'t> GrammarRules<'_, 't> {
     /// Checks a backend or a provisioner against the schema that its label selects.
     pub(super) fn check_against_label_schema(&mut self, block: &Block<'t>) {
         let block_type = &*block.block_type.text;
-        let Some(schemas) = by_label(block_type) else { return };
+        let Some(schemas) = schemas_by_label(block_type) else { return };
         let [label] = &block.labels[..] else { return };
 
         if let Some(diagnostics) = schemas.check_as(&label.text, self.document, block) {

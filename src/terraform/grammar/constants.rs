@@ -24,7 +24,7 @@ enum ComputedPart {
 
 /// Returns a diagnostic for the first reference or function call in the value of the attribute `name`, or `None` if
 /// the value is constant.
-pub(crate) fn non_constant(
+pub(crate) fn find_non_constant(
     document: Document<'_>,
     name: &str,
     value: ValueRef<'_>,
@@ -93,7 +93,11 @@ fn may_contain_name(text: &str, tokens: &[Token]) -> bool {
 
 impl<'t> GrammarRules<'_, 't> {
     pub(super) fn check_constant(&mut self, attribute: &Attribute<'t>) {
-        self.diagnostics.extend(non_constant(self.document, &attribute.name.text, attribute.value));
+        self.diagnostics.extend(find_non_constant(
+            self.document,
+            &attribute.name.text,
+            attribute.value,
+        ));
     }
 
     /// Reports the attributes in a body that are not constant.

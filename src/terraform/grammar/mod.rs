@@ -26,7 +26,7 @@ use requirements::VersionSyntax;
 use std::path::Path;
 use std::sync::LazyLock;
 
-pub(crate) use constants::{find_unavailable_reference, non_constant};
+pub(crate) use constants::{find_non_constant, find_unavailable_reference};
 pub(crate) use keywords::keywords;
 pub(crate) use names::RESERVED_VARIABLE_NAMES;
 pub(super) use names::is_provider_name;
@@ -44,7 +44,7 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     let role = Role::of_file(path);
 
     let mut diagnostics = Vec::new();
-    if let Some(grammar) = of_file(path) {
+    if let Some(grammar) = grammar_of_file(path) {
         let schema_diagnostics = grammar.check(document, &|body, diagnostics| {
             GrammarRules { document, role, diagnostics }.check_body(body);
         });
@@ -76,7 +76,7 @@ fn downgrade_duplicate_run(diagnostic: Diagnostic) -> Diagnostic {
 }
 
 /// Returns the grammar of the file at `path`.
-pub(crate) fn of_file(path: &Path) -> Option<&'static BuiltIn> {
+pub(crate) fn grammar_of_file(path: &Path) -> Option<&'static BuiltIn> {
     match base_extension(path) {
         "tf" | "tofu" => Some(&MODULE),
         "tftest" | "tofutest" => Some(&TEST),
@@ -92,7 +92,7 @@ fn base_extension(path: &Path) -> &str {
 }
 
 /// Returns the schemas of all backends or of all provisioners. The label of a block selects its schema.
-pub(crate) fn by_label(block_type: &str) -> Option<&'static BuiltIn> {
+pub(crate) fn schemas_by_label(block_type: &str) -> Option<&'static BuiltIn> {
     match block_type {
         "backend" => Some(&BACKENDS),
         "provisioner" => Some(&PROVISIONERS),

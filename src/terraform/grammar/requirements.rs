@@ -1,6 +1,6 @@
 //! Checks the syntax of the sources and version constraints of providers and modules.
 
-use super::{AddressForm, GrammarRules, is_provider_name, non_constant};
+use super::{AddressForm, GrammarRules, find_non_constant, is_provider_name};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::eval::Value;
@@ -120,7 +120,7 @@ impl<'t> GrammarRules<'_, 't> {
                 self.report(wrong_type::mismatch(value.span(), &name.text, reason, None));
             } else {
                 // The short form only has a constraint: `aws = "~> 5.0"`.
-                self.diagnostics.extend(non_constant(self.document, &name.text, value));
+                self.diagnostics.extend(find_non_constant(self.document, &name.text, value));
                 self.check_version(value, VersionSyntax::Strict);
             }
         }

@@ -34,9 +34,9 @@ pub(crate) struct GuardContext<'a> {
 
 impl<'a> GuardContext<'a> {
     /// Returns the condition under which `count`, `for_each` or `enabled` among the items of a block let it exist.
-    pub(crate) fn of_block(self, items: &[Node<'_>]) -> Guard {
+    pub(crate) fn block_guard(self, items: &[Node<'_>]) -> Guard {
         let guard = match items.iter().find(|item| is_repetition(**item)) {
-            Some(repetition) => Guard::of_count(*repetition, self),
+            Some(repetition) => Guard::from_repetition(*repetition, self),
             None => Guard::default(),
         };
 
@@ -50,11 +50,11 @@ impl<'a> GuardContext<'a> {
         };
 
         let source = GuardSource { file: enabled.file, tree: &tree };
-        guard.and(source, tree.expression(), true, self)
+        guard.with_condition(source, tree.expression(), true, self)
     }
 
     /// Returns the attributes of a declaration with their guards. Skips the items that `is_wanted` rejects.
-    pub(crate) fn attributes(
+    pub(crate) fn guarded_attributes(
         self,
         declaration: &Declaration,
         is_wanted: fn(Node<'_>) -> bool,
@@ -109,7 +109,7 @@ impl<'a> GuardContext<'a> {
         is_wanted: fn(Node<'_>) -> bool,
     ) -> Vec<(Node<'a>, Guard)> {
         let mut inner_guard = outer_guard.clone();
-        inner_guard.extend(self.of_block(&items));
+        inner_guard.extend(self.block_guard(&items));
 
         let mut guarded_items = Vec::new();
         for item in items.into_iter().filter(|item| is_wanted(*item)) {

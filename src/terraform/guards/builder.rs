@@ -95,7 +95,7 @@ impl<'a> GuardBuilder<'a> {
             return;
         }
 
-        self.guard.decided.push((Fingerprint::of(condition), holds));
+        self.guard.decided_conditions.push((Fingerprint::of(condition), holds));
         if let Some(LocalDefinition { file, tree }) = self.expand_local(condition) {
             self.add_condition(GuardSource { file, tree: &tree }, tree.expression(), holds);
             return;
@@ -134,7 +134,7 @@ impl<'a> GuardBuilder<'a> {
         };
         if is_presence_test {
             let sides = [left, right].map(|side| Fingerprint::of(without_length(side)));
-            self.guard.tested.extend(sides);
+            self.guard.tested_values.extend(sides);
         }
 
         match (operator, holds) {
@@ -247,7 +247,7 @@ impl<'a> GuardBuilder<'a> {
         self.expansions_left -= 1;
 
         let sources = self.context.sources;
-        let local = sources.module.named(SymbolKind::Local, &[name])?;
+        let local = sources.module.find_by_names(SymbolKind::Local, &[name])?;
         let attribute = sources.nodes(local).last()?;
         if attribute.is_json() {
             return None;

@@ -28,9 +28,9 @@ pub(crate) struct Guard {
     operands: Vec<GuardOperand>,
     /// Each condition and each of its parts, with the value that it must have. For `!var.legacy`, these are
     /// `!var.legacy` with `true` and `var.legacy` with `false`.
-    pub(crate) decided: Vec<(Fingerprint, bool)>,
+    pub(crate) decided_conditions: Vec<(Fingerprint, bool)>,
     /// The operands of the tests for presence that hold, such as `x` in `x != ""` or in `length(x) > 0`.
-    pub(crate) tested: Vec<Fingerprint>,
+    pub(crate) tested_values: Vec<Fingerprint>,
     /// Whether the code also needs something that no operand expresses, such as an element in a collection.
     pub(crate) is_partial: bool,
 }
@@ -51,7 +51,7 @@ impl GuardSource<'_> {
 impl Guard {
     /// Returns the condition under which `count` or `for_each` gives instances. It is partial unless it has a form
     /// such as `condition ? 1 : 0`.
-    pub(crate) fn of_count(attribute: Node<'_>, context: GuardContext<'_>) -> Self {
+    pub(crate) fn from_repetition(attribute: Node<'_>, context: GuardContext<'_>) -> Self {
         let tree = match attribute.tree() {
             Some(tree) if !attribute.is_json() => tree,
             _ => return Self { is_partial: true, ..Self::default() },
@@ -64,7 +64,7 @@ impl Guard {
     }
 
     /// Returns a copy of this guard that also requires `condition` to have the value `holds`.
-    pub(crate) fn and(
+    pub(crate) fn with_condition(
         &self,
         source: GuardSource<'_>,
         condition: &Expression,
@@ -79,7 +79,7 @@ impl Guard {
     /// Returns the guard of a part of a value, given that this is the guard of the whole value.
     ///
     /// In `var.on ? a : b`, the part `b` also needs `!var.on`.
-    pub(crate) fn at(
+    pub(crate) fn for_part(
         &self,
         source: GuardSource<'_>,
         reach: ExpressionReach<'_>,
@@ -89,7 +89,7 @@ impl Guard {
 
         let mut guard = self.clone();
         for (condition, holds) in innermost_first.into_iter().rev() {
-            guard = guard.and(source, condition, holds, context);
+            guard = guard.with_condition(source, condition, holds, context);
         }
         guard
     }
@@ -97,7 +97,7 @@ impl Guard {
     /// Adds the conditions of another guard.
     pub(crate) fn extend(&mut self, other: Self) {
         self.operands.extend(other.operands);
-        self.decided.extend(other.decided);
+        self.decided_conditions.extend(other.decided_conditions);
         self.is_partial |= other.is_partial;
     }
 
@@ -128,7 +128,8 @@ impl Guard {
 
     /// Returns the value that a condition has under this guard, if the guard decides it.
     pub(crate) fn value_of(&self, condition: &Fingerprint) -> Option<bool> {
-        let (_, holds) = self.decided.iter().find(|(fingerprint, _)| fingerprint == condition)?;
+        let (_, holds) =
+            self.decided_conditions.iter().find(|(fingerprint, _)| fingerprint == condition)?;
         Some(*holds)
     }
 

@@ -5,7 +5,7 @@
 //!
 //! A gap only turns off the checks whose diagnostics an unknown file could make wrong:
 //!
-//! - A check that reports something as missing calls [`Module::lacks`].
+//! - A check that reports something as missing calls [`Module::severity_if_missing`].
 //! - A check that relies on a known definition calls [`Module::may_be_overridden`].
 
 use super::Module;
@@ -53,7 +53,7 @@ impl Module {
 
     /// Returns the severity for a diagnostic that would be wrong if a gap contained the word `name`. Returns `None`
     /// if a gap may well contain the word, so that nothing should be reported.
-    pub(crate) fn lacks(&self, name: &str) -> Option<Severity> {
+    pub(crate) fn severity_if_missing(&self, name: &str) -> Option<Severity> {
         match self.absence(name) {
             NameAbsence::Certain => Some(Severity::Error),
             NameAbsence::Probable => Some(Severity::Warning),
@@ -63,7 +63,7 @@ impl Module {
 
     /// Checks whether a part that cannot be read may contain any of `names`.
     pub(crate) fn may_hide(&self, names: &[&str]) -> bool {
-        names.iter().any(|name| self.lacks(name).is_none())
+        names.iter().any(|name| self.severity_if_missing(name).is_none())
     }
 
     /// Returns a file of the module that exists, but whose text is not known. It may use any name.

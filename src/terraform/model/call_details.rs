@@ -41,22 +41,22 @@ pub(crate) enum PassedProviders {
 #[derive(Clone, Debug)]
 pub(crate) struct PassedProvider {
     /// The key, which is the name in the child module.
-    pub(crate) in_module: String,
+    pub(crate) child_configuration: String,
     /// The value, which is the name in the calling module.
-    pub(crate) in_caller: String,
+    pub(crate) caller_configuration: String,
     /// The span of the value.
     pub(crate) span: Span,
 }
 
 impl PassedProvider {
     /// Returns the local name in the child module, without an alias.
-    pub(crate) fn name_in_module(&self) -> &str {
-        without_alias(&self.in_module)
+    pub(crate) fn name_in_child(&self) -> &str {
+        without_alias(&self.child_configuration)
     }
 
     /// Returns the local name in the calling module, without an alias.
     pub(crate) fn name_in_caller(&self) -> &str {
-        without_alias(&self.in_caller)
+        without_alias(&self.caller_configuration)
     }
 }
 
@@ -68,7 +68,7 @@ impl CallDetails {
             None => false,
             Some(PassedProviders::Unknown) => true,
             Some(PassedProviders::Listed(entries)) => {
-                entries.iter().any(|provider| provider.in_module == configuration)
+                entries.iter().any(|provider| provider.child_configuration == configuration)
             }
         }
     }
@@ -78,8 +78,8 @@ impl CallDetails {
     pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
         self.passed_providers()
             .iter()
-            .filter(|provider| provider.name_in_module() != provider.name_in_caller())
-            .map(PassedProvider::name_in_module)
+            .filter(|provider| provider.name_in_child() != provider.name_in_caller())
+            .map(PassedProvider::name_in_child)
     }
 
     /// Returns the entries of `providers` that are known.

@@ -76,7 +76,7 @@ impl Derived for CallGraph {
 /// Returns `start`, followed by the directories that `neighbors` leads to from `start`, in breadth-first order.
 ///
 /// The search stops when the iterator is dropped, which matters for a module with thousands of callers.
-pub(crate) fn reachable(
+pub(crate) fn reachable_directories(
     start: &Path,
     neighbors: impl Fn(&Path) -> ModuleDirectories,
 ) -> impl Iterator<Item = PathBuf> {
@@ -96,7 +96,7 @@ pub(crate) fn reachable(
 }
 
 /// Returns the local and installed modules that the module in `caller` calls, after overrides are applied.
-pub(crate) fn called_directories(caller: &Path, files: Files<'_>) -> ModuleDirectories {
+pub(crate) fn child_directories(caller: &Path, files: Files<'_>) -> ModuleDirectories {
     files.get::<CallTargets>(caller).directories.clone()
 }
 
@@ -109,7 +109,7 @@ pub(crate) fn calls_directory(caller: &Path, directory: &Path, files: Files<'_>)
         .any(|target| is_same_path(target, directory))
 }
 
-/// The cached result of [`called_directories`].
+/// The cached result of [`child_directories`].
 #[derive(PartialEq, Eq)]
 struct CallTargets {
     directories: ModuleDirectories,
@@ -124,7 +124,7 @@ impl Derived for CallTargets {
             .declarations
             .iter()
             .filter(|declaration| declaration.symbol.kind == SymbolKind::Module)
-            .filter_map(|call| module.target(call, files).ok())
+            .filter_map(|call| module.call_directory(call, files).ok())
             .collect();
         Self { directories }
     }

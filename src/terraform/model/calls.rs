@@ -25,7 +25,7 @@ impl Module {
     }
 
     /// Returns the directory of the module that a call runs, or why it is not known.
-    pub(crate) fn target(
+    pub(crate) fn call_directory(
         &self,
         call: &Declaration,
         files: Files<'_>,
@@ -45,8 +45,12 @@ impl Module {
 
     /// Returns the module that a call runs, if it is local or installed. A caller with `*.tofu` files is
     /// run with OpenTofu, so the result then omits each `*.tf` file that a `*.tofu` file replaces.
-    pub(crate) fn called(&self, call: &Declaration, files: Files<'_>) -> Option<Arc<Self>> {
-        let child = files.get::<Self>(&self.target(call, files).ok()?);
+    pub(crate) fn child_module_of(
+        &self,
+        call: &Declaration,
+        files: Files<'_>,
+    ) -> Option<Arc<Self>> {
+        let child = files.get::<Self>(&self.call_directory(call, files).ok()?);
         let has_replaced_files = child.files.iter().any(|file| file.is_replaced);
         if !has_replaced_files || !self.has_tofu_files() {
             return Some(child);

@@ -53,8 +53,8 @@ impl<'a> ConstantScope<'a> {
 
     fn evaluate_local(&mut self, name: &str) -> Option<Type> {
         let module = self.sources.module;
-        let first_declaration = module.named(SymbolKind::Local, &[name])?;
-        let local = module.resolve(first_declaration, ToolFlavor::OpenTofu)?;
+        let first_declaration = module.find_by_names(SymbolKind::Local, &[name])?;
+        let local = module.select_declaration(first_declaration, ToolFlavor::OpenTofu)?;
         if let Some(value) = self.locals.get(&local.id) {
             return Some(value.clone());
         }

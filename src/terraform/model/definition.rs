@@ -69,7 +69,7 @@ pub(crate) struct ResourceDetails {
 pub(crate) struct ProviderBlock {
     pub(crate) version: Option<VersionText>,
     /// Whether it is an entry of `configuration_aliases`, which the caller passes.
-    pub(crate) is_passed: bool,
+    pub(crate) is_passed_by_caller: bool,
     /// Whether it sets anything besides `alias` and `version`.
     pub(crate) has_settings: bool,
 }

@@ -12,7 +12,7 @@
 //! }
 //! ```
 
-use super::{ModuleDirectories, ModuleSource, callers, reachable};
+use super::{ModuleDirectories, ModuleSource, callers, reachable_directories};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::source::absolute;
 use crate::version::{Version, VersionConstraint};
@@ -156,7 +156,9 @@ impl Derived for InstallingRoots {
         let roots = match find_enclosing_root(directory, files) {
             Some(root) => vec![root],
             // All direct and indirect callers. `reachable` starts with the module itself, which is skipped.
-            None => reachable(directory, |module| callers(module, files)).skip(1).collect(),
+            None => {
+                reachable_directories(directory, |module| callers(module, files)).skip(1).collect()
+            }
         };
 
         let has_manifest = |root: &PathBuf| !files.get::<ModuleManifest>(root).records.is_empty();

@@ -20,7 +20,7 @@ pub(crate) struct LocalCalls {
     /// The directories of the called modules that exist.
     pub(crate) directories: ModuleDirectories,
     /// The sources that are missing, lead through a symlink, or are computed and only partly known.
-    pub(crate) other_sources: Vec<String>,
+    pub(crate) unresolved_sources: Vec<String>,
 }
 
 impl Derived for LocalCalls {
@@ -34,7 +34,7 @@ impl Derived for LocalCalls {
         let is_target =
             |source: &String| targets.binary_search(&absolute(directory, source.as_ref())).is_ok();
         sources.retain(|source| !is_target(source));
-        Self { directories: targets, other_sources: sources }
+        Self { directories: targets, unresolved_sources: sources }
     }
 }
 

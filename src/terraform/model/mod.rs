@@ -33,7 +33,8 @@ mod symbol;
 pub(crate) use absence::NameAbsence;
 pub(crate) use call_details::{CallDetails, PassedProviders, VariableArgument};
 pub(crate) use call_graph::{
-    ModuleDirectories, called_directories, callers, calls_directory, has_finite_calls, reachable,
+    ModuleDirectories, callers, calls_directory, child_directories, has_finite_calls,
+    reachable_directories,
 };
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::ConstantScope;

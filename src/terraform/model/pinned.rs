@@ -25,15 +25,15 @@ pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Versi
 /// The pins that apply to a directory.
 pub(crate) struct ToolPins {
     /// The pin in `rf-lint.toml`.
-    pub(crate) configured: Option<ToolPin>,
+    pub(crate) configured_pin: Option<ToolPin>,
     /// The pins of the nearest directory with a version file. That directory can have a file for each tool.
-    pub(crate) in_files: Vec<ToolPin>,
+    pub(crate) version_file_pins: Vec<ToolPin>,
 }
 
 impl ToolPins {
     /// Returns the pin that decides the version of a tool.
     pub(crate) fn for_tool(&self, tool: TerraformTool) -> Option<&ToolPin> {
-        if let Some(pin) = &self.configured {
+        if let Some(pin) = &self.configured_pin {
             // The configuration selects the other tool, so the version files of this tool do not apply.
             if pin.tool != tool {
                 return None;
@@ -42,7 +42,7 @@ impl ToolPins {
                 return Some(pin);
             }
         }
-        self.in_files.iter().find(|pin| pin.tool == tool)
+        self.version_file_pins.iter().find(|pin| pin.tool == tool)
     }
 }
 
@@ -61,10 +61,13 @@ impl Derived for ToolPins {
         if in_files.is_empty()
             && let Some(parent) = files.ancestors(directory).nth(1)
         {
-            in_files.clone_from(&files.get::<Self>(parent).in_files);
+            in_files.clone_from(&files.get::<Self>(parent).version_file_pins);
         }
 
-        Self { configured: files.config_in(directory).more.terraform.tool.clone(), in_files }
+        Self {
+            configured_pin: files.config_in(directory).more.terraform.tool.clone(),
+            version_file_pins: in_files,
+        }
     }
 }
 

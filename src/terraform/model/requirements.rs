@@ -24,12 +24,12 @@ use std::sync::Arc;
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct ModuleRequirements {
     /// The addresses of the required providers by their local names. An unknown address is empty.
-    pub(crate) declared: BTreeMap<String, String>,
+    pub(crate) provider_addresses: BTreeMap<String, String>,
     /// The version constraints that are known and valid.
     pub(crate) demands: Vec<VersionDemand>,
     /// The local names in called modules to which a call passes a provider with a different name, such as
     /// `google` in `providers = { google = google-beta }`.
-    pub(crate) replaced: Vec<String>,
+    pub(crate) remapped_names: Vec<String>,
 }
 
 /// A version constraint for a provider, or for Terraform itself if the address is [`CORE`].
@@ -157,7 +157,7 @@ impl ModuleRequirements {
         requirements
     }
 
-    /// Adds the local names in a file to [`Self::declared`] and [`Self::replaced`].
+    /// Adds the local names in a file to [`Self::provider_addresses`] and [`Self::remapped_names`].
     fn add_provider_names(&mut self, file: &ModuleFile) {
         for provider in &file.required_providers {
             let name = &*provider.name.name;
@@ -166,11 +166,11 @@ impl ModuleRequirements {
                 ProviderSource::Explicit(source) => address(source),
                 ProviderSource::Unknown => String::new(),
             };
-            self.declared.insert(name.to_owned(), address);
+            self.provider_addresses.insert(name.to_owned(), address);
         }
 
         for call in file.definitions.iter().filter_map(|definition| definition.call()) {
-            self.replaced.extend(call.replaced_providers().map(str::to_owned));
+            self.remapped_names.extend(call.replaced_providers().map(str::to_owned));
         }
     }
 
@@ -187,7 +187,7 @@ impl ModuleRequirements {
 
     /// Returns the address of the provider with a local name. It is empty if the `source` is not known.
     pub(crate) fn address(&self, name: &str) -> String {
-        self.declared.get(name).cloned().unwrap_or_else(|| implied_address(name))
+        self.provider_addresses.get(name).cloned().unwrap_or_else(|| implied_address(name))
     }
 
     /// Like [`Self::address`], but returns `None` if the `source` of the provider is not known.
@@ -198,19 +198,19 @@ impl ModuleRequirements {
     /// Returns the constraint on the version of Terraform itself.
     pub(crate) fn required_version(&self) -> VersionConstraint {
         let mut versions = VersionConstraint::default();
-        self.constrain(CORE, &mut versions);
+        self.add_clauses_to(CORE, &mut versions);
         versions
     }
 
     /// Returns the lower bound of the constraints for a provider, if they have one.
-    pub(crate) fn oldest(&self, address: &str) -> Option<Version> {
+    pub(crate) fn oldest_allowed_version(&self, address: &str) -> Option<Version> {
         let mut versions = VersionConstraint::default();
-        self.constrain(address, &mut versions);
+        self.add_clauses_to(address, &mut versions);
         versions.lower_bound().cloned()
     }
 
     /// Adds the clauses of the constraints for a provider to `versions`, without duplicates.
-    pub(crate) fn constrain(&self, address: &str, versions: &mut VersionConstraint) {
+    pub(crate) fn add_clauses_to(&self, address: &str, versions: &mut VersionConstraint) {
         let demands = self.demands.iter().filter(|demand| demand.address == address);
         for clause in demands.flat_map(|demand| &demand.constraint.clauses) {
             if !versions.clauses.contains(clause) {

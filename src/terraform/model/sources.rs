@@ -73,8 +73,9 @@ impl<'m> ModuleSources<'m> {
     /// Checks whether the module turns on experiments of Terraform.
     pub(crate) fn has_experiments(&self) -> bool {
         *self.has_experiments.get_or_init(|| {
-            let terraform_blocks =
-                self.blocks("terraform", |file| file.is_primary() && !file.settings.is_empty());
+            let terraform_blocks = self.blocks("terraform", |file| {
+                file.is_primary() && !file.terraform_headers.is_empty()
+            });
             terraform_blocks.iter().any(|block| block.attribute("experiments").is_some())
         })
     }

@@ -9,7 +9,7 @@ const MAX_CANDIDATES: usize = 10_000;
 impl Module {
     /// Returns the defined symbol that was probably meant by the undefined `symbol`. It has a different
     /// prefix, or a similar name.
-    pub(crate) fn intended(&self, symbol: &Symbol) -> Option<&Symbol> {
+    pub(crate) fn suggest_symbol(&self, symbol: &Symbol) -> Option<&Symbol> {
         self.find_with_other_prefix(symbol)
             .or_else(|| self.find_with_corrected_prefix(symbol))
             .or_else(|| self.find_with_similar_name(symbol))
@@ -59,11 +59,11 @@ impl Module {
     }
 
     fn find_symbol(&self, kind: SymbolKind, full_name: &str) -> Option<&Symbol> {
-        Some(&self.named(kind, &[full_name])?.symbol)
+        Some(&self.find_by_names(kind, &[full_name])?.symbol)
     }
 
     /// Returns a defined symbol from which the undefined `symbol` differs by a typo. This is evidence of a
-    /// mistake even if the module has gaps, so it is stricter than [`Self::intended`].
+    /// mistake even if the module has gaps, so it is stricter than [`Self::suggest_symbol`].
     pub(crate) fn typo_correction(&self, symbol: &Symbol) -> Option<&Symbol> {
         let (prefix, name) = symbol.address.rsplit_once('.')?;
 

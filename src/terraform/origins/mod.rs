@@ -67,7 +67,7 @@ impl ResourceAttribute {
     }
 
     /// Returns the place that selects the attribute `name`, if the value is that whole attribute.
-    pub(crate) fn selected_as(&self, name: &str) -> Option<&SelectedName> {
+    pub(crate) fn whole_selection(&self, name: &str) -> Option<&SelectedName> {
         let [selected] = &self.path[..] else { return None };
         if selected.name == name { Some(selected) } else { None }
     }

@@ -126,7 +126,7 @@ impl OriginSearch<'_> {
             let parent = EnteredModule { sources: &sources, caller: ModuleCaller::Any };
 
             for call in caller.symbols(SymbolKind::Module) {
-                if caller.target(call, files).is_ok_and(|target| target == *directory) {
+                if caller.call_directory(call, files).is_ok_and(|target| target == *directory) {
                     self.follow_argument(parent, call, module, variable, wanted);
                 }
             }
@@ -155,8 +155,9 @@ impl OriginSearch<'_> {
         call: &Declaration,
         wanted: &WantedPart,
     ) {
-        if let Some(child_module) = module.sources.module.called(call, self.files)
-            && let Some(output) = child_module.named(SymbolKind::Output, &[wanted.name_at(0)])
+        if let Some(child_module) = module.sources.module.child_module_of(call, self.files)
+            && let Some(output) =
+                child_module.find_by_names(SymbolKind::Output, &[wanted.name_at(0)])
         {
             let sources = ModuleSources::new(&child_module, self.files);
             let caller = ModuleCaller::Call { parent: &module, call };

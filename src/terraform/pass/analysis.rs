@@ -7,7 +7,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::terraform::editor::nearest_module;
-use crate::terraform::environments::declared::users_of;
+use crate::terraform::environments::declared::find_file_users;
 use crate::terraform::evaluation::{
     CauseSearch, EvaluationPurpose, MistakeCause, ScenarioResults, ScenarioValues,
 };
@@ -86,7 +86,7 @@ impl<'a> ModuleAnalysis<'a> {
         }
 
         let owner = self.owner.get_or_init(|| {
-            let has_code = self.module.configuration().next().is_some();
+            let has_code = self.module.configuration_files().next().is_some();
             if has_code { None } else { nearest_module(&file.path, self.files) }
         });
         let owner = owner.as_deref()?;
@@ -96,8 +96,8 @@ impl<'a> ModuleAnalysis<'a> {
     }
 
     /// Returns the mistakes in a variable file that the modules in other directories find.
-    pub(crate) fn mistakes_in_values(&self, file: &ModuleFile) -> Vec<FullDiagnostic> {
-        let mut directories = Arc::unwrap_or_clone(users_of(&file.path, self.files));
+    pub(crate) fn variable_file_mistakes(&self, file: &ModuleFile) -> Vec<FullDiagnostic> {
+        let mut directories = Arc::unwrap_or_clone(find_file_users(&file.path, self.files));
         directories.extend(self.module_of_values(file).map(Path::to_owned));
 
         let mut mistakes = Vec::new();
@@ -191,7 +191,7 @@ impl<'a> ModuleAnalysis<'a> {
             budget: &self.budget,
             files: self.files,
         };
-        self.scenario_values().causes(&search, declaration, file, span)
+        self.scenario_values().find_causes(&search, declaration, file, span)
     }
 }
 

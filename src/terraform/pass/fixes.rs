@@ -52,7 +52,7 @@ impl ModuleContext<'_> {
             } else if edited_file == *file {
                 diagnostic.set_fix_in(None, fix);
             } else {
-                diagnostic.set_fix_in(Some(self.related(edited_file)), fix);
+                diagnostic.set_fix_in(Some(self.as_related_file(edited_file)), fix);
             }
         }
     }

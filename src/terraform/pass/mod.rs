@@ -57,13 +57,13 @@ pub(crate) trait ModuleQueries {
     fn references(&self) -> &ModuleReferences;
 
     /// Returns the module that a call runs, if it is local or installed.
-    fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
+    fn child_module_of(&self, call: &Declaration) -> Option<Arc<Module>>;
 
     /// Checks whether each chain of calls from a root module to this module has a module that passes `test`. Searches
     /// the repository.
     ///
     /// This suits version constraints, since a constraint in any module of a chain applies to the whole chain.
-    fn is_passed_on_all_chains(&self, _test: &dyn Fn(&Module) -> bool) -> bool {
+    fn holds_on_all_call_chains(&self, _test: &dyn Fn(&Module) -> bool) -> bool {
         false
     }
 
@@ -75,7 +75,7 @@ pub(crate) trait ModuleQueries {
     fn text(&self, file: FileId) -> Arc<str>;
 
     /// Returns a file in the form in which diagnostics in other files refer to it.
-    fn related(&self, file: FileId) -> Arc<RelatedFile>;
+    fn as_related_file(&self, file: FileId) -> Arc<RelatedFile>;
 
     /// Returns the severity of a mistake in a value. It is lower for values that Terraform may never
     /// evaluate, such as those in a `dynamic` block without elements.
@@ -184,16 +184,16 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns the provider's schema for a resource, if it is known.
     pub(crate) fn schema(&self, resource: &Declaration) -> Option<&'a SchemaMember> {
-        self.typing().schema(resource)
+        self.typing().resource_schema(resource)
     }
 
     /// Returns the provider's schema for an argument, if it is known.
     pub(crate) fn schema_of_argument(&self, argument: Node<'_>) -> Option<&'a SchemaMember> {
-        self.typing().argument(argument)
+        self.typing().argument_schema(argument)
     }
 
     /// Returns what is known about the value of an attribute whatever the inputs of the module are. See
-    /// also [`Self::values_of`].
+    /// also [`Self::values_in_all_instances`].
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
         self.typing().value_of(attribute)
     }
@@ -225,13 +225,13 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns a place in `file` in the form in which a diagnostic in the file `reported_in` refers to it.
     pub(crate) fn location(&self, file: FileId, span: Span, reported_in: FileId) -> Location {
-        let other_file = if file == reported_in { None } else { Some(self.related(file)) };
+        let other_file = if file == reported_in { None } else { Some(self.as_related_file(file)) };
         Location { file: other_file, span }
     }
 
     /// Reports the first of several mistakes that one change fixes, with the others as its related places.
     pub(crate) fn report_together(&self, mistakes: Vec<UnitDiagnostic>) {
-        self.reporter.borrow_mut().report_together(mistakes, |file| self.related(file));
+        self.reporter.borrow_mut().report_together(mistakes, |file| self.as_related_file(file));
     }
 
     pub(crate) fn report(&self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {

@@ -10,14 +10,18 @@ use crate::span::Span;
 use crate::terraform::evaluation::MistakeCause;
 
 impl ModuleContext<'_> {
-    /// Reports a mistake in a value. See [`Self::report_in`].
+    /// Reports a mistake in a value. See [`Self::report_in_instance`].
     pub(crate) fn report_value(&self, value: &InstanceValue, diagnostic: Diagnostic) {
-        self.report_values(&[value], diagnostic);
+        self.report_conflicting_values(&[value], diagnostic);
     }
 
     /// Like [`Self::report_value`], for values of one scenario that do not fit together. The diagnostic is in
     /// the file of the first value.
-    pub(crate) fn report_values(&self, values: &[&InstanceValue], diagnostic: Diagnostic) {
+    pub(crate) fn report_conflicting_values(
+        &self,
+        values: &[&InstanceValue],
+        diagnostic: Diagnostic,
+    ) {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
         let mut diagnostic = FullDiagnostic::from(diagnostic);
         if values.iter().any(|value| value.is_secret()) {
@@ -25,20 +29,25 @@ impl ModuleContext<'_> {
         }
 
         let InstanceValue { instance, file, .. } = *values[0];
-        self.report_because(instance, file, diagnostic, &places);
+        self.report_due_to_values(instance, file, diagnostic, &places);
     }
 
     /// Reports a mistake in an instance, unless a mistake of another instance was reported at the same span.
     ///
     /// A mistake that only occurs in a scenario is a warning, and shows the inputs that cause it. It has no
     /// fix, since other inputs may need the code as it is.
-    pub(crate) fn report_in(&self, instance: InstanceId, file: FileId, diagnostic: Diagnostic) {
+    pub(crate) fn report_in_instance(
+        &self,
+        instance: InstanceId,
+        file: FileId,
+        diagnostic: Diagnostic,
+    ) {
         let span = diagnostic.span;
-        self.report_because(instance, file, diagnostic, &[(file, span)]);
+        self.report_due_to_values(instance, file, diagnostic, &[(file, span)]);
     }
 
-    /// Like [`Self::report_in`], for a mistake that is due to the values at other places.
-    pub(crate) fn report_because(
+    /// Like [`Self::report_in_instance`], for a mistake that is due to the values at other places.
+    pub(crate) fn report_due_to_values(
         &self,
         instance: InstanceId,
         file: FileId,
@@ -56,7 +65,7 @@ impl ModuleContext<'_> {
         diagnostic.set_failing_runs(runs);
 
         let find_cause = || self.find_combined_cause(instance, places, file);
-        self.reporter.borrow_mut().report_in(instance, file, diagnostic, find_cause);
+        self.reporter.borrow_mut().report_in_instance(instance, file, diagnostic, find_cause);
     }
 
     /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.
@@ -72,12 +81,12 @@ impl ModuleContext<'_> {
             combined.environment = combined.environment.or(cause.environment);
             combined.input_files.extend(cause.input_files);
 
-            for mut note in cause.places {
+            for mut note in cause.related_notes {
                 // A note without a file is in `value_file`, but would be shown in the file of the diagnostic.
                 if note.file.is_none() && value_file != file {
-                    note.file = Some(self.related(value_file));
+                    note.file = Some(self.as_related_file(value_file));
                 }
-                combined.places.push(note);
+                combined.related_notes.push(note);
             }
         }
         combined

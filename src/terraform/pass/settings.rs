@@ -29,7 +29,8 @@ impl ModuleContext<'_> {
         }
 
         // No file can be edited. The first file with a reason explains why.
-        let refusal = self.module.configuration().find_map(|(id, _)| self.why_not_rewritable(id));
+        let refusal =
+            self.module.configuration_files().find_map(|(id, _)| self.why_not_rewritable(id));
         Err(refusal.unwrap_or(Refusal::NotWrittenByHand))
     }
 
@@ -50,7 +51,7 @@ impl ModuleContext<'_> {
     /// fix adds the block.
     fn file_for_new_block(&self) -> Option<FileId> {
         self.module
-            .configuration()
+            .configuration_files()
             .filter(|(id, file)| {
                 !file.definitions.is_empty() && self.why_not_rewritable(*id).is_none()
             })

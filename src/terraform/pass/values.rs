@@ -61,7 +61,7 @@ impl ScenarioInstance<'_> {
     /// Returns the value of any expression in the declaration, if it was inferred.
     pub(crate) fn value_at(&self, file: FileId, span: Span) -> Option<Type> {
         self.evaluation
-            .and_then(|evaluation| evaluation.value_at(self.id.index, file, span))
+            .and_then(|evaluation| evaluation.common_value_at(self.id.index, file, span))
             .or_else(|| self.typing.types.get(file, span))
     }
 
@@ -118,7 +118,7 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns the only instance of a declaration in a scenario. If it has none or several there, the result has
     /// the values that hold for all inputs.
-    pub(crate) fn in_scenario(
+    pub(crate) fn single_instance_in(
         &self,
         declaration: &'a Declaration,
         scenario: Option<ScenarioId>,
@@ -157,7 +157,7 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns the value that an attribute has for all inputs, followed by its values in each scenario and
     /// instance.
-    pub(crate) fn values_of(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
+    pub(crate) fn values_in_all_instances(&self, attribute: Node<'_>) -> Vec<InstanceValue> {
         let Some(declaration) = self.declaration_at(attribute.file, attribute.name_span()) else {
             return Vec::new();
         };

@@ -73,12 +73,18 @@ impl PolicyArgument {
 
     /// Sets a hard limit. `subject` is the name of the policy in messages.
     const fn with_limit(self, subject: &'static str, max: usize) -> Self {
-        Self { limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_fixed: true }), ..self }
+        Self {
+            limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_hard_limit: true }),
+            ..self
+        }
     }
 
     /// Like [`Self::with_limit`], for a limit that AWS raises on request.
     const fn with_quota(self, subject: &'static str, max: usize) -> Self {
-        Self { limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_fixed: false }), ..self }
+        Self {
+            limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_hard_limit: false }),
+            ..self
+        }
     }
 }
 

@@ -54,12 +54,12 @@ pub(crate) struct SizeLimit {
     pub(crate) unit: &'static str,
     pub(crate) max: usize,
     /// Whether it is a hard limit, as opposed to a quota that AWS raises on request.
-    pub(crate) is_fixed: bool,
+    pub(crate) is_hard_limit: bool,
 }
 
 /// The limit for the `user_data` of an instance.
 pub(super) const USER_DATA: SizeLimit =
-    SizeLimit { subject: "user data", unit: "bytes", max: 16_384, is_fixed: true };
+    SizeLimit { subject: "user data", unit: "bytes", max: 16_384, is_hard_limit: true };
 
 /// The types of resources with a `user_data` argument.
 const TYPES_WITH_USER_DATA: [&str; 3] =
@@ -78,7 +78,7 @@ pub(crate) struct IamPolicy {
 pub(crate) struct LimitedSize {
     pub(crate) file: FileId,
     /// The span of the name of its argument.
-    pub(crate) name: Span,
+    pub(crate) name_span: Span,
     /// The size of the parts that are known, in the unit of the limit.
     pub(crate) min_size: usize,
     pub(crate) limit: SizeLimit,
@@ -179,7 +179,7 @@ impl ModulePolicies {
     ) {
         self.sizes.push(LimitedSize {
             file: argument.file,
-            name: argument.name_span(),
+            name_span: argument.name_span(),
             min_size,
             limit,
             instance,
@@ -202,7 +202,8 @@ fn instances_with_policy<'a>(
         let scenarios = context
             .scenarios_of(definition)
             .filter(|&scenario| context.exists_in(resource, scenario));
-        instances.extend(scenarios.map(|scenario| context.in_scenario(resource, Some(scenario))));
+        instances
+            .extend(scenarios.map(|scenario| context.single_instance_in(resource, Some(scenario))));
     } else {
         let candidates = context.instances(resource).into_iter();
         instances.extend(candidates.filter(|instance| instance.may_change(argument)));

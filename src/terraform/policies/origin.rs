@@ -12,7 +12,7 @@ use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::DeclarationId;
 use crate::span::Span;
 use crate::terraform::evaluation::ScenarioResults;
-use crate::terraform::model::{Declaration, SymbolKind, callers, reachable};
+use crate::terraform::model::{Declaration, SymbolKind, callers, reachable_directories};
 use crate::terraform::pass::ModuleContext;
 use std::path::Path;
 use std::sync::Arc;
@@ -47,7 +47,7 @@ impl ModuleContext<'_> {
         {
             diagnostic = diagnostic.related_in(file, span, "written here");
         }
-        self.report_in(policy.instance, place.file, diagnostic);
+        self.report_in_instance(policy.instance, place.file, diagnostic);
     }
 
     /// Returns the file and the span of a `text` of the policy at `place`. The text is searched for in the files that
@@ -71,7 +71,8 @@ impl ModuleContext<'_> {
         }
 
         // The first directory is the module itself, whose files have been searched above.
-        let module_and_callers = reachable(&self.module.directory, |child| callers(child, files));
+        let module_and_callers =
+            reachable_directories(&self.module.directory, |child| callers(child, files));
         for caller in module_and_callers.skip(1) {
             for (_, path) in &ScenarioResults::of(&caller, files).read_files {
                 if let Some(origin) = find_in_file(path, longest_part, files) {
@@ -96,7 +97,7 @@ impl ModuleContext<'_> {
         let mut ids = vec![owner.id];
         for position in 0..MAX_DECLARATIONS {
             let Some(&id) = ids.get(position) else { break };
-            for target in self.interface().referenced_by(&self.module.declarations[id]) {
+            for target in self.interface().referenced_declarations(&self.module.declarations[id]) {
                 if target.symbol.kind == SymbolKind::Local && !ids.contains(&target.id) {
                     ids.push(target.id);
                 }

@@ -7,7 +7,7 @@ use super::part::{PolicyEntry, PolicyPart, PolicyPlace, PolicyValue};
 use crate::id::FileId;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::terraform::identifiers::{arn_form, plain_reference, reference_names};
+use crate::terraform::identifiers::{partial_arn_text, plain_reference, reference_names};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ScenarioInstance};
 use crate::types::{NoScope, Type, infer};
@@ -27,10 +27,10 @@ pub(super) fn defining_declaration<'m>(
 
     match reference_names(value)?[..] {
         ["data", POLICY_DOCUMENT, name, "json" | "minified_json"] => {
-            module.named(SymbolKind::Data, &[POLICY_DOCUMENT, name])
+            module.find_by_names(SymbolKind::Data, &[POLICY_DOCUMENT, name])
         }
         ["local", name] if plain_reference(value).is_some() => {
-            module.named(SymbolKind::Local, &[name])
+            module.find_by_names(SymbolKind::Local, &[name])
         }
         _ => None,
     }
@@ -46,7 +46,10 @@ pub(super) struct PolicyReader<'c, 'a> {
 impl<'a> PolicyReader<'_, 'a> {
     /// Returns the reader for another declaration in the same scenario.
     fn for_declaration(self, declaration: &'a Declaration) -> Self {
-        Self { instance: self.context.in_scenario(declaration, self.instance.id.scenario), ..self }
+        Self {
+            instance: self.context.single_instance_in(declaration, self.instance.id.scenario),
+            ..self
+        }
     }
 
     /// Reads the policy in an attribute whose value is a text in JSON.
@@ -141,7 +144,7 @@ impl<'a> PolicyReader<'_, 'a> {
         let value = self.instance.value_at(place.file, place.span).unwrap_or_else(infer_literal);
 
         // The value of a reference such as `aws_s3_bucket.logs.arn` is unknown, but its form is known.
-        if let Some(form) = arn_form(expression)
+        if let Some(form) = partial_arn_text(expression)
             && !value.is_present()
             && refers_to_aws_object(expression)
         {

@@ -8,7 +8,8 @@ use super::bound_members::{MemberBinding, NamePosition, SchemaBindings};
 use super::secret_definitions::BodyValidity;
 use super::suggestions::SuggestedMember;
 use super::{
-    ModuleProviders, PROVIDER_BLOCK, SchemaFit, SecretArgument, is_used, secret_arguments,
+    ModuleProviders, PROVIDER_BLOCK, SchemaFit, SecretArgument, find_secret_arguments,
+    is_provider_used,
 };
 use crate::db::Files;
 use crate::diagnostic::Severity;
@@ -35,7 +36,7 @@ pub(crate) struct SchemaBinder<'m> {
     pub(super) faulty_body_count: usize,
     /// The resources, arguments and values that cannot be checked.
     pub(crate) omissions: Omissions,
-    pub(crate) matches: SchemaBindings,
+    pub(crate) schema_bindings: SchemaBindings,
     /// The fixes of unknown arguments that [`Self::review_suggestions`] still has to check.
     pub(super) suggestions: Vec<SuggestedMember>,
     pub(super) module: &'m Module,
@@ -58,7 +59,7 @@ impl<'m> SchemaBinder<'m> {
             secrets: Vec::new(),
             faulty_body_count: 0,
             omissions: Omissions::default(),
-            matches: SchemaBindings::default(),
+            schema_bindings: SchemaBindings::default(),
             suggestions: Vec::new(),
             module,
             files,
@@ -127,13 +128,13 @@ impl<'m> SchemaBinder<'m> {
         let Some(schema_fit) = self.find_schema_fit(block, definition, local_name) else { return };
         let position = NamePosition::new(block.file, definition.name);
         let Some(member) = self.resolve_type(block, definition, &schema_fit) else {
-            self.matches.unknown_types.insert(position, schema_fit);
+            self.schema_bindings.unknown_types.insert(position, schema_fit);
             return;
         };
 
-        let schema_fit_index = self.matches.add_schema_fit(&schema_fit);
+        let schema_fit_index = self.schema_bindings.add_schema_fit(&schema_fit);
         let binding = MemberBinding { member: Arc::clone(&member), schema_fit_index };
-        self.matches.names.insert(position, binding);
+        self.schema_bindings.names.insert(position, binding);
 
         let override_role = if module.files[block.file].role == Role::Override {
             OverrideRole::Overrides
@@ -144,8 +145,9 @@ impl<'m> SchemaBinder<'m> {
         };
 
         // Terraform validates every resource, but a `provider` block only if it is used.
-        let is_validated =
-            LazyCell::new(|| definition.provider().is_none() || is_used(definition, module, files));
+        let is_validated = LazyCell::new(|| {
+            definition.provider().is_none() || is_provider_used(definition, module, files)
+        });
         let name_in_messages = match definition.symbol.type_name() {
             Some(type_name) if definition.resource().is_some() => type_name,
             _ => local_name,
@@ -192,7 +194,7 @@ impl<'m> SchemaBinder<'m> {
             return;
         };
 
-        let schema_fit_index = self.matches.add_schema_fit(&schema_fit);
+        let schema_fit_index = self.schema_bindings.add_schema_fit(&schema_fit);
         let mut checker = BodyChecker {
             binder: self,
             file: block.file,
@@ -208,7 +210,7 @@ impl<'m> SchemaBinder<'m> {
         };
         for config in block.items().blocks("config", 0) {
             checker.check_body(&config.to_block(), &label.text, &member);
-            checker.binder.secrets.extend(secret_arguments(config, Some(&member)));
+            checker.binder.secrets.extend(find_secret_arguments(config, Some(&member)));
         }
     }
 
@@ -270,7 +272,7 @@ impl<'m> SchemaBinder<'m> {
         let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {
             match self.diagnose_unknown_type(schema_fit, type_name, span()) {
                 Some(diagnostic) => self.report(block.file, with_block_as_subject(diagnostic)),
-                None => self.record_unchecked_resource(definition, schema_fit.unchecked_reason()),
+                None => self.record_unchecked_resource(definition, schema_fit.unknown_name_limit()),
             }
             return None;
         };
@@ -284,7 +286,7 @@ impl<'m> SchemaBinder<'m> {
         if let Some(diagnostic) = schema_fit.diagnose_deprecated_type(span, &member) {
             self.report(block.file, with_block_as_subject(diagnostic));
         } else if member.is(flag::DEPRECATED) {
-            self.record_unchecked_resource(definition, schema_fit.unchecked_deprecation_reason());
+            self.record_unchecked_resource(definition, schema_fit.uncertain_deprecation_limit());
         }
         Some(member)
     }
@@ -317,7 +319,7 @@ impl<'m> SchemaBinder<'m> {
         };
         let other_block_type = ["resource", "data", "ephemeral"].into_iter().find(has_type);
 
-        let diagnostic = unknown_block::of_provider(
+        let diagnostic = unknown_block::unknown_provider_type(
             span,
             kind.noun(),
             name,

@@ -197,7 +197,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
         let position = self.name_position(&attribute.name);
         let binding = MemberBinding { member, schema_fit_index: self.schema_fit_index };
-        self.binder.matches.names.insert(position, binding);
+        self.binder.schema_bindings.names.insert(position, binding);
     }
 
     /// Checks whether a member of the current body is deprecated in the version in use. If that version may lack
@@ -213,7 +213,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
 
         let name = format!("{}.{}", self.address, path[1..].join("."));
-        let reason = self.schema_fit.unchecked_deprecation_reason();
+        let reason = self.schema_fit.uncertain_deprecation_limit();
         self.binder.omissions.add(OmissionKind::Arguments, reason, [name]);
         false
     }
@@ -237,7 +237,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             self.report_item(&member.name, diagnostic);
         } else if self.confirm_deprecation(member) {
             let replacement = self.replacement(member);
-            let diagnostic = deprecated_block::of_provider(
+            let diagnostic = deprecated_block::deprecated_provider_type(
                 block_type.span,
                 "block",
                 &member.name,

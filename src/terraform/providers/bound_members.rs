@@ -40,25 +40,25 @@ impl SchemaBindings {
     }
 
     /// Returns the definition of a resource or a `provider` block.
-    pub(crate) fn of_declaration(&self, declaration: &Declaration) -> Option<BoundMember<'_>> {
+    pub(crate) fn declaration_member(&self, declaration: &Declaration) -> Option<BoundMember<'_>> {
         self.get(declaration.file, declaration.name)
     }
 
     /// Returns the schema that a declaration was checked against, even if it lacks the type.
     pub(crate) fn schema_fit(&self, declaration: &Declaration) -> Option<&SchemaFit> {
-        match self.of_declaration(declaration) {
+        match self.declaration_member(declaration) {
             Some(bound) => Some(bound.schema_fit),
             None => self.unknown_types.get(&NamePosition::new(declaration.file, declaration.name)),
         }
     }
 
-    /// Like [`Self::of_declaration`], but returns `None` for a `provider` block.
-    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<BoundMember<'_>> {
-        if resource.resource().is_some() { self.of_declaration(resource) } else { None }
+    /// Like [`Self::declaration_member`], but returns `None` for a `provider` block.
+    pub(crate) fn resource_member(&self, resource: &Declaration) -> Option<BoundMember<'_>> {
+        if resource.resource().is_some() { self.declaration_member(resource) } else { None }
     }
 
     /// Returns the definition of an argument at any depth of a resource or a `provider` block.
-    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<BoundMember<'_>> {
+    pub(crate) fn argument_member(&self, argument: Node<'_>) -> Option<BoundMember<'_>> {
         self.get(argument.file, argument.name_span())
     }
 }

@@ -47,7 +47,7 @@ impl SchemaFit {
     }
 
     /// Returns the reason why a deprecation is not reported.
-    pub(crate) fn unchecked_deprecation_reason(&self) -> SchemaLimit {
+    pub(crate) fn uncertain_deprecation_limit(&self) -> SchemaLimit {
         SchemaLimit::UncertainDeprecation { schema: self.provider.newest_label() }
     }
 
@@ -65,8 +65,12 @@ impl SchemaFit {
         }
 
         let replacement = self.replacement(&[name], Some(definition));
-        let diagnostic =
-            deprecated_block::of_provider(span(), self.kind.noun(), name, replacement.as_deref());
+        let diagnostic = deprecated_block::deprecated_provider_type(
+            span(),
+            self.kind.noun(),
+            name,
+            replacement.as_deref(),
+        );
         Some(self.with_newest_schema(diagnostic))
     }
 
@@ -89,7 +93,7 @@ impl SchemaFit {
             return None;
         }
 
-        Some(self.with_newest_schema(deprecated_attribute::in_output(span, &names)))
+        Some(self.with_newest_schema(deprecated_attribute::exported_by_output(span, &names)))
     }
 
     /// Returns the diagnostic for a deprecated attribute.

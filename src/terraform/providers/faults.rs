@@ -150,7 +150,7 @@ impl<'m> BodyChecker<'_, 'm> {
         let nested_blocks = &self.path[1..];
         let path = [&[self.address], nested_blocks, &[&*name.text]].concat().join(".");
 
-        let reason = self.schema_fit.unchecked_reason();
+        let reason = self.schema_fit.unknown_name_limit();
         self.binder.omissions.add(OmissionKind::Arguments, reason, [path]);
     }
 

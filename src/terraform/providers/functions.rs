@@ -15,7 +15,7 @@ use std::sync::Arc;
 /// Checks a call whose name is at `span`, and adds its mistakes to `problems`.
 ///
 /// Returns the type of the result, or `None` if the call has a mistake or the type is not known.
-pub(crate) fn check_call(
+pub(crate) fn check_provider_call(
     providers: &mut ModuleProviders<'_>,
     call: &FuncCall,
     span: Span,
@@ -36,7 +36,7 @@ pub(crate) fn check_call(
             problems.push(TypeProblem::mistake(diagnostic));
         } else {
             let full_name = format!("provider::{}::{name}", local_name.as_str());
-            omissions.add(OmissionKind::Values, schema_fit.unchecked_reason(), [full_name]);
+            omissions.add(OmissionKind::Values, schema_fit.unknown_name_limit(), [full_name]);
         }
         return None;
     };
@@ -127,7 +127,7 @@ impl ProviderSignature<'_> {
             let mismatch = &mismatches[0];
 
             let subject = format!("argument `{}` of `{}`", parameter.name, self.name);
-            let diagnostic = wrong_type::in_expression(*span, &subject, &mismatch.reason);
+            let diagnostic = wrong_type::mismatch_in_expression(*span, &subject, &mismatch.reason);
             let certainty =
                 if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
 

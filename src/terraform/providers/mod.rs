@@ -29,12 +29,12 @@ pub(super) use binder::SchemaBinder;
 pub(crate) use bodies::meta_arguments;
 pub(crate) use bound_members::BoundMember;
 pub(super) use bound_members::SchemaBindings;
-pub(super) use functions::check_call;
+pub(super) use functions::check_provider_call;
 pub(crate) use lock_file::{LOCK_FILE, LockedProviders, ProviderLock};
 pub(crate) use root_version::RootVersion;
 pub(crate) use schema_fit::SchemaFit;
-pub(crate) use secret_arguments::{SecretArgument, SecretParts, secret_arguments};
-pub(super) use usage::is_used;
+pub(crate) use secret_arguments::{SecretArgument, SecretParts, find_secret_arguments};
+pub(super) use usage::is_provider_used;
 pub(crate) use versions::provider_usage;
 pub(super) use versions::{ModuleProviders, SingleVersion};
 

@@ -22,10 +22,10 @@ pub(crate) struct PathOutcome {
     pub(crate) mistake: Option<FullDiagnostic>,
     /// Whether the path has a splat or a computed index, such as `[var.i]`, up to the mistake. Terraform only
     /// finds such a mistake if it evaluates the path. It finds other mistakes before it evaluates anything.
-    pub(crate) is_computed: bool,
+    pub(crate) has_computed_step: bool,
     pub(crate) deprecation: Option<FullDiagnostic>,
     /// The path up to a name that the schema lacks, but that a newer version may have.
-    pub(crate) unchecked: Option<String>,
+    pub(crate) unchecked_reference: Option<String>,
     /// The path up to a deprecated name whose replacement the version in use may lack.
     pub(crate) unchecked_deprecation: Option<String>,
 }
@@ -79,7 +79,7 @@ impl SchemaFit {
     ///
     /// `address` is the span of `aws_instance.web` in the reference. Without it, a deprecated resource type is
     /// not reported, and no fix wraps the reference in `tolist(…)`.
-    pub(crate) fn follow(
+    pub(crate) fn follow_path(
         &self,
         resource: &Declaration,
         definition: &SchemaMember,
@@ -114,7 +114,7 @@ impl SchemaFit {
                     return PathOutcome { mistake: Some(mistake), ..cursor.outcome };
                 }
                 StepOutcome::Unchecked { reference } => {
-                    return PathOutcome { unchecked: Some(reference), ..cursor.outcome };
+                    return PathOutcome { unchecked_reference: Some(reference), ..cursor.outcome };
                 }
             }
         }
@@ -180,7 +180,7 @@ impl<'a> SchemaCursor<'a> {
             }
             StepAccess::Splat | StepAccess::LegacySplat => {
                 self.is_in_legacy_splat = matches!(access, StepAccess::LegacySplat);
-                self.outcome.is_computed = true;
+                self.outcome.has_computed_step = true;
                 self.span_so_far = None;
                 self.enter_collection()
             }
@@ -199,7 +199,7 @@ impl<'a> SchemaCursor<'a> {
     /// Rejects the index in `metadata[0].name`, after the list has become a single object.
     fn reject_former_index(&self, span: Span) -> StepOutcome {
         let mut diagnostic =
-            FullDiagnostic::from(invalid_index::of_former_list(span, &self.member.name));
+            FullDiagnostic::from(invalid_index::index_on_former_list(span, &self.member.name));
         diagnostic.set_migration(Fix::risky("remove the index", [Edit::delete(span)]), Vec::new());
         self.reject(diagnostic)
     }
@@ -237,9 +237,9 @@ impl<'a> SchemaCursor<'a> {
         };
 
         if self.member.body().is_some() {
-            self.reject(unknown_attribute::of_collection(span, name, noun))
+            self.reject(unknown_attribute::access_on_collection(span, name, noun))
         } else {
-            self.reject(unknown_attribute::of_other_value(span, name, noun))
+            self.reject(unknown_attribute::access_on_non_object(span, name, noun))
         }
     }
 
@@ -263,7 +263,8 @@ impl<'a> SchemaCursor<'a> {
     /// Rejects a `name` that an object lacks, unless a newer version may have it.
     fn reject_unknown_member(&mut self, body: &MemberBody, name: &str, span: Span) -> StepOutcome {
         let valid_names: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
-        let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &valid_names);
+        let diagnostic =
+            unknown_attribute::missing_in_type(span, &self.member.name, name, &valid_names);
 
         let path = [&self.path[..], &[name]].concat();
         match self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names) {
@@ -299,12 +300,14 @@ impl<'a> SchemaCursor<'a> {
             (None, MemberLeaf::Value(leaf)) => {
                 Some(invalid_index::not_indexable(span, leaf.noun()))
             }
-            (Some(CollectionKind::Set), _) => Some(invalid_index::of_set(span, self.span_so_far)),
+            (Some(CollectionKind::Set), _) => {
+                Some(invalid_index::index_on_set(span, self.span_so_far))
+            }
             (Some(_), _) => None,
         };
 
         self.has_instance_key |= self.is_at_resource();
-        self.outcome.is_computed |= key_kind == KeyKind::Computed;
+        self.outcome.has_computed_step |= key_kind == KeyKind::Computed;
         match mistake {
             Some(mistake) => self.reject(mistake),
             None => self.enter_collection(),

@@ -3,7 +3,7 @@
 use super::runs::RootRuns;
 use crate::db::Files;
 use crate::terraform::analyzer::RootModules;
-use crate::terraform::model::{callers, reachable};
+use crate::terraform::model::{callers, reachable_directories};
 use crate::version::{Version, VersionConstraint};
 use std::path::{Path, PathBuf};
 
@@ -21,10 +21,10 @@ impl RootVersion {
     /// Returns the versions in all roots that run the module in `directory`. Searches the repository.
     pub(crate) fn in_all_roots(directory: &Path, address: &str, files: Files<'_>) -> Vec<Self> {
         let roots = RootModules::in_directory(directory, files);
-        let module_and_callers = reachable(directory, |child| callers(child, files));
+        let module_and_callers = reachable_directories(directory, |child| callers(child, files));
 
         let mut versions = Vec::new();
-        for root in module_and_callers.filter(|caller| roots.root(caller.clone()).is_some()) {
+        for root in module_and_callers.filter(|caller| roots.root_at(caller.clone()).is_some()) {
             for run in &files.get::<RootRuns>(&root).runs {
                 versions.push(Self {
                     directory: run.directory.clone(),

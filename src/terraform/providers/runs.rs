@@ -4,7 +4,7 @@ use super::{LockedProviders, ProviderLock};
 use crate::db::{Derived, Files};
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{
-    Module, ModuleFile, ModuleRequirements, callers, local_calls, reachable,
+    Module, ModuleFile, ModuleRequirements, callers, local_calls, reachable_directories,
 };
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
@@ -34,7 +34,7 @@ impl RootRun {
     pub(super) fn allowed_versions(&self, address: &str) -> VersionConstraint {
         let mut allowed = VersionConstraint::default();
         for module in &self.modules {
-            module.constrain(address, &mut allowed);
+            module.add_clauses_to(address, &mut allowed);
         }
         allowed
     }
@@ -109,7 +109,7 @@ impl Derived for RootRuns {
             return Self { runs: Vec::new() };
         }
 
-        let modules = reachable(directory, |caller| local_calls(caller, files));
+        let modules = reachable_directories(directory, |caller| local_calls(caller, files));
         let direct_run = RootRun {
             directory: directory.to_owned(),
             modules: modules.map(|module| ModuleRequirements::of(&module, files)).collect(),

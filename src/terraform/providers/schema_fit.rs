@@ -37,7 +37,7 @@ impl SchemaFit {
     }
 
     /// Returns the reason why an unknown name is not reported.
-    pub(crate) fn unchecked_reason(&self) -> SchemaLimit {
+    pub(crate) fn unknown_name_limit(&self) -> SchemaLimit {
         let schema = self.provider.label.clone();
         if self.provider.is_from_bindings() && !self.is_uncertain() {
             return SchemaLimit::UnknownNameInBindings { schema };
@@ -46,7 +46,7 @@ impl SchemaFit {
     }
 
     /// Returns the reason why a broken rule is not reported: the version in use may not have it.
-    pub(crate) fn unchecked_value_reason(&self) -> SchemaLimit {
+    pub(crate) fn uncertain_rule_limit(&self) -> SchemaLimit {
         SchemaLimit::UncertainRule { schema: self.provider.label.clone() }
     }
 

@@ -21,7 +21,7 @@ pub(crate) struct SecretArgument<'m> {
 
 /// Returns the secret arguments at any depth of a top-level block. Without a `definition` from a schema, only the
 /// names of the arguments decide.
-pub(crate) fn secret_arguments<'m>(
+pub(crate) fn find_secret_arguments<'m>(
     block: Node<'m>,
     definition: Option<&SchemaMember>,
 ) -> Vec<SecretArgument<'m>> {

@@ -3,7 +3,7 @@
 //! The definition in the schema in use is not always enough. If the code is written for another release, it can
 //! set a secret argument that only the other release has. The diagnostic for that argument must not show its value.
 
-use super::{BoundMember, PROVIDER_BLOCK, SchemaBinder, secret_arguments};
+use super::{BoundMember, PROVIDER_BLOCK, SchemaBinder, find_secret_arguments};
 use crate::providers::{DefinitionKind, SchemaMember, flag, in_any_release};
 use crate::syntax::document::Node;
 use crate::terraform::model::WrittenDefinition;
@@ -28,14 +28,14 @@ impl<'m> SchemaBinder<'m> {
     ) {
         // Most providers do not mark their own credentials, since no plan shows them. So the names decide too.
         if definition.provider().is_some() {
-            self.secrets.extend(secret_arguments(block, None));
+            self.secrets.extend(find_secret_arguments(block, None));
         }
 
         if let Some(BoundMember { schema_fit, member }) =
-            self.matches.get(block.file, definition.name)
+            self.schema_bindings.get(block.file, definition.name)
         {
             if may_have_secret(block, member, validity) {
-                self.secrets.extend(secret_arguments(block, Some(member)));
+                self.secrets.extend(find_secret_arguments(block, Some(member)));
             }
 
             let may_be_for_other_release =
@@ -57,14 +57,14 @@ impl<'m> SchemaBinder<'m> {
         let Some(kind) = DefinitionKind::of_block(&block.name()) else { return };
         let other_members = self.members_in_other_releases(block, definition, kind);
         for member in other_members.iter().flatten() {
-            self.secrets.extend(secret_arguments(block, Some(member)));
+            self.secrets.extend(find_secret_arguments(block, Some(member)));
         }
 
         // If no release defines the block, only the names decide.
         let is_defined = other_members.iter().any(Option::is_some)
-            || self.matches.get(block.file, definition.name).is_some();
+            || self.schema_bindings.get(block.file, definition.name).is_some();
         if !is_defined {
-            self.secrets.extend(secret_arguments(block, None));
+            self.secrets.extend(find_secret_arguments(block, None));
         }
     }
 
@@ -81,7 +81,7 @@ impl<'m> SchemaBinder<'m> {
             None => PROVIDER_BLOCK,
         };
 
-        let bound_member = self.matches.get(block.file, definition.name);
+        let bound_member = self.schema_bindings.get(block.file, definition.name);
         let earlier_major =
             bound_member.and_then(|bound| bound.schema_fit.former_member(&[type_name]));
 

@@ -2,11 +2,15 @@
 
 use crate::db::Files;
 use crate::terraform::model::{
-    Declaration, Module, ModuleReferences, WrittenDefinition, local_calls, reachable,
+    Declaration, Module, ModuleReferences, WrittenDefinition, local_calls, reachable_directories,
 };
 
 /// Checks whether the `provider` block with this definition is known to be used.
-pub(crate) fn is_used(provider: &WrittenDefinition, module: &Module, files: Files<'_>) -> bool {
+pub(crate) fn is_provider_used(
+    provider: &WrittenDefinition,
+    module: &Module,
+    files: Files<'_>,
+) -> bool {
     let symbol = &provider.symbol;
 
     // A configuration with an alias is only used through a reference, such as `provider = aws.west`.
@@ -29,7 +33,7 @@ pub(crate) fn is_used(provider: &WrittenDefinition, module: &Module, files: File
 
     // A child module inherits the default configuration, unless it has a `provider` block of its own. The
     // search starts with `module` itself, which is skipped.
-    let directories = reachable(&module.directory, |caller| local_calls(caller, files));
+    let directories = reachable_directories(&module.directory, |caller| local_calls(caller, files));
     directories.skip(1).any(|directory| {
         let child = files.get::<Module>(&directory);
         child.declarations.iter().any(uses_default) && child.symbol(&symbol.address).is_none()

@@ -13,7 +13,7 @@ use crate::db::Files;
 use crate::providers::{
     CORE, DefinitionKind, NoSchema, ProviderCatalog, ProviderSchema, UsedProvider,
 };
-use crate::terraform::model::{Module, ModuleRequirements, callers, reachable};
+use crate::terraform::model::{Module, ModuleRequirements, callers, reachable_directories};
 use crate::version::{Version, VersionConstraint, VersionOperator};
 use foldhash::HashMap;
 use smol_str::SmolStr;
@@ -30,7 +30,7 @@ pub(crate) struct ModuleProviders<'m> {
     /// The version that replaces all versions in use of its provider, in a repeated check.
     single_version: Option<&'m SingleVersion>,
     /// The versions whose schemas reject more than the schema for all runs does.
-    pub(crate) stricter: Vec<SingleVersion>,
+    pub(crate) stricter_single_versions: Vec<SingleVersion>,
 }
 
 /// The version of a provider in one of several ways to run a module.
@@ -60,12 +60,12 @@ impl<'m> ModuleProviders<'m> {
             catalog,
             resolved: HashMap::default(),
             single_version: None,
-            stricter: Vec::new(),
+            stricter_single_versions: Vec::new(),
         }
     }
 
     /// Uses a single version for its provider, in place of all versions in use.
-    pub(crate) fn with_only(self, single_version: Option<&'m SingleVersion>) -> Self {
+    pub(crate) fn with_single_version(self, single_version: Option<&'m SingleVersion>) -> Self {
         Self { single_version, ..self }
     }
 
@@ -145,11 +145,14 @@ impl<'m> ModuleProviders<'m> {
                 continue;
             };
 
-            let mut earlier_schemas =
-                self.stricter.iter().map(|version| &version.schema).chain(&common_schema);
+            let mut earlier_schemas = self
+                .stricter_single_versions
+                .iter()
+                .map(|version| &version.schema)
+                .chain(&common_schema);
             if !earlier_schemas.any(|earlier| Arc::ptr_eq(earlier, &schema)) {
                 let address = address.to_owned();
-                self.stricter.push(SingleVersion { address, constraint, schema });
+                self.stricter_single_versions.push(SingleVersion { address, constraint, schema });
             }
         }
         common_schema
@@ -167,7 +170,7 @@ impl<'m> ModuleProviders<'m> {
     pub(crate) fn names(&self) -> BTreeSet<String> {
         let used_names =
             self.module.declarations.iter().filter_map(|declaration| declaration.provider_name());
-        let declared_names = self.module.requirements.declared.keys().cloned();
+        let declared_names = self.module.requirements.provider_addresses.keys().cloned();
         used_names.map(str::to_owned).chain(declared_names).collect()
     }
 
@@ -225,10 +228,10 @@ impl<'m> ModuleProviders<'m> {
     /// provider under it, as in `google = google-beta`.
     fn constraints_in_runs(&self, name: &str, address: &str) -> Option<Vec<VersionConstraint>> {
         let Self { module, files, .. } = *self;
-        let is_declared = module.requirements.declared.contains_key(name);
+        let is_declared = module.requirements.provider_addresses.contains_key(name);
 
         let mut constraints = Vec::new();
-        for root in reachable(&module.directory, |child| callers(child, files)) {
+        for root in reachable_directories(&module.directory, |child| callers(child, files)) {
             // The versions of an excluded caller must not cause diagnostics.
             if root != module.directory && files.is_excluded(&root) {
                 continue;
@@ -240,7 +243,7 @@ impl<'m> ModuleProviders<'m> {
 
             let passes_other_provider = || {
                 ModuleRequirements::of(&root, files)
-                    .replaced
+                    .remapped_names
                     .iter()
                     .any(|replaced| replaced == name)
             };
@@ -274,7 +277,7 @@ impl<'m> ModuleProviders<'m> {
     fn nearest_ancestor_constraint(&self, address: &str) -> Option<VersionConstraint> {
         for ancestor in self.files.ancestors(&self.module.directory).skip(1) {
             let mut constraint = VersionConstraint::default();
-            ModuleRequirements::of(ancestor, self.files).constrain(address, &mut constraint);
+            ModuleRequirements::of(ancestor, self.files).add_clauses_to(address, &mut constraint);
             if !constraint.clauses.is_empty() {
                 return Some(constraint);
             }

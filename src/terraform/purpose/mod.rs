@@ -12,7 +12,7 @@ pub(crate) use examples::ModuleExamples;
 pub(crate) use placeholders::{EmptyValues, is_placeholder, without_placeholders};
 pub(crate) use shown_calls::ShownCall;
 pub(crate) use values::{
-    VariableFilePurpose, VariableFileTemplate, has_backend_settings, is_variables_file,
+    VariableFilePurpose, VariableFileTemplate, has_backend_settings, has_variable_file_name,
 };
 
 use super::model::{Module, Role, callers};
@@ -34,7 +34,7 @@ pub(crate) fn is_example(directory: &Path, files: Files<'_>) -> bool {
 
 /// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
 pub(crate) fn is_library(module: &Module, files: Files<'_>) -> bool {
-    !module.configures_provider() && is_below_modules(module, files)
+    !module.has_provider_block() && is_below_modules(module, files)
 }
 
 /// Checks whether all runs of a module use its lock file. Terraform only reads the lock file of a root module.
@@ -46,7 +46,7 @@ pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
         return false;
     }
 
-    if module.configures_provider() {
+    if module.has_provider_block() {
         return true;
     }
 

@@ -3,7 +3,7 @@
 use super::is_example;
 use crate::db::{Files, parent};
 use crate::syntax::document::Node;
-use crate::terraform::environments::declared::users_of;
+use crate::terraform::environments::declared::find_file_users;
 use crate::types::Type;
 use std::path::Path;
 
@@ -39,7 +39,7 @@ impl EmptyValues {
         }
 
         // A declared environment that loads the file shows that its values are used as they are.
-        let is_declared = !users_of(path, files).is_empty();
+        let is_declared = !find_file_users(path, files).is_empty();
         if is_declared { Self::AreReal } else { Self::AreBlanks }
     }
 }

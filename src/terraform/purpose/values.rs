@@ -5,7 +5,7 @@ use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::value_files::is_loaded_automatically;
-use crate::terraform::grammar::{is_backend_setting, non_constant};
+use crate::terraform::grammar::{find_non_constant, is_backend_setting};
 use crate::terraform::model::{FileDefinitions, Module, SymbolKind};
 use std::path::Path;
 
@@ -72,7 +72,7 @@ pub(crate) fn has_backend_settings(path: &Path, files: Files<'_>) -> bool {
 ///
 /// The names alone do not decide this, since a name such as `region` can be both a setting and a variable.
 fn configures_backend(path: &Path, names: &[&str], module: &Module) -> bool {
-    let is_variable = |name: &&str| module.named(SymbolKind::Variable, &[name]).is_some();
+    let is_variable = |name: &&str| module.find_by_names(SymbolKind::Variable, &[name]).is_some();
     let (settings, other_names): (Vec<&str>, Vec<&str>) =
         names.iter().partition(|name| is_backend_setting(name));
     if settings.len() <= other_names.len() {
@@ -103,7 +103,7 @@ fn path_has_word(path: &Path, directory: &Path, words: &[&str]) -> bool {
 }
 
 /// Checks for a name such as `prod.tfvars` or `a.pkrvars.hcl`.
-pub(crate) fn is_variables_file(path: &Path) -> bool {
+pub(crate) fn has_variable_file_name(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     name.split('.').any(|part| matches!(part, "tfvars" | "pkrvars"))
 }
@@ -126,7 +126,7 @@ pub(crate) enum VariableFileTemplate {
 impl VariableFileTemplate {
     /// Returns `None` if a file is not a variable file, or has no such string.
     pub(crate) fn of(path: &Path, file: &ParsedFile, files: Files<'_>) -> Option<Self> {
-        if !is_variables_file(path) {
+        if !has_variable_file_name(path) {
             return None;
         }
         if !file.valid_document()?.top_level().iter().any(has_interpolated_reference) {
@@ -142,5 +142,5 @@ impl VariableFileTemplate {
 fn has_interpolated_reference(attribute: Node<'_>) -> bool {
     let Some(value @ ValueRef::Native(tokens)) = attribute.value() else { return false };
     tokens.iter().any(|token| token.kind == TokenKind::OpenInterpolation)
-        && non_constant(attribute.document(), "", value).is_some()
+        && find_non_constant(attribute.document(), "", value).is_some()
 }

@@ -18,7 +18,7 @@ const MAX_SOURCES: usize = 1_000;
 
 /// Returns a script that may copy the file at `path`, which defines `address`, or any other file that defines or uses
 /// that address. Searches the repository.
-pub(crate) fn script_that_copies(
+pub(crate) fn find_copying_script(
     address: &str,
     path: &Path,
     files: Files<'_>,

@@ -10,7 +10,7 @@ mod path_pattern;
 mod script;
 mod test_inputs;
 
-pub(crate) use copies::script_that_copies;
+pub(crate) use copies::find_copying_script;
 pub(crate) use test_inputs::may_pass_to_tests;
 
 use crate::db::{Derived, Files};

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 const ANY_RELEASE: MinorRelease = MinorRelease::new(0, 0);
 
 /// The latest releases that the table describes.
-pub(crate) const NEWEST: FirstReleases =
+pub(crate) const NEWEST_RELEASES: FirstReleases =
     FirstReleases::both(MinorRelease::new(1, 16), MinorRelease::new(1, 13));
 
 /// The resource type `terraform_data`.
@@ -36,7 +36,7 @@ pub(crate) const MARKED_CONDITIONALS: MinorRelease = MinorRelease::new(1, 7);
 pub(crate) const MARKED_KNOWN_CONDITIONALS: MinorRelease = MinorRelease::new(1, 10);
 
 /// The rows of `features.txt`.
-pub(crate) static TABLE: LazyLock<Vec<FeatureRow>> =
+pub(crate) static FEATURE_TABLE: LazyLock<Vec<FeatureRow>> =
     LazyLock::new(|| include_str!("features.txt").lines().filter_map(FeatureRow::parse).collect());
 
 /// The first release of each tool with a feature. `None` means that the tool has never had the feature.

@@ -12,7 +12,7 @@ use crate::config::terraform::{TerraformTool, ToolPin};
 use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::providers::CORE;
-use crate::terraform::model::{ModuleRequirements, VersionDemand, callers, reachable};
+use crate::terraform::model::{ModuleRequirements, VersionDemand, callers, reachable_directories};
 use crate::version::{MinorRelease, VersionConstraint};
 use opentofu::EvidenceSearch;
 use std::cell::{OnceCell, RefCell};
@@ -30,7 +30,7 @@ pub(crate) struct Toolchain<'a> {
     roots: RootModules<'a>,
     /// Whether there is any evidence of OpenTofu, once it has been searched for.
     has_opentofu_evidence: OnceCell<bool>,
-    /// The cached result of [`Self::selected`].
+    /// The cached result of [`Self::selected_pin`].
     pin: OnceCell<Option<ToolPin>>,
     /// The cached results of [`Self::is_before`].
     is_before_cache: RefCell<BTreeMap<MinorRelease, bool>>,
@@ -49,9 +49,10 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Returns the pin that selects the tool: the pin in the configuration, or else a pin on which all roots agree.
-    pub(crate) fn selected(&self) -> Option<&ToolPin> {
+    pub(crate) fn selected_pin(&self) -> Option<&ToolPin> {
         let pin = self.pin.get_or_init(|| {
-            let configured = self.files.get::<ToolPins>(&self.module.directory).configured.clone();
+            let configured =
+                self.files.get::<ToolPins>(&self.module.directory).configured_pin.clone();
             configured.or_else(|| self.common_pin_of_roots())
         });
         pin.as_ref()
@@ -80,12 +81,12 @@ impl<'a> Toolchain<'a> {
     /// Returns the pin in the configuration of a root, or else the pin in its only version file.
     fn pin_of_root(&self, root: &Module) -> Option<ToolPin> {
         let pins = self.files.get::<ToolPins>(&root.directory);
-        if let Some(pin) = &pins.configured {
+        if let Some(pin) = &pins.configured_pin {
             return Some(pin.clone());
         }
 
         // Terragrunt runs the module in the directory of a unit, where another file may apply.
-        match &pins.in_files[..] {
+        match &pins.version_file_pins[..] {
             [pin] if !root.is_deployed => Some(pin.clone()),
             _ => None,
         }
@@ -93,7 +94,7 @@ impl<'a> Toolchain<'a> {
 
     /// Checks whether OpenTofu is selected, or there is evidence of it.
     pub(crate) fn is_opentofu(&self) -> bool {
-        if let Some(pin) = self.selected() {
+        if let Some(pin) = self.selected_pin() {
             return pin.tool == TerraformTool::OpenTofu;
         }
 
@@ -104,7 +105,7 @@ impl<'a> Toolchain<'a> {
 
     /// Returns the tool whose releases the other methods are about.
     pub(crate) fn tool(&self) -> TerraformTool {
-        match self.selected() {
+        match self.selected_pin() {
             Some(pin) => pin.tool,
             None => TerraformTool::Terraform,
         }
@@ -119,14 +120,14 @@ impl<'a> Toolchain<'a> {
     }
 
     /// Returns the place that rules out `release`, if the tool [is before](Self::is_before) it.
-    pub(crate) fn limit(&self, release: MinorRelease) -> Option<Location> {
+    pub(crate) fn limiting_location(&self, release: MinorRelease) -> Option<Location> {
         if let Some(pin) = self.configured_version(&self.module.directory) {
             return Some(pin.location);
         }
 
         let files = self.files;
         let module_and_callers =
-            || reachable(&self.module.directory, |child| callers(child, files));
+            || reachable_directories(&self.module.directory, |child| callers(child, files));
         let excludes_release = |demand: &&VersionDemand| {
             demand.address == CORE && demand.constraint.is_before(release)
         };
@@ -140,8 +141,8 @@ impl<'a> Toolchain<'a> {
         }
 
         // No constraint rules out the release, so the version file of a root does.
-        let root =
-            module_and_callers().find(|directory| self.roots.root(directory.clone()).is_some())?;
+        let root = module_and_callers()
+            .find(|directory| self.roots.root_at(directory.clone()).is_some())?;
         Some(files.get::<ToolPins>(&root).for_tool(self.tool())?.location.clone())
     }
 
@@ -164,12 +165,16 @@ impl<'a> Toolchain<'a> {
 
         // The module itself can have the constraint, or else each of its roots needs it.
         test(&self.module.requirements.required_version())
-            || self.roots.all(&|root| test(&self.possible_versions(root)))
+            || self.roots.holds_for_all(&|root| test(&self.possible_versions(root)))
     }
 
     /// Returns the pin in the configuration for a directory, if it names a version.
     pub(crate) fn configured_version(&self, directory: &Path) -> Option<ToolPin> {
-        self.files.get::<ToolPins>(directory).configured.clone().filter(|pin| pin.version.is_some())
+        self.files
+            .get::<ToolPins>(directory)
+            .configured_pin
+            .clone()
+            .filter(|pin| pin.version.is_some())
     }
 
     /// Returns the versions that may run a root module: its configured version, or else the version in its version
@@ -182,7 +187,7 @@ impl<'a> Toolchain<'a> {
         };
 
         // The configuration is always trusted, but a version file is not.
-        if pins.configured.as_ref().is_some_and(|pin| pin.version.is_some()) {
+        if pins.configured_pin.as_ref().is_some_and(|pin| pin.version.is_some()) {
             return VersionConstraint::exactly(&version);
         }
 

@@ -4,7 +4,9 @@ use crate::config::terraform::TerraformTool;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::syntax::document::Node;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::{Module, Role, callers, label_count, module_paths, reachable};
+use crate::terraform::model::{
+    Module, Role, callers, label_count, module_paths, reachable_directories,
+};
 use crate::terraform::providers::LOCK_FILE;
 use std::path::{Path, PathBuf};
 
@@ -50,7 +52,7 @@ pub(super) enum EvidenceSearch {
 /// Checks for evidence that a module is run with OpenTofu. Searches the repository.
 pub(super) fn has_evidence(module: &Module, search: EvidenceSearch, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
-    let modules = reachable(&module.directory, |directory| callers(directory, files));
+    let modules = reachable_directories(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);
     let mut directories = modules.chain(units.iter().map(|unit| unit.directory.clone()));
 

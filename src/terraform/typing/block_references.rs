@@ -61,7 +61,7 @@ fn value_of_all_instances(
 ) -> Type {
     let Some(planned_value) = &evaluator.values.by_declaration[declaration.id] else {
         return match declaration.repetition {
-            Some(repetition) => any_instances(repetition, instance),
+            Some(repetition) => unknown_instances(repetition, instance),
             None => instance,
         };
     };
@@ -77,7 +77,7 @@ fn value_of_all_instances(
     }
 
     // For `rf eval`, a scenario also records the arguments in the block of a resource.
-    if evaluator.values.is_answering()
+    if evaluator.values.is_for_question()
         && has_selected_attribute(evaluator, declaration, planned_value, reference, address_steps)
     {
         return planned_value.clone().marked(instance.marks() & Marks::SECRET);
@@ -103,7 +103,7 @@ fn has_selected_attribute(
     let selected_name =
         (address_steps..reference.steps.len()).find_map(|step| reference.name(step));
     let Some(name) = selected_name else {
-        return evaluator.facts.schemas.of_resource(resource).is_some();
+        return evaluator.facts.schemas.resource_member(resource).is_some();
     };
 
     let instance = if resource.repetition.is_some() {
@@ -124,7 +124,8 @@ pub(super) fn resolve_resource_instance(
     problems: &mut Vec<TypeProblem>,
 ) -> Type {
     let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
-    let Some(BoundMember { schema_fit, member }) = evaluator.facts.schemas.of_resource(resource)
+    let Some(BoundMember { schema_fit, member }) =
+        evaluator.facts.schemas.resource_member(resource)
     else {
         return open_object().marked(marks);
     };
@@ -133,7 +134,7 @@ pub(super) fn resolve_resource_instance(
     let collection = if is_self { None } else { resource.repetition.map(collection_of) };
     let steps = &reference.steps[address_steps..];
     let address = reference.span_to(address_steps);
-    let mut outcome = schema_fit.follow(resource, member, collection, Some(address), steps);
+    let mut outcome = schema_fit.follow_path(resource, member, collection, Some(address), steps);
 
     // An output with the whole resource also exports its deprecated attributes.
     let is_exported_whole =
@@ -147,11 +148,11 @@ pub(super) fn resolve_resource_instance(
         evaluator.values.has_guess.set(true);
     }
 
-    if let Some(path) = outcome.unchecked {
-        evaluator.omissions().add(OmissionKind::Arguments, schema_fit.unchecked_reason(), [path]);
+    if let Some(path) = outcome.unchecked_reference {
+        evaluator.omissions().add(OmissionKind::Arguments, schema_fit.unknown_name_limit(), [path]);
     }
     if let Some(path) = outcome.unchecked_deprecation {
-        let reason = schema_fit.unchecked_deprecation_reason();
+        let reason = schema_fit.uncertain_deprecation_limit();
         evaluator.omissions().add(OmissionKind::Arguments, reason, [path]);
     }
     if let Some(diagnostic) = outcome.deprecation {
@@ -160,7 +161,7 @@ pub(super) fn resolve_resource_instance(
 
     // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
     match outcome.mistake {
-        Some(diagnostic) if outcome.is_computed => {
+        Some(diagnostic) if outcome.has_computed_step => {
             problems.push(TypeProblem::failure(Certainty::Possible, diagnostic));
         }
         Some(diagnostic) => evaluator.report(diagnostic),
@@ -172,7 +173,7 @@ pub(super) fn resolve_resource_instance(
 
 /// Returns the type of one instance of a call.
 pub(crate) fn call_instance(call: &Declaration, facts: &ModuleFacts<'_>) -> Type {
-    match &facts.called[call.id] {
+    match &facts.called_interfaces[call.id] {
         Some(interface) => interface.instance(),
         None => open_object(),
     }
@@ -187,7 +188,7 @@ pub(super) const fn collection_of(repetition: Repetition) -> CollectionKind {
 }
 
 /// Returns the value of a repeated block whose keys are not known.
-pub(crate) fn any_instances(repetition: Repetition, instance: Type) -> Type {
+pub(crate) fn unknown_instances(repetition: Repetition, instance: Type) -> Type {
     match repetition {
         Repetition::Count => Type::collection(CollectionKind::Sequence, instance),
         Repetition::ForEach => Type::collection(CollectionKind::Mapping, instance),

@@ -24,7 +24,7 @@ pub(crate) fn check_body_rules(
     resource: &Declaration,
     items: &[Node<'_>],
 ) {
-    let Some(definition) = evaluator.facts.schemas.of_resource(resource) else { return };
+    let Some(definition) = evaluator.facts.schemas.resource_member(resource) else { return };
     let newest_schema = definition.member.newest.as_deref().unwrap_or(definition.member);
     if !newest_schema.contains(flag::BODY_RULES) {
         return;
@@ -59,7 +59,7 @@ pub(crate) fn check_body_rules(
         let newest_count =
             evaluator.count_unreported_mistakes(|inner| check_body(inner, &newest_body));
         if newest_count > reported_count {
-            let reason = definition.schema_fit.unchecked_value_reason();
+            let reason = definition.schema_fit.uncertain_rule_limit();
             let address = resource.symbol.address.to_string();
             evaluator.omissions().add(OmissionKind::Values, reason, [address]);
         }
@@ -115,7 +115,7 @@ fn check_nested_blocks(
     member: &SchemaMember,
 ) {
     for block in body.static_blocks(&member.name) {
-        if evaluator.needs(block) {
+        if evaluator.needs_item(block) {
             check_nested_block(evaluator, body, block, member);
         }
     }
@@ -123,7 +123,7 @@ fn check_nested_blocks(
     let dynamic_blocks =
         body.dynamic_blocks.iter().filter(|dynamic| *dynamic.label.text == *member.name);
     for content in dynamic_blocks.flat_map(DynamicNode::generated) {
-        if evaluator.needs(content) {
+        if evaluator.needs_item(content) {
             evaluator.with_saved_context(|evaluator| {
                 evaluator.context.limit(Occasions::ForSomeInputs);
                 let parent = ProviderBody { is_generated: true, ..*body };
@@ -295,7 +295,7 @@ fn check_group(
 
     // A plan has nothing new to report if its inputs do not affect any member of the group.
     let mut items = names_in_body.iter().filter_map(|name| body.item(name));
-    if evaluator.walk.has_inputs() && !items.any(|item| evaluator.needs(item)) {
+    if evaluator.walk.has_inputs() && !items.any(|item| evaluator.needs_item(item)) {
         return;
     }
 

@@ -62,7 +62,7 @@ pub(super) fn resolve_self(
 
 /// Returns the value of `each.key` or `each.value`, or reports that the block has no `for_each`.
 fn resolve_each(evaluator: &mut BlockEvaluator<'_>, name: &str, span: Span) -> Type {
-    let ValueContext { each, index, iterators, .. } = &evaluator.context;
+    let ValueContext { each, count_index: index, iterators, .. } = &evaluator.context;
     if let Some(each) = each
         && let Some(value) = each.field(name)
     {
@@ -81,7 +81,7 @@ fn resolve_each(evaluator: &mut BlockEvaluator<'_>, name: &str, span: Span) -> T
 
 /// Returns the value of `count.index`, or reports that the block has no `count`.
 fn resolve_count_index(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
-    if let Some(index) = &evaluator.context.index {
+    if let Some(index) = &evaluator.context.count_index {
         return index.clone();
     }
 
@@ -93,7 +93,11 @@ fn resolve_count_index(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
 /// Returns the value of `terraform.workspace`, and records its use.
 fn resolve_workspace(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
     if let Some(owner) = evaluator.owner {
-        evaluator.walk.note(WalkEvent::Workspace { owner: owner.id, file: evaluator.file, span });
+        evaluator.walk.on_event(WalkEvent::Workspace {
+            owner: owner.id,
+            file: evaluator.file,
+            span,
+        });
     }
 
     let workspace = evaluator.values.workspace.clone().map_or(Type::STRING, Type::string);
@@ -109,8 +113,8 @@ fn diagnose_unknown_attribute(root: &str, name: &str, span: Span) -> Diagnostic 
         "path" => &["module", "root", "cwd"],
         _ => &["workspace", "applying"],
     };
-    let diagnostic =
-        unknown_attribute::of_object(span, name, attributes).given(Assumptions::KNOWN_RELEASE);
+    let diagnostic = unknown_attribute::missing_in_object(span, name, attributes)
+        .given(Assumptions::KNOWN_RELEASE);
 
     // Newer versions add attributes to `terraform` and `tofu`, so a name that may be new is only a warning.
     let is_typo = diagnostic.fix.is_some();

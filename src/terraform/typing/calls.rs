@@ -5,7 +5,7 @@ use super::context::Occasions;
 use super::cycles::ReferringPart;
 use super::evaluator::{BlockEvaluator, item_named};
 use super::input::ForwardTarget;
-use super::inputs::{GivenValue, WrittenValue};
+use super::inputs::{GivenValue, ValueSite};
 use super::interface::ModuleInterface;
 use super::repetition::check_repetition;
 use super::resources::check_lifecycle;
@@ -47,7 +47,7 @@ pub(super) fn find_called_modules(module: &Module, files: Files<'_>) -> CalledMo
             continue;
         }
 
-        let reason = match module.target(call, files) {
+        let reason = match module.call_directory(call, files) {
             Ok(directory) if has_finite_calls(&directory, files) => {
                 interfaces[call.id] = Some(ModuleInterface::of(&directory, files));
                 continue;
@@ -82,17 +82,17 @@ pub(crate) fn check_arguments(
     call: &Declaration,
     items: &[Node<'_>],
 ) -> Vec<GivenValue> {
-    let called_module = evaluator.facts.called[call.id].as_ref();
+    let called_module = evaluator.facts.called_interfaces[call.id].as_ref();
     let mut arguments = Vec::new();
 
     for &item in items {
         let name = item.name();
-        if META_ARGUMENTS.contains(&&*name) || !evaluator.needs(item) {
+        if META_ARGUMENTS.contains(&&*name) || !evaluator.needs_item(item) {
             continue;
         }
 
-        let variable =
-            called_module.and_then(|interface| interface.find(SymbolKind::Variable, &name));
+        let variable = called_module
+            .and_then(|interface| interface.find_declaration(SymbolKind::Variable, &name));
         evaluator.context.referring_part = ReferringPart::Argument { variable };
 
         if let Some(interface) = called_module
@@ -108,7 +108,7 @@ pub(crate) fn check_arguments(
 
         // A variable stays secret if its file has a syntax error, or if its name is misspelled.
         if called_module.is_some_and(|interface| interface.may_mean_secret_variable(&name)) {
-            evaluator.walk.note(WalkEvent::Secret);
+            evaluator.walk.on_event(WalkEvent::Secret);
         }
     }
 
@@ -134,7 +134,7 @@ fn check_argument(
         value = Type::STRING;
     }
     if interface.is_secret(variable) {
-        evaluator.walk.note(WalkEvent::Secret);
+        evaluator.walk.on_event(WalkEvent::Secret);
         value = value.hidden();
     }
 
@@ -145,7 +145,7 @@ fn check_argument(
         evaluator.fail(Certainty::of(&value), diagnostic);
     }
 
-    let site = WrittenValue::of(argument);
+    let site = ValueSite::of(argument);
     let mut result = input.check(&site, &value, &evaluator.values.budget);
 
     // The called module may pass the value on to further modules. A plan evaluates these modules anyway, so only
@@ -158,7 +158,7 @@ fn check_argument(
     let is_valid = result.problems.is_empty() && !is_exposed;
     if is_valid && evaluator.context.occasions == Occasions::Always {
         let forward = ForwardTarget { module: Arc::clone(interface), variable };
-        evaluator.walk.note(WalkEvent::ForwardedArgument(argument, forward));
+        evaluator.walk.on_event(WalkEvent::ForwardedArgument(argument, forward));
     }
 
     for problem in result.problems {

@@ -15,7 +15,7 @@ pub(crate) struct ValueContext {
     /// The type of `each`, if there is a `for_each`.
     pub(crate) each: Option<Type>,
     /// The value of `count.index`, if there is a `count`.
-    pub(crate) index: Option<Type>,
+    pub(crate) count_index: Option<Type>,
     /// Whether the value is in an action, which can refer to its `caller`.
     pub(crate) is_in_action: bool,
     /// Whether the value is in a `run` block of a test file that runs this module.
@@ -32,13 +32,13 @@ pub(crate) struct ValueContext {
 
 impl ValueContext {
     /// Returns the keys of the current instance and of the elements of the `dynamic` blocks, as far as they are known.
-    pub(crate) fn keys(&self) -> Vec<Type> {
+    pub(crate) fn known_keys(&self) -> Vec<Type> {
         let iterators = self.iterators.iter().map(|iterator| &iterator.element);
         self.each
             .iter()
             .chain(iterators)
             .filter_map(key_of_element)
-            .chain(self.index.clone())
+            .chain(self.count_index.clone())
             .filter(Type::is_constant)
             .collect()
     }

@@ -18,7 +18,7 @@ pub(crate) struct CustomLintSubject<'m> {
 impl Typing {
     /// Returns the top-level blocks of the module's own files that a pattern of a custom lint can match,
     /// after override files are applied.
-    pub(crate) fn subjects<'m>(
+    pub(crate) fn custom_lint_subjects<'m>(
         &'m self,
         check: &CustomCheck<'_>,
         sources: &'m ModuleSources<'m>,
@@ -42,12 +42,12 @@ impl Typing {
             }
             let Some(document) = sources.valid_document(file_id) else { continue };
 
-            let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
+            let schema = BlockSchema::of(grammar::grammar_of_file(&file.path).map(BuiltIn::root));
             for mut block in check.blocks(document.top_level_of_file(file_id), schema) {
                 let declaration =
                     declarations_by_header.get(&(file_id, block.node.header())).copied();
                 if let Some(declaration) = declaration {
-                    block.schema.member = self.schema(declaration);
+                    block.schema.member = self.resource_schema(declaration);
                     if !declaration.overrides.is_empty() {
                         block.items = sources.items(declaration);
                     }

@@ -10,11 +10,14 @@ use std::path::Path;
 
 impl ModuleInterface {
     /// Returns the declarations that `owner` refers to.
-    pub(crate) fn referenced_by(&self, owner: &Declaration) -> impl Iterator<Item = &Declaration> {
+    pub(crate) fn referenced_declarations(
+        &self,
+        owner: &Declaration,
+    ) -> impl Iterator<Item = &Declaration> {
         self.graph.references(owner.id).iter().map(|edge| &self.module.declarations[edge.target()])
     }
 
-    /// Like [`Self::referenced_by`], with the place of each reference.
+    /// Like [`Self::referenced_declarations`], with the place of each reference.
     pub(crate) fn references_in(
         &self,
         owner: &Declaration,
@@ -26,11 +29,11 @@ impl ModuleInterface {
     }
 
     /// Returns the declarations that an output depends on, directly or not.
-    pub(crate) fn needed_by_output(
+    pub(crate) fn output_dependencies(
         &self,
         name: &str,
     ) -> impl Iterator<Item = &Declaration> + use<'_> {
-        let dependencies = match self.find(SymbolKind::Output, name) {
+        let dependencies = match self.find_declaration(SymbolKind::Output, name) {
             Some(output) => self.graph.needed_by(output),
             None => BTreeSet::new(),
         };
@@ -48,7 +51,7 @@ impl ModuleInterface {
     /// ```
     pub(crate) fn receivers_of_outputs(&self, sources: &HashSet<&Path>) -> HashSet<&Path> {
         let called_directory =
-            |id: DeclarationId| self.graph.called[id].as_deref().map(Self::directory);
+            |id: DeclarationId| self.graph.called_interfaces[id].as_deref().map(Self::directory);
         let calls_source =
             |id| called_directory(id).is_some_and(|directory| sources.contains(directory));
 
@@ -108,7 +111,7 @@ impl ModuleInterface {
                 continue;
             }
             if declaration.symbol.kind == SymbolKind::Local {
-                pending.extend(self.referenced_by(declaration));
+                pending.extend(self.referenced_declarations(declaration));
             }
             declarations.push(declaration);
         }

@@ -16,12 +16,12 @@ use crate::types::{Type, UNKNOWN_GAP};
 use std::path::{Path, PathBuf};
 
 /// Returns an argument as the called module sees it. `depth` is the number of calls above the caller.
-pub(crate) fn into_called(argument: &Type, depth: usize) -> Type {
+pub(crate) fn value_for_callee(argument: &Type, depth: usize) -> Type {
     argument.replace_gap(MODULE_GAP, CALLER_GAPS.get(depth).copied().unwrap_or(UNKNOWN_GAP))
 }
 
-/// Returns an output as the caller sees it. This undoes [`into_called`].
-pub(crate) fn into_caller(output: &Type, depth: usize) -> Type {
+/// Returns an output as the caller sees it. This undoes [`value_for_callee`].
+pub(crate) fn value_for_caller(output: &Type, depth: usize) -> Type {
     let output = output.replace_gap(MODULE_GAP, UNKNOWN_GAP);
     match CALLER_GAPS.get(depth) {
         Some(caller) => output.replace_gap(*caller, MODULE_GAP),
@@ -58,7 +58,7 @@ pub(super) fn split_path<'p>(
         }
 
         // `rf eval` follows an absolute path, but lints do not.
-        if text.starts_with('/') && !evaluator.values.is_answering() {
+        if text.starts_with('/') && !evaluator.values.is_for_question() {
             return None;
         }
         return Some(AnchoredPath { gap: ROOT_GAP, relative: Path::new(text) });
@@ -90,7 +90,8 @@ pub(super) fn resolve_gap(evaluator: &mut BlockEvaluator<'_>, gap: char) -> Opti
     // A module with callers can be run from the directory of any caller. Only `rf eval` assumes that the
     // outermost module is the root module.
     let outermost = call_chain.first().unwrap_or(module_directory);
-    if !evaluator.values.is_answering() && !callers(outermost, evaluator.facts.files).is_empty() {
+    if !evaluator.values.is_for_question() && !callers(outermost, evaluator.facts.files).is_empty()
+    {
         return None;
     }
     Some(outermost.clone())
@@ -131,5 +132,5 @@ pub(super) fn absolute_path(evaluator: &mut BlockEvaluator<'_>, path: &str) -> O
 /// Returns the directory in which Terraform runs. `rf eval` assumes that Terraform runs in the root
 /// module. Lints assume nothing.
 fn assumed_working_directory(evaluator: &mut BlockEvaluator<'_>) -> Option<PathBuf> {
-    if evaluator.values.is_answering() { resolve_gap(evaluator, ROOT_GAP) } else { None }
+    if evaluator.values.is_for_question() { resolve_gap(evaluator, ROOT_GAP) } else { None }
 }

@@ -105,10 +105,14 @@ impl<'a> BlockEvaluator<'a> {
     }
 
     /// Returns the declaration that an address such as `["aws_vpc", "main"]` refers to in the current file.
-    /// Returns `None` if the address is ambiguous, or the walk does not [trust](ModuleWalk::trusts) its target.
+    /// Returns `None` if the address is ambiguous, or the walk does not [trust](ModuleWalk::trusts_declaration) its target.
     pub(super) fn declaration(&self, kind: SymbolKind, names: &[&str]) -> Option<&'a Declaration> {
         let declaration = self.facts.resolve(self.file, kind, names)?;
-        if self.walk.trusts(declaration, self.facts.module) { Some(declaration) } else { None }
+        if self.walk.trusts_declaration(declaration, self.facts.module) {
+            Some(declaration)
+        } else {
+            None
+        }
     }
 
     /// Checks whether `declaration` is the declaration that is evaluated.
@@ -116,9 +120,9 @@ impl<'a> BlockEvaluator<'a> {
         self.owner.is_some_and(|owner| owner.id == declaration.id)
     }
 
-    /// See [`ModuleWalk::needs`].
-    pub(crate) fn needs(&self, item: Node<'_>) -> bool {
-        self.walk.needs(item, &self.context)
+    /// See [`ModuleWalk::needs_item`].
+    pub(crate) fn needs_item(&self, item: Node<'_>) -> bool {
+        self.walk.needs_item(item, &self.context)
     }
 
     /// Infers the value of an attribute, and reports the mistakes in it.
@@ -134,7 +138,7 @@ impl<'a> BlockEvaluator<'a> {
     /// Like [`Self::infer`], for an attribute that is in no file of the module.
     pub(crate) fn infer_from_outside(&mut self, attribute: Node<'_>) -> Type {
         // The file decides whether names refer to the declarations for Terraform or for OpenTofu.
-        self.file = match self.facts.module.configuration().next() {
+        self.file = match self.facts.module.configuration_files().next() {
             Some((first_file, _)) => first_file,
             None => FileId::FIRST,
         };
@@ -154,7 +158,7 @@ impl<'a> BlockEvaluator<'a> {
     /// Like [`Self::infer`], but returns `None` if the attribute has no value that can be parsed.
     pub(crate) fn try_infer(&mut self, attribute: Node<'_>) -> Option<Type> {
         self.file = attribute.file;
-        self.walk.note(WalkEvent::Attribute {
+        self.walk.on_event(WalkEvent::Attribute {
             attribute,
             owner: self.owner,
             context: &self.context,
@@ -229,7 +233,7 @@ impl<'a> BlockEvaluator<'a> {
 
     /// Reports code that is only a mistake in a root module, such as an ephemeral output.
     pub(super) fn report_in_root(&mut self, file: FileId, diagnostic: Diagnostic) {
-        let finding = ValueFinding { only_in_root: true, ..ValueFinding::new(file, diagnostic) };
+        let finding = ValueFinding { is_only_in_root: true, ..ValueFinding::new(file, diagnostic) };
         self.problems.findings.push(finding);
     }
 
@@ -273,12 +277,14 @@ impl<'a> BlockEvaluator<'a> {
         }
 
         let occasions = self.context.occasions;
-        if !self.walk.keeps(&problem, occasions) {
+        if !self.walk.keeps_problem(&problem, occasions) {
             return;
         }
 
         if let Some(finding) = ValueFinding::for_problem(self.file, problem, occasions) {
-            self.problems.findings.push(ValueFinding { keys: self.context.keys(), ..finding });
+            self.problems
+                .findings
+                .push(ValueFinding { keys: self.context.known_keys(), ..finding });
         }
     }
 

@@ -24,7 +24,7 @@ pub(crate) struct ModuleFacts<'m> {
     /// The schemas of the resources and their arguments.
     pub(super) schemas: &'m SchemaBindings,
     /// For each declaration of a call, the interface of the called module if that is known.
-    pub(crate) called: &'m [Option<Arc<ModuleInterface>>],
+    pub(crate) called_interfaces: &'m [Option<Arc<ModuleInterface>>],
     /// For each file, whether all its values are secret.
     pub(super) confidential_files: &'m [bool],
     /// The variables and local values that are secret.
@@ -34,7 +34,11 @@ pub(crate) struct ModuleFacts<'m> {
 impl<'m> ModuleFacts<'m> {
     /// Returns the address of a declaration for a note of `rf eval`.
     pub(crate) fn name_of(&self, declaration: &Declaration) -> String {
-        EvalRequest::qualified(&declaration.symbol.address, &self.module.directory, self.files)
+        EvalRequest::qualify_address(
+            &declaration.symbol.address,
+            &self.module.directory,
+            self.files,
+        )
     }
 
     /// Checks whether another module calls this module. This is slow, since it searches the repository.
@@ -50,8 +54,8 @@ impl<'m> ModuleFacts<'m> {
         kind: SymbolKind,
         names: &[&str],
     ) -> Option<&'m Declaration> {
-        let first = self.module.named(kind, names)?;
-        self.module.resolve(first, ToolFlavor::of(&self.module.files[file]))
+        let first = self.module.find_by_names(kind, names)?;
+        self.module.select_declaration(first, ToolFlavor::of(&self.module.files[file]))
     }
 }
 
@@ -63,7 +67,7 @@ pub(crate) struct ModuleValues {
     /// In this case, the value of a resource also has the arguments of its block, and not only its instance keys.
     pub(crate) causes: Option<Arc<CauseTable>>,
     /// Values by their addresses, such as `var.region`, that replace the values of the module in references.
-    pub(crate) in_question: HashMap<String, Type>,
+    pub(crate) replaced_values: HashMap<String, Type>,
     /// The results to assume for unknown conditions. See [`crate::types::InferenceScope::witness`].
     pub(crate) witness: Option<Vec<(Fingerprint, bool)>>,
     /// The value of `terraform.workspace`, if it is declared.
@@ -80,7 +84,7 @@ impl ModuleValues {
             by_declaration,
             causes: None,
             witness: None,
-            in_question: HashMap::default(),
+            replaced_values: HashMap::default(),
             workspace: None,
             budget,
             has_guess: Cell::new(false),
@@ -89,7 +93,7 @@ impl ModuleValues {
 
     /// Checks whether the values are for a user who asks for them, as with `rf eval`. Otherwise they are
     /// computed for lints.
-    pub(super) const fn is_answering(&self) -> bool {
+    pub(super) const fn is_for_question(&self) -> bool {
         self.causes.is_some()
     }
 

@@ -49,7 +49,7 @@ pub(super) fn evaluate_fileset(
     let names = matching_files(evaluator, &directory, &pattern)?;
 
     // If no file matches, lints assume that a build creates the files.
-    if names.is_empty() && !evaluator.values.is_answering() {
+    if names.is_empty() && !evaluator.values.is_for_question() {
         return None;
     }
 

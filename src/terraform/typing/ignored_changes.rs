@@ -22,7 +22,7 @@ use crate::types::{
 pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {
     evaluator.file = list.file;
     let paths = list.elements().unwrap_or_default();
-    let resource = evaluator.owner.and_then(|owner| evaluator.facts.schemas.of_resource(owner));
+    let resource = evaluator.owner.and_then(|owner| evaluator.facts.schemas.resource_member(owner));
     let unquoted = |span| list.text(span).trim_matches('"');
 
     // The keyword `all` cannot be in a list, but a few resources have an attribute with this name.
@@ -76,7 +76,7 @@ impl InferenceScope for ResourceScope<'_> {
         let steps = [&[first_step], reference.steps].concat();
 
         let BoundMember { schema_fit, member } = self.resource;
-        let outcome = schema_fit.follow(self.declaration, member, None, None, &steps);
+        let outcome = schema_fit.follow_path(self.declaration, member, None, None, &steps);
         self.diagnostics.extend(outcome.mistake);
         ResolvedSymbol::new(Type::UNKNOWN, reference.steps.len())
     }

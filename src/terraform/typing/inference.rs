@@ -70,7 +70,7 @@ fn infer_for_versions(
         VersionScope::Single(version) => Some(version),
     };
     let sources = &ModuleSources::new(module, files);
-    let providers = ModuleProviders::new(module, files).with_only(single_version);
+    let providers = ModuleProviders::new(module, files).with_single_version(single_version);
     let mut binder = SchemaBinder::new(sources, providers, files);
 
     let CalledModules { interfaces, mut omissions } = find_called_modules(module, files);
@@ -81,8 +81,8 @@ fn infer_for_versions(
         module,
         sources,
         files,
-        schemas: &binder.matches,
-        called: &interfaces,
+        schemas: &binder.schema_bindings,
+        called_interfaces: &interfaces,
         confidential_files: &confidential_files,
         secrets: &secrets.declarations,
     };
@@ -126,14 +126,14 @@ fn infer_for_versions(
         findings,
         optional_values: records.optional_values.into_iter().map(Areas::of).collect(),
         declaration_values: values.by_declaration,
-        given: given_values,
-        with_known_instances: records.with_known_instances,
+        given_values,
+        known_instance_blocks: records.known_instance_blocks,
         known_elements: records.known_elements,
-        schemas: binder.matches,
+        schemas: binder.schema_bindings,
         confidential_files,
         steps_left: values.budget.remaining_steps(),
     };
-    InferenceResult { typing, stricter_versions: binder.providers.stricter }
+    InferenceResult { typing, stricter_versions: binder.providers.stricter_single_versions }
 }
 
 /// Adds the diagnostics for blocks that do not fit their schemas.

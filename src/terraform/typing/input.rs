@@ -1,6 +1,6 @@
 //! The requirements of a variable for its value: a type, and validations.
 
-use super::inputs::{CheckedValue, WrittenValue, first_failure};
+use super::inputs::{CheckedValue, ValueSite, first_failure};
 use super::validation_blocks::ValidationBlock;
 use super::{FUNCTIONS, ModuleInterface};
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
@@ -55,7 +55,7 @@ impl VariableInput {
     }
 
     /// Checks a value against the type of the variable.
-    pub(crate) fn check_type(&self, site: &WrittenValue<'_>, value: &Type) -> CheckedValue {
+    pub(crate) fn check_type(&self, site: &ValueSite<'_>, value: &Type) -> CheckedValue {
         if self.selects_default(value) && self.has_default {
             return CheckedValue { value: Some(Type::NULL), ..CheckedValue::default() };
         }
@@ -93,7 +93,7 @@ impl VariableInput {
     /// Checks a value against the type and the validations of the variable.
     pub(crate) fn check(
         &self,
-        site: &WrittenValue<'_>,
+        site: &ValueSite<'_>,
         value: &Type,
         budget: &Rc<StepBudget>,
     ) -> CheckedValue {

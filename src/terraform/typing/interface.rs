@@ -84,14 +84,15 @@ impl ModuleInterface {
     ///
     /// A module can declare a name once for Terraform and once for OpenTofu, as in `main.tf` and `main.tofu`.
     /// Returns `None` if the two declarations have different types.
-    pub(crate) fn find(&self, kind: SymbolKind, name: &str) -> Option<DeclarationId> {
-        let first = self.module.named(kind, &[name])?;
-        let tofu_declaration = self.module.resolve(first, ToolFlavor::OpenTofu)?;
+    pub(crate) fn find_declaration(&self, kind: SymbolKind, name: &str) -> Option<DeclarationId> {
+        let first = self.module.find_by_names(kind, &[name])?;
+        let tofu_declaration = self.module.select_declaration(first, ToolFlavor::OpenTofu)?;
         if !self.module.is_reliable(tofu_declaration) {
             return None;
         }
 
-        if let Some(terraform_declaration) = self.module.resolve(first, ToolFlavor::Terraform)
+        if let Some(terraform_declaration) =
+            self.module.select_declaration(first, ToolFlavor::Terraform)
             && terraform_declaration.id != tofu_declaration.id
             && self.declared_type(terraform_declaration.id)
                 != self.declared_type(tofu_declaration.id)
@@ -124,13 +125,15 @@ impl ModuleInterface {
 
     /// Checks whether the values for the variable `name` are secret.
     pub(crate) fn is_secret_variable(&self, name: &str) -> bool {
-        let Some(first) = self.module.named(SymbolKind::Variable, &[name]) else { return false };
+        let Some(first) = self.module.find_by_names(SymbolKind::Variable, &[name]) else {
+            return false;
+        };
         self.is_secret(first.id) || first.alternatives.iter().any(|id| self.is_secret(*id))
     }
 
     /// Checks whether `name` is the name of a secret variable, or a misspelling of such a name.
     pub(crate) fn may_mean_secret_variable(&self, name: &str) -> bool {
-        if self.module.named(SymbolKind::Variable, &[name]).is_some() {
+        if self.module.find_by_names(SymbolKind::Variable, &[name]).is_some() {
             return self.is_secret_variable(name);
         }
 
@@ -141,7 +144,7 @@ impl ModuleInterface {
 
     /// Returns the requirements of the variable `name`.
     pub(crate) fn variable(&self, name: &str) -> Option<&VariableInput> {
-        self.input(self.find(SymbolKind::Variable, name)?)
+        self.input(self.find_declaration(SymbolKind::Variable, name)?)
     }
 
     /// Returns the type constraint of a variable.
@@ -151,12 +154,12 @@ impl ModuleInterface {
 
     /// Returns what is known about the value of an output for all inputs.
     pub(crate) fn output_type(&self, name: &str) -> Option<&Type> {
-        self.outputs[self.find(SymbolKind::Output, name)?].as_ref()
+        self.outputs[self.find_declaration(SymbolKind::Output, name)?].as_ref()
     }
 
     /// Returns the interface of the module that a call runs, if it is local or installed.
-    pub(crate) fn called(&self, call: &Declaration) -> Option<&Self> {
-        self.graph.called[call.id].as_deref()
+    pub(crate) fn called_interface(&self, call: &Declaration) -> Option<&Self> {
+        self.graph.called_interfaces[call.id].as_deref()
     }
 
     /// Returns the type of one instance of the module: the object with its outputs.

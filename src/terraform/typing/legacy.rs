@@ -2,7 +2,9 @@
 
 use crate::db::Files;
 use crate::messages::unknown_function;
-use crate::terraform::model::{Module, ModuleRequirements, callers, pinned_version, reachable};
+use crate::terraform::model::{
+    Module, ModuleRequirements, callers, pinned_version, reachable_directories,
+};
 use crate::terraform::reporter::ValueFinding;
 use crate::version::{Version, VersionClause, VersionOperator};
 
@@ -25,10 +27,12 @@ pub(crate) fn is_legacy(module: &Module, findings: &[ValueFinding], files: Files
         return true;
     }
 
-    reachable(&module.directory, |directory| callers(directory, files)).any(|directory| {
-        pinned_version(&directory, files).is_some_and(|version| version.major == 0)
-            || requires_legacy(&ModuleRequirements::of(&directory, files))
-    })
+    reachable_directories(&module.directory, |directory| callers(directory, files)).any(
+        |directory| {
+            pinned_version(&directory, files).is_some_and(|version| version.major == 0)
+                || requires_legacy(&ModuleRequirements::of(&directory, files))
+        },
+    )
 }
 
 /// Checks whether a module asks for a version before 0.12, in which all primitive values are strings.

@@ -57,10 +57,10 @@ pub(super) mod variables;
 pub(super) mod walk;
 
 pub(crate) use functions::{FUNCTIONS, OLDER_FUNCTIONS};
-pub(crate) use inputs::WrittenValue;
+pub(crate) use inputs::ValueSite;
 pub(crate) use interface::ModuleInterface;
-pub(crate) use query::{ModulePosition, type_at, type_of};
-pub(crate) use value_rules::broken_rules;
+pub(crate) use query::{ModulePosition, type_at_position, type_of_source};
+pub(crate) use value_rules::find_broken_rules;
 
 use super::model::{Declaration, Module, ModuleFile, ModuleSources};
 use super::providers::SchemaBindings;
@@ -103,9 +103,9 @@ pub(crate) struct Typing {
     /// For each declaration, what is known about its value for all inputs.
     pub(crate) declaration_values: Vec<Option<Type>>,
     /// The defaults, the arguments of calls, and the values in variable files.
-    pub(crate) given: GivenValues,
+    pub(crate) given_values: GivenValues,
     /// The declarations whose `count` or `for_each` is known without any input.
-    pub(crate) with_known_instances: HashSet<DeclarationId>,
+    pub(crate) known_instance_blocks: HashSet<DeclarationId>,
     /// For each declaration, the `for_each` values of its `dynamic` blocks that are the same for all inputs.
     pub(crate) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
     /// The schemas of the resources and their arguments.
@@ -152,7 +152,7 @@ impl Typing {
             sources,
             files,
             schemas: &self.schemas,
-            called: &self.interface.graph.called,
+            called_interfaces: &self.interface.graph.called_interfaces,
             confidential_files: &self.confidential_files,
             secrets: &self.interface.secrets,
         }
@@ -166,7 +166,7 @@ impl Typing {
     }
 
     /// Hides the `value` of an attribute if the attribute is secret.
-    pub(crate) fn without_secret(&self, attribute: Node<'_>, value: Type) -> Type {
+    pub(crate) fn hide_if_secret(&self, attribute: Node<'_>, value: Type) -> Type {
         let is_secret = self.secret_attributes.contains(&(attribute.file, attribute.name_span()));
         if is_secret { value.hidden() } else { value }
     }
@@ -183,7 +183,7 @@ impl Typing {
 
     /// Returns the default of a variable, if the default is valid.
     pub(crate) fn default_of(&self, variable: &Declaration) -> Option<&Type> {
-        Some(&self.given.defaults.get(&variable.id)?.value)
+        Some(&self.given_values.defaults.get(&variable.id)?.value)
     }
 
     /// Checks whether a variable has a valid default that is `null`.
@@ -192,18 +192,18 @@ impl Typing {
     }
 
     /// Returns the definition of an argument in the schema of its provider, if the schema is known.
-    pub(crate) fn argument(&self, argument: Node<'_>) -> Option<&SchemaMember> {
-        Some(self.schemas.of_argument(argument)?.member)
+    pub(crate) fn argument_schema(&self, argument: Node<'_>) -> Option<&SchemaMember> {
+        Some(self.schemas.argument_member(argument)?.member)
     }
 
     /// Returns the schema of a resource, if its provider is known.
-    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&SchemaMember> {
-        Some(self.schemas.of_resource(resource)?.member)
+    pub(crate) fn resource_schema(&self, resource: &Declaration) -> Option<&SchemaMember> {
+        Some(self.schemas.resource_member(resource)?.member)
     }
 
     /// Returns the definition of a resource or a `provider` block, with its schema.
     pub(crate) fn definition(&self, declaration: &Declaration) -> Option<BoundMember<'_>> {
-        self.schemas.of_declaration(declaration)
+        self.schemas.declaration_member(declaration)
     }
 
     /// Returns how well the schema for a declaration fits the version of the provider in use.
@@ -213,7 +213,7 @@ impl Typing {
 
     /// Returns the identity of the type of a resource, if its provider defines one.
     pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<SchemaMember>> {
-        let definition = self.schemas.of_resource(resource)?;
+        let definition = self.schemas.resource_member(resource)?;
         definition.schema_fit.provider.identity_in_any_version(&definition.member.name)
     }
 

@@ -24,10 +24,10 @@ pub(super) fn find_unknown_attribute(
         type_name => (evaluator.declaration(SymbolKind::Resource, &[type_name, first_name])?, 1),
     };
 
-    let BoundMember { schema_fit, member } = evaluator.facts.schemas.of_resource(resource)?;
+    let BoundMember { schema_fit, member } = evaluator.facts.schemas.resource_member(resource)?;
     let collection = resource.repetition.map(collection_of);
     let steps = &reference.steps[address_steps..];
-    let diagnostic = schema_fit.follow(resource, member, collection, None, steps).mistake?;
+    let diagnostic = schema_fit.follow_path(resource, member, collection, None, steps).mistake?;
     if diagnostic.lint != unknown_attribute::NAME {
         return None;
     }

@@ -1,8 +1,8 @@
 //! Checks the arguments of resources against the schemas of their providers.
 
 use super::evaluator::BlockEvaluator;
-use super::inputs::WrittenValue;
-use super::value_rules::broken_rules;
+use super::inputs::ValueSite;
+use super::value_rules::find_broken_rules;
 use super::walk::WalkEvent;
 use crate::messages::{exposed_value, invalid_value, missing_attribute, unknown_attribute};
 use crate::providers::{DefinitionKind, MemberLeaf, SchemaMember, flag};
@@ -18,7 +18,7 @@ pub(super) fn check_against_provider_schema(
     evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
 ) -> bool {
-    let Some(definition) = evaluator.facts.schemas.of_argument(argument) else { return false };
+    let Some(definition) = evaluator.facts.schemas.argument_member(argument) else { return false };
     let member = definition.member;
 
     let is_sensitive = member.contains(flag::SECRET);
@@ -28,7 +28,7 @@ pub(super) fn check_against_provider_schema(
         evaluator.try_infer(argument)
     };
     if is_sensitive {
-        evaluator.walk.note(WalkEvent::Secret);
+        evaluator.walk.on_event(WalkEvent::Secret);
     }
 
     if let Some(value) = value {
@@ -75,20 +75,20 @@ fn find_rule_problems(
     BoundMember { schema_fit, member }: BoundMember<'_>,
 ) -> Vec<TypeProblem> {
     let path = || schema_path(evaluator, argument, schema_fit.kind);
-    let result = broken_rules(argument, value, member, schema_fit, &path);
+    let result = find_broken_rules(argument, value, member, schema_fit, &path);
 
     // Of several major versions, the newest can have rules that the older versions lack.
-    let mut has_unchecked_rule = result.has_doubt;
+    let mut has_unchecked_rule = result.has_unchecked_rule;
     if !has_unchecked_rule
         && result.problems.is_empty()
         && let Some(newest) = &member.newest
     {
-        let newest_result = broken_rules(argument, value, newest, schema_fit, &path);
-        has_unchecked_rule = newest_result.has_doubt || !newest_result.problems.is_empty();
+        let newest_result = find_broken_rules(argument, value, newest, schema_fit, &path);
+        has_unchecked_rule = newest_result.has_unchecked_rule || !newest_result.problems.is_empty();
     }
 
     if has_unchecked_rule {
-        evaluator.omit_argument(argument, schema_fit.unchecked_value_reason());
+        evaluator.omit_argument(argument, schema_fit.uncertain_rule_limit());
     }
     result.problems
 }
@@ -163,7 +163,7 @@ fn find_value_problems(
 
     let marked_value =
         value.clone().marked(Marks::SENSITIVE.when(member.contains(flag::SENSITIVE)));
-    WrittenValue::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
+    ValueSite::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
 }
 
 /// Returns a problem that is not about the type of a value: a required argument is `null`, a read-only argument is
@@ -227,7 +227,7 @@ fn find_misuse(
 /// Such a resource can be recognized by its `id`, which the older SDK exports as optional.
 fn rejects_null_elements(evaluator: &BlockEvaluator<'_>) -> bool {
     let Some(owner) = evaluator.owner else { return false };
-    let Some(resource) = evaluator.facts.schemas.of_resource(owner) else { return false };
+    let Some(resource) = evaluator.facts.schemas.resource_member(owner) else { return false };
     let Some(id) = resource.member.get("id") else { return false };
 
     id.is(flag::COMPUTED) && (id.is(flag::ADDED_BY_SDK) || !id.is(flag::READ_ONLY))

@@ -26,7 +26,7 @@ pub(crate) struct ModulePosition {
 
 /// Returns the smallest expression at a position with its type: for the `b` in `var.a.b.c`, it is
 /// `var.a.b`. On the name in a declaration, returns that name and the type of the symbol.
-pub(crate) fn type_at(
+pub(crate) fn type_at_position(
     module: &Module,
     files: Files<'_>,
     position: ModulePosition,
@@ -50,7 +50,7 @@ pub(crate) fn type_at(
 }
 
 /// Returns the type that the expression `source` would have in the attribute at a position.
-pub(crate) fn type_of(
+pub(crate) fn type_of_source(
     module: &Module,
     files: Files<'_>,
     position: ModulePosition,
@@ -95,8 +95,8 @@ fn with_facts<T>(
         module,
         sources: &sources,
         files,
-        schemas: &binder.matches,
-        called: &interfaces,
+        schemas: &binder.schema_bindings,
+        called_interfaces: &interfaces,
         confidential_files: &confidential_files,
         secrets: &secrets.declarations,
     })
@@ -129,7 +129,7 @@ impl ModuleWalk for PositionWalk {
         self.types.record(file, span, value);
     }
 
-    fn note(&mut self, event: WalkEvent<'_>) {
+    fn on_event(&mut self, event: WalkEvent<'_>) {
         let WalkEvent::Attribute { attribute, owner, context } = event else { return };
 
         let start = attribute.name_span().start as usize;
@@ -155,7 +155,7 @@ impl ModuleWalk for PositionWalk {
     }
 
     /// An editor needs types most while the text is incomplete, so syntax errors do not count.
-    fn trusts(&self, declaration: &Declaration, module: &Module) -> bool {
+    fn trusts_declaration(&self, declaration: &Declaration, module: &Module) -> bool {
         !module.lacks_base(declaration)
     }
 

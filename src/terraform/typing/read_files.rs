@@ -9,7 +9,7 @@ use super::walk::WalkEvent;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::terraform::evaluation::request::EvalRequest;
-use crate::terraform::model::{Module, SymbolKind, callers, reachable};
+use crate::terraform::model::{Module, SymbolKind, callers, reachable_directories};
 use crate::types::partial::ROOT_GAP;
 use crate::types::{FileLookup, FileRequest, Marks, Type};
 use serde::de::IgnoredAny;
@@ -59,7 +59,7 @@ pub(super) fn find_file(
         && request != FileRequest::Existence
         && !is_name_secret
     {
-        evaluator.walk.note(WalkEvent::ReadFile(owner.id, &file));
+        evaluator.walk.on_event(WalkEvent::ReadFile(owner.id, &file));
     }
 
     let marks = EvalRequest::marks_of_file(&file, files);
@@ -82,7 +82,7 @@ fn classify_absent_file(
     // With inputs, lints only report a missing file if its directory exists. Otherwise a build may create
     // the directory, or the module may be run from a different working directory.
     if evaluator.walk.has_inputs()
-        && !evaluator.values.is_answering()
+        && !evaluator.values.is_for_question()
         && files.directory(directory, relative.parent()?).is_none()
     {
         return None;
@@ -124,7 +124,7 @@ fn is_only_passed_on(evaluator: &BlockEvaluator<'_>) -> bool {
     let Some(owner) = evaluator.owner else { return false };
 
     // `rf eval` may have to show the text.
-    if evaluator.values.is_answering() {
+    if evaluator.values.is_for_question() {
         return false;
     }
 
@@ -151,7 +151,7 @@ fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> b
         files.locate(&root, relative).is_none() && !is_created_later(&root, relative, files)
     };
 
-    reachable(&module.directory, |directory| callers(directory, files))
+    reachable_directories(&module.directory, |directory| callers(directory, files))
         .filter(is_root)
         .all(is_missing)
 }

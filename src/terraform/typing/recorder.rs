@@ -52,7 +52,7 @@ pub(super) struct ValidationRecords {
     /// For each file, the contents of the `dynamic` blocks that may never produce a block.
     pub(super) guarded_contents: Vec<Vec<Span>>,
     /// The declarations whose `count` or `for_each` is known.
-    pub(super) with_known_instances: HashSet<DeclarationId>,
+    pub(super) known_instance_blocks: HashSet<DeclarationId>,
     /// For each declaration, the known `for_each` values of its `dynamic` blocks.
     pub(super) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
 }
@@ -76,7 +76,7 @@ impl ModuleWalk for RecordingWalk<'_> {
         self.records.types.record(file, span, value);
     }
 
-    fn note(&mut self, event: WalkEvent<'_>) {
+    fn on_event(&mut self, event: WalkEvent<'_>) {
         let Self { facts, records, forwards } = self;
         match event {
             WalkEvent::Attribute { .. } | WalkEvent::Secret => {}
@@ -94,7 +94,7 @@ impl ModuleWalk for RecordingWalk<'_> {
                 records.guarded_contents[content.file].push(content.extent());
             }
             WalkEvent::KnownInstances(block) => {
-                records.with_known_instances.insert(block);
+                records.known_instance_blocks.insert(block);
             }
             WalkEvent::KnownElements(block, for_each) => {
                 let place = (for_each.file, for_each.value_span());

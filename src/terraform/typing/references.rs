@@ -60,7 +60,7 @@ pub(super) fn resolve_reference(
     };
 
     // The map is nearly always empty, so avoid building the address.
-    let replacements = &evaluator.values.in_question;
+    let replacements = &evaluator.values.replaced_values;
     if !replacements.is_empty()
         && let Some(value) = replacements.get(&address_text(reference, address_steps))
     {
@@ -141,7 +141,7 @@ fn describe_unknown_value(
     let name = facts.name_of(declaration);
     match kind {
         SymbolKind::Variable | SymbolKind::Local => format!("{name} refers to itself"),
-        SymbolKind::Module if facts.called[declaration.id].is_none() => {
+        SymbolKind::Module if facts.called_interfaces[declaration.id].is_none() => {
             format!("the module of {name} is not installed; run `terraform get`")
         }
         SymbolKind::Module => {
@@ -187,7 +187,7 @@ fn record_dependency(
     } else {
         evaluator.context.referring_part
     };
-    evaluator.walk.note(WalkEvent::Dependency(&DeclarationUse {
+    evaluator.walk.on_event(WalkEvent::Dependency(&DeclarationUse {
         owner: owner.id,
         referring_part,
         target,

@@ -50,7 +50,7 @@ fn expect_object(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) {
 
 /// Reports a backend or a setting that no known release has. These are warnings, since a later release may add them.
 fn check_backend(evaluator: &mut BlockEvaluator<'_>, backend: Node<'_>, config: Option<Node<'_>>) {
-    let Some(backends) = grammar::by_label("backend") else { return };
+    let Some(backends) = grammar::schemas_by_label("backend") else { return };
 
     let value = evaluator.infer_without_reporting(backend);
     let Some(name) = value.as_str() else { return };
@@ -100,7 +100,7 @@ fn check_config(
     evaluator.file = config.file;
     for field in fields.iter().filter(|field| !settings.contains(&&*field.name)) {
         let mut diagnostic =
-            unknown_attribute::of_named(config.name_span(), backend, &field.name, settings);
+            unknown_attribute::missing_in_type(config.name_span(), backend, &field.name, settings);
         // The diagnostic points at `config` and not at the key, so a suggested name cannot replace it.
         diagnostic.fix = None;
         evaluator.fail(Certainty::of(&value), diagnostic.warning());

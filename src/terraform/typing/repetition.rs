@@ -30,7 +30,7 @@ pub(super) fn check_repetition(evaluator: &mut BlockEvaluator<'_>, items: &[Node
         if value.is_present()
             && let Some(owner) = evaluator.owner
         {
-            evaluator.walk.note(WalkEvent::KnownInstances(owner.id));
+            evaluator.walk.on_event(WalkEvent::KnownInstances(owner.id));
         }
 
         // The block may have no instances, and then a plan does not evaluate its body.
@@ -39,7 +39,7 @@ pub(super) fn check_repetition(evaluator: &mut BlockEvaluator<'_>, items: &[Node
         evaluator.context.limit(occasions);
     }
 
-    evaluator.context.index = if count.is_some() { Some(Type::NUMBER) } else { None };
+    evaluator.context.count_index = if count.is_some() { Some(Type::NUMBER) } else { None };
     evaluator.context.each =
         collection.map(|collection| iterator_type(Type::STRING.not_null(), &collection));
 }
@@ -179,7 +179,7 @@ pub(super) fn check_iteration(evaluator: &mut BlockEvaluator<'_>, for_each: Node
         && let Some(owner) = evaluator.owner
         && value.length().is_some_and(|length| length > 0)
     {
-        evaluator.walk.note(WalkEvent::KnownElements(owner.id, for_each));
+        evaluator.walk.on_event(WalkEvent::KnownElements(owner.id, for_each));
     }
 
     iterator_type(value.key().marked(Marks::DEFERRED), &value)

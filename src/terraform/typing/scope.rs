@@ -51,7 +51,14 @@ impl InferenceScope for BlockEvaluator<'_> {
         problems: &mut Vec<TypeProblem>,
     ) -> Option<Type> {
         let mut providers = ModuleProviders::new(self.facts.module, self.facts.files);
-        providers::check_call(&mut providers, call, name, arguments, problems, self.omissions())
+        providers::check_provider_call(
+            &mut providers,
+            call,
+            name,
+            arguments,
+            problems,
+            self.omissions(),
+        )
     }
 
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
@@ -82,7 +89,7 @@ impl InferenceScope for BlockEvaluator<'_> {
     }
 
     fn known_string_pattern(&self, expression: &Expression) -> Option<&'static str> {
-        identifiers::arn_form(expression)
+        identifiers::partial_arn_text(expression)
     }
 
     fn marks_conditionals(&self, is_condition_known: bool) -> bool {
@@ -100,7 +107,7 @@ impl InferenceScope for BlockEvaluator<'_> {
     }
 
     fn is_after_apply(&self) -> bool {
-        self.values.is_answering() || self.values.witness.is_some()
+        self.values.is_for_question() || self.values.witness.is_some()
     }
 
     fn answering(&self) -> Option<AnswerSettings> {

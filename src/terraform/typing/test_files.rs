@@ -12,7 +12,7 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::{BodyItems, Node};
 use crate::terraform::model::SymbolKind;
-use crate::terraform::test_run::is_of_own_module;
+use crate::terraform::test_run::runs_own_module;
 use crate::types::{Certainty, TypeProblem, ValueReference};
 
 /// Checks the calls and operators in a test, and the attributes of the resources of this module.
@@ -21,7 +21,7 @@ pub(super) fn check_test_file(evaluator: &mut BlockEvaluator<'_>, file: FileId) 
     evaluator.context.limit(Occasions::ForSomeInputs);
 
     for item in evaluator.facts.sources.top_level(file).filter(|item| !item.is("variable")) {
-        evaluator.context.is_in_run_of_module = item.is("run") && is_of_own_module(item);
+        evaluator.context.is_in_run_of_module = item.is("run") && runs_own_module(item);
         check_item(evaluator, item);
     }
 }
@@ -63,7 +63,7 @@ fn check_run_reference(
     }
 
     // Only the outputs of this module are known.
-    if is_of_own_module(run) { check_output_name(evaluator, reference, 1) } else { None }
+    if runs_own_module(run) { check_output_name(evaluator, reference, 1) } else { None }
 }
 
 /// Checks whether a `run` block has not finished yet when the reference at `span` is evaluated.
@@ -99,7 +99,7 @@ fn check_output_name(
     if module.may_hide(&[name]) {
         return None;
     }
-    if module.named(SymbolKind::Output, &[name]).is_some() {
+    if module.find_by_names(SymbolKind::Output, &[name]).is_some() {
         return None;
     }
 

@@ -114,7 +114,7 @@ impl ModuleValidator<'_> {
         let Some(attribute) = self.facts.sources.nodes(local).last() else { return };
         let value = self.evaluate(Some(local), |evaluator| evaluator.infer(attribute));
 
-        let is_secret = self.facts.secrets.contains(&local.first);
+        let is_secret = self.facts.secrets.contains(&local.first_of_address);
         self.result.values.by_declaration[local.id] =
             Some(if is_secret { value.hidden_except_names() } else { value });
     }
@@ -134,7 +134,7 @@ impl ModuleValidator<'_> {
             }
             SymbolKind::Output => {
                 let output = self.evaluate(owner, |evaluator| check_output(evaluator, declaration));
-                if let Some(OutputValue { value, is_unmarked }) = output {
+                if let Some(OutputValue { value, is_undeclared_sensitive: is_unmarked }) = output {
                     self.result.values.by_declaration[id] = Some(value);
                     if is_unmarked {
                         self.result.unmarked_sensitive_outputs.push(id);

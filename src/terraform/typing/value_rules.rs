@@ -29,14 +29,14 @@ const MAX_LISTED_VALUES: usize = 12;
 pub(crate) struct BrokenRules {
     pub(crate) problems: Vec<TypeProblem>,
     /// Whether a broken rule is not reported, because the provider version in use may not have the rule.
-    pub(crate) has_doubt: bool,
+    pub(crate) has_unchecked_rule: bool,
 }
 
 /// A function that computes the path of the argument in the schema, such as `["aws_instance", "ami"]`.
 type SchemaPath<'a> = &'a dyn Fn() -> Option<Vec<String>>;
 
 /// Checks each part of `value` against its rules. The value must have the right type.
-pub(crate) fn broken_rules(
+pub(crate) fn find_broken_rules(
     argument: Node<'_>,
     value: &Type,
     member: &SchemaMember,
@@ -194,7 +194,7 @@ impl RuleChecker<'_> {
         // Patterns change between versions more often than the other rules.
         let mismatch = primitive.check_pattern()?;
         if !self.schema_fit.has_certain_rules() && !self.is_stable(ChangeableRule::Pattern) {
-            self.result.has_doubt = true;
+            self.result.has_unchecked_rule = true;
             return None;
         }
         Some(mismatch)
@@ -220,7 +220,7 @@ impl RuleChecker<'_> {
             && !is_near_miss
             && !self.is_stable(ChangeableRule::Values)
         {
-            self.result.has_doubt = true;
+            self.result.has_unchecked_rule = true;
             return None;
         }
 

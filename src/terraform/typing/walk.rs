@@ -24,10 +24,10 @@ pub(crate) trait ModuleWalk {
     fn observe(&mut self, file: FileId, span: Span, value: &Type);
 
     /// Receives all other events of the evaluation.
-    fn note(&mut self, event: WalkEvent<'_>);
+    fn on_event(&mut self, event: WalkEvent<'_>);
 
     /// Checks whether an argument or a nested block has to be evaluated.
-    fn needs(&self, _item: Node<'_>, _context: &ValueContext) -> bool {
+    fn needs_item(&self, _item: Node<'_>, _context: &ValueContext) -> bool {
         true
     }
 
@@ -38,12 +38,12 @@ pub(crate) trait ModuleWalk {
     }
 
     /// Checks whether to report a problem in a value that Terraform evaluates on these occasions.
-    fn keeps(&self, _problem: &TypeProblem, _occasions: Occasions) -> bool {
+    fn keeps_problem(&self, _problem: &TypeProblem, _occasions: Occasions) -> bool {
         true
     }
 
     /// Checks whether references to a declaration resolve to its value. Otherwise their value is unknown.
-    fn trusts(&self, declaration: &Declaration, module: &Module) -> bool {
+    fn trusts_declaration(&self, declaration: &Declaration, module: &Module) -> bool {
         module.is_reliable(declaration)
     }
 

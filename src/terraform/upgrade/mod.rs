@@ -37,11 +37,11 @@ pub(crate) struct UpgradeRun {
     pub(crate) roots_before: HashMap<ModuleProvider, Vec<RootVersion>>,
     /// For each module and provider, the first release that the module works with after its fixes. It is recorded
     /// because the fixed code no longer shows it.
-    pub(crate) needed: HashMap<ModuleProvider, Version>,
+    pub(crate) needed_releases: HashMap<ModuleProvider, Version>,
     /// The requested roots that keep their constraints, since one of their modules is not fully migrated.
-    pub(crate) waiting: HashMap<PathBuf, WaitReason>,
+    pub(crate) waiting_roots: HashMap<PathBuf, WaitReason>,
     /// The addresses of the providers that some requested root still locks at the old version, such as 5 in `aws=5..6`.
-    pub(crate) with_old_lock: HashSet<String>,
+    pub(crate) providers_with_old_lock: HashSet<String>,
 }
 
 impl UpgradeRun {
@@ -58,12 +58,12 @@ impl UpgradeRun {
     }
 
     /// Checks whether a root is requested, and does not have to wait for one of its modules.
-    pub(crate) fn upgrades(&self, root: &RootVersion) -> bool {
+    pub(crate) fn upgrades_root(&self, root: &RootVersion) -> bool {
         self.upgrades_directory(&root.directory)
     }
 
     fn upgrades_directory(&self, directory: &Path) -> bool {
-        self.directories.contains(directory) && !self.waiting.contains_key(directory)
+        self.directories.contains(directory) && !self.waiting_roots.contains_key(directory)
     }
 }
 
@@ -82,7 +82,8 @@ pub(crate) fn crosses_major(
 
     // If all lock files have the new version, a bot has raised them, and they show nothing. If some root still locks
     // the old version, then the roots with a newer lock file were really upgraded earlier.
-    let are_locks_reliable = run.is_some_and(|run| run.with_old_lock.contains(&upgrade.address));
+    let are_locks_reliable =
+        run.is_some_and(|run| run.providers_with_old_lock.contains(&upgrade.address));
     let is_already_upgraded = are_locks_reliable && root.locked.is_some() && !root.is_before(major);
     !is_already_upgraded
 }
@@ -109,7 +110,7 @@ pub(crate) fn roots_before(directory: &Path, address: &str, files: Files<'_>) ->
 
 /// Adds the diagnostics for constraints to the `diagnostics` of a module, and withholds the fixes that would break a
 /// caller.
-pub(super) fn complete(
+pub(super) fn apply_upgrade_steps(
     run: &UpgradeRun,
     context: &ModuleContext<'_>,
     diagnostics: &mut Vec<UnitDiagnostic>,
@@ -140,7 +141,8 @@ fn needed_release<'a>(
         return None;
     }
 
-    let from_earlier_rounds = run.needed.get(&(directory.to_owned(), upgrade.address.clone()));
+    let from_earlier_rounds =
+        run.needed_releases.get(&(directory.to_owned(), upgrade.address.clone()));
     diagnostics
         .iter()
         .filter_map(|UnitDiagnostic { diagnostic, .. }| release_needed_by_fix(diagnostic, upgrade))

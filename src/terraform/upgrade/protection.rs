@@ -41,7 +41,7 @@ impl<'a> RootProtection<'a> {
 
         let mut roots_behind = roots_before(directory, &upgrade.address, files);
         if run.directories.contains(directory) {
-            roots_behind.retain(|root| !run.upgrades(root));
+            roots_behind.retain(|root| !run.upgrades_root(root));
         } else {
             // All fixes in a module that is not requested are withheld elsewhere, with a more helpful reason.
             roots_behind.clear();
@@ -93,7 +93,7 @@ impl<'a> RootProtection<'a> {
 
     /// Checks whether a root is requested, but keeps its constraints until all of its modules are migrated.
     fn is_waiting(&self, root: &RootVersion) -> bool {
-        self.run.waiting.contains_key(&root.directory)
+        self.run.waiting_roots.contains_key(&root.directory)
     }
 
     /// Checks whether only the constraints of its child modules keep a root on the old version. Raising them would
@@ -111,7 +111,7 @@ impl<'a> RootProtection<'a> {
     fn refusal(&self, root: &RootVersion, needed: &Version) -> UpgradeRefusal {
         let name = self.files.shown_directory(&root.directory).display().to_string();
 
-        if let Some(reason) = self.run.waiting.get(&root.directory) {
+        if let Some(reason) = self.run.waiting_roots.get(&root.directory) {
             UpgradeRefusal::RootWaits { root: name, reason: reason.clone() }
         } else if root.stays_before(needed) {
             UpgradeRefusal::RootStaysBehind { root: name, needed: needed.clone() }

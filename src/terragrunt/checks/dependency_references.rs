@@ -45,7 +45,7 @@ pub(super) fn check<'a>(
         "inputs" => unavailable_inputs(section, attribute.path(), checker.files),
         // An `expansion` repeats the block, so this step can be the key of an instance.
         _ if !block.select("expansion").is_empty() => return None,
-        name => unknown_attribute::of_object(section.span, name, &["outputs"]),
+        name => unknown_attribute::missing_in_object(section.span, name, &["outputs"]),
     };
     problems.push(failure(diagnostic));
     None

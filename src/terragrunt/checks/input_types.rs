@@ -8,7 +8,7 @@ use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::model::module_paths;
-use crate::terraform::typing::{ModuleInterface, WrittenValue};
+use crate::terraform::typing::{ModuleInterface, ValueSite};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::arguments::may_pass_variable;
 use crate::types::{Type, TypeShape, convert, may_equal};
@@ -42,7 +42,7 @@ pub(super) fn check<'a>(
         // An input without a literal key, such as one from `merge(…)`, is reported at the whole expression.
         let node = nodes_by_key.get(name).copied().unwrap_or(whole_value);
         let syntax = Some((inputs.node.document().text(), node));
-        let argument = WrittenValue { name: Cow::Borrowed(name), span: node.span(), syntax };
+        let argument = ValueSite { name: Cow::Borrowed(name), span: node.span(), syntax };
 
         for problem in argument.convert(&value, variable_type).problems {
             // A wrong type is only a warning if Terraform may never convert this input for this variable.

@@ -16,7 +16,7 @@ use crate::span::Span;
 use crate::syntax::parse::keys;
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::identifiers::plain_reference;
-use crate::terraform::typing::{ModuleInterface, WrittenValue};
+use crate::terraform::typing::{ModuleInterface, ValueSite};
 use crate::terragrunt::evaluation::native_tree;
 use crate::types::{StepBudget, Type, TypeShape};
 use std::path::Path;
@@ -102,7 +102,7 @@ fn check_mock(
         return None;
     }
 
-    let argument = WrittenValue { name: name.into(), span: mock.span, syntax: None };
+    let argument = ValueSite { name: name.into(), span: mock.span, syntax: None };
     let problems = interface.variable(name)?.check(&argument, &value, budget).problems;
     let problem = problems.into_iter().find(|problem| !problem.is_reported_in_try)?;
 

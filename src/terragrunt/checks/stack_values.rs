@@ -47,7 +47,7 @@ pub(super) fn check<'a>(
 
         // The typo is an error if it leaves a required value unset. That value is then not reported again.
         let severity = Severity::error_if(missing_names.contains(&suggestion));
-        let diagnostic = unknown_argument::of_stack(key.span, &key.text, suggestion);
+        let diagnostic = unknown_argument::unread_stack_value(key.span, &key.text, suggestion);
         diagnostics.push(diagnostic.at_most(severity));
         missing_names.retain(|name| *name != suggestion);
     }

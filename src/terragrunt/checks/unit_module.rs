@@ -38,7 +38,7 @@ impl Derived for UnitModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<TerragruntUnit>(directory);
         let source = match unit.module() {
-            Some(source) if !unit.is_partial => files.get::<Module>(source),
+            Some(source) if !unit.may_generate_more => files.get::<Module>(source),
             _ => return Self::default(),
         };
 

@@ -2,7 +2,7 @@
 
 mod plan;
 
-pub(crate) use plan::of_plan;
+pub(crate) use plan::unit_plan_edges;
 
 use super::arguments::value_sources;
 use super::checks::UnitDependencies;

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 const MAX_CONFIGS: usize = 4096;
 
 /// Returns the edges of the plan of the unit or the stack in a directory.
-pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+pub(crate) fn unit_plan_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let mut collector = PlanEdgeCollector { edges: Vec::new(), configs: IndexSet::new(), files };
     collector.add_unit(directory, directory);
 

@@ -246,7 +246,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
         }
 
         // The search may succeed in a copy of the unit.
-        if !orchestrator(files).plans(unit_directory, files) {
+        if !orchestrator(files).is_planned_in_place(unit_directory, files) {
             return false;
         }
 

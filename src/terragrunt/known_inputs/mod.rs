@@ -82,13 +82,18 @@ fn input_objects(config: UnitConfig<'_>) -> Vec<InputsObject> {
 
 /// Returns an object that sets no other variables than its `values`.
 fn known_object(path: PathBuf, values: Vec<InputEntry>) -> InputsObject {
-    InputsObject { path, values, is_complete: true, other: Type::UNKNOWN }
+    InputsObject { path, values, is_complete: true, fallback_value: Type::UNKNOWN }
 }
 
 /// Returns an object whose keys are not known, so that it may set any variable.
 fn unknown_object(config: UnitConfig<'_>, object: &Type) -> InputsObject {
     let other = Type::UNKNOWN.due_to(object.first_cause());
-    InputsObject { path: config.file.to_owned(), values: Vec::new(), is_complete: false, other }
+    InputsObject {
+        path: config.file.to_owned(),
+        values: Vec::new(),
+        is_complete: false,
+        fallback_value: other,
+    }
 }
 
 /// Evaluates an expression, and returns its attributes as inputs.

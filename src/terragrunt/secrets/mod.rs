@@ -81,7 +81,7 @@ impl SecretFinder {
         // `inputs = local.env.locals` passes values without naming them. So the name of each secret variable
         // counts as imported.
         let mut finder = Self {
-            imported_names: secret_names.declared().map(str::to_owned).collect(),
+            imported_names: secret_names.declared_secrets().map(str::to_owned).collect(),
             ..Self::default()
         };
         for part in parts_with_inputs(&file) {

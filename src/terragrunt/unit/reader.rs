@@ -108,7 +108,7 @@ impl UnitReader<'_> {
                 self.deployment.configs.push(included);
             } else {
                 self.has_unknown_include = true;
-                self.deployment.is_partial = true;
+                self.deployment.may_generate_more = true;
             }
         }
     }
@@ -119,7 +119,7 @@ impl UnitReader<'_> {
         let parsed = self.files.get::<ParsedFile>(config.file);
 
         // A file in JSON or with syntax errors may generate files that are not seen here.
-        self.deployment.is_partial |= parsed.valid_document().is_none_or(Document::is_json);
+        self.deployment.may_generate_more |= parsed.valid_document().is_none_or(Document::is_json);
         let items = parsed.document()?.top_level();
 
         let source = items.blocks("terraform", 0).find_map(|block| block.attribute("source"));
@@ -127,7 +127,7 @@ impl UnitReader<'_> {
 
         self.add_generate_blocks(items, config);
         self.add_generate_attribute(items, config);
-        self.deployment.is_partial |=
+        self.deployment.may_generate_more |=
             items.blocks("terraform", 0).any(|block| may_copy_files(block, config));
 
         sources
@@ -178,7 +178,7 @@ impl UnitReader<'_> {
         let object = unwrapped(tree.expression());
 
         // An entry with a computed key is not read, and may generate any file.
-        self.deployment.is_partial |= !has_only_literal_keys(object);
+        self.deployment.may_generate_more |= !has_only_literal_keys(object);
 
         for key in keys(object) {
             let alternatives = config.alternatives(&tree, key.value);
@@ -195,7 +195,7 @@ impl UnitReader<'_> {
     fn add_generated_files(&mut self, origin: &Path, generator: &FileGenerator) {
         for path in &generator.paths {
             // With an unknown extension, it may be a Terraform file.
-            self.deployment.is_partial |= path.ends_with(UNKNOWN);
+            self.deployment.may_generate_more |= path.ends_with(UNKNOWN);
             if !is_terraform_file(path) {
                 continue;
             }

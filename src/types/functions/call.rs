@@ -85,7 +85,7 @@ impl<'a> Inference<'a> {
             if last.is_null() || last.is_primitive() || last.is_keyed() {
                 let span = self.argument_span(call, arguments.len());
                 let reason = last.instead_of("a list");
-                let diagnostic = wrong_type::in_expression(span, &"`...`", &reason);
+                let diagnostic = wrong_type::mismatch_in_expression(span, &"`...`", &reason);
                 return self.fail(Certainty::of(&last), diagnostic);
             }
 

@@ -90,7 +90,7 @@ impl Inference<'_> {
 
         let diagnostic = match failure.kind {
             CallFailureKind::WrongType => {
-                wrong_type::in_expression(span, &subject, &failure.reason)
+                wrong_type::mismatch_in_expression(span, &subject, &failure.reason)
             }
             CallFailureKind::InvalidArgument | CallFailureKind::InvalidValue => {
                 invalid_call::argument(span, &subject, &failure.reason)

@@ -47,7 +47,7 @@ impl BaselineUpdate {
         }
 
         let mut update = Self::without_removed_files(baselines, project);
-        let comparisons = project.map(&project.files, |file| {
+        let comparisons = project.map_in_parallel(&project.files, |file| {
             compare_file(file, baselines.entries_for(&file.key), project)
         });
 

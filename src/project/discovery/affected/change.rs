@@ -10,7 +10,7 @@ use crate::project::file::ProjectFile;
 use crate::project::graph::{may_be_read_as_data, with_removed_directories};
 use crate::project::{Project, analyzers};
 use crate::terraform::editor::nearest_module;
-use crate::terraform::model::{Role, callers, module_directory, reachable};
+use crate::terraform::model::{Role, callers, module_directory, reachable_directories};
 use crate::terraform::reporter::ENOUGH_RELATED;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -38,7 +38,7 @@ impl RunChange {
 
         let modules = changed_modules
             .iter()
-            .flat_map(|module| reachable(module, |called| callers(called, files)))
+            .flat_map(|module| reachable_directories(module, |called| callers(called, files)))
             .collect();
         Self { paths, modules }
     }

@@ -13,7 +13,7 @@
 use super::RunChecker;
 use crate::diagnostic::Diagnostic;
 use crate::messages::failed_validation;
-use crate::terraform::typing::WrittenValue;
+use crate::terraform::typing::ValueSite;
 use crate::types::Type;
 
 impl RunChecker<'_, '_> {
@@ -51,8 +51,8 @@ impl RunChecker<'_, '_> {
 
         let attribute = self.run.values().into_iter().find(|attribute| attribute.is(name));
         let value = if let Some(attribute) = attribute {
-            let outcome = input
-                .check_type(&WrittenValue::of(attribute), &self.owner_typing.value_of(attribute));
+            let outcome =
+                input.check_type(&ValueSite::of(attribute), &self.owner_typing.value_of(attribute));
             let Some(converted_value) = outcome.value else { return false };
             converted_value
         } else {

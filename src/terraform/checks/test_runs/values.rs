@@ -5,8 +5,8 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::failed_validation;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::test_run::is_of_own_module;
-use crate::terraform::typing::WrittenValue;
+use crate::terraform::test_run::runs_own_module;
+use crate::terraform::typing::ValueSite;
 use foldhash::HashSet;
 use std::iter;
 
@@ -83,12 +83,12 @@ impl RunChecker<'_, '_> {
         let input = self.interface.variable(&name)?;
 
         // A diagnostic would show the secret, because excerpts of a test file only hide the secrets of its owner.
-        if self.interface.is_secret_variable(&name) && !is_of_own_module(self.run.block) {
+        if self.interface.is_secret_variable(&name) && !runs_own_module(self.run.block) {
             return None;
         }
 
         let value = self.owner_typing.value_of(attribute);
-        let source = WrittenValue::of(attribute);
+        let source = ValueSite::of(attribute);
         let mut outcome = match mode {
             ValidationMode::Ignored => input.check_type(&source, &value),
             ValidationMode::Required | ValidationMode::ExpectedInApply => {
@@ -144,7 +144,7 @@ impl RunChecker<'_, '_> {
             addresses.filter_map(|address| self.tested_module.symbol(address)).collect();
         while let Some(declaration) = pending.pop() {
             if dependencies.insert(&*declaration.symbol.address) {
-                pending.extend(self.interface.referenced_by(declaration));
+                pending.extend(self.interface.referenced_declarations(declaration));
             }
         }
         dependencies

@@ -33,7 +33,7 @@ impl RunChecker<'_, '_> {
         for attribute in self.run.own_values() {
             let name = attribute.name();
             let may_be_declared =
-                self.tested_module.named(SymbolKind::Variable, &[&name]).is_some()
+                self.tested_module.find_by_names(SymbolKind::Variable, &[&name]).is_some()
                     || self.tested_module.may_hide(&[&name]);
             if may_be_declared || may_use_variable(attribute.document(), &name) {
                 continue;

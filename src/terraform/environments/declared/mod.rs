@@ -9,8 +9,8 @@ mod users;
 
 pub(crate) use missing_files::missing_file_errors;
 pub(crate) use tables::all_tables;
-pub(crate) use unused::unused_names;
-pub(crate) use users::{all_users_of, users_of};
+pub(crate) use unused::find_unmatched_names;
+pub(crate) use users::{find_all_file_users, find_file_users};
 
 use super::value_files::is_loaded_automatically;
 use crate::config::terraform::InlineVariable;
@@ -78,7 +78,7 @@ impl FlagEnvironment {
 impl DeclaredEnvironments {
     /// Returns the environments of a module in this run, or `None` if they have to be guessed.
     pub(crate) fn of(module: &Module, files: Files<'_>) -> Option<Arc<Self>> {
-        let configured = Self::configured(&module.directory, files);
+        let configured = Self::from_configuration(&module.directory, files);
 
         // The command line replaces the configuration. It does not apply to a module that only its callers run.
         if let Some(FlagEnvironment(flags)) = files.option()
@@ -90,7 +90,7 @@ impl DeclaredEnvironments {
     }
 
     /// Returns the environments that the configuration declares for a module, or `None` if no table matches it.
-    pub(crate) fn configured(directory: &Path, files: Files<'_>) -> Option<Arc<Self>> {
+    pub(crate) fn from_configuration(directory: &Path, files: Files<'_>) -> Option<Arc<Self>> {
         if files.config_in(directory).more.terraform.environments.is_empty() {
             return None;
         }

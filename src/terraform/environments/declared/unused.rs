@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 /// Returns a reason for each unused name, with the path of its configuration. `units` are the directories of the
 /// run.
-pub(crate) fn unused_names(
+pub(crate) fn find_unmatched_names(
     configs: &[Arc<LoadedConfig>],
     units: &[&Path],
     files: Files<'_>,
@@ -83,7 +83,7 @@ fn check_table(
 
     let module_environments: Vec<_> = modules
         .iter()
-        .filter_map(|module| DeclaredEnvironments::configured(module, files))
+        .filter_map(|module| DeclaredEnvironments::from_configuration(module, files))
         .collect();
     let present_names: HashSet<&String> = module_environments
         .iter()
@@ -121,7 +121,7 @@ fn check_variable(
     let mut searched_modules = Vec::new();
     for directory in modules {
         let module = files.get::<Module>(directory);
-        if module.named(SymbolKind::Variable, &[name]).is_some() {
+        if module.find_by_names(SymbolKind::Variable, &[name]).is_some() {
             return None;
         }
 

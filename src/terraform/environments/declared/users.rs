@@ -9,14 +9,18 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns the directories of the modules that load the file at `path`. Searches the repository.
-pub(crate) fn all_users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
+pub(crate) fn find_all_file_users(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
     let users = files.get::<FileUsers>(&files.repository(parent(path)));
     users.by_file.get(path).cloned().unwrap_or_default()
 }
 
-/// Like [`all_users_of`], but only searches if the configuration of the file itself declares environments.
-pub(crate) fn users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
-    if has_declarations(parent(path), files) { all_users_of(path, files) } else { Arc::default() }
+/// Like [`find_all_file_users`], but only searches if the configuration of the file itself declares environments.
+pub(crate) fn find_file_users(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
+    if has_declarations(parent(path), files) {
+        find_all_file_users(path, files)
+    } else {
+        Arc::default()
+    }
 }
 
 /// For each variable file in a repository, the directories of the modules that load it.
@@ -54,7 +58,8 @@ fn declared_environments(directory: &Path, files: Files<'_>) -> Vec<Arc<Declared
         return Vec::new();
     }
 
-    let mut environments = Vec::from_iter(DeclaredEnvironments::configured(directory, files));
+    let mut environments =
+        Vec::from_iter(DeclaredEnvironments::from_configuration(directory, files));
 
     // The command line only applies to the modules of the run.
     if files.option::<FlagEnvironment>().is_some()

@@ -4,12 +4,12 @@ use super::EnvironmentGuess;
 use crate::db::Files;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::candidates::CandidateFile;
-use crate::terraform::environments::declared::all_users_of;
+use crate::terraform::environments::declared::find_all_file_users;
 use crate::terraform::model::{Module, Role, has_configuration};
 use std::path::PathBuf;
 
 /// Returns the variable files in the repository that fit a module, but are in no environment of any module.
-pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
+pub(crate) fn find_stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     let tree = files.tree(&module.directory);
     tree.files()
         .map(|entry| &entry.path)
@@ -29,7 +29,7 @@ fn is_stray(path: &PathBuf, module: &Module, files: Files<'_>) -> bool {
     }
 
     // A declared environment of any module can load the file.
-    if !all_users_of(path, files).is_empty() {
+    if !find_all_file_users(path, files).is_empty() {
         return false;
     }
 

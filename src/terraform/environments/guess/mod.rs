@@ -10,7 +10,7 @@
 
 mod distant_files;
 
-pub(crate) use distant_files::{files_of_module_above, stray_files};
+pub(crate) use distant_files::{files_of_module_above, find_stray_files};
 
 use super::candidates::CandidateFile;
 use super::value_files::{collect_files_below, hidden_value_files, is_loaded_automatically};
@@ -134,7 +134,7 @@ impl EnvironmentGuess {
     }
 
     /// Returns the variables that other files may set in the run of an environment.
-    pub(crate) fn set_elsewhere(
+    pub(crate) fn variables_set_elsewhere(
         &self,
         environment: &GuessedEnvironment,
     ) -> BTreeSet<DeclarationId> {
@@ -182,7 +182,7 @@ impl EnvironmentGuess {
         let is_initialized = || files.file(&module.directory, LOCK_FILE).is_some();
         module.has_backend()
             || self.has_inputs()
-            || (module.configures_provider() && is_initialized())
+            || (module.has_provider_block() && is_initialized())
             || callers(&module.directory, files).is_empty()
     }
 

@@ -17,7 +17,7 @@ pub(crate) struct AffectingFile {
     pub(crate) is_certain: bool,
     /// The paths under which the root loads the file as a variable file. Empty if the root has any other use for it.
     #[serde(skip)]
-    pub(crate) loaded_as: Vec<String>,
+    pub(crate) variable_file_paths: Vec<String>,
     /// The variables that the file sets, if it is a variable file.
     #[serde(skip)]
     pub(crate) variables: Arc<BTreeSet<String>>,
@@ -39,11 +39,11 @@ impl AffectingFile {
         if environment.missing_variables.iter().any(|name| self.variables.contains(name)) {
             return true;
         }
-        self.loaded_as.iter().any(|path| may_load(environment, path, siblings))
+        self.variable_file_paths.iter().any(|path| may_load(environment, path, siblings))
     }
 
     const fn is_only_variable_file(&self) -> bool {
-        !self.loaded_as.is_empty()
+        !self.variable_file_paths.is_empty()
     }
 }
 

@@ -4,8 +4,8 @@ mod changed_files;
 
 pub(crate) use changed_files::{AffectingFile, FileUse};
 
-use super::declared::{all_tables, all_users_of};
-use super::overview::{EnvironmentSummary, environments_in, is_uncalled_library};
+use super::declared::{all_tables, find_all_file_users};
+use super::overview::{EnvironmentSummary, is_uncalled_library, summarize_environments};
 use crate::config::LoadedConfig;
 use crate::db::{Files, parent};
 use crate::source::text::LineIndex;
@@ -60,7 +60,7 @@ impl EnvironmentOverview {
     }
 
     /// Lists only the environments that changed files affect. `affected_by` has these files for each root.
-    pub(crate) fn of_roots(
+    pub(crate) fn for_affected_roots(
         affected_by: &BTreeMap<PathBuf, Vec<AffectingFile>>,
         paths: &[&Path],
         files: Files<'_>,
@@ -89,12 +89,12 @@ impl EnvironmentOverview {
         // A variable file is also in use if a root that is not listed loads it.
         let mut directories: BTreeSet<PathBuf> = filters.keys().map(PathBuf::from).collect();
         for path in &variable_files {
-            directories.extend(all_users_of(path, files).iter().cloned());
+            directories.extend(find_all_file_users(path, files).iter().cloned());
             directories.extend(nearest_module(path, files));
         }
         let directories = Vec::from_iter(directories);
         let summaries =
-            files.in_parallel(&directories, |directory| environments_in(directory, files));
+            files.in_parallel(&directories, |directory| summarize_environments(directory, files));
 
         let mut overview = Self {
             unused_files: find_unused_files(&variable_files, &summaries, files),

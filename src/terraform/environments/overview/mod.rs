@@ -2,7 +2,7 @@
 
 mod roots;
 
-pub(crate) use roots::{is_planned, is_uncalled_library};
+pub(crate) use roots::{can_be_planned, is_uncalled_library};
 
 use super::declared::DeclaredEnvironments;
 use super::guess::EnvironmentGuess;
@@ -91,14 +91,17 @@ pub(crate) fn missing_variables(directory: &Path, files: Files<'_>) -> BTreeSet<
 
 /// Returns the environments of the root module, the Terragrunt unit or the stack in a directory. Any other directory
 /// has no environments.
-pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
+pub(crate) fn summarize_environments(
+    directory: &Path,
+    files: Files<'_>,
+) -> Vec<EnvironmentSummary> {
     let mut summaries = Vec::new();
     if is_plain_root(directory, files) {
         summaries = environments_of_root(directory, files);
     }
 
     let unit = orchestrator(files).deployment_in(directory, files);
-    if orchestrator(files).plans(directory, files) {
+    if orchestrator(files).is_planned_in_place(directory, files) {
         let run = ModuleRun::of_unit(&unit, EvaluationPurpose::Mistakes, files);
         let module_directory = unit.modules.first().unwrap_or(&unit.directory);
         summaries.push(EnvironmentSummary::new(&run, module_directory, files));
@@ -119,7 +122,7 @@ fn environments_of_root(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSu
         let mut summary = EnvironmentSummary::new(&run, directory, files);
         if let Some(guess) = &guess {
             let scenario = run.scenario.as_ref().ok();
-            let own_file = scenario.and_then(|scenario| scenario.environment.as_deref());
+            let own_file = scenario.and_then(|scenario| scenario.environment_path.as_deref());
             summary.add_variables(own_file, guess, &module, files);
         }
         summaries.push(summary);
@@ -201,7 +204,7 @@ fn unknown_inputs(scenario: &Scenario, typing: &Typing, files: Files<'_>) -> Vec
 
     let mut inputs = Vec::new();
     for variable in module.symbols(SymbolKind::Variable) {
-        if let Some(reason) = planner.why_unknown(variable, scenario) {
+        if let Some(reason) = planner.find_unknown_reason(variable, scenario) {
             inputs.push(UnknownInput { name: variable.symbol.name().to_owned(), reason });
         }
     }

@@ -12,8 +12,8 @@ use crate::terraform::variable_setters::VariableSetters;
 use std::path::Path;
 
 /// Checks whether a directory has a root module, a unit or a stack that can be planned there.
-pub(crate) fn is_planned(directory: &Path, files: Files<'_>) -> bool {
-    orchestrator(files).plans(directory, files) || is_plain_root(directory, files)
+pub(crate) fn can_be_planned(directory: &Path, files: Files<'_>) -> bool {
+    orchestrator(files).is_planned_in_place(directory, files) || is_plain_root(directory, files)
 }
 
 /// Checks for a root module that is run without Terragrunt.
@@ -41,7 +41,7 @@ pub(super) fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
 fn only_has_templates(module: &Module, files: Files<'_>) -> bool {
     !module.has_backend()
         && module
-            .configuration()
+            .configuration_files()
             .all(|(_, file)| orchestrator(files).is_template(&file.path, files))
 }
 
@@ -74,5 +74,5 @@ pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
     let setters = VariableSetters::of(directory, files);
     !module
         .required_variables()
-        .any(|variable| setters.may_set_from_outside(variable.symbol.name()))
+        .any(|variable| setters.may_set_from_other_directory(variable.symbol.name()))
 }

@@ -23,7 +23,7 @@ const MAX_CAUSES: usize = 2;
 #[derive(Default)]
 pub(crate) struct MistakeCause {
     /// The notes that point at the inputs.
-    pub(crate) places: Vec<Related>,
+    pub(crate) related_notes: Vec<Related>,
     /// The name of the environment, if it gives one of the inputs.
     pub(crate) environment: Option<String>,
     /// See [`Scenario::input_files`].
@@ -76,7 +76,7 @@ impl CauseFinder<'_> {
             if depends_on_environment { self.scenario.environment_name(self.files) } else { None };
 
         MistakeCause {
-            places: notes,
+            related_notes: notes,
             environment,
             input_files: self.scenario.input_files().cloned().collect(),
         }

@@ -159,7 +159,7 @@ impl CauseFinder<'_> {
         mut message: String,
         diagnostic_file: FileId,
     ) -> Related {
-        if let Some(environment) = &self.scenario.environment
+        if let Some(environment) = &self.scenario.environment_path
             && environment != path
         {
             message = format!("{message}, with {}", quoted_path(environment, self.files));

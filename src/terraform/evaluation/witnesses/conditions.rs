@@ -75,7 +75,7 @@ impl WitnessSearch<'_> {
             return;
         }
 
-        let guard = self.guards.of_block(&self.guards.sources.items(declaration));
+        let guard = self.guards.block_guard(&self.guards.sources.items(declaration));
         self.check_guarded_code(GuardedCode { declaration, span: declaration.span }, &guard);
     }
 
@@ -87,7 +87,7 @@ impl WitnessSearch<'_> {
         }
 
         let guards = self.guards;
-        for (argument, argument_guard) in guards.attributes(declaration, may_have_branch) {
+        for (argument, argument_guard) in guards.guarded_attributes(declaration, may_have_branch) {
             let Some(tree) = argument.tree() else { continue };
             let source = GuardSource { file: argument.file, tree: &tree };
             let finder =
@@ -100,8 +100,9 @@ impl WitnessSearch<'_> {
                 }
 
                 for suspect in finder.suspects_at(part) {
-                    let part_guard = argument_guard.at(source, reach, guards);
-                    let guard = part_guard.and(source, suspect.condition, suspect.holds, guards);
+                    let part_guard = argument_guard.for_part(source, reach, guards);
+                    let guard =
+                        part_guard.with_condition(source, suspect.condition, suspect.holds, guards);
                     self.check_guarded_code(
                         GuardedCode { declaration, span: suspect.span },
                         &guard,
@@ -183,7 +184,7 @@ impl WitnessSearch<'_> {
                 continue;
             };
 
-            let variable = typing.interface.find(SymbolKind::Variable, name)?;
+            let variable = typing.interface.find_declaration(SymbolKind::Variable, name)?;
             let input = typing.interface.input(variable)?;
             let value = convert(&value, &input.constraint).ok()?;
 

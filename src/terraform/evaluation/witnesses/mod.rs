@@ -107,7 +107,7 @@ impl WitnessSearch<'_> {
         planner.values.budget = Rc::clone(&self.budget);
         // The outputs of child modules stay unknown.
         planner.output_budget = Rc::new(StepBudget::with_steps(0));
-        planner.values.witness = Some(guard.decided.clone());
+        planner.values.witness = Some(guard.decided_conditions.clone());
 
         // A condition that is only assumed refines no variable, so no reference leads to the code that it affects.
         planner.evaluates_all_code =

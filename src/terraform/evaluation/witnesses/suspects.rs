@@ -5,7 +5,7 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::{FUNCTIONS, Typing, broken_rules};
+use crate::terraform::typing::{FUNCTIONS, Typing, find_broken_rules};
 use crate::types::FunctionProperty;
 use hcl_edit::expr::{Conditional, Expression, FuncCall};
 
@@ -57,7 +57,7 @@ impl SuspectFinder<'_> {
 
     /// Checks whether a branch is a constant that its argument may reject, or that can conflict with another argument.
     fn may_break_rule(&self, conditional: &Conditional, branch: Span) -> bool {
-        let Some(member) = self.typing.argument(self.argument) else { return false };
+        let Some(member) = self.typing.argument_schema(self.argument) else { return false };
         let Some(schema_fit) = self.typing.schema_fit(self.block) else { return false };
 
         // The rules of the newest version of the provider apply.
@@ -76,8 +76,8 @@ impl SuspectFinder<'_> {
             return true;
         }
 
-        let violations = broken_rules(self.argument, &value, member, schema_fit, &|| None);
-        violations.has_doubt || !violations.problems.is_empty()
+        let violations = find_broken_rules(self.argument, &value, member, schema_fit, &|| None);
+        violations.has_unchecked_rule || !violations.problems.is_empty()
     }
 }
 

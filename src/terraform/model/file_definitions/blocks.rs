@@ -110,8 +110,8 @@ fn read_providers_argument(attribute: Node<'_>) -> PassedProviders {
     // The names come from the source text, which can have spaces (`aws . west`), comments and quotes.
     let normalize = |source: &str| without_comments(source).replace([' ', '\t', '"'], "");
     let providers = entries.into_iter().map(|(key, value)| PassedProvider {
-        in_module: normalize(&key.text),
-        in_caller: normalize(attribute.text(value.span())),
+        child_configuration: normalize(&key.text),
+        caller_configuration: normalize(attribute.text(value.span())),
         span: value.span(),
     });
     PassedProviders::Listed(providers.collect())
@@ -135,7 +135,7 @@ pub(super) fn read_provider_block(block: Node<'_>) -> Option<WrittenDefinition> 
         repetition: None,
         details: DefinitionDetails::Provider(ProviderBlock {
             version: block.attribute("version").map(read_version),
-            is_passed: false,
+            is_passed_by_caller: false,
             has_settings: block.items().iter().any(|item| !item.is("alias") && !item.is("version")),
         }),
     })

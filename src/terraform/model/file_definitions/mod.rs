@@ -38,11 +38,11 @@ pub(crate) struct FileDefinitions {
     pub(crate) required_providers: Vec<RequiredProvider>,
     pub(crate) required_versions: Vec<VersionText>,
     /// The headers of the `terraform` blocks.
-    pub(crate) settings: Vec<Span>,
+    pub(crate) terraform_headers: Vec<Span>,
     /// The header of the first block that only a root module has: `backend` or `cloud`.
     pub(crate) backend: Option<Span>,
     /// The labels of the `check` blocks.
-    pub(crate) checks: Vec<Place>,
+    pub(crate) check_block_labels: Vec<Place>,
     /// Whether it has a top-level block of another type, such as `moved` or `import`. Few files do.
     pub(crate) has_other_blocks: bool,
     /// Whether a variable has a type in quotes, as in `type = "string"`.
@@ -185,7 +185,7 @@ impl FileDefinitions {
     /// Adds the label of a `check` block, and the data sources in it.
     fn add_check(&mut self, block: Node<'_>) {
         if let Some(label) = block.label() {
-            self.checks.push(read_name(block, &label));
+            self.check_block_labels.push(read_name(block, &label));
         }
         for data in block.items().blocks("data", 2) {
             self.add_resource(SymbolKind::Data, data, Some(block.extent()));
@@ -201,7 +201,7 @@ impl FileDefinitions {
     }
 
     fn add_terraform_block(&mut self, block: Node<'_>) {
-        self.settings.push(block.header());
+        self.terraform_headers.push(block.header());
 
         for item in block.items().iter() {
             match &*item.name() {

@@ -32,7 +32,7 @@ pub(crate) struct RequiredProvider {
 
 impl RequiredProvider {
     /// Creates an entry with an unknown source. With `has_version`, it has a version whose text is unknown.
-    pub(crate) fn named(name: Place, has_version: bool) -> Self {
+    pub(crate) fn with_unknown_source(name: Place, has_version: bool) -> Self {
         let version = if has_version { Some(VersionText::default()) } else { None };
         Self { name, source: ProviderSource::Unknown, version }
     }
@@ -128,7 +128,7 @@ fn read_configuration_alias(
         node: None,
         repetition: None,
         details: DefinitionDetails::Provider(ProviderBlock {
-            is_passed: true,
+            is_passed_by_caller: true,
             ..ProviderBlock::default()
         }),
     })

@@ -146,7 +146,7 @@ impl Module {
             file,
             definition: Arc::clone(definition),
             overrides: Vec::new(),
-            first: first_id,
+            first_of_address: first_id,
             alternatives: Vec::new(),
         });
 

@@ -23,7 +23,7 @@ pub(crate) struct Declaration {
     pub(super) definition: Arc<WrittenDefinition>,
     pub(crate) overrides: Vec<OverrideDefinition>,
     /// The id of the first declaration of the address, which may equal `id`.
-    pub(crate) first: DeclarationId,
+    pub(crate) first_of_address: DeclarationId,
     /// The ids of the later declarations of the address. Only the first declaration has this list. An alternative
     /// is a duplicate, or replaces the first declaration for OpenTofu or in a Terragrunt unit.
     pub(crate) alternatives: Vec<DeclarationId>,
@@ -71,7 +71,7 @@ impl ToolFlavor {
 impl Module {
     /// Returns the declaration that `flavor` reads among `first` and its alternatives, or `None` if it
     /// reads none or several.
-    pub(crate) fn resolve<'a>(
+    pub(crate) fn select_declaration<'a>(
         &'a self,
         first: &'a Declaration,
         flavor: ToolFlavor,
@@ -109,7 +109,7 @@ impl Module {
     }
 
     fn is_duplicate(&self, declaration: &Declaration) -> bool {
-        let first = &self.declarations[declaration.first];
+        let first = &self.declarations[declaration.first_of_address];
         if declaration.id == first.id {
             return false;
         }
@@ -126,6 +126,6 @@ impl Module {
         let file = &self.files[declaration.file];
         file.is_own()
             && !file.is_replaced
-            && declaration.provider().is_none_or(|provider| !provider.is_passed)
+            && declaration.provider().is_none_or(|provider| !provider.is_passed_by_caller)
     }
 }

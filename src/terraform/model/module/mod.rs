@@ -51,7 +51,7 @@ impl Module {
     }
 
     /// Like [`Self::symbol`], for an address in parts: `["region"]`, or `["aws_vpc", "main"]` for a resource.
-    pub(crate) fn named(&self, kind: SymbolKind, names: &[&str]) -> Option<&Declaration> {
+    pub(crate) fn find_by_names(&self, kind: SymbolKind, names: &[&str]) -> Option<&Declaration> {
         let id = Symbol::with_address(kind, names, |address| self.ids.get(address))?;
 
         // Resources have no prefix, so `var.a` is also the address of a resource of the type `var`.
@@ -62,7 +62,7 @@ impl Module {
     /// Returns the first declaration of each symbol of a kind.
     pub(crate) fn symbols(&self, kind: SymbolKind) -> impl Iterator<Item = &Declaration> {
         self.declarations.iter().filter(move |declaration| {
-            declaration.symbol.kind == kind && declaration.first == declaration.id
+            declaration.symbol.kind == kind && declaration.first_of_address == declaration.id
         })
     }
 
@@ -95,7 +95,7 @@ impl Module {
     }
 
     /// Returns the files that are neither tests nor variable files, with their indexes.
-    pub(crate) fn configuration(&self) -> impl Iterator<Item = (FileId, &ModuleFile)> {
+    pub(crate) fn configuration_files(&self) -> impl Iterator<Item = (FileId, &ModuleFile)> {
         FileId::enumerate(&self.files).filter(|(_, file)| file.role.is_configuration())
     }
 
@@ -111,11 +111,11 @@ impl Module {
     }
 
     /// Checks whether the module has a `provider` block of its own.
-    pub(crate) fn configures_provider(&self) -> bool {
+    pub(crate) fn has_provider_block(&self) -> bool {
         self.declarations
             .iter()
             .filter_map(|declaration| declaration.provider())
-            .any(|provider| !provider.is_passed)
+            .any(|provider| !provider.is_passed_by_caller)
     }
 
     /// Checks whether the module has more than overrides, variable files and tests.

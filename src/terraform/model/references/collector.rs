@@ -212,8 +212,8 @@ impl<'t> ReferenceCollector<'t> {
             }
 
             match block_type {
-                "moved" => self.collected.moved.push(item.extent()),
-                "removed" => self.collected.removed.push(item.extent()),
+                "moved" => self.collected.moved_addresses.push(item.extent()),
+                "removed" => self.collected.removed_addresses.push(item.extent()),
                 _ => {}
             }
             self.visit_attribute(item, AttributeMeaning::Addresses(Usage::Address));
@@ -250,7 +250,7 @@ impl<'t> ReferenceCollector<'t> {
         let first_new_use = self.collected.call_uses.len();
         self.visit_attribute(item, meaning);
         for call_use in &mut self.collected.call_uses[first_new_use..] {
-            call_use.escapes = false;
+            call_use.is_value_passed_on = false;
             call_use.is_dependency = item.is("depends_on");
         }
     }
@@ -365,7 +365,7 @@ impl<'t> ReferenceCollector<'t> {
     ) {
         match tree {
             Some(tree) => self.visit_tree(&tree, meaning),
-            None => self.collected.unread.push(span),
+            None => self.collected.unparsed_values.push(span),
         }
     }
 

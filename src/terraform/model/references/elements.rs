@@ -31,11 +31,11 @@ impl CallUse {
         if !matches!(self.selectors.last(), Some(CallSelector::Splat)) {
             self.selectors.push(CallSelector::Element);
         }
-        self.escapes = false;
+        self.is_value_passed_on = false;
 
         // An element is written as `m` or `each.value`, and not as `module.app`. Like any other use, it passes on
         // the value that it ends with.
-        Self { is_direct: false, escapes: true, ..self.clone() }
+        Self { is_direct: false, is_value_passed_on: true, ..self.clone() }
     }
 }
 

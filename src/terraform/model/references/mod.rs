@@ -31,13 +31,13 @@ pub(crate) struct FileReferences {
     /// The names of symbols that occur in addresses and tests, but are not references into this module.
     pub(crate) mentions: Vec<SymbolMention>,
     /// The spans of the addresses in `moved` blocks.
-    pub(crate) moved: Vec<Span>,
+    pub(crate) moved_addresses: Vec<Span>,
     /// The spans of the addresses in `removed` blocks.
-    pub(crate) removed: Vec<Span>,
+    pub(crate) removed_addresses: Vec<Span>,
     /// The `run` blocks that have a `module` block.
     pub(crate) runs: Vec<RunWithModule>,
     /// The spans of the values whose references are unknown, because hcl-edit rejects them.
-    pub(crate) unread: Vec<Span>,
+    pub(crate) unparsed_values: Vec<Span>,
 }
 
 impl Derived for FileReferences {
@@ -100,7 +100,7 @@ impl ModuleReferences {
     }
 
     /// Returns the references to symbols that are not defined.
-    pub(crate) fn undefined<'a>(
+    pub(crate) fn undefined_references<'a>(
         &'a self,
         module: &'a Module,
     ) -> impl Iterator<Item = (FileId, &'a Reference)> {
@@ -148,8 +148,9 @@ impl ModuleReferences {
 
     /// Returns the first use of a variable, if the module has no `variable`, `terraform` or `provider` block.
     /// This suggests that the directory is a fragment, which another program combines with other files.
-    pub(crate) fn sign_of_fragment(&self, module: &Module) -> Option<(FileId, &Reference)> {
-        let has_terraform_block = module.files.iter().any(|file| !file.settings.is_empty());
+    pub(crate) fn fragment_evidence(&self, module: &Module) -> Option<(FileId, &Reference)> {
+        let has_terraform_block =
+            module.files.iter().any(|file| !file.terraform_headers.is_empty());
         let is_variable_or_provider = |declaration: &Declaration| {
             matches!(declaration.symbol.kind, SymbolKind::Variable | SymbolKind::Provider)
         };

@@ -23,7 +23,7 @@ pub(crate) struct CallUse {
     pub(crate) selectors: Vec<CallSelector>,
     pub(crate) usage: Usage,
     /// Whether the selected value is passed on, so that any of its attributes may be used.
-    pub(crate) escapes: bool,
+    pub(crate) is_value_passed_on: bool,
     /// Whether it is written as `module.NAME`, and not reached through an iterator or a function.
     pub(crate) is_direct: bool,
     /// Whether it is in `depends_on`.
@@ -33,14 +33,22 @@ pub(crate) struct CallUse {
 impl CallUse {
     /// Creates a use that is written as `module.NAME` with these selectors.
     pub(crate) fn direct(call: Place, selectors: Vec<CallSelector>, usage: Usage) -> Self {
-        Self { call, selectors, usage, escapes: true, is_direct: true, is_dependency: false }
+        Self {
+            call,
+            selectors,
+            usage,
+            is_value_passed_on: true,
+            is_direct: true,
+            is_dependency: false,
+        }
     }
 
     /// Returns the selector of the output, which is `id` in both `module.a.id` and `module.a["x"].id`. If the
     /// call in `module` has several instances, the key of an instance comes first.
     pub(crate) fn output(&self, module: &Module) -> Option<&CallSelector> {
-        let repetition =
-            module.named(SymbolKind::Module, &[&self.call.name]).and_then(|call| call.repetition);
+        let repetition = module
+            .find_by_names(SymbolKind::Module, &[&self.call.name])
+            .and_then(|call| call.repetition);
         let mut selectors = self.selectors.iter();
 
         // On anything but a list, a splat selects the value itself.

@@ -16,7 +16,7 @@ use crate::terraform::deployment::orchestrator;
 use crate::terraform::providers::BoundMember;
 use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
 use crate::terraform::typing::facts::ModuleFacts;
-use crate::terraform::typing::inputs::WrittenValue;
+use crate::terraform::typing::inputs::ValueSite;
 use crate::terraform::typing::repetition::check_iteration;
 use crate::types::{Certainty, Marks, Type, TypeProblem};
 
@@ -69,9 +69,9 @@ fn check_target_key(evaluator: &mut BlockEvaluator<'_>, to: Node<'_>) -> Option<
 
     let address = ObjectAddress::of(to.document().text(), to.value()?)?;
     let object = address.first_object()?;
-    let AddressStep::Key(key) = address.key_of(object)? else { return None };
+    let AddressStep::Key(key) = address.instance_key_of(object)? else { return None };
 
-    let target = module.symbol(&address.symbol_of(object))?;
+    let target = module.symbol(&address.object_symbol(object))?;
 
     // An override may change the `count` or `for_each`.
     if module.may_be_overridden() {
@@ -101,7 +101,7 @@ fn check_identity(evaluator: &mut BlockEvaluator<'_>, import: Node<'_>) {
     let Some(resource) = imported_resource(import, evaluator.facts) else { return };
     let Some(identity) = resource.identity() else { return };
 
-    let conversion = WrittenValue::of(attribute).convert(&value, &identity.constraint());
+    let conversion = ValueSite::of(attribute).convert(&value, &identity.constraint());
     for problem in conversion.problems {
         let diagnostic = resource.schema_fit.adjust_error(problem.diagnostic);
         evaluator.report_problem(TypeProblem { diagnostic, ..problem });
@@ -118,6 +118,6 @@ fn imported_resource<'m>(import: Node<'_>, facts: &ModuleFacts<'m>) -> Option<Bo
         return None;
     }
 
-    let resource = facts.module.symbol(&address.symbol_of(object))?;
-    facts.schemas.of_resource(resource)
+    let resource = facts.module.symbol(&address.object_symbol(object))?;
+    facts.schemas.resource_member(resource)
 }

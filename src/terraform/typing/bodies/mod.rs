@@ -17,7 +17,7 @@ use crate::types::{Type, infer};
 use std::rc::Rc;
 
 pub(super) use other_blocks::check_other_blocks;
-pub(crate) use outputs::{OutputValue, check_output, output_value};
+pub(crate) use outputs::{OutputValue, check_output, infer_output_value};
 
 /// Maximum depth of nested blocks that are checked.
 pub(crate) const MAX_DEPTH: usize = 32;
@@ -68,7 +68,7 @@ fn record_if_optional(evaluator: &mut BlockEvaluator<'_>, item: Node<'_>) {
     let may_have_no_elements =
         !evaluator.context.iterators.is_empty() && evaluator.context.occasions.may_be_skipped();
     if may_have_no_elements || evaluator.context.is_in_unused_provider {
-        evaluator.walk.note(WalkEvent::OptionalValue(item));
+        evaluator.walk.on_event(WalkEvent::OptionalValue(item));
     }
 }
 
@@ -95,7 +95,7 @@ fn check_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) 
         };
         if evaluator.context.occasions == Occasions::BehindGuard {
             for content in dynamic.generated() {
-                evaluator.walk.note(WalkEvent::GuardedContent(content));
+                evaluator.walk.on_event(WalkEvent::GuardedContent(content));
             }
         }
 

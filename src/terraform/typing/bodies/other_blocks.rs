@@ -54,7 +54,7 @@ fn check_provider(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
     let definition = definitions.iter().find(|definition| definition.node == Some(block.id()));
 
     if let Some(definition) = definition
-        && providers::is_used(definition, module, files)
+        && providers::is_provider_used(definition, module, files)
     {
         // With an owner, the references in the block are recorded, so that each plan evaluates the block too.
         // Only the first block with an address is its declaration.

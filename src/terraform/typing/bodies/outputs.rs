@@ -16,7 +16,7 @@ pub(crate) struct OutputValue {
     /// The value as callers see it before a plan: only with the marks that the output declares.
     pub(crate) value: Type,
     /// Whether the value is sensitive although the output has no `sensitive = true`.
-    pub(crate) is_unmarked: bool,
+    pub(crate) is_undeclared_sensitive: bool,
 }
 
 /// The `sensitive` and `ephemeral` arguments of an output. Nothing is reported about an argument whose value is
@@ -41,11 +41,11 @@ pub(crate) fn check_output(
         }
     }
 
-    output_value(evaluator, output, items)
+    infer_output_value(evaluator, output, items)
 }
 
 /// Checks the `value` among the items of an output, and returns it.
-pub(crate) fn output_value(
+pub(crate) fn infer_output_value(
     evaluator: &mut BlockEvaluator<'_>,
     output: &Declaration,
     items: &[Node<'_>],
@@ -78,7 +78,7 @@ pub(crate) fn output_value(
     let declared_marks =
         Marks::SENSITIVE.when(flags.sensitive.is_true()) | Marks::EPHEMERAL.when(is_ephemeral);
     let value = converted.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(declared_marks);
-    Some(OutputValue { value, is_unmarked })
+    Some(OutputValue { value, is_undeclared_sensitive: is_unmarked })
 }
 
 /// Reports an output that exposes an ephemeral or sensitive value, or is ephemeral in a root module.

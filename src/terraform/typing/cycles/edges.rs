@@ -99,8 +99,8 @@ fn selected_part(dependency: &DeclarationUse<'_>, facts: &ModuleFacts<'_>) -> Se
     // In a repeated call, the key of an instance comes first: `module.db[0].id`.
     let key_steps = usize::from(target.repetition.is_some());
     if let Some(name) = reference.name(address_steps + key_steps)
-        && let Some(interface) = &facts.called[target.id]
-        && let Some(output) = interface.find(SymbolKind::Output, name)
+        && let Some(interface) = &facts.called_interfaces[target.id]
+        && let Some(output) = interface.find_declaration(SymbolKind::Output, name)
     {
         SelectedPart::Output(output)
     } else {

@@ -31,7 +31,7 @@ pub(crate) struct DeclarationGraph {
     /// For each declaration, the references in it.
     nodes: Vec<DeclarationNode>,
     /// For each declaration, the interface of the module that it calls, if the module is known.
-    pub(crate) called: Vec<Option<Arc<ModuleInterface>>>,
+    pub(crate) called_interfaces: Vec<Option<Arc<ModuleInterface>>>,
     workspace_uses: WorkspaceUses,
     /// Whether the module, or a module that it calls, refers to `terraform.workspace`.
     pub(crate) needs_workspace: bool,
@@ -52,7 +52,7 @@ impl DeclarationGraph {
         let needs_workspace = !workspace_uses.is_empty()
             || called.iter().flatten().any(|module| module.graph.needs_workspace);
 
-        Self { nodes, called, workspace_uses, needs_workspace }
+        Self { nodes, called_interfaces: called, workspace_uses, needs_workspace }
     }
 
     /// Returns the places of `terraform.workspace` in a declaration.
@@ -95,7 +95,7 @@ impl DeclarationGraph {
             SelectedPart::Instances => false,
             SelectedPart::Output(output) => {
                 let Some(variable) = variable else { return false };
-                let Some(interface) = &self.called[vertex.id] else { return false };
+                let Some(interface) = &self.called_interfaces[vertex.id] else { return false };
 
                 let variables = interface.graph.variables_needed_by(output, &interface.module);
                 variables.binary_search(&variable).is_ok()
@@ -157,7 +157,7 @@ impl DeclarationGraph {
     /// Returns the address of a vertex for messages, such as `local.name` or `module.db.id`.
     fn address(&self, vertex: PartVertex, module: &Module) -> String {
         let address = &module.declarations[vertex.id].symbol.address;
-        match (vertex.part, &self.called[vertex.id]) {
+        match (vertex.part, &self.called_interfaces[vertex.id]) {
             (SelectedPart::Output(output), Some(interface)) => {
                 format!("{address}.{}", interface.module.declarations[output].symbol.name())
             }

@@ -15,7 +15,7 @@ use crate::types::{
 use std::borrow::Cow;
 
 /// The place where a value is written.
-pub(crate) struct WrittenValue<'a> {
+pub(crate) struct ValueSite<'a> {
     /// The name of the variable or the argument that gets the value.
     pub(crate) name: Cow<'a, str>,
     pub(crate) span: Span,
@@ -24,7 +24,7 @@ pub(crate) struct WrittenValue<'a> {
     pub(crate) syntax: Option<(&'a str, ValueRef<'a>)>,
 }
 
-impl<'a> WrittenValue<'a> {
+impl<'a> ValueSite<'a> {
     pub(crate) fn of(attribute: Node<'a>) -> Self {
         let syntax = attribute.value().map(|value| (attribute.document().text(), value));
         Self { name: attribute.name(), span: attribute.value_span(), syntax }
@@ -98,8 +98,7 @@ impl BlockEvaluator<'_> {
         value: &Type,
         target: &Type,
     ) -> Option<Type> {
-        let CheckedValue { value, problems, .. } =
-            WrittenValue::of(attribute).convert(value, target);
+        let CheckedValue { value, problems, .. } = ValueSite::of(attribute).convert(value, target);
         for problem in problems {
             self.report_problem(problem);
         }

@@ -15,7 +15,7 @@ use hcl_edit::expr::{Expression, Object};
 use std::cell::LazyCell;
 
 /// Returns the diagnostics for an `attribute` whose value goes to a `variable` with a type `constraint`.
-pub(crate) fn dropped_attributes(
+pub(crate) fn find_dropped_attributes(
     variable: &str,
     attribute: Node<'_>,
     constraint: &Type,

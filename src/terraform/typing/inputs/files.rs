@@ -4,7 +4,7 @@
 //! supersedes the rejection. So the mistake is only shown at the variable if the file is not a part of the run.
 
 use super::load_order::variables_set_after;
-use super::{CheckedValue, GivenValue, WrittenValue, first_failure};
+use super::{CheckedValue, GivenValue, ValueSite, first_failure};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
@@ -13,7 +13,7 @@ use crate::messages::duplicate_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::environments::declared::DeclaredEnvironments;
 use crate::terraform::environments::value_files::is_loaded_automatically;
-use crate::terraform::grammar::non_constant;
+use crate::terraform::grammar::find_non_constant;
 use crate::terraform::model::{Role, SymbolKind};
 use crate::terraform::purpose::{EmptyValues, VariableFilePurpose, without_placeholders};
 use crate::terraform::reporter::ValueFinding;
@@ -29,7 +29,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 /// A variable file, and the module that it is checked against.
-pub(crate) struct ValueFile<'a> {
+pub(crate) struct VariableFile<'a> {
     pub(crate) path: &'a Path,
     /// Whether all values in the file are secret.
     pub(crate) is_confidential: bool,
@@ -50,20 +50,23 @@ pub(crate) enum MistakePlacement {
     Nowhere,
 }
 
-/// The result of [`ValueFile::check`].
+/// The result of [`VariableFile::check`].
 #[derive(Default)]
-pub(crate) struct CheckedValues {
+pub(crate) struct CheckedVariableFile {
     /// The values for the variables of the module.
-    pub(crate) given: Vec<GivenValue>,
+    pub(crate) values: Vec<GivenValue>,
     /// The mistakes for [`MistakePlacement::WithModule`].
     findings: Vec<ValueFinding>,
     /// The mistakes for [`MistakePlacement::OwnDirectory`].
     pub(crate) warnings: Vec<FullDiagnostic>,
 }
 
-impl ValueFile<'_> {
+impl VariableFile<'_> {
     /// Checks the attributes of the file. Skips attributes that name no variable of the module.
-    pub(crate) fn check<'t>(&self, attributes: impl Iterator<Item = Node<'t>>) -> CheckedValues {
+    pub(crate) fn check<'t>(
+        &self,
+        attributes: impl Iterator<Item = Node<'t>>,
+    ) -> CheckedVariableFile {
         let module = &self.interface.module;
 
         // Every plan uses a value in a file that Terraform loads by itself, unless a later file replaces the value.
@@ -78,11 +81,14 @@ impl ValueFile<'_> {
         let attributes: Vec<_> = attributes.collect();
         let empty_values = EmptyValues::in_file(self.path, &attributes, self.files);
 
-        let mut results = CheckedValues::default();
+        let mut results = CheckedVariableFile::default();
         let mut seen_variables = HashSet::default();
         for attribute in attributes {
             let name = attribute.name();
-            let Some(variable) = self.interface.find(SymbolKind::Variable, &name) else { continue };
+            let Some(variable) = self.interface.find_declaration(SymbolKind::Variable, &name)
+            else {
+                continue;
+            };
             let Some(input) = self.interface.input(variable) else { continue };
 
             let mut outcome = self.check_value(attribute, variable, input, empty_values);
@@ -90,7 +96,7 @@ impl ValueFile<'_> {
                 // The check of the file itself reports the repetition as a syntax error.
                 let diagnostic = diagnose_duplicate(attribute, input);
                 outcome.rejection = Some(input.rejection(diagnostic.into()));
-                results.given.retain(|earlier| earlier.variable != variable);
+                results.values.retain(|earlier| earlier.variable != variable);
             }
 
             let mistake_span = match first_failure(&outcome.problems) {
@@ -115,7 +121,7 @@ impl ValueFile<'_> {
             }
 
             let value = GivenValue::new(variable, attribute, Type::UNKNOWN).with_check(outcome);
-            results.given.push(value);
+            results.values.push(value);
         }
         results
     }
@@ -160,7 +166,7 @@ impl ValueFile<'_> {
         input: &VariableInput,
         empty_values: EmptyValues,
     ) -> CheckedValue {
-        let site = WrittenValue::of(attribute);
+        let site = ValueSite::of(attribute);
         let inferred = infer_constant(attribute);
         let value = without_placeholders(inferred.value, empty_values);
         let is_secret = self.is_confidential || self.interface.is_secret(variable);
@@ -213,7 +219,7 @@ fn diagnose_unevaluable(
 ) -> Option<Diagnostic> {
     // A variable file cannot contain references or calls. The check of the file reports them at the value too.
     if let Some(value) = attribute.value()
-        && let Some(diagnostic) = non_constant(attribute.document(), &input.name, value)
+        && let Some(diagnostic) = find_non_constant(attribute.document(), &input.name, value)
     {
         return Some(diagnostic);
     }
@@ -242,7 +248,7 @@ pub(crate) fn check_own_files(
             continue;
         }
 
-        let value_file = ValueFile {
+        let value_file = VariableFile {
             path: &file.path,
             is_confidential: facts.confidential_files[id],
             placement: MistakePlacement::WithModule(id),
@@ -252,7 +258,7 @@ pub(crate) fn check_own_files(
         };
         let outcome = value_file.check(facts.sources.top_level(id));
         findings.extend(outcome.findings);
-        values_by_file.insert(id, outcome.given);
+        values_by_file.insert(id, outcome.values);
     }
     values_by_file
 }

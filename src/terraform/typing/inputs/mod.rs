@@ -2,7 +2,7 @@
 //!
 //! A value can come from a variable file, a call, a Terragrunt unit or a test run. It always takes the same steps:
 //!
-//! 1. A [`WrittenValue`] describes the place of the value in its file.
+//! 1. A [`ValueSite`] describes the place of the value in its file.
 //! 2. [`VariableInput::check`] checks the value against its variable, and returns a [`CheckedValue`].
 //! 3. A [`GivenValue`] carries the result into the evaluation of the module.
 
@@ -24,9 +24,9 @@ use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub(crate) use conversion::WrittenValue;
-pub(crate) use dropped::dropped_attributes;
-pub(crate) use files::{MistakePlacement, ValueFile, check_own_files};
+pub(crate) use conversion::ValueSite;
+pub(crate) use dropped::find_dropped_attributes;
+pub(crate) use files::{MistakePlacement, VariableFile, check_own_files};
 pub(crate) use load_order::load_order;
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
@@ -49,7 +49,7 @@ impl CheckedValue {
     pub(super) fn follow_forwards(
         &mut self,
         input: &VariableInput,
-        site: &WrittenValue<'_>,
+        site: &ValueSite<'_>,
         budget: &Rc<StepBudget>,
     ) {
         let Some(value) = &self.value else { return };

@@ -23,7 +23,7 @@ use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{ModuleSources, SymbolKind};
-use crate::terraform::providers::{SecretArgument, SecretParts, secret_arguments};
+use crate::terraform::providers::{SecretArgument, SecretParts, find_secret_arguments};
 use crate::terraform::test_run::TestRun;
 use crate::types::{constant_bool, passed_references};
 use foldhash::HashSet;
@@ -155,7 +155,8 @@ impl ModuleSecrets {
             .flat_map(|runs_of_file| runs_of_file[0].shared_values());
 
         for attribute in own_values.chain(shared_values) {
-            if let Some(variable) = sources.module.named(SymbolKind::Variable, &[&attribute.name()])
+            if let Some(variable) =
+                sources.module.find_by_names(SymbolKind::Variable, &[&attribute.name()])
                 && self.declarations.contains(&variable.id)
             {
                 self.spans[attribute.file].push(attribute.value_span());
@@ -179,7 +180,7 @@ fn add_terraform_settings<'m>(
         // In `required_providers`, a name such as `onepassword` is the name of a provider.
         for item in terraform.items().iter().filter(|item| !item.is("required_providers")) {
             for block in item.blocks(0) {
-                arguments.extend(secret_arguments(block, None));
+                arguments.extend(find_secret_arguments(block, None));
             }
         }
     }
@@ -191,7 +192,7 @@ fn find_secrets_in_call<'m>(
     interface: Option<&ModuleInterface>,
 ) -> Vec<SecretArgument<'m>> {
     // Without the called module, no variable says which arguments are secret.
-    let Some(interface) = interface else { return secret_arguments(block, None) };
+    let Some(interface) = interface else { return find_secret_arguments(block, None) };
 
     block
         .items()
@@ -206,7 +207,7 @@ fn find_secrets_in_remote_state<'m>(
     block: Node<'m>,
     sources: &'m ModuleSources<'m>,
 ) -> Vec<SecretArgument<'m>> {
-    let mut arguments = secret_arguments(block, None);
+    let mut arguments = find_secret_arguments(block, None);
     let Some(config) = block.attribute("config") else { return arguments };
 
     // config = merge(local.credentials, { key = "network" })

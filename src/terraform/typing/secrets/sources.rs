@@ -49,8 +49,8 @@ pub(super) fn referenced_declaration<'m>(
     module: &'m Module,
 ) -> Option<&'m Declaration> {
     match reference.root {
-        "var" => module.named(SymbolKind::Variable, &[reference.name?]),
-        "local" => module.named(SymbolKind::Local, &[reference.name?]),
+        "var" => module.find_by_names(SymbolKind::Variable, &[reference.name?]),
+        "local" => module.find_by_names(SymbolKind::Local, &[reference.name?]),
         _ => None,
     }
 }

@@ -4,6 +4,14 @@
 //! A module is evaluated once for all inputs, and again for each *scenario*, which is one set of inputs such as
 //! `prod.tfvars`. One mistake can therefore be found many times. Each time gives a *finding*, and the findings of one
 //! mistake are merged into one diagnostic.
+//!
+//! ```hcl
+//! zone = var.zones[2]
+//! ```
+//!
+//! If `dev.tfvars` and `test.tfvars` both list too few zones, there are two findings at the same *site*, that is, with
+//! the same span and lint. The first finding becomes the diagnostic. The second only adds its *cause*: the place in
+//! `test.tfvars` that sets `zones`.
 
 use super::evaluation::{MistakeCause, ScenarioResults};
 use super::typing::context::Occasions;
@@ -130,7 +138,8 @@ impl FindingOrigin {
     /// Checks whether a finding from this evaluation repeats the `first` finding at its site. Only the findings of
     /// one instance can be different mistakes.
     fn repeats(self, first: Self) -> bool {
-        self != first || self == Self::Plan
+        let is_same_instance = matches!(self, Self::Instance(_)) && self == first;
+        !is_same_instance
     }
 }
 
@@ -203,7 +212,7 @@ impl ModuleReporter {
         origin: FindingOrigin,
         causes: impl FnOnce() -> MistakeCause,
     ) {
-        let position = match self.first_findings.get(&FindingSite::of(&finding)).copied() {
+        let position = match self.first_at_site(&finding) {
             // No input is the cause of a mistake that is there for all inputs.
             Some(first) if first.origin == FindingOrigin::AllInputs => return,
             Some(first) if origin.repeats(first.origin) => {
@@ -215,6 +224,7 @@ impl ModuleReporter {
             _ => self.insert(finding, origin),
         };
 
+        // Tracing the causes is skipped if there is no room to show them.
         let diagnostic = &mut self.findings[position].diagnostic;
         if diagnostic.related.len() < ENOUGH_RELATED {
             add_cause(diagnostic, causes());
@@ -238,17 +248,16 @@ impl ModuleReporter {
         });
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &typing.findings, files));
 
+        // The lints have run before, so all findings up to here are theirs.
         let lint_finding_count = self.findings.len();
+
         for finding in typing.findings.iter().chain(&scenarios.findings) {
             let file = &module.files[finding.file];
             if !file.is_own() || file.is_broken() {
                 continue;
             }
-
-            let first = self.first_findings.get(&FindingSite::of(finding));
-            let is_reported_by_lint =
-                first.is_some_and(|first| first.position < lint_finding_count);
-            if is_reported_by_lint {
+            if self.first_at_site(finding).is_some_and(|first| first.position < lint_finding_count)
+            {
                 continue;
             }
             if finding.is_only_in_root && *is_called {
@@ -272,6 +281,7 @@ impl ModuleReporter {
 
     /// Reports a mistake unless its lint has reported this place.
     pub(crate) fn report_once(&mut self, UnitDiagnostic { file, diagnostic }: UnitDiagnostic) {
+        // A finding from a plan is merged into any earlier finding at its site, whatever the message is.
         self.report_with_causes(
             ValueFinding::new(file, diagnostic),
             FindingOrigin::Plan,
@@ -281,7 +291,12 @@ impl ModuleReporter {
 
     /// Checks whether the lint of a finding has a diagnostic at exactly its span.
     pub(super) fn has_finding_at_site(&self, finding: &ValueFinding) -> bool {
-        self.first_findings.contains_key(&FindingSite::of(finding))
+        self.first_at_site(finding).is_some()
+    }
+
+    /// Returns the first finding with the same site as `finding`.
+    fn first_at_site(&self, finding: &ValueFinding) -> Option<FirstFinding> {
+        self.first_findings.get(&FindingSite::of(finding)).copied()
     }
 
     /// Adds a finding, or merges it into an earlier one with the same site and message. Returns its position.

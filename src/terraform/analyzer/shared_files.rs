@@ -17,6 +17,7 @@ use crate::terraform::model::{Module, ModuleFile, Role, module_directory};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Removes the diagnostics and fixes of a file that do not hold in the other modules that contain it. For
 /// example, a variable is only unused if none of them uses it.
@@ -126,35 +127,58 @@ impl SharedDiagnostics {
 
 impl Derived for SharedDiagnostics {
     fn derive(target: &Path, files: Files<'_>) -> Self {
-        // Both are `None` until the first module is seen.
-        let mut common: Option<DiagnosticsByKey> = None;
-        let mut unused: Option<HashSet<Span>> = None;
-
         let is_terraform = |path: &PathBuf| FileType::of(path).semantics() == Semantics::Terraform;
-        for path in files.aliases(target).into_iter().filter(is_terraform) {
-            let checked = files.get::<CheckedModule>(module_directory(&path, files));
-            let diagnostics = match checked.module.files.iter().position(|file| file.path == path) {
-                Some(index) => checked.members[index].diagnostics.as_slice(),
-                None => &[],
-            };
+        let aliases: Vec<CheckedAlias> = files
+            .aliases(target)
+            .into_iter()
+            .filter(is_terraform)
+            .map(|path| CheckedAlias { module: files.get(module_directory(&path, files)), path })
+            .collect();
 
-            unused = Some(match unused {
-                Some(unused) => {
-                    unused_spans(diagnostics).filter(|span| unused.contains(span)).collect()
-                }
-                None => unused_spans(diagnostics).collect(),
-            });
-
-            // The directory that stores the file may never be run, so only the links have to agree.
-            if path != target {
-                common = Some(match common {
-                    Some(common) => intersect(common, diagnostics),
-                    None => index_by_key(diagnostics),
-                });
-            }
+        // The directory that stores the file may never be run, so only the links have to agree.
+        let links = aliases.iter().filter(|alias| alias.path != target);
+        Self {
+            common: find_common_diagnostics(links.map(CheckedAlias::diagnostics)),
+            unused: find_unused_everywhere(aliases.iter().map(CheckedAlias::diagnostics)),
         }
-        Self { common: common.unwrap_or_default(), unused: unused.unwrap_or_default() }
     }
+}
+
+/// One path of a shared file, with the module that has the file under this path.
+struct CheckedAlias {
+    path: PathBuf,
+    module: Arc<CheckedModule>,
+}
+
+impl CheckedAlias {
+    /// Returns the diagnostics that the file has in this module.
+    fn diagnostics(&self) -> &[FullDiagnostic] {
+        let CheckedModule { module, members, .. } = &*self.module;
+        match module.files.iter().position(|file| file.path == self.path) {
+            Some(index) => &members[index].diagnostics,
+            None => &[],
+        }
+    }
+}
+
+/// Returns the diagnostics that each of the modules has.
+fn find_common_diagnostics<'a>(
+    mut diagnostics_by_module: impl Iterator<Item = &'a [FullDiagnostic]>,
+) -> DiagnosticsByKey {
+    let first = diagnostics_by_module.next().unwrap_or_default();
+    diagnostics_by_module.fold(index_by_key(first), intersect)
+}
+
+/// Returns the headers of the definitions that each of the modules reports as unused.
+fn find_unused_everywhere<'a>(
+    mut diagnostics_by_module: impl Iterator<Item = &'a [FullDiagnostic]>,
+) -> HashSet<Span> {
+    let first = diagnostics_by_module.next().unwrap_or_default();
+    let mut unused: HashSet<Span> = unused_spans(first).collect();
+    for diagnostics in diagnostics_by_module {
+        unused = unused_spans(diagnostics).filter(|span| unused.contains(span)).collect();
+    }
+    unused
 }
 
 /// Returns the headers of the definitions that `diagnostics` report as unused.

@@ -1,7 +1,15 @@
 //! Refuses renames that could miss a use of the symbol.
 //!
 //! A use can be hidden by a syntax error, by a computed `source`, or in a file whose module is not known.
-//! Any place that may be such a use prevents the rename.
+//! Any place that may be such a use prevents the rename. For example, this call prevents the rename of any output of
+//! `./db`, since the code that reads `local.db` is not followed:
+//!
+//! ```hcl
+//! module "db" { source = "./db" }
+//! locals { db = module.db }
+//! ```
+//!
+//! The *home* of a symbol is the module that defines it. The *owner* of a file is the module that the file belongs to.
 
 use super::owners::{follow_module_step, owning_module};
 use crate::analysis::symbols::SymbolRename;
@@ -97,6 +105,11 @@ impl UseSearch<'_> {
         self.refuse_at(reason, path, find_word(&text, word).map(Span::from))
     }
 
+    /// Refuses the rename if the file at `path` contains the old name.
+    fn refuse_if_name_is_in(&self, path: &Path, reason: &str) -> RenameVerdict {
+        self.refuse_if_mentioned(reason, path, self.name_before_rename())
+    }
+
     /// Refuses the rename if the module, a Terragrunt unit, a caller or any other file may hide a use.
     fn check(&self) -> RenameVerdict {
         self.check_module_is_readable(self.home)?;
@@ -112,26 +125,29 @@ impl UseSearch<'_> {
         }
 
         for path in self.candidate_files() {
-            let file_type = FileType::of(path);
-            let is_terraform_language =
-                file_type.language.name == FileType::TERRAFORM.language.name;
-            if file_type.semantics() == Semantics::Terraform {
-                self.check_file(path)?;
-            } else if is_terraform_language && self.is_in_interface() {
-                // The files of stacks count as Terraform, but are not analyzed, so any mention may be a use.
-                self.refuse_if_mentioned("a stack may use it", path, self.name_before_rename())?;
-            }
+            self.check_candidate_file(path)?;
         }
 
         if self.renames_kind(SymbolKind::Variable) {
             for path in hidden_value_files(self.home, self.files) {
-                self.refuse_if_mentioned(
-                    "a hidden file may set it",
-                    &path,
-                    self.name_before_rename(),
-                )?;
+                self.refuse_if_name_is_in(&path, "a hidden file may set it")?;
             }
             self.check_declared_environments()?;
+        }
+        Ok(())
+    }
+
+    /// Checks a file of any language, anywhere in the repository, that may contain the old name.
+    fn check_candidate_file(&self, path: &Path) -> RenameVerdict {
+        let file_type = FileType::of(path);
+        if file_type.semantics() == Semantics::Terraform {
+            return self.check_terraform_file(path);
+        }
+
+        // The files of stacks count as Terraform, but are not analyzed, so any mention may be a use.
+        let is_stack_file = file_type.language.name == FileType::TERRAFORM.language.name;
+        if is_stack_file && self.is_in_interface() {
+            return self.refuse_if_name_is_in(path, "a stack may use it");
         }
         Ok(())
     }
@@ -152,11 +168,7 @@ impl UseSearch<'_> {
                     ));
                 }
                 ValueSource::File(path) if !self.changes_file(path) => {
-                    self.refuse_if_mentioned(
-                        "an environment may set it",
-                        path,
-                        self.name_before_rename(),
-                    )?;
+                    self.refuse_if_name_is_in(path, "an environment may set it")?;
                 }
                 _ => {}
             }
@@ -238,16 +250,12 @@ impl UseSearch<'_> {
     }
 
     /// Checks a Terraform file anywhere in the repository that contains the name.
-    fn check_file(&self, path: &Path) -> RenameVerdict {
+    fn check_terraform_file(&self, path: &Path) -> RenameVerdict {
         let owner = owning_module(path, self.files);
         if owner.as_deref() == Some(self.home) {
             self.check_file_is_readable(path)?;
             if self.renames_kind(SymbolKind::Variable) && self.is_loaded_for_other_variable(path) {
-                self.refuse_if_mentioned(
-                    "an environment sets it for another module",
-                    path,
-                    self.name_before_rename(),
-                )?;
+                self.refuse_if_name_is_in(path, "an environment sets it for another module")?;
             }
         } else {
             self.check_file_of_other_module(path, owner.as_deref())?;
@@ -273,11 +281,7 @@ impl UseSearch<'_> {
         if self.is_in_interface()
             && module.symbols(SymbolKind::Module).any(|call| call.source().is_none())
         {
-            self.refuse_if_mentioned(
-                "a module with a computed `source` may use it",
-                path,
-                self.name_before_rename(),
-            )?;
+            self.refuse_if_name_is_in(path, "a module with a computed `source` may use it")?;
         }
 
         let is_root_module = callers(self.home, self.files).is_empty();
@@ -296,11 +300,11 @@ impl UseSearch<'_> {
 
         let file = self.files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else {
-            return self.refuse_if_mentioned(REASON, path, self.name_before_rename());
+            return self.refuse_if_name_is_in(path, REASON);
         };
         let selections = Selections::with_name(document, "outputs");
         if !selections.is_complete {
-            return self.refuse_if_mentioned(REASON, path, self.name_before_rename());
+            return self.refuse_if_name_is_in(path, REASON);
         }
 
         // data.terraform_remote_state.network.outputs.NAME
@@ -343,37 +347,71 @@ impl UseSearch<'_> {
     /// ```
     fn check_shared_test_variable(&self, path: &Path, owner: Option<&Path>) -> RenameVerdict {
         let references = self.files.get::<FileReferences>(path);
-        let mentions = references.mentions.iter().filter(|mention| {
-            mention.symbol.kind == SymbolKind::Variable
-                && mention.symbol.name() == self.name_before_rename()
-        });
-
-        // A mention is a name in a `variables` block. It has a source if its `run` block has a `module` block.
-        let is_set_for_other_module = mentions.clone().any(|mention| mention.source.is_some());
-        let is_own_test = owner == Some(self.home);
+        let assignments = self.find_test_assignments(&references);
 
         for run in &references.runs {
             let module = owner.and_then(|owner| follow_module_step(owner, &run.source, self.files));
-            if module.as_deref() == owner {
-                continue;
-            }
-
-            let is_set_for_both_modules = match module {
-                // The test belongs to the module with the variable. The other module may use the value too.
-                Some(module) if is_own_test => {
-                    self.declares_variable(&module) || is_set_for_other_module
-                }
-                // The test belongs to a different module, and runs the module with the variable.
-                Some(module) => module == self.home,
-                // A module that cannot be found may have any variable.
-                None => is_own_test,
-            };
-            if is_set_for_both_modules {
-                let top_level_mention = mentions.clone().find(|mention| mention.source.is_none());
-                let span = top_level_mention.map(|mention| mention.name);
-                return self.refuse_at("a test sets it for several modules", path, span);
+            if self.is_set_for_both_modules(&assignments, owner, module.as_deref()) {
+                return self.refuse_at(
+                    "a test sets it for several modules",
+                    path,
+                    assignments.shared,
+                );
             }
         }
         Ok(())
     }
+
+    /// Finds the old name in the `variables` blocks of a test.
+    fn find_test_assignments(&self, test: &FileReferences) -> TestAssignments {
+        let mut assignments = TestAssignments { shared: None, is_set_for_other_module: false };
+        for mention in &test.mentions {
+            if mention.symbol.kind != SymbolKind::Variable
+                || mention.symbol.name() != self.name_before_rename()
+            {
+                continue;
+            }
+
+            // A mention has a source if its `run` block has a `module` block.
+            if mention.source.is_some() {
+                assignments.is_set_for_other_module = true;
+            } else if assignments.shared.is_none() {
+                assignments.shared = Some(mention.name);
+            }
+        }
+        assignments
+    }
+
+    /// Checks whether a test of the module `owner` may set the variable both for `owner` and for the module that
+    /// one of its `run` blocks names. A module that cannot be found is `None`.
+    fn is_set_for_both_modules(
+        &self,
+        assignments: &TestAssignments,
+        owner: Option<&Path>,
+        run_module: Option<&Path>,
+    ) -> bool {
+        if run_module == owner {
+            return false;
+        }
+
+        let is_own_test = owner == Some(self.home);
+        match run_module {
+            // The test belongs to the module with the variable. The other module may use the value too.
+            Some(module) if is_own_test => {
+                self.declares_variable(module) || assignments.is_set_for_other_module
+            }
+            // The test belongs to a different module, and runs the module with the variable.
+            Some(module) => module == self.home,
+            // A module that cannot be found may have any variable.
+            None => is_own_test,
+        }
+    }
+}
+
+/// The places in which a test sets the renamed variable.
+struct TestAssignments {
+    /// The name in the first assignment that is not in a `run` block with a `module` block.
+    shared: Option<Span>,
+    /// Whether a `run` block with a `module` block sets the variable.
+    is_set_for_other_module: bool,
 }

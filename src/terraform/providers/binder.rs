@@ -2,6 +2,10 @@
 //!
 //! A binding links a name in the source, such as a resource or its argument `ami`, to the [`SchemaMember`] of
 //! the schema that defines it. Type inference looks the bindings up to check values and references.
+//!
+//! The *local name* of a provider is its name in the module, such as `aws`. A [`SchemaFit`] is the schema that is
+//! selected for the provider, with how well it matches the version in use. A *fault* is an unknown, missing or
+//! repeated item in a body.
 
 use super::bodies::{BodyChecker, OverrideRole};
 use super::bound_members::{MemberBinding, NamePosition, SchemaBindings};
@@ -12,7 +16,6 @@ use super::{
     is_provider_used,
 };
 use crate::db::Files;
-use crate::diagnostic::Severity;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
 use crate::id::FileId;
@@ -32,8 +35,6 @@ pub(crate) struct SchemaBinder<'m> {
     pub(crate) diagnostics: Vec<UnitDiagnostic>,
     /// The arguments whose values no output may show.
     pub(crate) secrets: Vec<SecretArgument<'m>>,
-    /// The number of bodies so far that do not fit their schemas.
-    pub(super) faulty_body_count: usize,
     /// The resources, arguments and values that cannot be checked.
     pub(crate) omissions: Omissions,
     pub(crate) schema_bindings: SchemaBindings,
@@ -57,7 +58,6 @@ impl<'m> SchemaBinder<'m> {
             providers,
             diagnostics: Vec::new(),
             secrets: Vec::new(),
-            faulty_body_count: 0,
             omissions: Omissions::default(),
             schema_bindings: SchemaBindings::default(),
             suggestions: Vec::new(),
@@ -90,28 +90,23 @@ impl<'m> SchemaBinder<'m> {
 
     /// Binds a resource or a `provider` block, and finds its secret arguments.
     fn check_definition(&mut self, block: Node<'m>, definition: &WrittenDefinition) {
-        let earlier_faulty_count = self.faulty_body_count;
-
-        // If an exported schema file cannot be read, no provider has a schema. Report that only once.
-        match &self.providers.catalog.error {
+        let validity = match &self.providers.catalog.error {
             None => self.bind_definition(block, definition),
-            Some(error) if self.diagnostics.is_empty() => {
-                let diagnostic = unresolved_schema::unreadable(definition.header, error);
-                self.report(block.file, diagnostic.into());
+            Some(error) => {
+                // If an exported schema file cannot be read, no provider has a schema. So there are no other
+                // diagnostics, and only the first block gets this diagnostic.
+                if self.diagnostics.is_empty() {
+                    let diagnostic = unresolved_schema::unreadable(definition.header, error);
+                    self.report(block.file, diagnostic.into());
+                }
+                BodyValidity::NoFaults
             }
-            Some(_) => {}
-        }
-
-        let validity = if self.faulty_body_count > earlier_faulty_count {
-            BodyValidity::HasFaults
-        } else {
-            BodyValidity::NoFaults
         };
         self.record_secrets(block, definition, validity);
     }
 
-    /// Binds a resource or a `provider` block to its schema, and checks its body.
-    fn bind_definition(&mut self, block: Node<'m>, definition: &WrittenDefinition) {
+    /// Binds a resource or a `provider` block to its schema, and checks its body. A body without a schema has no faults.
+    fn bind_definition(&mut self, block: Node<'m>, definition: &WrittenDefinition) -> BodyValidity {
         let module = self.module;
         let files = self.files;
 
@@ -123,13 +118,15 @@ impl<'m> SchemaBinder<'m> {
             Some(declaration) => declaration.provider_name(),
             None => definition.provider_name(),
         };
-        let Some(local_name) = local_name else { return };
+        let Some(local_name) = local_name else { return BodyValidity::NoFaults };
+        let Some(schema_fit) = self.select_schema(block, definition, local_name) else {
+            return BodyValidity::NoFaults;
+        };
 
-        let Some(schema_fit) = self.find_schema_fit(block, definition, local_name) else { return };
         let position = NamePosition::new(block.file, definition.name);
-        let Some(member) = self.resolve_type(block, definition, &schema_fit) else {
+        let Some(member) = self.check_type_name(block, definition, &schema_fit) else {
             self.schema_bindings.unknown_types.insert(position, schema_fit);
-            return;
+            return BodyValidity::NoFaults;
         };
 
         let schema_fit_index = self.schema_bindings.add_schema_fit(&schema_fit);
@@ -154,19 +151,18 @@ impl<'m> SchemaBinder<'m> {
         };
 
         let mut checker = BodyChecker {
-            binder: self,
-            file: block.file,
-            header: block.header(),
-            document: block.document(),
-            schema_fit: &schema_fit,
-            schema_fit_index,
-            address: &definition.symbol.address,
             override_role,
             is_validated: &|| *is_validated,
-            path: Vec::new(),
-            max_severity: Severity::Error,
+            ..BodyChecker::new(
+                self,
+                block,
+                &definition.symbol.address,
+                &schema_fit,
+                schema_fit_index,
+            )
         };
         checker.check_body(&block.to_block(), name_in_messages, &member);
+        checker.validity
     }
 
     /// Checks the `config` of an `action` or a `list` block against its schema, and binds its arguments.
@@ -195,19 +191,7 @@ impl<'m> SchemaBinder<'m> {
         };
 
         let schema_fit_index = self.schema_bindings.add_schema_fit(&schema_fit);
-        let mut checker = BodyChecker {
-            binder: self,
-            file: block.file,
-            header: block.header(),
-            document: block.document(),
-            schema_fit: &schema_fit,
-            schema_fit_index,
-            address: &label.text,
-            override_role: OverrideRole::Unaffected,
-            is_validated: &|| true,
-            path: Vec::new(),
-            max_severity: Severity::Error,
-        };
+        let mut checker = BodyChecker::new(self, block, &label.text, &schema_fit, schema_fit_index);
         for config in block.items().blocks("config", 0) {
             checker.check_body(&config.to_block(), &label.text, &member);
             checker.binder.secrets.extend(find_secret_arguments(config, Some(&member)));
@@ -215,7 +199,7 @@ impl<'m> SchemaBinder<'m> {
     }
 
     /// Returns the schema of a provider. Records an omission if there is no schema, or if it has no rules for values.
-    fn find_schema_fit(
+    fn select_schema(
         &mut self,
         block: Node<'_>,
         definition: &WrittenDefinition,
@@ -250,7 +234,7 @@ impl<'m> SchemaBinder<'m> {
     }
 
     /// Returns the definition of the type of a block, and reports a type that is unknown or deprecated.
-    fn resolve_type(
+    fn check_type_name(
         &mut self,
         block: Node<'_>,
         definition: &WrittenDefinition,
@@ -266,7 +250,8 @@ impl<'m> SchemaBinder<'m> {
             None => definition.header,
         };
         let with_block_as_subject = |diagnostic: FullDiagnostic| {
-            diagnostic.with_subject((block.file, definition.header), &[] as &[&str])
+            let path_in_block: &[&str] = &[];
+            diagnostic.with_subject((block.file, definition.header), path_in_block)
         };
 
         let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {

@@ -5,6 +5,7 @@
 use super::SchemaFit;
 use super::binder::SchemaBinder;
 use super::bound_members::{MemberBinding, NamePosition};
+use super::secret_definitions::BodyValidity;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
@@ -14,7 +15,7 @@ use crate::providers::{DefinitionKind, SchemaMember, VersionFit, flag};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};
 use crate::span::{Name, Span};
-use crate::syntax::document::{Attribute, Block, Document, DynamicNode};
+use crate::syntax::document::{Attribute, Block, Document, DynamicNode, Node};
 use foldhash::HashSet;
 use std::sync::Arc;
 
@@ -79,6 +80,8 @@ pub(super) struct BodyChecker<'a, 'm> {
     pub(super) path: Vec<&'a str>,
     /// The highest severity that a mistake in the current body can have.
     pub(super) max_severity: Severity,
+    /// Whether any of the bodies so far has a fault.
+    pub(super) validity: BodyValidity,
 }
 
 /// A block whose items the schema validator has matched with their declarations.
@@ -90,7 +93,7 @@ pub(super) struct MatchedBody<'a, 'm> {
     pub(super) schema: &'a Schema,
     /// The attributes, blocks and faults that the validator has found.
     pub(super) contents: BodyContents<'m, 'a>,
-    /// The `dynamic` blocks, which the validator does not know. [`BodyChecker::adjust_faults`] collects them.
+    /// The `dynamic` blocks, which the validator does not know.
     pub(super) dynamic_blocks: Vec<DynamicNode<'m>>,
 }
 
@@ -102,6 +105,30 @@ pub(super) fn as_static_block<'m>(dynamic: &DynamicNode<'m>) -> Block<'m> {
 }
 
 impl<'a, 'm> BodyChecker<'a, 'm> {
+    /// Returns the check of a top-level block that Terraform validates, and that no override file affects.
+    pub(super) fn new(
+        binder: &'a mut SchemaBinder<'m>,
+        block: Node<'m>,
+        address: &'a str,
+        schema_fit: &'a SchemaFit,
+        schema_fit_index: usize,
+    ) -> Self {
+        Self {
+            binder,
+            file: block.file,
+            header: block.header(),
+            document: block.document(),
+            schema_fit,
+            schema_fit_index,
+            address,
+            override_role: OverrideRole::Unaffected,
+            is_validated: &|| true,
+            path: Vec::new(),
+            max_severity: Severity::Error,
+            validity: BodyValidity::NoFaults,
+        }
+    }
+
     /// Reports a diagnostic about the item `name` of the current body.
     pub(super) fn report_item(&mut self, name: &str, diagnostic: FullDiagnostic) {
         let path = [&self.path[1..], &[name]].concat();
@@ -143,10 +170,10 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         self.path.push(&member.name);
 
         let contents = match_body::check(self.document, block.body, schema, *body_id);
-        let mut matched_body =
-            MatchedBody { block, name, member, schema, contents, dynamic_blocks: Vec::new() };
+        let (contents, dynamic_blocks) = self.apply_language_rules(block, contents);
+        let matched_body = MatchedBody { block, name, member, schema, contents, dynamic_blocks };
         if !matched_body.contents.faults.is_empty() {
-            self.adjust_faults(&mut matched_body);
+            self.validity = BodyValidity::HasFaults;
             self.report_faults(&matched_body);
         }
 

@@ -2,6 +2,13 @@
 //!
 //! The schema validator calls such a mistake a *fault*. The validator does not know meta-arguments, `dynamic` blocks
 //! or override files, so its list of faults is adjusted first.
+//!
+//! ```hcl
+//! resource "aws_security_group" "web" {
+//!   count = 2               # unknown to the validator, but Terraform defines it
+//!   dynamic "ingress" { … } # unknown too, and may generate a block that seems to be missing
+//! }
+//! ```
 
 use super::bodies::{BodyChecker, MatchedBody, OverrideRole, as_static_block};
 use crate::diagnostic::Diagnostic;
@@ -9,10 +16,10 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
 use crate::messages::{too_few_blocks, too_many_blocks};
 use crate::providers::{DefinitionKind, SchemaMember, flag, is_misspelled};
-use crate::schema::match_body::{self, Fault, FaultContext};
+use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
 use crate::span::Name;
 use crate::suggest::similar_name;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Block, DynamicNode, Node};
 use crate::text::listed;
 use std::sync::Arc;
 
@@ -24,30 +31,46 @@ const LIFECYCLE_ARGUMENTS: [&str; 4] =
 const MAX_LONGER_NAMES: usize = 3;
 
 /// The special blocks that a body contains.
-struct SpecialBlocks {
-    has_dynamic: bool,
+struct SpecialBlocks<'a, 'm> {
+    dynamic_blocks: &'a [DynamicNode<'m>],
     /// Whether there is a `_` block, whose arguments count as arguments of the body.
     has_escaping_block: bool,
 }
 
 impl<'m> BodyChecker<'_, 'm> {
-    /// Removes the faults that Terraform accepts, and adds faults for invalid labels of `dynamic` blocks.
-    pub(super) fn adjust_faults(&self, matched_body: &mut MatchedBody<'_, 'm>) {
-        let faults = &mut matched_body.contents.faults;
-        let special_blocks = SpecialBlocks {
-            has_dynamic: faults.iter().any(|fault| self.is_about_dynamic_block(fault)),
-            has_escaping_block: faults.iter().any(|fault| rejected_name(fault) == Some("_")),
-        };
+    /// Returns the `contents` of a block without the faults that Terraform accepts, and with faults for invalid
+    /// labels of `dynamic` blocks. Also returns these `dynamic` blocks.
+    pub(super) fn apply_language_rules<'s>(
+        &self,
+        block: &Block<'m>,
+        mut contents: BodyContents<'m, 's>,
+    ) -> (BodyContents<'m, 's>, Vec<DynamicNode<'m>>) {
+        // The validator rejects all special blocks, so a body without faults has none.
+        if contents.faults.is_empty() {
+            return (contents, Vec::new());
+        }
+
+        let has_escaping_block =
+            contents.faults.iter().any(|fault| rejected_name(fault) == Some("_"));
+        let mut dynamic_blocks = Vec::new();
+        if contents.faults.iter().any(|fault| self.is_about_dynamic_block(fault)) {
+            let items = self.document.items_of(self.file, block.body);
+            dynamic_blocks.extend(items.iter().flat_map(Node::dynamic_blocks));
+        }
 
         // No provider defines meta-arguments and `dynamic` blocks, but Terraform does.
-        faults.retain(|fault| {
+        contents.faults.retain(|fault| {
             !self.is_about_dynamic_block(fault) && !self.is_about_meta_argument(fault)
         });
-
-        if special_blocks.has_dynamic {
-            self.add_dynamic_blocks(matched_body);
+        for dynamic in &dynamic_blocks {
+            if let Some(fault) = find_label_fault(dynamic, &contents) {
+                contents.faults.push(fault);
+            }
         }
-        self.remove_count_faults(matched_body, &special_blocks);
+
+        let special_blocks = SpecialBlocks { dynamic_blocks: &dynamic_blocks, has_escaping_block };
+        self.remove_count_faults(&mut contents, &special_blocks);
+        (contents, dynamic_blocks)
     }
 
     fn is_about_dynamic_block(&self, fault: &Fault<'m, '_>) -> bool {
@@ -61,36 +84,18 @@ impl<'m> BodyChecker<'_, 'm> {
         rejected_name(fault).is_some_and(|name| self.meta_arguments().contains(&name))
     }
 
-    /// Collects the `dynamic` blocks of a body. Adds a fault for each whose label is not a block type.
-    fn add_dynamic_blocks(&self, matched_body: &mut MatchedBody<'_, 'm>) {
-        let items = self.document.items_of(self.file, matched_body.block.body);
-        matched_body.dynamic_blocks.extend(items.iter().flat_map(Node::dynamic_blocks));
-
-        let declared = matched_body.contents.declared;
-        for dynamic in &matched_body.dynamic_blocks {
-            if declared.block(&dynamic.label.text).is_some() {
-                continue;
-            }
-            let fault = match declared.attribute(&dynamic.label.text) {
-                Some(attribute) => Fault::NotABlock(as_static_block(dynamic), attribute),
-                None => Fault::UnknownBlock(as_static_block(dynamic)),
-            };
-            matched_body.contents.faults.push(fault);
-        }
-    }
-
     /// Removes the faults of missing and surplus items if other sources can add to the body or replace its
     /// blocks: `dynamic` blocks, the escaping block `_`, or override files.
     fn remove_count_faults(
         &self,
-        matched_body: &mut MatchedBody<'_, 'm>,
-        special_blocks: &SpecialBlocks,
+        contents: &mut BodyContents<'m, '_>,
+        special_blocks: &SpecialBlocks<'_, 'm>,
     ) {
-        let declared = matched_body.contents.declared;
+        let declared = contents.declared;
         // A `dynamic` block with a misspelled label counts too. The label is already reported, so the
         // intended item is not also reported as missing.
         let is_generated = |name: &str| {
-            matched_body.dynamic_blocks.iter().any(|dynamic| {
+            special_blocks.dynamic_blocks.iter().any(|dynamic| {
                 let label = &*dynamic.label.text;
                 label == name || (declared.block(label).is_none() && is_misspelled(label, name))
             })
@@ -103,7 +108,7 @@ impl<'m> BodyChecker<'_, 'm> {
             || (self.is_outermost() && self.override_role == OverrideRole::Overrides)
             || self.schema_fit.kind == DefinitionKind::Configuration;
 
-        matched_body.contents.faults.retain(|fault| match fault {
+        contents.faults.retain(|fault| match fault {
             Fault::MissingAttribute(attribute) => !is_partial && !is_generated(&attribute.name),
             Fault::TooFewBlocks(block) => {
                 !is_merged && !is_partial && !is_generated(&block.block_type)
@@ -118,12 +123,6 @@ impl<'m> BodyChecker<'_, 'm> {
 
     /// Reports the faults of a body. Records an unknown name as unchecked if a newer version may have it.
     pub(super) fn report_faults(&mut self, matched_body: &MatchedBody<'_, 'm>) {
-        if matched_body.contents.faults.is_empty() {
-            return;
-        }
-
-        self.binder.faulty_body_count += 1;
-
         let taken_names = matched_body.contents.taken_names();
         for fault in &matched_body.contents.faults {
             let Some(mut diagnostic) = self.diagnose_fault(fault, matched_body, &taken_names)
@@ -299,6 +298,20 @@ impl<'m> BodyChecker<'_, 'm> {
         }
         diagnostic.help(format!("did you mean {}?", listed(&longer_names, "or")))
     }
+}
+
+/// Returns the fault of a `dynamic` block whose label is not a block type of the body.
+fn find_label_fault<'m, 's>(
+    dynamic: &DynamicNode<'m>,
+    contents: &BodyContents<'m, 's>,
+) -> Option<Fault<'m, 's>> {
+    if contents.declared.block(&dynamic.label.text).is_some() {
+        return None;
+    }
+    Some(match contents.declared.attribute(&dynamic.label.text) {
+        Some(attribute) => Fault::NotABlock(as_static_block(dynamic), attribute),
+        None => Fault::UnknownBlock(as_static_block(dynamic)),
+    })
 }
 
 /// Returns the name of an item that the schema lacks, or that it declares as the other kind of item.

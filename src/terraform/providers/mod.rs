@@ -9,6 +9,7 @@
 mod binder;
 mod bodies;
 mod bound_members;
+mod constraints;
 mod deprecations;
 mod faults;
 mod functions;
@@ -31,6 +32,7 @@ pub(crate) use bound_members::BoundMember;
 pub(super) use bound_members::SchemaBindings;
 pub(super) use functions::check_provider_call;
 pub(crate) use lock_file::{LOCK_FILE, LockedProviders, ProviderLock};
+pub(crate) use paths::PathEnd;
 pub(crate) use root_version::RootVersion;
 pub(crate) use schema_fit::SchemaFit;
 pub(crate) use secret_arguments::{SecretArgument, SecretParts, find_secret_arguments};

@@ -1,6 +1,9 @@
 //! Checks the attributes and indexes after the address of a resource against its schema.
 //!
 //! In `aws_instance.web.root_block_device[0].iops`, the path is `.root_block_device[0].iops`.
+//!
+//! A *member* is an attribute or a type of nested blocks in the schema. Its *layers* are the collections around its
+//! value: `root_block_device` is an object in one layer, a list.
 
 use super::SchemaFit;
 use crate::diagnostic::edit::{Edit, Fix};
@@ -14,20 +17,37 @@ use hcl_edit::expr::Expression;
 use smallvec::{SmallVec, smallvec};
 
 /// The result of following a path.
-#[derive(Default)]
 pub(crate) struct PathOutcome {
-    /// The type of one instance of the resource, to which the caller applies the path. It is `None` if the
-    /// path has a mistake, or if the type in the schema is not reliable for this path.
-    pub(crate) instance: Option<Type>,
-    pub(crate) mistake: Option<FullDiagnostic>,
-    /// Whether the path has a splat or a computed index, such as `[var.i]`, up to the mistake. Terraform only
-    /// finds such a mistake if it evaluates the path. It finds other mistakes before it evaluates anything.
-    pub(crate) has_computed_step: bool,
+    pub(crate) end: PathEnd,
+    /// The diagnostic for the first deprecated name on the path.
     pub(crate) deprecation: Option<FullDiagnostic>,
-    /// The path up to a name that the schema lacks, but that a newer version may have.
-    pub(crate) unchecked_reference: Option<String>,
     /// The path up to a deprecated name whose replacement the version in use may lack.
     pub(crate) unchecked_deprecation: Option<String>,
+}
+
+impl PathOutcome {
+    /// Returns the diagnostic for the step that the schema does not allow, if there is such a step.
+    pub(crate) fn into_mistake(self) -> Option<FullDiagnostic> {
+        match self.end {
+            PathEnd::Mistake(diagnostic) | PathEnd::Failure(diagnostic) => Some(*diagnostic),
+            PathEnd::Typed(_) | PathEnd::Untyped | PathEnd::Unchecked { .. } => None,
+        }
+    }
+}
+
+/// The verdict of the schema on a path.
+pub(crate) enum PathEnd {
+    /// The path is valid. The caller applies it to this type of one instance of the resource.
+    Typed(Type),
+    /// The path is valid, but the type in the schema is not reliable for it.
+    Untyped,
+    /// A step is invalid, and Terraform finds this before it evaluates anything.
+    Mistake(Box<FullDiagnostic>),
+    /// A step is invalid, but Terraform only finds this if it evaluates the path. The path has a splat or a computed
+    /// index, such as `[var.i]`, up to that step.
+    Failure(Box<FullDiagnostic>),
+    /// The schema lacks the last name in `reference`, but a newer version may have it.
+    Unchecked { reference: String },
 }
 
 /// The result of one step of a path.
@@ -68,8 +88,12 @@ struct SchemaCursor<'a> {
     is_in_legacy_splat: bool,
     /// Whether an instance of the resource was selected by its key.
     has_instance_key: bool,
-    /// The findings about the steps so far.
-    outcome: PathOutcome,
+    /// Whether the path has passed a splat or a computed index.
+    has_computed_step: bool,
+    /// See [`PathOutcome::deprecation`].
+    deprecation: Option<FullDiagnostic>,
+    /// See [`PathOutcome::unchecked_deprecation`].
+    unchecked_deprecation: Option<String>,
 }
 
 impl SchemaFit {
@@ -101,29 +125,39 @@ impl SchemaFit {
             marks: Marks::NONE,
             is_in_legacy_splat: false,
             has_instance_key: false,
-            outcome: PathOutcome { deprecation, ..PathOutcome::default() },
+            has_computed_step: false,
+            deprecation,
+            unchecked_deprecation: None,
         };
 
-        for step in steps {
-            match cursor.follow_step(*step) {
-                StepOutcome::Valid => {
-                    cursor.span_so_far = cursor.span_so_far.map(|span| span.to(step.span));
-                }
-                StepOutcome::Undescribed => break,
-                StepOutcome::Mistake(mistake) => {
-                    return PathOutcome { mistake: Some(mistake), ..cursor.outcome };
-                }
-                StepOutcome::Unchecked { reference } => {
-                    return PathOutcome { unchecked_reference: Some(reference), ..cursor.outcome };
-                }
-            }
+        let end = cursor.follow_steps(definition, steps);
+        PathOutcome {
+            end,
+            deprecation: cursor.deprecation,
+            unchecked_deprecation: cursor.unchecked_deprecation,
         }
-
-        PathOutcome { instance: cursor.instance_type(definition), ..cursor.outcome }
     }
 }
 
 impl<'a> SchemaCursor<'a> {
+    /// Follows the `steps` as far as the schema `definition` of the resource describes and allows them.
+    fn follow_steps(&mut self, definition: &SchemaMember, steps: &[TraversalStep<'a>]) -> PathEnd {
+        for step in steps {
+            match self.follow_step(*step) {
+                StepOutcome::Valid => {
+                    self.span_so_far = self.span_so_far.map(|span| span.to(step.span));
+                }
+                StepOutcome::Undescribed => break,
+                StepOutcome::Mistake(diagnostic) if self.has_computed_step => {
+                    return PathEnd::Failure(Box::new(diagnostic));
+                }
+                StepOutcome::Mistake(diagnostic) => return PathEnd::Mistake(Box::new(diagnostic)),
+                StepOutcome::Unchecked { reference } => return PathEnd::Unchecked { reference },
+            }
+        }
+        self.instance_type(definition).map_or(PathEnd::Untyped, PathEnd::Typed)
+    }
+
     /// Returns the type of one instance of the resource, if it is reliable for the path so far.
     fn instance_type(&self, definition: &SchemaMember) -> Option<Type> {
         let selects_object = self.member.body().is_some();
@@ -180,7 +214,7 @@ impl<'a> SchemaCursor<'a> {
             }
             StepAccess::Splat | StepAccess::LegacySplat => {
                 self.is_in_legacy_splat = matches!(access, StepAccess::LegacySplat);
-                self.outcome.has_computed_step = true;
+                self.has_computed_step = true;
                 self.span_so_far = None;
                 self.enter_collection()
             }
@@ -212,6 +246,7 @@ impl<'a> SchemaCursor<'a> {
 
     /// Makes the member at a `path` of the schema the subject of a diagnostic.
     fn with_subject(&self, path: &[&str], diagnostic: FullDiagnostic) -> FullDiagnostic {
+        // The path starts with the type of the resource, which its header already contains.
         diagnostic.with_subject((self.resource.file, self.resource.header), &path[1..])
     }
 
@@ -250,7 +285,7 @@ impl<'a> SchemaCursor<'a> {
         };
 
         self.path.push(name);
-        if member.is(flag::DEPRECATED) && self.outcome.deprecation.is_none() {
+        if member.is(flag::DEPRECATED) && self.deprecation.is_none() {
             self.record_deprecation(member, name, span);
         }
 
@@ -261,7 +296,7 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Rejects a `name` that an object lacks, unless a newer version may have it.
-    fn reject_unknown_member(&mut self, body: &MemberBody, name: &str, span: Span) -> StepOutcome {
+    fn reject_unknown_member(&self, body: &MemberBody, name: &str, span: Span) -> StepOutcome {
         let valid_names: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
         let diagnostic =
             unknown_attribute::missing_in_type(span, &self.member.name, name, &valid_names);
@@ -276,13 +311,13 @@ impl<'a> SchemaCursor<'a> {
     /// Records the deprecation of the `member` at the end of the current path.
     fn record_deprecation(&mut self, member: &SchemaMember, name: &str, span: Span) {
         if !self.schema_fit.should_report_deprecation(&self.path, member) {
-            self.outcome.unchecked_deprecation = Some(self.format_reference(&self.path));
+            self.unchecked_deprecation = Some(self.format_reference(&self.path));
             return;
         }
 
         let replacement = self.schema_fit.replacement(&self.path, Some(member));
         let deprecation = self.schema_fit.diagnose_deprecated(span, name, replacement.as_deref());
-        self.outcome.deprecation = Some(self.with_subject(&self.path, deprecation));
+        self.deprecation = Some(self.with_subject(&self.path, deprecation));
     }
 
     /// Returns a `path` of the schema as a reference, such as `aws_instance.web.ami`.
@@ -307,7 +342,7 @@ impl<'a> SchemaCursor<'a> {
         };
 
         self.has_instance_key |= self.is_at_resource();
-        self.outcome.has_computed_step |= key_kind == KeyKind::Computed;
+        self.has_computed_step |= key_kind == KeyKind::Computed;
         match mistake {
             Some(mistake) => self.reject(mistake),
             None => self.enter_collection(),

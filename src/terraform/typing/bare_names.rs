@@ -39,7 +39,7 @@ pub(super) fn diagnose_bare_name(
 
 /// Checks whether the code at `span` directly follows `${`. It reads the text, since a string in JSON has no tokens.
 fn starts_interpolation(evaluator: &BlockEvaluator<'_>, span: Span) -> bool {
-    let text = evaluator.facts.sources.text(evaluator.file);
+    let text = evaluator.facts.sources.text(evaluator.current_file());
     text.get(..span.start as usize).is_some_and(|before| before.trim_end().ends_with("${"))
 }
 

@@ -1,5 +1,11 @@
 //! Resolves references to resources and module calls, such as `aws_instance.web[0].id`, and checks the
 //! attributes that they select.
+//!
+//! `address_steps` is the number of steps after the root that belong to the address: 1 in `aws_instance.web[0].id`,
+//! and 2 in `data.aws_ami.main.id`.
+//!
+//! A block only has a *planned value* in a scenario, which evaluates the module with one set of inputs such as
+//! `prod.tfvars`. With `count = 2`, the planned value is a tuple with two elements.
 
 use super::evaluator::BlockEvaluator;
 use super::facts::ModuleFacts;
@@ -8,7 +14,7 @@ use super::instance_types::{mark_as_created, open_object};
 use super::references::report_invalid;
 use crate::diagnostic::omission::OmissionKind;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
-use crate::terraform::providers::BoundMember;
+use crate::terraform::providers::{BoundMember, PathEnd};
 use crate::types::{Certainty, CollectionKind, Marks, Type, TypeProblem, ValueReference};
 
 /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
@@ -143,32 +149,48 @@ pub(super) fn resolve_resource_instance(
         outcome.deprecation = schema_fit.diagnose_output(address, member);
     }
 
-    let instance = outcome.instance.or_else(|| evaluator.walk.guess_instance(member));
-    if schema_fit.is_uncertain() && instance.is_some() {
-        evaluator.values.has_guess.set(true);
-    }
-
-    if let Some(path) = outcome.unchecked_reference {
-        evaluator.omissions().add(OmissionKind::Arguments, schema_fit.unknown_name_limit(), [path]);
+    if let PathEnd::Unchecked { reference } = &outcome.end {
+        evaluator.omissions().add(
+            OmissionKind::Arguments,
+            schema_fit.unknown_name_limit(),
+            [reference.clone()],
+        );
     }
     if let Some(path) = outcome.unchecked_deprecation {
         let reason = schema_fit.uncertain_deprecation_limit();
         evaluator.omissions().add(OmissionKind::Arguments, reason, [path]);
     }
     if let Some(diagnostic) = outcome.deprecation {
-        evaluator.report(diagnostic);
+        evaluator.report_mistake(diagnostic);
     }
 
-    // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
-    match outcome.mistake {
-        Some(diagnostic) if outcome.has_computed_step => {
-            problems.push(TypeProblem::failure(Certainty::Possible, diagnostic));
+    let instance = type_or_report(evaluator, outcome.end, problems)
+        .or_else(|| evaluator.walk.guess_instance(member));
+    let Some(instance) = instance else { return open_object().marked(marks) };
+
+    // The type comes from the schema of a version that may not be the version in use.
+    if schema_fit.is_uncertain() {
+        evaluator.values.has_guess.set(true);
+    }
+    instance.marked(marks)
+}
+
+/// Returns the type of the instance if a path is valid and has a reliable type. Reports an invalid path.
+fn type_or_report(
+    evaluator: &mut BlockEvaluator<'_>,
+    end: PathEnd,
+    problems: &mut Vec<TypeProblem>,
+) -> Option<Type> {
+    match end {
+        PathEnd::Typed(instance) => return Some(instance),
+        // A mistake bypasses the `problems` of the expression, so that `try` cannot catch it.
+        PathEnd::Mistake(diagnostic) => evaluator.report_mistake(*diagnostic),
+        PathEnd::Failure(diagnostic) => {
+            problems.push(TypeProblem::failure(Certainty::Possible, *diagnostic))
         }
-        Some(diagnostic) => evaluator.report(diagnostic),
-        None => {}
+        PathEnd::Untyped | PathEnd::Unchecked { .. } => {}
     }
-
-    instance.unwrap_or_else(open_object).marked(marks)
+    None
 }
 
 /// Returns the type of one instance of a call.

@@ -2,9 +2,17 @@
 //! conflict, or need each other, and how often a block can be repeated.
 //!
 //! A *member* is an argument, or a type of nested blocks, in the schema of the provider.
+//!
+//! ```hcl
+//! resource "aws_iam_role" "app" {
+//!   name        = "app"
+//!   name_prefix = "app-" # conflicts with `name`, unless one of the two values is `null`
+//! }
+//! ```
 
 use super::context::Occasions;
 use super::evaluator::BlockEvaluator;
+use super::primitive_rules::as_float;
 use super::provider_body::{MemberPresence, ProviderBody, infer_presence};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::OmissionKind;
@@ -49,15 +57,14 @@ pub(crate) fn check_body_rules(
         header: resource.header,
         is_generated: false,
     };
-    let count_before = evaluator.mistake_count();
-    check_body(evaluator, &body);
-    let reported_count = evaluator.mistake_count() - count_before;
+    let reported_count = evaluator.count_findings(|evaluator| check_body(evaluator, &body));
 
     // Of several major versions, the newest can have rules that the older versions lack.
     if definition.member.newest.is_some() {
         let newest_body = ProviderBody { schema: newest_schema, ..body };
-        let newest_count =
-            evaluator.count_unreported_mistakes(|inner| check_body(inner, &newest_body));
+        let newest_count = evaluator.without_reporting(|evaluator| {
+            evaluator.count_findings(|evaluator| check_body(evaluator, &newest_body))
+        });
         if newest_count > reported_count {
             let reason = definition.schema_fit.uncertain_rule_limit();
             let address = resource.symbol.address.to_string();
@@ -71,6 +78,14 @@ pub(crate) fn check_body_rules(
 enum GroupRule {
     ExactlyOne,
     AtLeastOne,
+}
+
+/// The state of the members of a group in a body.
+enum GroupPresence {
+    /// Each member is missing or `null`.
+    AllAbsent,
+    /// At least one member may be set. The list has the members that are known to be set, in source order.
+    MayBeSet(Vec<SetMember>),
 }
 
 /// A member of a group that is [`MemberPresence::Set`].
@@ -102,7 +117,9 @@ fn check_body(evaluator: &mut BlockEvaluator<'_>, body: &ProviderBody<'_, '_>) {
         {
             check_member(evaluator, body, member, rules);
         }
-        if member.is(flag::BLOCK) && member.layers.iter().all(|layer| !layer.is_keyed()) {
+
+        // Blocks in a map have a label, and their bodies are not checked.
+        if member.is(flag::BLOCK) && !member.layers.iter().any(|layer| layer.is_keyed()) {
             check_nested_blocks(evaluator, body, member);
         }
     }
@@ -270,8 +287,9 @@ fn check_number_of_blocks(
     }
 
     let blocks: Vec<_> = body.static_blocks(&member.name).collect();
-    let allowed_count =
-        (0..blocks.len()).take_while(|index| f64::from(*index as u32) < max).count();
+
+    // The maximum is a float, like all limits in rules.
+    let allowed_count = (0..blocks.len()).take_while(|index| as_float(*index) < max).count();
     let Some(first_excess) = blocks.get(allowed_count) else { return };
 
     let diagnostic = too_many_blocks::too_many(
@@ -299,9 +317,41 @@ fn check_group(
         return;
     }
 
+    match infer_group_presence(evaluator, body, &names_in_body) {
+        // An unknown name may be a typo for a member of the group.
+        GroupPresence::AllAbsent if body.has_unknown_item() => {}
+        GroupPresence::AllAbsent => {
+            let diagnostic = attribute_group::missing(body.header, group, Some(&body.schema.name));
+            // If the body names members of the group, they are only absent because they evaluate to `null`.
+            let certainty =
+                if names_in_body.is_empty() { Certainty::Always } else { Certainty::Evaluated };
+            report_broken_rule(evaluator, body, certainty, diagnostic);
+        }
+        GroupPresence::MayBeSet(set_members) => {
+            if rule == GroupRule::ExactlyOne
+                && let [first, second, ..] = &set_members[..]
+            {
+                let diagnostic = attribute_group::several(first.name_span, second.name_span, group);
+                report_broken_rule(
+                    evaluator,
+                    body,
+                    first.certainty.min(second.certainty),
+                    diagnostic,
+                );
+            }
+        }
+    }
+}
+
+/// Finds out which of the members with these `names` are set.
+fn infer_group_presence(
+    evaluator: &mut BlockEvaluator<'_>,
+    body: &ProviderBody<'_, '_>,
+    names: &[&String],
+) -> GroupPresence {
     let mut are_all_absent = true;
     let mut set_members = Vec::new();
-    for name in &names_in_body {
+    for name in names {
         let presence = infer_presence(evaluator, body, name);
         are_all_absent &= presence == MemberPresence::Absent;
         if let MemberPresence::Set(certainty) = presence
@@ -311,22 +361,11 @@ fn check_group(
         }
     }
 
-    if are_all_absent && !body.has_unknown_item() {
-        let diagnostic = attribute_group::missing(body.header, group, Some(&body.schema.name));
-        // If the body names members of the group, they are only absent because they evaluate to `null`.
-        let certainty =
-            if names_in_body.is_empty() { Certainty::Always } else { Certainty::Evaluated };
-        report_broken_rule(evaluator, body, certainty, diagnostic);
-        return;
+    if are_all_absent {
+        return GroupPresence::AllAbsent;
     }
-
     sort::by_key(&mut set_members, |member| member.name_span);
-    if rule == GroupRule::ExactlyOne
-        && let [first, second, ..] = &set_members[..]
-    {
-        let diagnostic = attribute_group::several(first.name_span, second.name_span, group);
-        report_broken_rule(evaluator, body, first.certainty.min(second.certainty), diagnostic);
-    }
+    GroupPresence::MayBeSet(set_members)
 }
 
 /// Reports a broken rule, adjusted to how well the schema fits the provider version in use.
@@ -336,7 +375,7 @@ fn report_broken_rule(
     certainty: Certainty,
     diagnostic: Diagnostic,
 ) {
-    evaluator.file = body.file;
+    evaluator.enter_file(body.file);
     evaluator.fail(certainty, body.schema_fit.adjust_rule_violation(diagnostic));
 }
 

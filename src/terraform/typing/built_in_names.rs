@@ -95,7 +95,7 @@ fn resolve_workspace(evaluator: &mut BlockEvaluator<'_>, span: Span) -> Type {
     if let Some(owner) = evaluator.owner {
         evaluator.walk.on_event(WalkEvent::Workspace {
             owner: owner.id,
-            file: evaluator.file,
+            file: evaluator.current_file(),
             span,
         });
     }

@@ -4,6 +4,7 @@ use super::bodies::add_dependencies;
 use super::context::Occasions;
 use super::cycles::ReferringPart;
 use super::evaluator::{BlockEvaluator, item_named};
+use super::facts::ModuleFacts;
 use super::input::ForwardTarget;
 use super::inputs::{GivenValue, ValueSite};
 use super::interface::ModuleInterface;
@@ -103,8 +104,10 @@ pub(crate) fn check_arguments(
             continue;
         }
 
-        // The value is not needed. Inferring it reports its mistakes, and records its references.
-        evaluator.infer_unless_literal(item);
+        // No variable receives the value. Inferring it reports its problems, and records its references.
+        if evaluator.walk.needs_value(item) {
+            evaluator.infer(item);
+        }
 
         // A variable stays secret if its file has a syntax error, or if its name is misspelled.
         if called_module.is_some_and(|interface| interface.may_mean_secret_variable(&name)) {
@@ -124,15 +127,10 @@ fn check_argument(
     interface: &Arc<ModuleInterface>,
     variable: DeclarationId,
 ) -> Type {
-    let mut value = evaluator.infer(argument);
+    let value = evaluator.infer(argument);
     let Some(input) = interface.input(variable) else { return Type::UNKNOWN };
 
-    // In an example, `name = ""` is a blank for the reader to fill in.
-    if value.as_str() == Some("")
-        && is_example(&evaluator.facts.module.directory, evaluator.facts.files)
-    {
-        value = Type::STRING;
-    }
+    let mut value = without_example_blank(value, evaluator.facts);
     if interface.is_secret(variable) {
         evaluator.walk.on_event(WalkEvent::Secret);
         value = value.hidden();
@@ -165,4 +163,10 @@ fn check_argument(
         evaluator.report_in_argument(argument, problem);
     }
     if is_valid { result.value.unwrap_or(Type::UNKNOWN) } else { Type::UNKNOWN }
+}
+
+/// Replaces `""` with an unknown string in an example, where `name = ""` is a blank for the reader to fill in.
+fn without_example_blank(value: Type, facts: &ModuleFacts<'_>) -> Type {
+    let is_blank = value.as_str() == Some("") && is_example(&facts.module.directory, facts.files);
+    if is_blank { Type::STRING } else { value }
 }

@@ -1,5 +1,16 @@
 //! The evaluation of one declaration. The checks for each kind of block are functions that take a
 //! [`BlockEvaluator`].
+//!
+//! A check reports [problems](TypeProblem), of which there are two kinds:
+//!
+//! ```hcl
+//! size = var           # a *mistake*: Terraform rejects it without evaluating it, even inside of `try`
+//! size = tonumber("a") # a *failure*: it only shows if Terraform evaluates the value
+//! ```
+//!
+//! The evaluator turns a problem into a [finding](ValueFinding): it adds the file, and lowers the severity if
+//! Terraform may skip the value, as in a `dynamic` block without elements. The [walk](super::walk) decides which
+//! code is evaluated, and which problems are kept.
 
 use super::context::{BlockSection, ValueContext};
 use super::facts::{ModuleFacts, ModuleValues};
@@ -21,14 +32,14 @@ pub(crate) struct BlockEvaluator<'a> {
     pub(super) walk: &'a mut dyn ModuleWalk,
     /// The declaration that is evaluated. Blocks such as `import` are not declarations.
     pub(super) owner: Option<&'a Declaration>,
-    /// The file of the current value.
-    pub(super) file: FileId,
+    /// See [`Self::enter_file`].
+    current_file: FileId,
     pub(crate) context: ValueContext,
     pub(super) reference_counts: ReferenceCounts,
-    problems: EvaluationProblems,
+    report: EvaluationProblems,
 }
 
-/// The mistakes that evaluations have found, and what they could not check.
+/// The findings of evaluations, and what they could not check.
 #[derive(Default)]
 pub(crate) struct EvaluationProblems {
     pub(crate) findings: Vec<ValueFinding>,
@@ -51,7 +62,7 @@ pub(super) struct ReferenceCounts {
 }
 
 impl<'a> BlockEvaluator<'a> {
-    /// Runs `check` on a new evaluator, and returns its result with the problems.
+    /// Runs `check` on a new evaluator, and returns its result with what it has reported.
     pub(crate) fn run<T>(
         facts: &'a ModuleFacts<'a>,
         values: &'a ModuleValues,
@@ -64,50 +75,54 @@ impl<'a> BlockEvaluator<'a> {
             values,
             walk,
             owner,
-            file: owner.map_or(FileId::FIRST, |owner| owner.file),
+            current_file: owner.map_or(FileId::FIRST, |owner| owner.file),
             context: ValueContext::default(),
             reference_counts: ReferenceCounts::default(),
-            problems: EvaluationProblems::default(),
+            report: EvaluationProblems::default(),
         };
 
         let result = check(&mut evaluator);
-        (result, evaluator.problems)
+        (result, evaluator.report)
     }
 
-    /// Evaluates code whose mistakes are reported by another check, and only returns its value.
+    /// Evaluates code whose problems are reported by another check, and only returns its value.
     pub(super) fn without_reporting<T>(
         &mut self,
         check: impl FnOnce(&mut BlockEvaluator<'_>) -> T,
     ) -> T {
-        let (value, _problems) =
+        let (value, _discarded_report) =
             BlockEvaluator::run(self.facts, self.values, self.walk, self.owner, |inner| {
-                inner.file = self.file;
+                inner.enter_file(self.current_file);
                 inner.context = self.context.clone();
                 check(inner)
             });
         value
     }
 
-    /// Runs a check, and returns the number of its mistakes without reporting them.
-    pub(super) fn count_unreported_mistakes(
-        &mut self,
-        check: impl FnOnce(&mut BlockEvaluator<'_>),
-    ) -> usize {
-        self.without_reporting(|inner| {
-            check(inner);
-            inner.problems.findings.len()
-        })
+    /// Runs `check`, and returns the number of findings that it adds.
+    pub(super) fn count_findings(&mut self, check: impl FnOnce(&mut Self)) -> usize {
+        let count_before = self.report.findings.len();
+        check(self);
+        self.report.findings.len() - count_before
     }
 
-    /// Returns the number of mistakes that this evaluator has reported.
-    pub(super) const fn mistake_count(&self) -> usize {
-        self.problems.findings.len()
+    /// Makes `file` the file in which names are resolved, and in which problems are reported.
+    ///
+    /// A declaration can be spread over several files, as over `main.tf` and `override.tf`. Inferring an attribute
+    /// enters its file, so a check only has to call this for any other code, such as a `type`.
+    pub(super) const fn enter_file(&mut self, file: FileId) {
+        self.current_file = file;
+    }
+
+    /// Returns the file that was [entered](Self::enter_file) last.
+    pub(super) const fn current_file(&self) -> FileId {
+        self.current_file
     }
 
     /// Returns the declaration that an address such as `["aws_vpc", "main"]` refers to in the current file.
     /// Returns `None` if the address is ambiguous, or the walk does not [trust](ModuleWalk::trusts_declaration) its target.
     pub(super) fn declaration(&self, kind: SymbolKind, names: &[&str]) -> Option<&'a Declaration> {
-        let declaration = self.facts.resolve(self.file, kind, names)?;
+        let declaration = self.facts.resolve(self.current_file, kind, names)?;
         if self.walk.trusts_declaration(declaration, self.facts.module) {
             Some(declaration)
         } else {
@@ -125,39 +140,44 @@ impl<'a> BlockEvaluator<'a> {
         self.walk.needs_item(item, &self.context)
     }
 
-    /// Infers the value of an attribute, and reports the mistakes in it.
-    pub(crate) fn infer(&mut self, attribute: Node<'_>) -> Type {
-        self.try_infer(attribute).unwrap_or(Type::UNKNOWN)
+    /// Runs `visit` in a section, and restores the context afterwards.
+    pub(super) fn in_section(&mut self, section: BlockSection, visit: impl FnOnce(&mut Self)) {
+        self.with_saved_context(|evaluator| {
+            evaluator.context.section = section;
+            visit(evaluator);
+        });
     }
 
-    /// Like [`Self::infer`], for an attribute whose mistakes are reported by another check.
-    pub(crate) fn infer_without_reporting(&mut self, attribute: Node<'_>) -> Type {
-        self.without_reporting(|evaluator| evaluator.infer(attribute))
+    /// Runs `visit`, and undoes its changes to the context afterwards.
+    pub(super) fn with_saved_context(&mut self, visit: impl FnOnce(&mut Self)) {
+        let saved_context = self.context.clone();
+        visit(self);
+        self.context = saved_context;
     }
 
-    /// Like [`Self::infer`], for an attribute that is in no file of the module.
-    pub(crate) fn infer_from_outside(&mut self, attribute: Node<'_>) -> Type {
-        // The file decides whether names refer to the declarations for Terraform or for OpenTofu.
-        self.file = match self.facts.module.configuration_files().next() {
-            Some((first_file, _)) => first_file,
-            None => FileId::FIRST,
+    /// Returns the top-level block that contains an argument, and the names that lead from the block to the
+    /// argument.
+    pub(super) fn path_to(&self, argument: Node<'_>) -> Option<(Node<'a>, Vec<String>)> {
+        let sources = self.facts.sources;
+        let has_argument = |block: &Node<'_>| block.extent().covers(argument.extent());
+
+        let block = match self.owner {
+            Some(owner) => sources
+                .nodes(owner)
+                .find(|block| block.file == argument.file && has_argument(block))?,
+            // Blocks such as `action` are evaluated without an owner.
+            None => sources.top_level(argument.file).find(has_argument)?,
         };
-
-        let Some(inferred) = infer_attribute(self, attribute) else { return Type::UNKNOWN };
-        for problem in inferred.problems {
-            self.report_problem(problem);
-        }
-        inferred.value
+        Some((block, block.path_to(argument)?))
     }
+}
 
-    /// Like [`Self::try_infer`], but skips a value that the walk [does not need](ModuleWalk::needs_value).
-    pub(super) fn infer_unless_literal(&mut self, attribute: Node<'_>) -> Option<Type> {
-        if self.walk.needs_value(attribute) { self.try_infer(attribute) } else { None }
-    }
-
-    /// Like [`Self::infer`], but returns `None` if the attribute has no value that can be parsed.
+/// The inference of attributes.
+impl BlockEvaluator<'_> {
+    /// Enters the file of an attribute, infers its value, and reports the problems in it. Returns `None` if the
+    /// attribute has no value that can be parsed.
     pub(crate) fn try_infer(&mut self, attribute: Node<'_>) -> Option<Type> {
-        self.file = attribute.file;
+        self.enter_file(attribute.file);
         self.walk.on_event(WalkEvent::Attribute {
             attribute,
             owner: self.owner,
@@ -172,13 +192,37 @@ impl<'a> BlockEvaluator<'a> {
         Some(self.finish_inference(attribute, inferred))
     }
 
-    /// Reports the problems in the value of an attribute, and returns its type.
+    /// Like [`Self::try_infer`], with an unknown value in place of `None`.
+    pub(crate) fn infer(&mut self, attribute: Node<'_>) -> Type {
+        self.try_infer(attribute).unwrap_or(Type::UNKNOWN)
+    }
+
+    /// Like [`Self::infer`], for an attribute whose problems are reported by another check.
+    pub(crate) fn infer_without_reporting(&mut self, attribute: Node<'_>) -> Type {
+        self.without_reporting(|evaluator| evaluator.infer(attribute))
+    }
+
+    /// Like [`Self::infer`], for an attribute that is in no file of the module.
+    pub(crate) fn infer_from_outside(&mut self, attribute: Node<'_>) -> Type {
+        // The file decides whether names refer to the declarations for Terraform or for OpenTofu.
+        let first_file = self.facts.module.configuration_files().next();
+        self.enter_file(first_file.map_or(FileId::FIRST, |(file, _)| file));
+
+        let Some(inferred) = infer_attribute(self, attribute) else { return Type::UNKNOWN };
+        for problem in inferred.problems {
+            self.report_problem(problem);
+        }
+        inferred.value
+    }
+
+    /// Reports the problems in the `inferred` value of an attribute. Returns the value, which is hidden if all values
+    /// in its file are secret.
     pub(super) fn finish_inference(
         &mut self,
         attribute: Node<'_>,
         inferred: InferredValue,
     ) -> Type {
-        self.file = attribute.file;
+        self.enter_file(attribute.file);
         for problem in inferred.problems {
             self.report_problem(problem);
         }
@@ -187,6 +231,27 @@ impl<'a> BlockEvaluator<'a> {
         } else {
             inferred.value
         }
+    }
+
+    /// Attaches a reason to the unknown parts of a value, for `rf eval` to show. Does nothing for lints.
+    pub(super) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
+        match &self.values.causes {
+            Some(causes) => causes.explain(value, reason),
+            None => value,
+        }
+    }
+}
+
+/// Reports of problems, and of values that cannot be checked.
+impl BlockEvaluator<'_> {
+    /// Reports that the current value fails when it is evaluated.
+    pub(crate) fn fail(&mut self, certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) {
+        self.report_problem(TypeProblem::failure(certainty, diagnostic));
+    }
+
+    /// Reports a mistake that Terraform finds without evaluating the current value.
+    pub(super) fn report_mistake(&mut self, diagnostic: impl Into<FullDiagnostic>) {
+        self.report_problem(TypeProblem::mistake(diagnostic));
     }
 
     /// Reports the `value` of an attribute if it is `null`, or cannot be converted to the primitive type
@@ -206,35 +271,10 @@ impl<'a> BlockEvaluator<'a> {
         self.fail(Certainty::of(value).min(max_certainty), diagnostic);
     }
 
-    /// Runs `visit` in a section, and restores the context afterwards.
-    pub(super) fn in_section(&mut self, section: BlockSection, visit: impl FnOnce(&mut Self)) {
-        self.with_saved_context(|evaluator| {
-            evaluator.context.section = section;
-            visit(evaluator);
-        });
-    }
-
-    /// Runs `visit`, and undoes its changes to the context afterwards.
-    pub(super) fn with_saved_context(&mut self, visit: impl FnOnce(&mut Self)) {
-        let saved_context = self.context.clone();
-        visit(self);
-        self.context = saved_context;
-    }
-
-    /// Reports that the current value fails when it is evaluated.
-    pub(crate) fn fail(&mut self, certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) {
-        self.report_problem(TypeProblem::failure(certainty, diagnostic));
-    }
-
-    /// Reports a mistake that Terraform finds without evaluating the current value.
-    pub(super) fn report(&mut self, diagnostic: impl Into<FullDiagnostic>) {
-        self.report_problem(TypeProblem::mistake(diagnostic));
-    }
-
     /// Reports code that is only a mistake in a root module, such as an ephemeral output.
     pub(super) fn report_in_root(&mut self, file: FileId, diagnostic: Diagnostic) {
         let finding = ValueFinding { is_only_in_root: true, ..ValueFinding::new(file, diagnostic) };
-        self.problems.findings.push(finding);
+        self.report.findings.push(finding);
     }
 
     /// Reports a problem in an argument. The caller has to hide a secret value before it checks the value, so that
@@ -253,22 +293,6 @@ impl<'a> BlockEvaluator<'a> {
         self.report_problem(problem);
     }
 
-    /// Returns the top-level block that contains an argument, and the names that lead from the block to the
-    /// argument.
-    pub(super) fn path_to(&self, argument: Node<'_>) -> Option<(Node<'a>, Vec<String>)> {
-        let sources = self.facts.sources;
-        let has_argument = |block: &Node<'_>| block.extent().covers(argument.extent());
-
-        let block = match self.owner {
-            Some(owner) => sources
-                .nodes(owner)
-                .find(|block| block.file == argument.file && has_argument(block))?,
-            // Blocks such as `action` are evaluated without an owner.
-            None => sources.top_level(argument.file).find(has_argument)?,
-        };
-        Some((block, block.path_to(argument)?))
-    }
-
     /// Reports a problem in the current value.
     pub(super) fn report_problem(&mut self, problem: TypeProblem) {
         // Lists such as `depends_on` are only inferred to record dependencies.
@@ -281,16 +305,17 @@ impl<'a> BlockEvaluator<'a> {
             return;
         }
 
-        if let Some(finding) = ValueFinding::for_problem(self.file, problem, occasions) {
-            self.problems
-                .findings
-                .push(ValueFinding { keys: self.context.known_keys(), ..finding });
-        }
+        let Some(mut finding) = ValueFinding::for_problem(self.current_file, problem, occasions)
+        else {
+            return;
+        };
+        finding.keys = self.context.known_keys();
+        self.report.findings.push(finding);
     }
 
     /// Returns the record of what could not be checked.
     pub(super) const fn omissions(&mut self) -> &mut Omissions {
-        &mut self.problems.omissions
+        &mut self.report.omissions
     }
 
     /// Records why the value of an argument is not checked.
@@ -303,20 +328,12 @@ impl<'a> BlockEvaluator<'a> {
             Some(owner) => format!("{}.{path}", owner.symbol.address),
             None => path,
         };
-        self.problems.omissions.add(OmissionKind::Values, reason, [address]);
-    }
-
-    /// Attaches a reason to the unknown parts of a value, for `rf eval` to show. Does nothing for lints.
-    pub(super) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
-        match &self.values.causes {
-            Some(causes) => causes.explain(value, reason),
-            None => value,
-        }
+        self.report.omissions.add(OmissionKind::Values, reason, [address]);
     }
 
     /// Records why some values are not checked.
     pub(crate) fn omit(&mut self, reason: UncheckedValues) {
-        self.problems.omissions.add(OmissionKind::Values, reason, None);
+        self.report.omissions.add(OmissionKind::Values, reason, None);
     }
 }
 

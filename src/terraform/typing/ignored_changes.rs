@@ -20,7 +20,7 @@ use crate::types::{
 
 /// Checks the paths in `ignore_changes`. Each path can be in quotes.
 pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {
-    evaluator.file = list.file;
+    evaluator.enter_file(list.file);
     let paths = list.elements().unwrap_or_default();
     let resource = evaluator.owner.and_then(|owner| evaluator.facts.schemas.resource_member(owner));
     let unquoted = |span| list.text(span).trim_matches('"');
@@ -31,7 +31,7 @@ pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: No
         // Without a schema, this resource may have such an attribute.
         let severity = Severity::error_if(resource.is_some());
         let diagnostic = invalid_address::all_in_list(list);
-        evaluator.report(diagnostic.at_most(severity));
+        evaluator.report_mistake(diagnostic.at_most(severity));
         return;
     }
 
@@ -53,7 +53,7 @@ pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: No
     }
 
     for diagnostic in scope.diagnostics {
-        evaluator.report(diagnostic);
+        evaluator.report_mistake(diagnostic);
     }
 }
 
@@ -77,7 +77,7 @@ impl InferenceScope for ResourceScope<'_> {
 
         let BoundMember { schema_fit, member } = self.resource;
         let outcome = schema_fit.follow_path(self.declaration, member, None, None, &steps);
-        self.diagnostics.extend(outcome.mistake);
+        self.diagnostics.extend(outcome.into_mistake());
         ResolvedSymbol::new(Type::UNKNOWN, reference.steps.len())
     }
 }

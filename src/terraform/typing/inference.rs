@@ -1,4 +1,7 @@
 //! Infers the [`Typing`] of a module: matches its blocks with schemas, validates it, and builds its interface.
+//!
+//! If `dev/` calls the module with `aws` 6 and `prod/` with `aws` 5, it is first inferred with a schema that accepts
+//! what either version accepts. It is then inferred again for each *stricter version*, which accepts less.
 
 use super::calls::{CalledModules, find_called_modules};
 use super::confidential_files::find_confidential_files;
@@ -34,7 +37,7 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
     // rejects breaks one root module, even if all other versions accept the code.
     for version in stricter_versions.iter().take(MAX_VERSIONS) {
         let result = infer_for_versions(VersionScope::Single(version), module, files);
-        add_mistakes_for_version(&mut typing.findings, result.typing.findings, version);
+        add_findings_for_version(&mut typing.findings, result.typing.findings, version);
     }
 
     if stricter_versions.len() > MAX_VERSIONS {
@@ -69,6 +72,8 @@ fn infer_for_versions(
         VersionScope::All => None,
         VersionScope::Single(version) => Some(version),
     };
+
+    // Collect the facts that do not depend on any value.
     let sources = &ModuleSources::new(module, files);
     let providers = ModuleProviders::new(module, files).with_single_version(single_version);
     let mut binder = SchemaBinder::new(sources, providers, files);
@@ -104,10 +109,14 @@ fn infer_for_versions(
         secrets.declarations.clone(),
     );
 
-    let mut findings = problems.findings;
-    given_values.files = check_own_files(&facts, &interface, &values.budget, &mut findings);
+    // The remaining checks need the interface or the types.
+    let own_files = check_own_files(&facts, &interface, &values.budget);
+    given_values.files = own_files.values_by_file;
     binder.review_suggestions(sources, &records.types);
-    add_schema_diagnostics(&mut findings, binder.diagnostics, records.guarded_contents);
+
+    let mut findings = problems.findings;
+    findings.extend(own_files.findings);
+    findings.extend(schema_findings(binder.diagnostics, records.guarded_contents));
     findings.extend(interface.graph.find_cycle_mistakes(module));
 
     omissions.extend(&problems.omissions);
@@ -136,31 +145,29 @@ fn infer_for_versions(
     InferenceResult { typing, stricter_versions: binder.providers.stricter_single_versions }
 }
 
-/// Adds the diagnostics for blocks that do not fit their schemas.
+/// Returns the findings for blocks that do not fit their schemas.
 ///
 /// `guarded_contents` has, for each file, the contents of the `dynamic` blocks that may never produce a block.
 /// A diagnostic in such a content is only a warning.
-fn add_schema_diagnostics(
-    findings: &mut Vec<ValueFinding>,
+fn schema_findings(
     diagnostics: Vec<UnitDiagnostic>,
     guarded_contents: Vec<Vec<Span>>,
-) {
+) -> impl Iterator<Item = ValueFinding> {
     let guarded_areas: Vec<Areas> = guarded_contents.into_iter().map(Areas::of).collect();
 
-    for UnitDiagnostic { file, diagnostic } in diagnostics {
+    diagnostics.into_iter().map(move |UnitDiagnostic { file, diagnostic }| {
         let is_guarded = guarded_areas[file].around(diagnostic.span).is_some();
-        let diagnostic = diagnostic.at_most(Severity::warning_if(is_guarded));
-        findings.push(ValueFinding::new(file, diagnostic));
-    }
+        ValueFinding::new(file, diagnostic.at_most(Severity::warning_if(is_guarded)))
+    })
 }
 
-/// Adds the mistakes that one version of a provider finds in places that have no mistake yet.
-fn add_mistakes_for_version(
+/// Adds the findings for one version of a provider in the places that have no finding yet.
+fn add_findings_for_version(
     findings: &mut Vec<ValueFinding>,
     candidates: Vec<ValueFinding>,
     version: &SingleVersion,
 ) {
-    // A deprecation does not count as a mistake, since another version may have removed the deprecated argument.
+    // A deprecation does not count, since another version may have removed the deprecated argument.
     let reported_places: HashSet<_> = findings
         .iter()
         .filter(|finding| !is_deprecation(finding))
@@ -179,7 +186,7 @@ fn is_deprecation(finding: &ValueFinding) -> bool {
     [deprecated_attribute::NAME, deprecated_block::NAME].contains(&finding.diagnostic.lint)
 }
 
-/// Turns a mistake for one version into a warning without a fix, since the other versions need the code as it is.
+/// Turns a finding for one version into a warning without a fix, since the other versions need the code as it is.
 fn into_version_warning(mut finding: ValueFinding, version: &SingleVersion) -> ValueFinding {
     finding.diagnostic.remove_subject();
 

@@ -100,28 +100,28 @@ impl VariableInput {
         let mut result = self.check_type(site, value);
         let Some(value) = result.value.take().map(Type::bounded) else { return result };
 
-        let violation = if self.selects_default(&value) {
-            None
-        } else {
-            self.find_violation(&value, &FUNCTIONS, budget)
-        };
-        let Some(violation) = violation else {
-            result.value = Some(value);
+        if !self.selects_default(&value)
+            && let Some(violation) = self.find_violation(&value, &FUNCTIONS, budget)
+        {
+            result.problems.push(diagnose_violation(site, &value, &violation.message));
+            result.rejection = Some(Arc::new(violation.diagnostic));
             return result;
-        };
+        }
 
-        let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
-        let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
-        let diagnostic = failed_validation::failed(site.span, &site.name, &violation.message);
-
-        let mut problem = TypeProblem::failure(certainty, diagnostic);
-        // The message is about the condition, and not about the value.
-        problem.diagnostic.text_mut().mark_as_quoting_no_secret();
-
-        result.problems.push(problem);
-        result.rejection = Some(Arc::new(violation.diagnostic));
-        result
+        CheckedValue { value: Some(value), ..result }
     }
+}
+
+/// Returns the problem at a value that a validation does not accept, with the `message` of the validation.
+fn diagnose_violation(site: &ValueSite<'_>, value: &Type, message: &str) -> TypeProblem {
+    let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
+    let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
+    let mut problem =
+        TypeProblem::failure(certainty, failed_validation::failed(site.span, &site.name, message));
+
+    // The message is about the condition, and not about the value.
+    problem.diagnostic.text_mut().mark_as_quoting_no_secret();
+    problem
 }
 
 /// A variable of a called module, to which a value is passed on unchanged, as with `name = var.name`.

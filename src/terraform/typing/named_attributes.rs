@@ -27,7 +27,8 @@ pub(super) fn find_unknown_attribute(
     let BoundMember { schema_fit, member } = evaluator.facts.schemas.resource_member(resource)?;
     let collection = resource.repetition.map(collection_of);
     let steps = &reference.steps[address_steps..];
-    let diagnostic = schema_fit.follow_path(resource, member, collection, None, steps).mistake?;
+    let diagnostic =
+        schema_fit.follow_path(resource, member, collection, None, steps).into_mistake()?;
     if diagnostic.lint != unknown_attribute::NAME {
         return None;
     }

@@ -1,4 +1,12 @@
 //! Checks the arguments of resources against the schemas of their providers.
+//!
+//! An argument passes three stages, and only the first stage that finds a problem reports it:
+//!
+//! ```hcl
+//! arn     = "a"         # 1. a *misuse*, which is wrong whatever the type is: `arn` is read-only
+//! ami     = ["ami-123"] # 2. a wrong type
+//! tenancy = "shared"    # 3. a broken *rule* of the provider, such as a list of allowed values
+//! ```
 
 use super::evaluator::BlockEvaluator;
 use super::inputs::ValueSite;
@@ -8,7 +16,7 @@ use crate::messages::{exposed_value, invalid_value, missing_attribute, unknown_a
 use crate::providers::{DefinitionKind, MemberLeaf, SchemaMember, flag};
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
-use crate::terraform::providers::BoundMember;
+use crate::terraform::providers::{BoundMember, PROVIDER_BLOCK};
 use crate::types::{Certainty, CollectionKind, Marks, Type, TypeProblem};
 use std::mem;
 
@@ -22,11 +30,8 @@ pub(super) fn check_against_provider_schema(
     let member = definition.member;
 
     let is_sensitive = member.contains(flag::SECRET);
-    let value = if accepts_literal(member, argument) {
-        evaluator.infer_unless_literal(argument)
-    } else {
-        evaluator.try_infer(argument)
-    };
+    let can_be_skipped = accepts_literal(member, argument) && !evaluator.walk.needs_value(argument);
+    let value = if can_be_skipped { None } else { evaluator.try_infer(argument) };
     if is_sensitive {
         evaluator.walk.on_event(WalkEvent::Secret);
     }
@@ -52,7 +57,7 @@ fn check_argument_value(
 
     let mut problems = find_adjusted_problems(evaluator, argument, value, definition);
     if problems.is_empty() {
-        problems = find_rule_problems(evaluator, argument, value, definition);
+        problems = check_rules(evaluator, argument, value, definition);
     }
     for problem in problems {
         evaluator.report_in_argument(argument, problem);
@@ -68,7 +73,7 @@ fn check_argument_value(
 
 /// Returns a problem for each rule that a value of the right type breaks. Records an omission if the value breaks a
 /// rule that the version in use may not have.
-fn find_rule_problems(
+fn check_rules(
     evaluator: &mut BlockEvaluator<'_>,
     argument: Node<'_>,
     value: &Type,
@@ -93,16 +98,18 @@ fn find_rule_problems(
     result.problems
 }
 
-/// Returns the path of an argument in the schema of its provider, such as `["aws_instance", "ami"]`. The schema of
-/// a `provider` block has an empty name.
+/// Returns the path of an argument in the schema of its provider, such as `["aws_instance", "ami"]`.
 fn schema_path(
     evaluator: &BlockEvaluator<'_>,
     argument: Node<'_>,
     kind: DefinitionKind,
 ) -> Option<Vec<String>> {
     let (block, mut path) = evaluator.path_to(argument)?;
-    let type_name =
-        if kind == DefinitionKind::Configuration { "".into() } else { block.label()?.text };
+    let type_name = if kind == DefinitionKind::Configuration {
+        PROVIDER_BLOCK.into()
+    } else {
+        block.label()?.text
+    };
     path.insert(0, type_name.into_owned());
     Some(path)
 }
@@ -152,8 +159,8 @@ fn find_value_problems(
     value: &Type,
     member: &SchemaMember,
 ) -> Vec<TypeProblem> {
-    if let Some(problem) = find_misuse(evaluator, argument, value, member) {
-        return vec![problem];
+    if let Some(misuse) = find_misuse(evaluator, value, member) {
+        return vec![diagnose_misuse(evaluator, misuse, argument, value, member)];
     }
 
     // These values fit every type.
@@ -166,61 +173,90 @@ fn find_value_problems(
     ValueSite::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
 }
 
-/// Returns a problem that is not about the type of a value: a required argument is `null`, a read-only argument is
-/// set, an ephemeral value would be stored, or a list contains `null`.
+/// A use of an argument that is wrong although its value may have the right type.
+#[derive(Clone, Copy)]
+enum ArgumentMisuse {
+    /// A required argument is `null`.
+    RequiredIsNull,
+    /// A read-only argument is set.
+    ReadOnlyIsSet,
+    /// An ephemeral value would be stored in the state.
+    EphemeralIsStored,
+    /// A list contains `null`, as in `security_groups = ["sg-1", null]`.
+    NullElement,
+}
+
+/// Returns how an argument with the definition `member` is misused, if it is.
 fn find_misuse(
     evaluator: &BlockEvaluator<'_>,
-    argument: Node<'_>,
     value: &Type,
     member: &SchemaMember,
-) -> Option<TypeProblem> {
-    // Providers only look into nested blocks once all their values are known.
-    let max_certainty =
-        if evaluator.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
-    let certainty = Certainty::of(value).min(max_certainty);
+) -> Option<ArgumentMisuse> {
     let owner_kind = evaluator.owner.map(|owner| owner.symbol.kind);
 
     if value.is_null() {
-        if !member.is(flag::REQUIRED) {
-            return None;
-        }
-        if matches!(owner_kind, None | Some(SymbolKind::Provider)) {
-            return None;
-        }
-
-        let diagnostic = missing_attribute::null(argument.value_span(), &member.name);
-        return Some(TypeProblem::failure(certainty, diagnostic));
+        // A provider can get its required arguments elsewhere, such as from the environment.
+        let may_be_provider = matches!(owner_kind, None | Some(SymbolKind::Provider));
+        let needs_value = member.is(flag::REQUIRED) && !may_be_provider;
+        return needs_value.then_some(ArgumentMisuse::RequiredIsNull);
     }
 
     if member.is(flag::READ_ONLY) {
-        // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
-        // provides it, or if it depends on a test such as `can(…)`.
-        let is_guarded = value.marks().has(Marks::GUARD);
-        let may_be_null = !value.is_present() && (is_guarded || evaluator.facts.has_callers());
-
-        let certainty = if may_be_null { Certainty::Possible } else { certainty };
-        let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
-        return Some(TypeProblem::failure(certainty, diagnostic));
+        return Some(ArgumentMisuse::ReadOnlyIsSet);
     }
 
     let is_stored = matches!(owner_kind, Some(SymbolKind::Resource | SymbolKind::Data))
         && !member.contains(flag::WRITE_ONLY);
     if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
-        let place = "an argument that is not write-only";
-        let diagnostic = exposed_value::ephemeral(argument.value_span(), place);
-        return Some(TypeProblem::failure(certainty, diagnostic));
+        return Some(ArgumentMisuse::EphemeralIsStored);
     }
 
-    // security_groups = ["sg-1", null]
     let has_null_element =
         value.is_sequence() && !member.layers.is_empty() && value.parts().any(Type::is_null);
     if has_null_element && rejects_null_elements(evaluator) {
-        let diagnostic =
-            invalid_value::expected(argument.value_span(), &member.name, "a list without `null`")
-                .help("remove such elements with `compact`");
-        return Some(TypeProblem::failure(certainty, diagnostic.warning()));
+        return Some(ArgumentMisuse::NullElement);
     }
     None
+}
+
+/// Returns the problem for the misuse of an argument.
+fn diagnose_misuse(
+    evaluator: &BlockEvaluator<'_>,
+    misuse: ArgumentMisuse,
+    argument: Node<'_>,
+    value: &Type,
+    member: &SchemaMember,
+) -> TypeProblem {
+    // Providers only look into nested blocks once all their values are known.
+    let max_certainty =
+        if evaluator.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
+    let certainty = Certainty::of(value).min(max_certainty);
+    let span = argument.value_span();
+
+    match misuse {
+        ArgumentMisuse::RequiredIsNull => {
+            TypeProblem::failure(certainty, missing_attribute::null(span, &member.name))
+        }
+        ArgumentMisuse::ReadOnlyIsSet => {
+            // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
+            // provides it, or if it depends on a test such as `can(…)`.
+            let is_guarded = value.marks().has(Marks::GUARD);
+            let may_be_null = !value.is_present() && (is_guarded || evaluator.facts.has_callers());
+
+            let certainty = if may_be_null { Certainty::Possible } else { certainty };
+            let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
+            TypeProblem::failure(certainty, diagnostic)
+        }
+        ArgumentMisuse::EphemeralIsStored => {
+            let diagnostic = exposed_value::ephemeral(span, "an argument that is not write-only");
+            TypeProblem::failure(certainty, diagnostic)
+        }
+        ArgumentMisuse::NullElement => {
+            let diagnostic = invalid_value::expected(span, &member.name, "a list without `null`")
+                .help("remove such elements with `compact`");
+            TypeProblem::failure(certainty, diagnostic.warning())
+        }
+    }
 }
 
 /// Checks whether the current resource is built with the older provider SDK, which rejects `null` in any list.

@@ -70,7 +70,7 @@ pub(crate) fn type_of_source(
 
         let (value, _problems) =
             BlockEvaluator::run(facts, &validated.values, &mut walk, owner, |evaluator| {
-                evaluator.file = position.file;
+                evaluator.enter_file(position.file);
                 evaluator.context = context;
                 infer_tree(evaluator, &tree).value
             });

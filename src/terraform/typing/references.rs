@@ -1,4 +1,7 @@
 //! Resolves the references in the expressions of a module, such as `var.name` and `aws_vpc.main.id`.
+//!
+//! A reference is a *root* name followed by *steps*. In `data.aws_ami.main.id`, the root is `data`. The first two
+//! steps complete the *address* of the data source, and the last step selects a part of its value.
 
 use super::bare_names::diagnose_bare_name;
 use super::block_references::resolve_block;
@@ -12,6 +15,7 @@ use super::walk::{DeclarationUse, WalkEvent};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::reference_cycle;
+use crate::span::Span;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::types::{Certainty, ResolvedSymbol, Type, TypeProblem, ValueReference};
 
@@ -35,14 +39,13 @@ pub(super) fn resolve_reference(
         return ResolvedSymbol::UNKNOWN;
     }
 
-    // After the root, the address `var.name` has one step, and `data.type.name` has two steps.
-    let (kind, address_steps) = match root {
-        "var" => (SymbolKind::Variable, 1),
-        "local" => (SymbolKind::Local, 1),
-        "module" => (SymbolKind::Module, 1),
-        "data" => (SymbolKind::Data, 2),
-        "ephemeral" => (SymbolKind::Ephemeral, 2),
-        "resource" => (SymbolKind::Resource, 2),
+    let (kind, form) = match root {
+        "var" => (SymbolKind::Variable, AddressForm::KeywordName),
+        "local" => (SymbolKind::Local, AddressForm::KeywordName),
+        "module" => (SymbolKind::Module, AddressForm::KeywordName),
+        "data" => (SymbolKind::Data, AddressForm::KeywordTypeName),
+        "ephemeral" => (SymbolKind::Ephemeral, AddressForm::KeywordTypeName),
+        "resource" => (SymbolKind::Resource, AddressForm::KeywordTypeName),
         "caller" | "self" if evaluator.context.is_in_action => return ResolvedSymbol::UNKNOWN,
         // The values from a `symbols` block of OpenTofu, such as `symbols.library.name`, are not known.
         "symbols" if reference.name(1).is_some() => return ResolvedSymbol::UNKNOWN,
@@ -56,8 +59,9 @@ pub(super) fn resolve_reference(
             return ResolvedSymbol::new(resolve_built_in(evaluator, reference), 1);
         }
         // Any other root is the type of a resource, as in `aws_vpc.main`.
-        _ => (SymbolKind::Resource, 1),
+        _ => (SymbolKind::Resource, AddressForm::TypeName),
     };
+    let address_steps = form.step_count();
 
     // The map is nearly always empty, so avoid building the address.
     let replacements = &evaluator.values.replaced_values;
@@ -67,7 +71,7 @@ pub(super) fn resolve_reference(
         return ResolvedSymbol::new(value.clone(), address_steps);
     }
 
-    if let Some(value) = resolve_symbol(evaluator, kind, reference, address_steps, problems) {
+    if let Some(value) = resolve_symbol(evaluator, kind, form, reference, problems) {
         return ResolvedSymbol::new(value, address_steps);
     }
 
@@ -78,9 +82,30 @@ pub(super) fn resolve_reference(
     ResolvedSymbol::root(evaluator.explain(Type::UNKNOWN, &reason))
 }
 
+/// The way in which the address of a declaration is written.
+#[derive(Clone, Copy)]
+enum AddressForm {
+    /// `var.size`
+    KeywordName,
+    /// `aws_vpc.main`
+    TypeName,
+    /// `data.aws_ami.main`
+    KeywordTypeName,
+}
+
+impl AddressForm {
+    /// Returns the number of steps that the address has after its root.
+    const fn step_count(self) -> usize {
+        match self {
+            Self::KeywordName | Self::TypeName => 1,
+            Self::KeywordTypeName => 2,
+        }
+    }
+}
+
 /// Reports an invalid reference, and returns its type.
 pub(super) fn report_invalid(evaluator: &mut BlockEvaluator<'_>, diagnostic: Diagnostic) -> Type {
-    evaluator.report(diagnostic);
+    evaluator.report_mistake(diagnostic);
     Type::UNKNOWN
 }
 
@@ -100,27 +125,49 @@ fn address_text(reference: &ValueReference<'_>, address_steps: usize) -> String 
     address
 }
 
-/// Returns the value of the symbol whose address ends after `address_steps` steps of a reference.
+/// Returns the value of the symbol that a reference starts with, and records the dependency on the symbol.
 fn resolve_symbol(
     evaluator: &mut BlockEvaluator<'_>,
     kind: SymbolKind,
+    form: AddressForm,
     reference: &ValueReference<'_>,
-    address_steps: usize,
     problems: &mut Vec<TypeProblem>,
 ) -> Option<Type> {
-    let declaration = referenced_declaration(evaluator, kind, reference, address_steps)?;
+    let declaration = match (form, reference.name(0), reference.name(1)) {
+        (AddressForm::KeywordName, Some(name), _) => evaluator.declaration(kind, &[name])?,
+        (AddressForm::TypeName, Some(name), _) => {
+            evaluator.declaration(kind, &[reference.root, name])?
+        }
+        (AddressForm::KeywordTypeName, Some(type_name), Some(name)) => {
+            evaluator.declaration(kind, &[type_name, name])?
+        }
+        _ => {
+            evaluator.report_mistake(diagnose_incomplete_address(evaluator, form, reference));
+            return None;
+        }
+    };
+    let address_steps = form.step_count();
 
     // A provisioner with `when = destroy` cannot refer to any declaration.
     if evaluator.context.section == BlockSection::BeforeDestroy {
         let address = reference.span_to(address_steps);
-        evaluator.report(invalid_reference::in_destroy_provisioner(address));
+        evaluator.report_mistake(invalid_reference::in_destroy_provisioner(address));
         return None;
     }
 
-    if evaluator.is_owner(declaration) {
+    let is_self_reference = evaluator.is_owner(declaration);
+    if is_self_reference {
         evaluator.reference_counts.to_owner += 1;
     }
-    record_dependency(evaluator, declaration, reference, address_steps);
+
+    // The validation of a variable has to refer to the variable, so that is not a dependency.
+    let is_in_own_validation = is_self_reference && declaration.variable().is_some();
+    if is_self_reference && declaration.resource().is_some() {
+        // The cycle is reported here, so the graph needs no edge for the reference.
+        report_self_reference(evaluator, declaration, reference.span_to(address_steps));
+    } else if !is_in_own_validation {
+        record_dependency(evaluator, declaration, reference, address_steps);
+    }
 
     let value = if matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
         // In a cycle, a local value is not inferred yet.
@@ -151,6 +198,18 @@ fn describe_unknown_value(
     }
 }
 
+/// Reports the reference of a resource to itself as a cycle, except in provisioners and in lists such as `depends_on`.
+fn report_self_reference(evaluator: &mut BlockEvaluator<'_>, resource: &Declaration, span: Span) {
+    let is_cycle = matches!(
+        evaluator.context.section,
+        BlockSection::Arguments | BlockSection::Condition | BlockSection::Postcondition
+    );
+    if is_cycle {
+        let diagnostic = reference_cycle::cycle(span, &[resource.symbol.address.to_string()]);
+        evaluator.fail(Certainty::Evaluated, diagnostic);
+    }
+}
+
 /// Records a reference to `target`, whose address ends after `address_steps` steps.
 fn record_dependency(
     evaluator: &mut BlockEvaluator<'_>,
@@ -159,70 +218,33 @@ fn record_dependency(
     address_steps: usize,
 ) {
     let Some(owner) = evaluator.owner else { return };
-    let section = evaluator.context.section;
 
-    // The validation of a variable has to refer to the variable.
-    let is_self_reference = owner.id == target.id;
-    if is_self_reference && owner.variable().is_some() {
-        return;
-    }
-
-    // A resource that refers to itself is reported here, so the graph needs no edge for the reference.
-    if is_self_reference && target.resource().is_some() {
-        // Provisioners and lists such as `depends_on` are not reported.
-        let is_cycle = matches!(
-            section,
-            BlockSection::Arguments | BlockSection::Condition | BlockSection::Postcondition
-        );
-        if is_cycle {
-            let span = reference.span_to(address_steps);
-            let diagnostic = reference_cycle::cycle(span, &[target.symbol.address.to_string()]);
-            evaluator.fail(Certainty::Evaluated, diagnostic);
-        }
-        return;
-    }
-
-    let referring_part = if section == BlockSection::Addresses {
+    let referring_part = if evaluator.context.section == BlockSection::Addresses {
         ReferringPart::Addresses
     } else {
         evaluator.context.referring_part
     };
+    let file = evaluator.current_file();
     evaluator.walk.on_event(WalkEvent::Dependency(&DeclarationUse {
         owner: owner.id,
         referring_part,
         target,
-        file: evaluator.file,
+        file,
         reference,
         address_steps,
     }));
 }
 
-/// Returns the declaration that a reference names. Reports an incomplete address, such as `var` alone.
-fn referenced_declaration<'a>(
-    evaluator: &mut BlockEvaluator<'a>,
-    kind: SymbolKind,
+/// Returns the diagnostic for a reference that ends before its address does, such as `var` alone.
+fn diagnose_incomplete_address(
+    evaluator: &BlockEvaluator<'_>,
+    form: AddressForm,
     reference: &ValueReference<'_>,
-    address_steps: usize,
-) -> Option<&'a Declaration> {
-    let root = reference.root;
-    // The type of a resource is a step in `data.aws_ami.main`, and the root in `aws_vpc.main`.
-    let has_type_step = address_steps == 2;
-    let root_is_type = kind == SymbolKind::Resource && !has_type_step;
-
-    match (reference.name(0), reference.name(1)) {
-        (Some(type_name), Some(name)) if has_type_step => {
-            evaluator.declaration(kind, &[type_name, name])
-        }
-        (Some(name), _) if root_is_type => evaluator.declaration(kind, &[root, name]),
-        (Some(name), _) if !has_type_step => evaluator.declaration(kind, &[name]),
-        _ if root_is_type => {
-            evaluator.report(diagnose_bare_name(evaluator, reference));
-            None
-        }
-        _ => {
-            let missing_steps = if has_type_step { "TYPE.NAME" } else { "NAME" };
-            evaluator.report(invalid_reference::incomplete(reference.span, root, missing_steps));
-            None
-        }
-    }
+) -> Diagnostic {
+    let missing_steps = match form {
+        AddressForm::KeywordName => "NAME",
+        AddressForm::KeywordTypeName => "TYPE.NAME",
+        AddressForm::TypeName => return diagnose_bare_name(evaluator, reference),
+    };
+    invalid_reference::incomplete(reference.span, reference.root, missing_steps)
 }

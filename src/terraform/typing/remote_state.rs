@@ -44,7 +44,7 @@ fn expect_object(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) {
 
     let reason = value.hidden().instead_of("an object");
     let diagnostic = wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
-    evaluator.file = attribute.file;
+    evaluator.enter_file(attribute.file);
     evaluator.fail(Certainty::of(&value), diagnostic);
 }
 
@@ -65,7 +65,7 @@ fn check_backend(evaluator: &mut BlockEvaluator<'_>, backend: Node<'_>, config: 
             let accepted = AcceptedWords::Words(&[suggestion]);
             let diagnostic =
                 invalid_value::unknown_word(backend.value_span(), "backend", name, accepted);
-            evaluator.file = backend.file;
+            evaluator.enter_file(backend.file);
             evaluator.fail(Certainty::of(&value), diagnostic.warning());
         }
         return;
@@ -97,7 +97,7 @@ fn check_config(
         return;
     }
 
-    evaluator.file = config.file;
+    evaluator.enter_file(config.file);
     for field in fields.iter().filter(|field| !settings.contains(&&*field.name)) {
         let mut diagnostic =
             unknown_attribute::missing_in_type(config.name_span(), backend, &field.name, settings);

@@ -1,4 +1,10 @@
 //! The scope in which the expressions of a module are inferred. It supplies names, functions and files.
+//!
+//! Two special evaluations change how expressions are inferred:
+//!
+//! - A *question* asks for one value, as `rf eval local.name` does. Its answer explains each unknown part.
+//! - A *witness* sets just enough inputs for some code to run, such as `var.on = true` for `count = var.on ? 1 : 0`,
+//!   and leaves all other inputs unknown.
 
 use super::context::BlockSection;
 use super::directories::absolute_path;
@@ -128,7 +134,8 @@ impl InferenceScope for BlockEvaluator<'_> {
 
     fn observe(&mut self, span: Span, value: &Type) {
         if self.context.section != BlockSection::Addresses {
-            self.walk.observe(self.file, span, value);
+            let file = self.current_file();
+            self.walk.observe(file, span, value);
         }
     }
 }

@@ -32,7 +32,7 @@ pub(crate) fn check_template_source(evaluator: &mut BlockEvaluator<'_>, items: &
         None => Type::object([]),
     };
 
-    evaluator.file = template.file;
+    evaluator.enter_file(template.file);
     let spans = TemplateSpans {
         path: template.value_span(),
         variables: variables.unwrap_or(template).value_span(),
@@ -54,7 +54,7 @@ fn infer_template_path(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) 
     }
 
     // The mistakes in the path are reported when the attribute itself is checked.
-    evaluator.file = attribute.file;
+    evaluator.enter_file(attribute.file);
     let path = call.args.get(0)?;
     let inferred = evaluator.without_reporting(|inner| {
         infer(inner, path, tree.source(), &|span| tree.span_in_file(span))

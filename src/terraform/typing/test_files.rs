@@ -48,7 +48,7 @@ fn check_run_reference(
     reference: &ValueReference<'_>,
 ) -> Option<Diagnostic> {
     let name = reference.name(0)?;
-    let top_level = evaluator.facts.sources.valid_document(evaluator.file)?.top_level();
+    let top_level = evaluator.facts.sources.valid_document(evaluator.current_file())?.top_level();
     let runs = || top_level.blocks("run", 1);
 
     let Some(run) = runs().find(|run| run.label().is_some_and(|label| label.text == name)) else {

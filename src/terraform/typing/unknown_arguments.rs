@@ -9,7 +9,11 @@ use crate::types::{Certainty, Marks};
 
 /// Infers an argument that no schema defines, and reports an ephemeral value that Terraform would store.
 pub(super) fn check_unknown_argument(evaluator: &mut BlockEvaluator<'_>, argument: Node<'_>) {
-    let Some(value) = evaluator.infer_unless_literal(argument) else { return };
+    if !evaluator.walk.needs_value(argument) {
+        return;
+    }
+
+    let Some(value) = evaluator.try_infer(argument) else { return };
     let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
 
     // Terraform does not store the arguments of provisioners, ephemeral resources and providers.

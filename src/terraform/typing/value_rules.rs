@@ -55,6 +55,20 @@ pub(crate) fn find_broken_rules(
     checker.result
 }
 
+/// The result of checking a string or a number against its rules.
+enum RuleVerdict {
+    Accepted,
+    Rejected(Diagnostic),
+    /// The value breaks a rule that the provider version in use may not have.
+    Uncertain,
+}
+
+impl From<Option<Diagnostic>> for RuleVerdict {
+    fn from(diagnostic: Option<Diagnostic>) -> Self {
+        diagnostic.map_or(Self::Accepted, Self::Rejected)
+    }
+}
+
 /// A visitor for the parts of the value of one argument.
 struct RuleChecker<'a> {
     argument: Node<'a>,
@@ -76,10 +90,10 @@ impl RuleChecker<'_> {
         }
 
         if value.is_primitive() {
-            if let Some(rules) = member.rules()
-                && let Some(diagnostic) = self.check_primitive(value, member, rules)
-            {
-                self.report(diagnostic, value);
+            match self.check_primitive(value, member) {
+                RuleVerdict::Accepted => {}
+                RuleVerdict::Rejected(diagnostic) => self.report(diagnostic, value),
+                RuleVerdict::Uncertain => self.result.has_unchecked_rule = true,
             }
             return;
         }
@@ -152,65 +166,70 @@ impl RuleChecker<'_> {
         self.schema_fit.provider.is_stable(rule, self.schema_fit.kind, &path)
     }
 
-    /// Returns the diagnostic for the first rule that a string or a number breaks.
-    fn check_primitive(
-        &mut self,
-        value: &Type,
-        member: &SchemaMember,
-        rules: &MemberRules,
-    ) -> Option<Diagnostic> {
+    /// Checks a string or a number against the rules of `member`, up to the first rule that it breaks.
+    fn check_primitive(&self, value: &Type, member: &SchemaMember) -> RuleVerdict {
+        let Some(rules) = member.rules() else { return RuleVerdict::Accepted };
+
+        // The rules apply to the value that the provider gets: `"01"` is `1` in an argument for a number.
         let is_number = member.is_number();
         let target = if is_number { Type::NUMBER } else { Type::STRING };
-        let converted = convert(value, &target).ok()?;
+        let Ok(converted) = convert(value, &target) else { return RuleVerdict::Accepted };
         let as_string =
-            if is_number { convert(&converted, &Type::STRING).ok()? } else { converted.clone() };
+            if is_number { convert(&converted, &Type::STRING) } else { Ok(converted.clone()) };
+        let Ok(as_string) = as_string else { return RuleVerdict::Accepted };
+        let Some(text) = as_string.text() else { return RuleVerdict::Accepted };
+
         let primitive = PrimitivePart {
             name: &member.name,
             rules,
-            text: as_string.text()?,
+            text,
             is_constant: as_string.is_constant(),
             is_secret: value.marks().has(Marks::SECRET) || member.is(flag::SENSITIVE),
         };
 
         let empty_text = if is_number { "0" } else { "" };
         if rules.allows_empty && primitive.text == empty_text {
-            return None;
+            RuleVerdict::Accepted
+        } else if !rules.values.is_empty() {
+            self.check_allowed_values(&primitive)
+        } else if matches!(converted.shape(), TypeShape::Number(_)) {
+            primitive.check_range().into()
+        } else {
+            self.check_string(&primitive)
         }
-        if !rules.values.is_empty() {
-            return self.check_allowed_values(&primitive);
-        }
-        if matches!(converted.shape(), TypeShape::Number(_)) {
-            return primitive.check_range();
+    }
+
+    /// Checks the length, the characters, the format and the pattern of a string.
+    fn check_string(&self, string: &PrimitivePart<'_>) -> RuleVerdict {
+        let diagnostic = string
+            .check_length()
+            .or_else(|| string.check_characters())
+            .or_else(|| string.check_format());
+        if let Some(diagnostic) = diagnostic {
+            return RuleVerdict::Rejected(diagnostic);
         }
 
-        let diagnostic = primitive
-            .check_length()
-            .or_else(|| primitive.check_characters())
-            .or_else(|| primitive.check_format());
-        if diagnostic.is_some() {
-            return diagnostic;
-        }
+        let Some(mismatch) = string.check_pattern() else { return RuleVerdict::Accepted };
 
         // Patterns change between versions more often than the other rules.
-        let mismatch = primitive.check_pattern()?;
-        if !self.schema_fit.has_certain_rules() && !self.is_stable(ChangeableRule::Pattern) {
-            self.result.has_unchecked_rule = true;
-            return None;
+        if self.schema_fit.has_certain_rules() || self.is_stable(ChangeableRule::Pattern) {
+            RuleVerdict::Rejected(mismatch)
+        } else {
+            RuleVerdict::Uncertain
         }
-        Some(mismatch)
     }
 
     /// Checks that a value is among the values that the rules list.
-    fn check_allowed_values(&mut self, primitive: &PrimitivePart<'_>) -> Option<Diagnostic> {
-        let PrimitivePart { name, rules, text, .. } = *primitive;
+    fn check_allowed_values(&self, primitive: &PrimitivePart<'_>) -> RuleVerdict {
+        let PrimitivePart { rules, text, .. } = *primitive;
 
         // Fast path: an exact match needs no list of strings.
         if primitive.is_constant && rules.values.iter().any(|value| value == text) {
-            return None;
+            return RuleVerdict::Accepted;
         }
         let allowed_values = rules.allowed_texts();
         if allowed_values.iter().any(|value| primitive.may_be(value)) {
-            return None;
+            return RuleVerdict::Accepted;
         }
 
         // If the version in use may be newer than the schema, it may allow more values. A near miss of an allowed
@@ -220,21 +239,31 @@ impl RuleChecker<'_> {
             && !is_near_miss
             && !self.is_stable(ChangeableRule::Values)
         {
-            self.result.has_unchecked_rule = true;
-            return None;
+            return RuleVerdict::Uncertain;
         }
 
+        RuleVerdict::Rejected(self.diagnose_unlisted_value(primitive, &allowed_values))
+    }
+
+    /// Returns the diagnostic for a value that is not one of the `allowed_values`.
+    fn diagnose_unlisted_value(
+        &self,
+        primitive: &PrimitivePart<'_>,
+        allowed_values: &[String],
+    ) -> Diagnostic {
+        let PrimitivePart { name, rules, text, .. } = *primitive;
         let Some(shown_text) = primitive.display_text() else {
-            return Some(value_not_permitted::invalid_secret(Span::default(), name));
+            return value_not_permitted::invalid_secret(Span::default(), name);
         };
+
         let words: Vec<&str> = allowed_values.iter().map(String::as_str).collect();
         let respelled = rules.respelled(text);
         let accepted = match respelled.as_deref().or_else(|| similar_name(text, &words)) {
             Some(suggestion) => AcceptedValues::Similar(suggestion, self.span_inside_quotes(text)),
             None if allowed_values.len() > MAX_LISTED_VALUES => AcceptedValues::Many,
-            None => AcceptedValues::Values(allowed_values.clone()),
+            None => AcceptedValues::Values(allowed_values.to_vec()),
         };
-        Some(value_not_permitted::invalid(Span::default(), name, &shown_text, accepted))
+        value_not_permitted::invalid(Span::default(), name, &shown_text, accepted)
     }
 
     /// Returns the span between the quotes if the current part is written as the literal `"text"`.

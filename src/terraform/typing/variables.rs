@@ -76,7 +76,7 @@ fn read_input(
 
 /// Reads the `type` of a variable or an output.
 pub(super) fn read_constraint(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Type {
-    evaluator.file = attribute.file;
+    evaluator.enter_file(attribute.file);
     let source = if attribute.is_json() {
         attribute.word().trim()
     } else {
@@ -90,7 +90,7 @@ pub(super) fn read_constraint(evaluator: &mut BlockEvaluator<'_>, attribute: Nod
         // The parser rejects some valid types. So a JSON string is only reported if it cannot be a type:
         // it starts with an interpolation, or is neither a known word nor a call such as `list(…)`.
         if attribute.is_json() && (source.starts_with('$') || !source.contains('(')) {
-            evaluator.report(invalid_type::not_a_type(attribute.value_span()));
+            evaluator.report_mistake(invalid_type::not_a_type(attribute.value_span()));
         }
         return Type::UNKNOWN;
     };
@@ -98,7 +98,7 @@ pub(super) fn read_constraint(evaluator: &mut BlockEvaluator<'_>, attribute: Nod
     let mut errors = Vec::new();
     let constraint = declared_type(&tree, &mut errors);
     for error in errors {
-        evaluator.report(error);
+        evaluator.report_mistake(error);
     }
     constraint
 }
@@ -121,7 +121,7 @@ fn check_default(
     let inferred = evaluator.finish_inference(default, infer_constant(default));
     let unconverted = input.marked(&inferred);
     if unconverted.is_null() && !input.is_nullable {
-        evaluator.report(wrong_type::not_nullable(default.value_span(), &input.name));
+        evaluator.report_mistake(wrong_type::not_nullable(default.value_span(), &input.name));
         return None;
     }
 
@@ -138,7 +138,7 @@ fn check_default(
         if !is_intended {
             let diagnostic =
                 failed_validation::failed(default.value_span(), &input.name, &violation.message);
-            evaluator.report(diagnostic.warning());
+            evaluator.report_mistake(diagnostic.warning());
             return None;
         }
     }

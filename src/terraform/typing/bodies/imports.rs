@@ -28,7 +28,7 @@ pub(super) fn check_import(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) 
     } else if let Some(target) = block.attribute("to")
         && let Some(diagnostic) = check_target_key(evaluator, target)
     {
-        evaluator.file = target.file;
+        evaluator.enter_file(target.file);
         evaluator.fail(Certainty::Possible, diagnostic);
     }
 

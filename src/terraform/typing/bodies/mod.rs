@@ -107,7 +107,7 @@ fn check_dynamic(evaluator: &mut BlockEvaluator<'_>, dynamic: &DynamicNode<'_>) 
 
 /// Records the dependencies in a list of addresses, as in `depends_on = [aws_vpc.main, "module.db"]`.
 pub(super) fn add_dependencies(evaluator: &mut BlockEvaluator<'_>, list: Node<'_>) {
-    evaluator.file = list.file;
+    evaluator.enter_file(list.file);
     evaluator.in_section(BlockSection::Addresses, |evaluator| {
         for address in list.elements().unwrap_or_default() {
             if let Some(tree) = list.document().unquoted_tree(address) {
@@ -157,10 +157,10 @@ fn check_condition(evaluator: &mut BlockEvaluator<'_>, condition: Node<'_>, bloc
         let refers_to_variable = evaluator.reference_counts.to_owner != counts_before.to_owner;
         if !refers_to_variable && resolves_to_itself(evaluator, variable) {
             let address = &variable.symbol.address;
-            evaluator.report(invalid_reference::unrelated_validation(span, address));
+            evaluator.report_mistake(invalid_reference::unrelated_validation(span, address));
         }
     } else if evaluator.reference_counts.total == counts_before.total {
-        evaluator.report(invalid_reference::constant_condition(span));
+        evaluator.report_mistake(invalid_reference::constant_condition(span));
     }
 }
 

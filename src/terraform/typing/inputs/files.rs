@@ -2,6 +2,11 @@
 //!
 //! Each mistake has two diagnostics: one at the value, and a *rejection* at the variable. The diagnostic at the value
 //! supersedes the rejection. So the mistake is only shown at the variable if the file is not a part of the run.
+//!
+//! ```hcl
+//! port = "http"                     # prod.tfvars: the diagnostic at the value
+//! variable "port" { type = number } # variables.tf: the rejection
+//! ```
 
 use super::load_order::variables_set_after;
 use super::{CheckedValue, GivenValue, ValueSite, first_failure};
@@ -67,16 +72,8 @@ impl VariableFile<'_> {
         &self,
         attributes: impl Iterator<Item = Node<'t>>,
     ) -> CheckedVariableFile {
-        let module = &self.interface.module;
-
-        // Every plan uses a value in a file that Terraform loads by itself, unless a later file replaces the value.
         let replaced_variables =
-            LazyCell::new(|| variables_set_after(self.path, module, self.files));
-        let occasions_of = |input: &VariableInput| {
-            let is_used =
-                is_loaded_automatically(self.path) && !replaced_variables.contains(&input.name);
-            if is_used { Occasions::Always } else { Occasions::ForSomeInputs }
-        };
+            LazyCell::new(|| variables_set_after(self.path, &self.interface.module, self.files));
 
         let attributes: Vec<_> = attributes.collect();
         let empty_values = EmptyValues::in_file(self.path, &attributes, self.files);
@@ -99,26 +96,13 @@ impl VariableFile<'_> {
                 results.values.retain(|earlier| earlier.variable != variable);
             }
 
-            let mistake_span = match first_failure(&outcome.problems) {
-                Some(failure) => failure.diagnostic.span,
-                None => attribute.value_span(),
+            // Every plan uses a value in a file that Terraform loads by itself, unless a later file replaces the value.
+            let occasions = || {
+                let is_used =
+                    is_loaded_automatically(self.path) && !replaced_variables.contains(&input.name);
+                if is_used { Occasions::Always } else { Occasions::ForSomeInputs }
             };
-            match self.placement {
-                MistakePlacement::WithModule(file) => {
-                    if !outcome.problems.is_empty() {
-                        let findings =
-                            self.take_findings(&mut outcome, input, file, occasions_of(input));
-                        results.findings.extend(findings);
-                    }
-                    outcome.supersede_rejection(vec![(self.path.to_owned(), mistake_span)]);
-                }
-                // The mistake of a secret variable is only reported as its rejection.
-                MistakePlacement::OwnDirectory if !input.is_secret => {
-                    results.warnings.extend(outcome.take_warnings(module, self.files));
-                    outcome.supersede_rejection(vec![(self.path.to_owned(), mistake_span)]);
-                }
-                MistakePlacement::OwnDirectory | MistakePlacement::Nowhere => {}
-            }
+            let outcome = self.place_mistakes(outcome, attribute, input, occasions, &mut results);
 
             let value = GivenValue::new(variable, attribute, Type::UNKNOWN).with_check(outcome);
             results.values.push(value);
@@ -126,36 +110,68 @@ impl VariableFile<'_> {
         results
     }
 
-    /// Takes the mistakes of an invalid value in the `file` of the module, and discards the value.
-    fn take_findings(
+    /// Moves the mistakes in the value of an attribute to `results`, as the [`MistakePlacement`] demands. Returns the
+    /// value and its rejection.
+    fn place_mistakes(
         &self,
-        outcome: &mut CheckedValue,
+        mut outcome: CheckedValue,
+        attribute: Node<'_>,
+        input: &VariableInput,
+        occasions: impl FnOnce() -> Occasions,
+        results: &mut CheckedVariableFile,
+    ) -> CheckedValue {
+        let mistake_span = match first_failure(&outcome.problems) {
+            Some(failure) => failure.diagnostic.span,
+            None => attribute.value_span(),
+        };
+
+        match self.placement {
+            MistakePlacement::Nowhere => return outcome,
+            // The mistake of a secret variable is only reported as its rejection.
+            MistakePlacement::OwnDirectory if input.is_secret => return outcome,
+            MistakePlacement::OwnDirectory => {
+                results.warnings.extend(outcome.take_warnings(&self.interface.module, self.files));
+            }
+            MistakePlacement::WithModule(_) if outcome.problems.is_empty() => {}
+            // An excerpt of the file would show the secret, so the mistakes move to the variable. They replace its
+            // rejection.
+            MistakePlacement::WithModule(file) if input.is_secret => {
+                let occasions = occasions();
+                for problem in outcome.problems {
+                    results
+                        .findings
+                        .extend(self.finding_at_variable(problem, input, file, occasions));
+                }
+                return CheckedValue::default();
+            }
+            MistakePlacement::WithModule(file) => {
+                let occasions = occasions();
+                for problem in outcome.problems.drain(..) {
+                    results.findings.extend(ValueFinding::for_problem(file, problem, occasions));
+                }
+                outcome.value = None;
+            }
+        }
+
+        outcome.supersede_rejection(vec![(self.path.to_owned(), mistake_span)]);
+        outcome
+    }
+
+    /// Returns the finding for a problem in the variable file `file`, moved to the name of the variable.
+    fn finding_at_variable(
+        &self,
+        mut problem: TypeProblem,
         input: &VariableInput,
         file: FileId,
         occasions: Occasions,
-    ) -> Vec<ValueFinding> {
-        outcome.value = None;
-        let problems = outcome.problems.drain(..);
-        if !input.is_secret {
-            return problems
-                .filter_map(|problem| ValueFinding::for_problem(file, problem, occasions))
-                .collect();
-        }
-
-        // An excerpt of the file would show the secret, so the mistakes move to the variable. They replace its
-        // rejection.
-        outcome.rejection = None;
+    ) -> Option<ValueFinding> {
         let (variable_file, variable_span) = input.declared_at;
         let file_name = self.interface.module.files[file].name();
 
-        let mut findings = Vec::new();
-        for mut problem in problems {
-            let diagnostic = problem.diagnostic.text_mut();
-            diagnostic.label = format!("set in `{}`", shorten(&file_name));
-            diagnostic.span = variable_span;
-            findings.extend(ValueFinding::for_problem(variable_file, problem, occasions));
-        }
-        findings
+        let diagnostic = problem.diagnostic.text_mut();
+        diagnostic.label = format!("set in `{}`", shorten(&file_name));
+        diagnostic.span = variable_span;
+        ValueFinding::for_problem(variable_file, problem, occasions)
     }
 
     /// Evaluates the value of an attribute, and checks it against its variable.
@@ -230,14 +246,20 @@ fn diagnose_unevaluable(
     Some(Diagnostic::new(failure.diagnostic.lint, attribute.value_span(), message))
 }
 
-/// Checks the variable files in the directory of a module, and returns their values.
+/// The result of [`check_own_files`].
+#[derive(Default)]
+pub(crate) struct CheckedOwnFiles {
+    pub(crate) values_by_file: HashMap<FileId, Vec<GivenValue>>,
+    pub(crate) findings: Vec<ValueFinding>,
+}
+
+/// Checks the variable files in the directory of a module.
 pub(crate) fn check_own_files(
     facts: &ModuleFacts<'_>,
     interface: &ModuleInterface,
     budget: &Rc<StepBudget>,
-    findings: &mut Vec<ValueFinding>,
-) -> HashMap<FileId, Vec<GivenValue>> {
-    let mut values_by_file = HashMap::default();
+) -> CheckedOwnFiles {
+    let mut checked = CheckedOwnFiles::default();
     for (id, file) in FileId::enumerate(&facts.module.files) {
         if file.role != Role::Values {
             continue;
@@ -257,8 +279,8 @@ pub(crate) fn check_own_files(
             files: facts.files,
         };
         let outcome = value_file.check(facts.sources.top_level(id));
-        findings.extend(outcome.findings);
-        values_by_file.insert(id, outcome.values);
+        checked.findings.extend(outcome.findings);
+        checked.values_by_file.insert(id, outcome.values);
     }
-    values_by_file
+    checked
 }

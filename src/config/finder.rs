@@ -280,8 +280,9 @@ impl ConfigFinder {
     ) -> LoadedConfig {
         let (config, errors) = match content {
             Ok(Source { text, .. }) => {
-                let loader = ConfigLoader::new(&self.current, &self.documents, &self.check);
-                loader.load(absolute_path, &Source { path: shown_path.to_owned(), text })
+                let loader =
+                    ConfigLoader::new(absolute_path, &self.current, &self.documents, &self.check);
+                loader.load(&Source { path: shown_path.to_owned(), text })
             }
             Err(ReadError { kind, .. }) => {
                 let message = ReadError { path: shown_path.to_owned(), kind }.to_string();

@@ -1,4 +1,12 @@
 //! Reading a configuration together with the files that it names.
+//!
+//! ```toml
+//! extend = "../rf-lint.toml"
+//! custom-lints = ["lints/naming.hcl"]
+//! ```
+//!
+//! The configurations that extend each other are a *chain*. It is read twice: first only for `required-version`, since
+//! a configuration for another release may have keys that this release rejects, and then for the settings.
 
 use super::decode::{DecodedConfig, decode, extended_path};
 use super::{Config, ConfigError, LintFile, LoadedConfig, Located, required_version};
@@ -18,6 +26,8 @@ pub(crate) type ConfigCheck =
 
 /// The state while one configuration is loaded, along with the configurations that it extends.
 pub(super) struct ConfigLoader<'a> {
+    /// The absolute path of the first configuration of the chain.
+    path: &'a Path,
     /// The current directory, for shortening paths.
     current: &'a Path,
     documents: &'a Documents,
@@ -31,52 +41,65 @@ pub(super) struct ConfigLoader<'a> {
     errors: Vec<ConfigError>,
 }
 
+/// A configuration in a chain that requires another release.
+struct VersionMismatch {
+    error: ConfigError,
+    /// The absolute paths of the extended configurations up to that configuration.
+    inputs: Vec<PathBuf>,
+}
+
 impl<'a> ConfigLoader<'a> {
-    pub(super) fn new(current: &'a Path, documents: &'a Documents, check: &'a ConfigCheck) -> Self {
+    /// Creates a loader for the configuration at the absolute `path`.
+    pub(super) fn new(
+        path: &'a Path,
+        current: &'a Path,
+        documents: &'a Documents,
+        check: &'a ConfigCheck,
+    ) -> Self {
         Self {
+            path,
             current,
             documents,
             check,
-            root: PathBuf::new(),
+            root: repository_of(path, current).to_owned(),
             chain: Vec::new(),
             inputs: Vec::new(),
             errors: Vec::new(),
         }
     }
 
-    /// Loads the configuration at the absolute `path`. If it cannot be decoded, the defaults are returned.
-    pub(super) fn load(mut self, path: &Path, source: &Source) -> (LoadedConfig, Vec<ConfigError>) {
-        repository_of(path, self.current).clone_into(&mut self.root);
-
-        if let Some(error) = self.check_required_versions(path, source) {
-            return (LoadedConfig { inputs: self.inputs, ..LoadedConfig::invalid() }, vec![error]);
+    /// Loads the configuration from its `source`. If it cannot be decoded, the defaults are returned.
+    pub(super) fn load(mut self, source: &Source) -> (LoadedConfig, Vec<ConfigError>) {
+        if let Some(VersionMismatch { error, inputs }) = self.find_version_mismatch(source) {
+            return (LoadedConfig { inputs, ..LoadedConfig::invalid() }, vec![error]);
         }
 
-        // The extended configurations are read again, and recorded again.
-        self.inputs.clear();
-        let loaded = self.load_file(path, source).unwrap_or_default();
+        let loaded = self.load_file(self.path, source).unwrap_or_default();
 
         let mut errors: Vec<_> = self.errors.iter().map(|error| self.redact(error)).collect();
         errors.dedup();
         (LoadedConfig { inputs: self.inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
     }
 
-    /// Returns the error for the first configuration in a chain of `extend` that requires another release.
-    fn check_required_versions(&mut self, path: &Path, source: &Source) -> Option<ConfigError> {
-        let mut config = undecoded(path, source);
+    /// Finds the first configuration in the chain that requires another release.
+    fn find_version_mismatch(&self, source: &Source) -> Option<VersionMismatch> {
+        let mut config = undecoded(self.path, source);
+        let mut inputs = Vec::new();
+
         for _ in 0..MAX_CHAIN {
-            if let Some(error) = required_version::check(&config) {
-                if self.may_quote(&error) {
-                    return Some(error);
-                }
+            if let Some(mut error) = required_version::check(&config) {
                 // The constraint is all that is shown of a file outside of the repository.
-                return Some(ConfigError { span: None, text: "".into(), ..error });
+                if !self.may_quote(&error) {
+                    error = ConfigError { span: None, text: "".into(), ..error };
+                }
+                return Some(VersionMismatch { error, inputs });
             }
 
+            // A file that cannot be read is reported when the settings are loaded.
             let path = extended_path(&config)?;
             let text = self.documents.read(&path).ok()?.text;
             config = undecoded(&path, &Source { path: self.shown_path(&path), text });
-            self.inputs.push(path);
+            inputs.push(path);
         }
         None
     }

@@ -1,12 +1,13 @@
 //! Values that are computed on demand and kept until something that they have read changes.
 
+use super::equal_files::EqualFiles;
 use super::{Files, Workspace};
 use crate::path::SharedPath;
 use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
 use std::any::{Any, TypeId};
 use std::mem;
-use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::panic::{AssertUnwindSafe, RefUnwindSafe, UnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
@@ -33,6 +34,28 @@ pub(crate) trait Derived: Send + Sync + Sized + 'static {
 
     /// Computes the value for an absolute `path`. Everything has to be read through `files`.
     fn derive(path: &Path, files: Files<'_>) -> Self;
+}
+
+/// The path under which the cache keeps a value that exists once in a workspace. No file has this path.
+pub(super) const GLOBAL_KEY: &str = "";
+
+/// All that a workspace has computed from its files.
+pub(super) struct ComputedValues {
+    pub(super) cache: ValueCache,
+    pub(super) equal_files: EqualFiles,
+    /// The nodes whose inputs have changed since the last call of [`Workspace::apply_changes`].
+    pub(super) outdated: Vec<Arc<CacheNode>>,
+}
+
+// The public `Project` is unwind safe. A panic in a computation leaves its node without a value, and the next reader
+// computes the value again.
+impl UnwindSafe for ComputedValues {}
+impl RefUnwindSafe for ComputedValues {}
+
+impl ComputedValues {
+    pub(super) fn new() -> Self {
+        Self { cache: ValueCache::default(), equal_files: EqualFiles::new(), outdated: Vec::new() }
+    }
 }
 
 /// A [`Derived`] value of any type.
@@ -98,7 +121,7 @@ impl CacheNode {
 
     /// Returns the value, and computes it if that has not been done yet.
     fn value(self: &Arc<Self>, workspace: &Workspace) -> Arc<ErasedValue> {
-        let reader = if workspace.records_readers { Some(self) } else { None };
+        let reader = if workspace.tuning.records_readers { Some(self) } else { None };
         let files = Files { workspace, reader };
 
         let mut value = lock(&self.value);
@@ -149,6 +172,11 @@ impl Files<'_> {
         value
     }
 
+    /// Returns a value that exists once in a workspace, and not for each path.
+    pub(super) fn get_global<T: Derived>(self) -> Arc<T> {
+        self.get(Path::new(GLOBAL_KEY))
+    }
+
     /// The part of [`Self::get`] that does not depend on the type.
     fn get_erased(
         self,
@@ -169,7 +197,7 @@ impl Files<'_> {
             return;
         }
 
-        for node in self.workspace.cache.nodes_at(path) {
+        for node in self.workspace.computed.cache.nodes_at(path) {
             // A value that is being computed is still needed.
             let Ok(mut value) = node.value.try_lock() else { continue };
             value.take_if(|value| (node.vtable.is_temporary)(&**value));
@@ -180,7 +208,7 @@ impl Files<'_> {
     /// through other values.
     pub(crate) fn readers<T: Derived>(self, paths: &[&Path]) -> HashSet<PathBuf> {
         let mut pending: Vec<Arc<CacheNode>> =
-            paths.iter().flat_map(|path| self.workspace.cache.nodes_at(path)).collect();
+            paths.iter().flat_map(|path| self.workspace.computed.cache.nodes_at(path)).collect();
         let mut visited = HashSet::default();
         let mut reader_paths = HashSet::default();
 
@@ -301,24 +329,24 @@ impl Workspace {
             Some((requested_path, _)) => requested_path.clone(),
             None => path.into(),
         };
-        self.cache.node(value_type, vtable, path, shared_path)
+        self.computed.cache.node(value_type, vtable, path, shared_path)
     }
 
     /// Discards the values that the changes since the last call affect. Returns the paths of the discarded
     /// values of type `T`.
     pub(crate) fn apply_changes<T: Derived>(&mut self) -> Vec<SharedPath> {
-        let mut outdated = mem::take(&mut self.outdated.0);
+        let mut outdated = mem::take(&mut self.computed.outdated);
 
         // If the readers are not known, any value can depend on a change.
-        if !self.records_readers && !outdated.is_empty() {
-            outdated = self.cache.all_nodes();
+        if !self.tuning.records_readers && !outdated.is_empty() {
+            outdated = self.computed.cache.all_nodes();
         }
 
         let mut discarded = Vec::new();
         let mut unconfirmed = Vec::new();
         while !outdated.is_empty() {
             while let Some(node) = outdated.pop() {
-                if !self.cache.remove(&node) {
+                if !self.computed.cache.remove(&node) {
                     continue;
                 }
                 if node.is::<T>() {

@@ -3,13 +3,11 @@
 //! Each change only marks the values that read the input directly as outdated. [`Workspace::apply_changes`]
 //! then discards them, together with the values that depend on them.
 
-use super::cache::CacheNode;
+use super::cache::{CacheNode, GLOBAL_KEY};
 use super::disk::FileSize;
 use super::repository::{RepositoryRoot, ResolvedPath};
-use super::{
-    AllEntries, Derived, EntryKind, FileText, Listing, RequestedFile, RequestedPaths, Workspace,
-    parent,
-};
+use super::requests::RequestedPaths;
+use super::{AllEntries, Derived, EntryKind, FileText, Listing, RequestedFile, Workspace, parent};
 use crate::path::SharedPath;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -27,7 +25,7 @@ impl Workspace {
             }
         }
 
-        self.outdate::<RequestedPaths>(Path::new(""));
+        self.outdate_global::<RequestedPaths>();
     }
 
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
@@ -97,21 +95,27 @@ impl Workspace {
         let is_affected = |path: &Path| {
             ancestors.contains(path) || path.ancestors().any(|ancestor| changed.contains(ancestor))
         };
-        let nodes = self.cache.nodes_matching(|node| reads_disk(node) && is_affected(node.path()));
-        self.outdated.extend(nodes);
+        let nodes =
+            self.computed.cache.nodes_matching(|node| reads_disk(node) && is_affected(node.path()));
+        self.computed.outdated.extend(nodes);
     }
 
     /// Discards everything, after a change of a configuration or a schema.
     pub(crate) fn outdate_all(&mut self) {
         self.schemas.reload();
-        self.outdated.0 = self.cache.all_nodes();
+        self.computed.outdated = self.computed.cache.all_nodes();
     }
 
     /// Discards a value, after a change of the input that it is computed from.
     pub(crate) fn outdate<T: Derived>(&mut self, path: &Path) {
-        if let Some(node) = self.cache.find::<T>(path) {
-            self.outdated.push(node);
+        if let Some(node) = self.computed.cache.find::<T>(path) {
+            self.computed.outdated.push(node);
         }
+    }
+
+    /// Like [`Self::outdate`], for a value that exists once in a workspace.
+    pub(crate) fn outdate_global<T: Derived>(&mut self) {
+        self.outdate::<T>(Path::new(GLOBAL_KEY));
     }
 
     /// Discards the values that say whether `path` exists.

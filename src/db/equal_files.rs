@@ -47,7 +47,7 @@ impl Files<'_> {
         let new_group = |_: &str| {
             Some(Arc::new(EqualFileGroup { name: name.into(), values: Mutex::default() }))
         };
-        let group = self.workspace.equal_files.get_hashed(text.as_ref()?, hash, new_group);
+        let group = self.workspace.computed.equal_files.get_hashed(text.as_ref()?, hash, new_group);
         group.filter(|group| group.name == name)
     }
 }

@@ -89,7 +89,10 @@ impl Files<'_> {
     /// Like [`Self::is_confidential`], but does not follow a symlink.
     fn is_confidential_path(self, path: &Path) -> bool {
         self.is_ignored(path, EntryKind::File)
-            || self.workspace.finder.excludes_below(path, &self.workspace.named_exclusions)
+            || self
+                .workspace
+                .finder
+                .excludes_below(path, &self.workspace.given_paths.named_exclusions)
             || is_in_git_directory(path)
     }
 }

@@ -4,6 +4,9 @@
 //! All reads go through [`Files`], which computes each [`Derived`] value once and records what it
 //! has read. A change therefore discards exactly the results that depend on it, and a result does
 //! not depend on the files that were requested.
+//!
+//! For example, the [`ParsedFile`] of `main.tf` reads the [`FileText`] of `main.tf`, and the module reads the
+//! `ParsedFile`. A new text for `main.tf` discards these three values, and keeps the `ParsedFile` of `outputs.tf`.
 
 mod all_entries;
 mod cache;
@@ -13,9 +16,11 @@ mod equal_files;
 mod git_config;
 mod ignored;
 mod listing;
+mod options;
 mod parallel;
 mod parsed;
 mod repository;
+mod requests;
 mod submodules;
 #[cfg(test)]
 mod tests;
@@ -29,6 +34,7 @@ pub(crate) use ignored::IGNORE_FILES;
 pub(crate) use listing::{EntryKind, Listing, ListingEntry};
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
+pub(crate) use requests::RequestedFile;
 pub(crate) use tree::RepositoryTree;
 pub(crate) use watch::FileStamps;
 
@@ -36,13 +42,13 @@ use crate::config::{ConfigFinder, LoadedConfig};
 use crate::path::{SharedPath, split_plain};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
-use cache::{CacheNode, ValueCache};
-use equal_files::EqualFiles;
+use cache::{CacheNode, ComputedValues};
 use foldhash::HashMap;
 use indexmap::IndexMap;
+use options::WorkspaceOptions;
+use requests::GivenPaths;
 use std::any::Any;
 use std::collections::BTreeMap;
-use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -64,49 +70,32 @@ pub(crate) struct Workspace {
     pub(crate) finder: ConfigFinder,
     pub(crate) schemas: Schemas,
     pub(crate) storage: Storage,
-    /// Directories that take the place of the repository if there is none. The first directory that
-    /// contains a file applies.
-    pub(crate) boundaries: Vec<PathBuf>,
-    /// The directories that were given by name.
-    pub(crate) named_directories: Vec<PathBuf>,
-    /// The excluded paths that the user has named, so that their values are not secret.
-    pub(crate) named_exclusions: Vec<PathBuf>,
+    pub(crate) given_paths: GivenPaths,
+    /// The requested files in the order of their requests, which is nearly sorted.
+    requested: IndexMap<SharedPath, RequestedFile, foldhash::fast::RandomState>,
+    /// Entries that replace those on the disk, by directory. `None` hides an entry.
+    overlay: HashMap<PathBuf, BTreeMap<PathBuf, Option<EntryKind>>>,
+    options: WorkspaceOptions,
+
+    pub(crate) tuning: WorkspaceTuning,
     /// The state of everything that was read, if changes on the disk have to be detected.
     pub(crate) stamps: Option<FileStamps>,
+    computed: ComputedValues,
+}
+
+/// The settings that trade time for memory. They never change a result.
+pub(crate) struct WorkspaceTuning {
     /// Whether [`Files::release`] frees anything.
     pub(crate) frees_units: bool,
     /// Whether values record their readers. A run that changes nothing does not need that.
     pub(crate) records_readers: bool,
     /// The number of threads; 0 uses all cores.
     pub(crate) threads: usize,
-    /// Options of the run, at most one of each type.
-    options: AssertUnwindSafe<Vec<Arc<dyn Any + Send + Sync>>>,
-    /// The requested files in the order of their requests, which is nearly sorted.
-    requested: IndexMap<SharedPath, RequestedFile, foldhash::fast::RandomState>,
-    /// Entries that replace those on the disk, by directory. `None` hides an entry.
-    overlay: HashMap<PathBuf, BTreeMap<PathBuf, Option<EntryKind>>>,
-    cache: AssertUnwindSafe<ValueCache>,
-    equal_files: AssertUnwindSafe<EqualFiles>,
-    /// The nodes whose inputs have changed since the last call of [`Self::apply_changes`].
-    outdated: AssertUnwindSafe<Vec<Arc<CacheNode>>>,
 }
 
-/// How a file was requested.
-pub(crate) struct RequestedFile {
-    /// The path, as it is shown.
-    pub(crate) shown: PathBuf,
-    /// Whether it was given by name and not found in a directory.
-    pub(crate) is_named: bool,
-}
-
-/// The sorted paths of the requested files.
-pub(crate) struct RequestedPaths(pub(crate) Vec<SharedPath>);
-
-impl Derived for RequestedPaths {
-    fn derive(_: &Path, files: Files<'_>) -> Self {
-        let mut paths: Vec<_> = files.workspace.requested.keys().cloned().collect();
-        paths.sort();
-        Self(paths)
+impl Default for WorkspaceTuning {
+    fn default() -> Self {
+        Self { frees_units: false, records_readers: true, threads: 0 }
     }
 }
 
@@ -117,19 +106,13 @@ impl Workspace {
             finder,
             schemas,
             storage: Storage::Disk,
-            boundaries: Vec::new(),
-            named_directories: Vec::new(),
-            named_exclusions: Vec::new(),
-            stamps: None,
-            frees_units: false,
-            records_readers: true,
-            threads: 0,
-            options: AssertUnwindSafe::default(),
+            given_paths: GivenPaths::default(),
             requested: IndexMap::default(),
             overlay: HashMap::default(),
-            cache: AssertUnwindSafe::default(),
-            equal_files: AssertUnwindSafe(EqualFiles::new()),
-            outdated: AssertUnwindSafe::default(),
+            options: WorkspaceOptions::default(),
+            tuning: WorkspaceTuning::default(),
+            stamps: None,
+            computed: ComputedValues::new(),
         }
     }
 
@@ -139,8 +122,7 @@ impl Workspace {
 
     /// Sets the option of the run that has this type, before anything is checked.
     pub(crate) fn set_option<T: Any + Send + Sync>(&mut self, option: T) {
-        self.options.retain(|other| !other.is::<T>());
-        self.options.push(Arc::new(option));
+        self.options.insert(option);
     }
 
     /// Returns the key that identifies a file: its absolute path, without symlinks to directories.
@@ -156,6 +138,9 @@ impl Workspace {
 }
 
 /// Access to the files of a workspace. All paths are absolute.
+///
+/// Only [`Self::get`], and the methods that call it, record a read. The methods in this file record nothing: when a
+/// configuration, a schema or an option changes, the project has to discard the affected values itself.
 #[derive(Clone, Copy)]
 pub(crate) struct Files<'a> {
     workspace: &'a Workspace,
@@ -174,21 +159,7 @@ impl<'a> Files<'a> {
 
     /// Returns the option of the run that has this type.
     pub(crate) fn option<T: Any>(self) -> Option<&'a T> {
-        self.workspace.options.iter().find_map(|option| option.downcast_ref())
-    }
-
-    /// Like [`Self::shown`], with `.` for the current directory.
-    pub(crate) fn shown_directory<'p>(self, path: &'p Path) -> &'p Path
-    where
-        'a: 'p,
-    {
-        let shown = self.shown(path);
-        if shown.as_os_str().is_empty() { Path::new(".") } else { shown }
-    }
-
-    /// Returns [`Self::shown_directory`] as a text, for a file or a directory.
-    pub(crate) fn shown_name(self, path: &Path) -> String {
-        self.shown_directory(path).display().to_string()
+        self.workspace.options.get()
     }
 
     /// Returns the configuration of the file at `path`.
@@ -216,54 +187,30 @@ impl<'a> Files<'a> {
     where
         'a: 'p,
     {
-        match self.request(path) {
+        match self.untracked_request(path) {
             Some(request) => &request.shown,
             None => self.workspace.finder.relative(path),
         }
     }
 
-    /// Returns the paths of all requested files.
-    pub(crate) fn requested(self) -> Arc<RequestedPaths> {
-        // There is only one such value, so it has no path.
-        self.get(Path::new(""))
+    /// Like [`Self::shown`], with `.` for the current directory.
+    pub(crate) fn shown_directory<'p>(self, path: &'p Path) -> &'p Path
+    where
+        'a: 'p,
+    {
+        let shown = self.shown(path);
+        if shown.as_os_str().is_empty() { Path::new(".") } else { shown }
     }
 
-    fn request(self, path: &Path) -> Option<&'a RequestedFile> {
-        self.workspace.requested.get(path.as_os_str())
+    /// Returns [`Self::shown_directory`] as a text, for a file or a directory.
+    pub(crate) fn shown_name(self, path: &Path) -> String {
+        self.shown_directory(path).display().to_string()
     }
 
-    /// Checks whether a file is requested. This is not recorded as an input, so it may only decide when
+    /// Checks whether this is the first check, which frees each unit when it is done. The answer may only decide when
     /// work is done, and not what the result is.
-    pub(crate) fn is_requested(self, path: &Path) -> bool {
-        self.workspace.requested.contains_key(path.as_os_str())
-    }
-
-    /// Checks whether this is the first check, which frees each unit when it is done. Like
-    /// [`Self::is_requested`], it may not decide a result.
     pub(crate) fn frees_units(self) -> bool {
-        self.workspace.frees_units
-    }
-
-    /// Checks whether a file was given by name.
-    fn is_named(self, path: &Path) -> bool {
-        self.request(path).is_some_and(|request| request.is_named)
-    }
-
-    /// Returns the innermost directory that was given by name and in which the file at `path` was found.
-    pub(crate) fn named_directory(self, path: &Path) -> Option<&'a Path> {
-        // Reading the requests records that the result changes with them.
-        self.requested();
-
-        if self.request(path)?.is_named {
-            return None;
-        }
-
-        self.workspace
-            .named_directories
-            .iter()
-            .map(PathBuf::as_path)
-            .filter(|directory| path.starts_with(directory))
-            .max_by_key(|directory| directory.as_os_str().len())
+        self.workspace.tuning.frees_units
     }
 
     /// Returns the entries of `directory` that replace those on the disk. `None` hides an entry.

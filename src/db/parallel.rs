@@ -50,7 +50,7 @@ impl Files<'_> {
             return 1;
         }
 
-        let limit = match self.workspace.threads {
+        let limit = match self.workspace.tuning.threads {
             0 => thread::available_parallelism().map_or(1, NonZero::get),
             requested_count => requested_count,
         };

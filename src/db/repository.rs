@@ -9,13 +9,14 @@ use std::path::{Path, PathBuf};
 
 impl Files<'_> {
     /// Returns the root of the repository that contains `directory`. Without a repository, it returns the first
-    /// of the [boundaries](super::Workspace::boundaries) around `directory`, or else `directory` itself.
+    /// of the [boundaries](super::GivenPaths::boundaries) around `directory`, or else `directory` itself.
     pub(crate) fn repository(self, directory: &Path) -> PathBuf {
         if let Some(root) = &self.get::<RepositoryRoot>(directory).0 {
             return root.clone();
         }
 
-        match self.workspace.boundaries.iter().find(|boundary| directory.starts_with(boundary)) {
+        let boundaries = &self.workspace.given_paths.boundaries;
+        match boundaries.iter().find(|boundary| directory.starts_with(boundary)) {
             Some(boundary) => boundary.clone(),
             None => directory.to_owned(),
         }
@@ -117,7 +118,7 @@ impl Derived for ResolvedPath {
         };
 
         // The user has chosen the boundaries, so symlinks in their paths are not resolved.
-        if files.workspace.boundaries.iter().any(|boundary| is_within(boundary, path)) {
+        if files.workspace.given_paths.boundaries.iter().any(|boundary| is_within(boundary, path)) {
             return Self::new(path, EntryKind::Directory);
         }
 

@@ -56,7 +56,8 @@ fn only_values_that_depend_on_a_change_are_discarded() {
 
 #[test]
 fn without_readers_a_change_discards_everything() {
-    let mut workspace = Workspace { records_readers: false, ..in_memory() };
+    let mut workspace = in_memory();
+    workspace.tuning.records_readers = false;
     for text in ["1", "22"] {
         workspace.set_text(Path::new("/a/x.hcl"), Some(text));
         workspace.apply_changes::<TotalLength>();

@@ -91,19 +91,33 @@ impl Project {
     }
 
     /// Like [`Project::set_text`], but does not mark the outdated results yet.
+    ///
+    /// With symlinks, a file has up to three paths, and gets the text under each of them. If `live` links to
+    /// `envs/prod`, and `main.tf` in it links to `shared/main.tf`, they are:
+    ///
+    /// - the given `path`: `live/main.tf`,
+    /// - its key, in which only the directories are resolved: `/repo/envs/prod/main.tf`,
+    /// - its real path: `/repo/shared/main.tf`.
     fn set_document(&mut self, path: &Path, text: Option<&str>) {
         let key = self.workspace.key(path);
-        let real = self.workspace.files().real_path(&key);
+        let real_path = self.workspace.files().real_path(&key);
         self.workspace.set_text(&key, text);
 
-        // The file is reached through a symlink, so it has the text under each of its paths.
-        if real != self.workspace.finder.absolute(path) {
-            self.workspace.set_text(&real, text);
-            self.workspace.documents.set(path, text);
-            match text {
-                Some(_) => self.opened_as.insert(real, path.to_owned()),
-                None => self.opened_as.remove(&real),
-            };
+        let has_symlink = real_path != self.workspace.finder.absolute(path);
+        if has_symlink {
+            self.set_linked_document(path, real_path, text);
+        }
+    }
+
+    /// Sets the text under a `given_path` with a symlink, and under the `real_path` that it leads to.
+    fn set_linked_document(&mut self, given_path: &Path, real_path: PathBuf, text: Option<&str>) {
+        self.workspace.set_text(&real_path, text);
+        self.workspace.documents.set(given_path, text);
+
+        if text.is_some() {
+            self.opened_as.insert(real_path, given_path.to_owned());
+        } else {
+            self.opened_as.remove(&real_path);
         }
     }
 

@@ -102,7 +102,7 @@ impl Project {
 
         // A single file is usually an excerpt of a source root, and needs no manifest.
         if project.files.len() > 1 {
-            project.workspace.named_directories = vec![here];
+            project.workspace.given_paths.named_directories = vec![here];
         }
         project.check_config()?;
         Ok(project)
@@ -199,8 +199,8 @@ impl Project {
         let boundaries = find_boundaries(paths, &finder);
 
         let mut workspace = Workspace::new(documents, finder, schemas);
-        workspace.boundaries = boundaries;
-        workspace.threads = overrides.threads;
+        workspace.given_paths.boundaries = boundaries;
+        workspace.tuning.threads = overrides.threads;
         workspace.set_option(overrides.lints.clone());
         workspace.set_option(options.clone());
         workspace.set_option(super::secrets::CarriedSecrets::default());

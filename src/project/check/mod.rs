@@ -2,6 +2,7 @@
 //!
 //! A unit is a set of files that are checked together, such as a Terraform module.
 
+mod batches;
 pub(super) mod results;
 mod schedule;
 mod single_file;
@@ -36,7 +37,7 @@ impl Project {
     /// Makes the next check faster, for a run that changes no file. After a change, everything is checked again.
     pub(crate) fn expect_no_changes(&mut self) {
         self.mark_outdated_files();
-        self.workspace.records_readers = false;
+        self.workspace.tuning.records_readers = false;
     }
 
     /// Like [`Self::check`], for the next few files. Returns whether none is left.
@@ -50,7 +51,7 @@ impl Project {
 
         // The first check frees the syntax of each unit when it is done. A later check follows an edit,
         // so it keeps the syntax for the next edit.
-        self.workspace.frees_units = !self.files.were_checked;
+        self.workspace.tuning.frees_units = !self.files.were_checked;
 
         // The check of a unit can add further files, such as its lock file.
         while count > 0 && !self.files.unchecked.is_empty() {
@@ -59,7 +60,7 @@ impl Project {
             self.check_indexes(&next);
             count -= end;
         }
-        self.workspace.frees_units = false;
+        self.workspace.tuning.frees_units = false;
 
         let is_done = self.files.unchecked.is_empty();
         self.files.were_checked |= is_done;

@@ -1,6 +1,10 @@
 //! The results of checking a file: on its own, and with its unit.
 //!
-//! A unit is a set of files that are checked together, such as a Terraform module.
+//! A unit is a set of files that are checked together, such as a Terraform module. The results build on each other:
+//!
+//! 1. A [`FileCheck`] has what the file shows by itself, such as a syntax error.
+//! 2. A [`SingleCheck`] adds the summary of the file that the check of its unit reads. It can be freed after that check.
+//! 3. A [`CheckedFile`] adds the diagnostics from the unit, such as a `var.zone` that no file of the module declares.
 
 use crate::analysis::{Analyzer, FileReport, UnitFileSummary, UnitReport};
 use crate::db::{Derived, FileText, Files};
@@ -52,7 +56,6 @@ pub(crate) struct SingleCheck {
 }
 
 /// A file with all of its diagnostics.
-#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct CheckedFile {
     /// The result of checking the file on its own.
     pub(crate) file_check: Arc<FileCheck>,
@@ -71,12 +74,35 @@ pub(crate) struct CheckedFile {
     pub(crate) secrets: FileSecrets,
     /// The reason to skip it and drop its diagnostics, if it is not HCL 2.
     pub(crate) skip_cause: Option<SkipCause>,
-    /// Whether it has fixes and may be written for Terraform 0.11, which would reject the fixed code.
-    pub(crate) may_be_for_old_terraform: bool,
-    /// Whether it has fixes and a hash pins its text.
-    pub(crate) is_pinned: bool,
-    /// Whether it has diagnostics from the tables of its language, and its tool is newer than the tables.
+    pub(crate) fix_hazards: FixHazards,
+    /// See [`needs_newer_tool`].
     pub(crate) needs_newer_tool: bool,
+}
+
+/// The reasons why a change of a file may do harm. They are only searched for if the file may get a fix.
+pub(crate) struct FixHazards {
+    /// Whether the file may be written for Terraform 0.11, which would reject the fixed code.
+    pub(crate) may_be_for_old_terraform: bool,
+    /// Whether a hash pins its text.
+    pub(crate) is_pinned: bool,
+}
+
+impl FixHazards {
+    fn find(
+        path: &Path,
+        file_check: &FileCheck,
+        from_unit: &[FullDiagnostic],
+        files: Files<'_>,
+    ) -> Self {
+        let has_fix = has_fix(file_check, from_unit);
+
+        // An unused suppression gets a fix too, but it is only found when the diagnostics are filtered.
+        let may_get_fix = has_fix || !file_check.directives.is_empty();
+        Self {
+            may_be_for_old_terraform: has_fix && may_be_for_0_11(path, &file_check.report, files),
+            is_pinned: may_get_fix && is_pinned(path, &file_check.report.text, files),
+        }
+    }
 }
 
 impl CheckedFile {
@@ -119,17 +145,8 @@ impl Derived for CheckedFile {
 
         let is_shared = unit.is_some() && has_suppressions && files.aliases(path).len() > 1;
         let skip_cause = find_skip_cause(path, &file_check, &from_unit, files);
-
-        let relies_on_tables = all_diagnostics(&file_check, &from_unit)
-            .any(|diagnostic| diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE));
-        let needs_newer_tool = relies_on_tables
-            && file_check.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
-
-        let has_fix =
-            all_diagnostics(&file_check, &from_unit).any(|diagnostic| diagnostic.fix.is_some());
-        let may_be_for_old_terraform = has_fix && may_be_for_0_11(path, &file_check.report, files);
-        let is_pinned =
-            (has_fix || has_suppressions) && is_pinned(path, &file_check.report.text, files);
+        let needs_newer_tool = needs_newer_tool(path, &file_check, &from_unit, files);
+        let fix_hazards = FixHazards::find(path, &file_check, &from_unit, files);
 
         Self {
             file_check,
@@ -140,8 +157,7 @@ impl Derived for CheckedFile {
             may_be_reported,
             secrets,
             skip_cause,
-            may_be_for_old_terraform,
-            is_pinned,
+            fix_hazards,
             needs_newer_tool,
         }
     }
@@ -160,6 +176,24 @@ fn all_diagnostics<'a>(
     from_unit: &'a [FullDiagnostic],
 ) -> impl Iterator<Item = &'a Diagnostic> {
     file_check.report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text))
+}
+
+fn has_fix(file_check: &FileCheck, from_unit: &[FullDiagnostic]) -> bool {
+    all_diagnostics(file_check, from_unit).any(|diagnostic| diagnostic.fix.is_some())
+}
+
+/// Checks whether a diagnostic relies on the built-in tables of a language, although the file is written for a release
+/// of its tool that is newer than the tables.
+fn needs_newer_tool(
+    path: &Path,
+    file_check: &FileCheck,
+    from_unit: &[FullDiagnostic],
+    files: Files<'_>,
+) -> bool {
+    let relies_on_tables = all_diagnostics(file_check, from_unit)
+        .any(|diagnostic| diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE));
+    relies_on_tables
+        && file_check.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files))
 }
 
 /// Returns why a file should be skipped, given all of its diagnostics.
@@ -183,9 +217,7 @@ fn find_skip_cause(
         Semantics::Unknown => all_diagnostics(file_check, from_unit).next().is_some(),
         // The variables of a template cause errors here. But a module for Terraform 0.11 may have only
         // warnings, whose fixes would break it.
-        Semantics::Terraform => {
-            all_diagnostics(file_check, from_unit).any(|diagnostic| diagnostic.fix.is_some())
-        }
+        Semantics::Terraform => has_fix(file_check, from_unit),
         // Files of the other languages need an error.
         _ => false,
     };
@@ -197,7 +229,7 @@ fn find_skip_cause(
         errors: &errors,
         has_suspect_interpolations,
     };
-    if let Some(cause) = candidate.cause(files) {
+    if let Some(cause) = candidate.skip_cause(files) {
         return Some(cause);
     }
 

@@ -1,9 +1,13 @@
 //! The order in which files are checked: unit by unit, so that the syntax of each can be freed.
 //!
-//! A unit is a group of files that are checked together, such as a Terraform module.
+//! A unit is a group of files that are checked together, such as a Terraform module. The files of one unit are a
+//! [batch](UnitBatch). If `prod` calls `modules/network`, the batch of `modules/network` starts first, and its syntax is
+//! freed when both batches are done.
 
+use super::batches::{
+    UnitBatch, UnitToCheck, group_by_unit, in_dependency_order, set_prerequisites,
+};
 use super::results::{CheckedFile, SingleCheck};
-use crate::analysis::Analyzer;
 use crate::db::{FileText, Workspace};
 use crate::project::discovery::RunScope;
 use crate::project::file::{CheckState, ProjectFile};
@@ -13,10 +17,9 @@ use crate::project::{Problem, Project, analyzers};
 use crate::sort;
 use crate::terraform;
 use foldhash::HashMap;
-use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::path::Path;
+use std::sync::atomic::Ordering;
 use std::sync::{Mutex, PoisonError};
 
 /// Number of files above which a unit is read in parallel, even if there are many other units.
@@ -29,39 +32,6 @@ pub(super) struct FileOutcome {
     pub(super) state: CheckState,
     /// Why the file could not be read or checked.
     pub(super) problem: Option<Box<Problem>>,
-}
-
-/// A unit, which is identified by its path and its analyzer. A directory can have units of several languages.
-struct UnitToCheck {
-    analyzer: &'static dyn Analyzer,
-    path: PathBuf,
-}
-
-/// The files of one unit that have to be checked.
-struct UnitBatch {
-    unit: UnitToCheck,
-    /// The indexes of the files.
-    files: Vec<usize>,
-    /// The positions of the batches that the check of this batch reads, such as those of called modules.
-    prerequisites: Vec<usize>,
-    /// The number of unfinished checks that need the syntax of this batch, including its own check.
-    pending_readers: AtomicUsize,
-}
-
-impl UnitBatch {
-    const fn new(unit: UnitToCheck) -> Self {
-        Self {
-            unit,
-            files: Vec::new(),
-            prerequisites: Vec::new(),
-            pending_readers: AtomicUsize::new(1),
-        }
-    }
-
-    /// Checks whether another batch reads this batch. The answer is only valid before the checks start.
-    fn is_prerequisite(&self) -> bool {
-        self.pending_readers.load(Ordering::Relaxed) > 1
-    }
 }
 
 /// The result of looking for the unit of a file.
@@ -86,9 +56,20 @@ impl<'p> Scheduler<'p> {
 
     /// Checks the files with these indexes. The results are in the order of the indexes.
     pub(super) fn check(&self, indexes: &[usize]) -> Vec<FileOutcome> {
+        let lookups = self.threads.map(indexes, |file| self.find_unit_or_check(*file));
+
         let mut outcomes = Vec::with_capacity(indexes.len());
-        let mut batches = self.group_by_unit(indexes, &mut outcomes);
-        self.find_prerequisites(&mut batches);
+        let mut files_with_units = Vec::with_capacity(indexes.len());
+        for (&file, lookup) in indexes.iter().zip(lookups) {
+            match lookup {
+                UnitLookup::Unit(unit) => files_with_units.push((file, unit)),
+                UnitLookup::Alone(outcome) => outcomes.push(outcome),
+            }
+        }
+
+        let mut batches = group_by_unit(files_with_units);
+        let prerequisites = self.find_prerequisites(&batches);
+        set_prerequisites(&mut batches, prerequisites);
 
         let outcomes = Mutex::new(outcomes);
         self.threads.map(&in_dependency_order(&batches), |batch| {
@@ -99,29 +80,6 @@ impl<'p> Scheduler<'p> {
         let mut outcomes = outcomes.into_inner().unwrap_or_else(PoisonError::into_inner);
         sort::by_key(&mut outcomes, |outcome| outcome.file);
         outcomes
-    }
-
-    /// Returns a batch for each unit of the files. Files without a unit are checked at once, and their
-    /// results are added to `outcomes`.
-    fn group_by_unit(&self, indexes: &[usize], outcomes: &mut Vec<FileOutcome>) -> Vec<UnitBatch> {
-        let lookups = self.threads.map(indexes, |file| self.find_unit_or_check(*file));
-
-        let mut batches: Vec<UnitBatch> = Vec::new();
-        let mut positions = HashMap::default();
-        for (&file, lookup) in indexes.iter().zip(lookups) {
-            match lookup {
-                UnitLookup::Alone(outcome) => outcomes.push(outcome),
-                UnitLookup::Unit(unit) => {
-                    let key = (Any::type_id(unit.analyzer), unit.path.clone().into_os_string());
-                    let position = *positions.entry(key).or_insert(batches.len());
-                    if position == batches.len() {
-                        batches.push(UnitBatch::new(unit));
-                    }
-                    batches[position].files.push(file);
-                }
-            }
-        }
-        batches
     }
 
     /// Finds the unit of the file with this index, or checks the file if it has no unit.
@@ -141,40 +99,25 @@ impl<'p> Scheduler<'p> {
         UnitLookup::Alone(outcome)
     }
 
-    /// Sets the prerequisites of each batch, and counts the batch among their readers.
-    fn find_prerequisites(&self, batches: &mut [UnitBatch]) {
+    /// Returns the [prerequisites](UnitBatch::prerequisites) of each batch.
+    fn find_prerequisites(&self, batches: &[UnitBatch]) -> Vec<Vec<usize>> {
         let files = self.workspace.files();
         let positions: HashMap<&Path, usize> =
             batches.iter().map(|batch| &*batch.unit.path).zip(0..).collect();
 
-        let by_batch: Vec<Vec<usize>> = self.threads.map(batches, |batch| {
+        self.threads.map(batches, |batch| {
             let UnitToCheck { analyzer, path } = &batch.unit;
             let units = ignoring_panic(|| analyzer.prerequisites(path, files)).unwrap_or_default();
             units.iter().filter_map(|unit| positions.get(unit.as_path()).copied()).collect()
-        });
-
-        for (position, prerequisites) in by_batch.into_iter().enumerate() {
-            for &prerequisite in &prerequisites {
-                *batches[prerequisite].pending_readers.get_mut() += 1;
-            }
-            batches[position].prerequisites = prerequisites;
-        }
+        })
     }
 
     /// Checks the files of `batch`, and frees the units that no unfinished batch in `batches` needs.
     fn check_batch(&self, batch: &UnitBatch, batches: &[UnitBatch]) -> Vec<FileOutcome> {
-        let files = self.workspace.files();
-
         // If there are only a few batches, they run in sequence, which leaves the threads free to read
         // the files of this batch in parallel.
         if batches.len() <= MAX_SEQUENTIAL_ITEMS || batch.files.len() > LARGE_UNIT {
-            self.threads.map(&batch.files, |file| {
-                let path = &self.files[*file].key;
-                ignoring_panic(|| {
-                    files.get::<SingleCheck>(path);
-                    terraform::analyzer::index_terraform_file(path, files);
-                })
-            });
+            self.preload_files(batch);
         }
 
         let outcomes = batch.files.iter().map(|file| self.check_file(*file)).collect();
@@ -186,10 +129,22 @@ impl<'p> Scheduler<'p> {
         outcomes
     }
 
+    /// Fills the cache, in parallel, with the values that the check of a batch needs from each of its files.
+    fn preload_files(&self, batch: &UnitBatch) {
+        let files = self.workspace.files();
+        self.threads.map(&batch.files, |file| {
+            let path = &self.files[*file].key;
+            ignoring_panic(|| {
+                files.get::<SingleCheck>(path);
+                terraform::analyzer::index_terraform_file(path, files);
+            })
+        });
+    }
+
     /// Removes one reader of a batch, and frees its syntax after the last reader.
     fn finish_reading(&self, batch: &UnitBatch) {
         let files = self.workspace.files();
-        let was_last_reader = batch.pending_readers.fetch_sub(1, Ordering::Relaxed) == 1;
+        let was_last_reader = batch.remove_reader() == 0;
         if !was_last_reader || !files.frees_units() {
             return;
         }
@@ -246,38 +201,6 @@ impl<'p> Scheduler<'p> {
 /// Runs a step that only prepares a check. A panic in the step happens again in the check, which reports it.
 fn ignoring_panic<T>(step: impl FnOnce() -> T) -> Option<T> {
     catch_unwind(AssertUnwindSafe(step)).ok()
-}
-
-/// Orders the batches so that each comes after its prerequisites, unless they form a cycle. A prerequisite
-/// is placed close to its first reader, so that its syntax can be freed soon.
-fn in_dependency_order(batches: &[UnitBatch]) -> Vec<&UnitBatch> {
-    // Starting at the batches that no other batch needs keeps prerequisites next to their readers.
-    let mut starts: Vec<usize> = (0..batches.len()).collect();
-    sort::by_key(&mut starts, |position| batches[*position].is_prerequisite());
-
-    let mut is_visited = vec![false; batches.len()];
-    let mut ordered = Vec::with_capacity(batches.len());
-
-    // A depth-first search. The stack has each open batch with its remaining prerequisites.
-    let mut stack = Vec::new();
-    for start in starts {
-        if is_visited[start] {
-            continue;
-        }
-        is_visited[start] = true;
-        stack.push((&batches[start], batches[start].prerequisites.iter()));
-
-        while let Some((batch, prerequisites)) = stack.last_mut() {
-            if let Some(&next) = prerequisites.find(|position| !is_visited[**position]) {
-                is_visited[next] = true;
-                stack.push((&batches[next], batches[next].prerequisites.iter()));
-            } else {
-                ordered.push(*batch);
-                stack.pop();
-            }
-        }
-    }
-    ordered
 }
 
 #[cfg(test)]

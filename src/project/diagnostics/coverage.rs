@@ -1,5 +1,8 @@
 //! Decides whether the silence of a lint means that a file has no such mistake. Only then is a suppression
 //! unused, or an entry of the baseline fixed.
+//!
+//! The silence is then *conclusive*. It is not if the check had to do without something, which is an *omission*. For
+//! example, no lint can report a misspelled argument of a resource while the schema of its provider is missing.
 
 use crate::db::ParsedFile;
 use crate::diagnostic::omission::OmissionKind;
@@ -31,47 +34,46 @@ impl<'p> LintCoverage<'p> {
 
     /// Checks whether the lint `name` had all the information that it needs to find its mistakes in the file.
     pub(crate) fn is_conclusive(&self, name: &str) -> bool {
-        let Self { file, project, .. } = self;
+        let Some(checked) = self.reliable_check() else { return false };
+
+        match LintDeclaration::named(name) {
+            Some(lint) => self.is_built_in_lint_conclusive(lint, checked),
+            // A custom lint has no declaration, and can read anything.
+            None => !lacks_schema(checked) && self.omission_kinds(checked).is_empty(),
+        }
+    }
+
+    /// Returns the last check of the file, unless it is not conclusive for any lint.
+    fn reliable_check(&self) -> Option<&'p CheckedFile> {
+        let Self { file, project, .. } = *self;
 
         // Until all files are checked, it is not known which of them are broken.
         if !project.files.were_checked {
-            return false;
+            return None;
         }
         // The mistake may only occur in an environment that this run leaves out.
         if project.scope.has_one_environment {
-            return false;
+            return None;
         }
         if project.files.broken.contains(&*file.key) {
-            return false;
+            return None;
         }
-        let Some(checked) = file.checked() else { return false };
+        file.checked()
+    }
 
-        let lacks_schema = checked.file_check.report.diagnostics.iter().any(|diagnostic| {
-            [unresolved_schema::NAME, invalid_schema::NAME].contains(&diagnostic.lint)
-        });
-
-        // A custom lint has no declaration, and can read anything.
-        let Some(lint) = LintDeclaration::named(name) else {
-            return !lacks_schema && self.omission_kinds(checked).is_empty();
-        };
-        if lacks_schema && is_about_structure(lint) {
+    fn is_built_in_lint_conclusive(&self, lint: &LintDeclaration, checked: &CheckedFile) -> bool {
+        if lacks_schema(checked) && is_about_structure(lint) {
             return false;
         }
 
         // Only another file can show that a plain HCL file is in a dialect or a policy pack.
-        if name == legacy_file_name::NAME && !project.files.broken.is_empty() {
+        if lint.name == legacy_file_name::NAME && !self.project.files.broken.is_empty() {
             return false;
         }
 
-        // Except in Rootform, inference reports the lints of single files too.
-        let semantics = checked.file_check.report.file_type.semantics();
-        let is_inferred = semantics != Semantics::Rootform
-            && is_about_structure(lint)
-            && lint.reported_for.is_some();
-        if !lint.needs_unit() && !is_inferred {
+        if !depends_on_unit(lint, checked) {
             return true;
         }
-
         !self.omission_kinds(checked).into_iter().any(|kind| can_hide_mistakes(kind, lint))
     }
 
@@ -167,6 +169,22 @@ impl<'p> LintCoverage<'p> {
             _ => language != Semantics::Rootform,
         }
     }
+}
+
+/// Checks whether a file refers to a schema that is missing or invalid.
+fn lacks_schema(checked: &CheckedFile) -> bool {
+    let lints = [unresolved_schema::NAME, invalid_schema::NAME];
+    let diagnostics = &checked.file_check.report.diagnostics;
+    diagnostics.iter().any(|diagnostic| lints.contains(&diagnostic.lint))
+}
+
+/// Checks whether the check of the unit can report a lint in a file.
+fn depends_on_unit(lint: &LintDeclaration, checked: &CheckedFile) -> bool {
+    // Except in Rootform, inference reports the lints of single files too.
+    let semantics = checked.file_check.report.file_type.semantics();
+    let is_inferred =
+        semantics != Semantics::Rootform && is_about_structure(lint) && lint.reported_for.is_some();
+    lint.needs_unit() || is_inferred
 }
 
 /// Checks whether the schema of a plain HCL file can lead to the diagnostics of a lint.

@@ -11,6 +11,7 @@ mod file_list;
 mod ignore_files;
 pub(super) mod scope;
 mod search;
+mod symlinks;
 mod unrelated;
 pub(super) mod walk;
 

@@ -94,7 +94,7 @@ impl RunScope {
         self.searched_directories = searched;
 
         if !self.paths.is_empty() {
-            workspace.named_directories =
+            workspace.given_paths.named_directories =
                 self.searched_directories.iter().map(|directory| directory.real.clone()).collect();
         }
         self.record_named_exclusions(workspace);
@@ -118,7 +118,7 @@ impl RunScope {
             return;
         }
 
-        workspace.named_exclusions = self
+        workspace.given_paths.named_exclusions = self
             .paths_or_current()
             .into_iter()
             .map(|path| workspace.key(path))

@@ -1,9 +1,13 @@
 //! Parallel search of directories for sources, with excluded files and symlinks. Named files,
 //! duplicates and sorting are handled by [`super::search`].
+//!
+//! A *root* is a directory that the search starts in. A *source* is a file that the search looks for: it has a selected
+//! language, as `main.tf` does, or the configuration includes it.
 
 use super::discover::{LeavesOut, Options, SearchBounds, selected_type};
 use super::error::{Problem, ProblemKind};
 use super::ignore_files::IgnoreFiles;
+use super::symlinks::{DirectoryLinks, SymlinkedFile};
 use crate::config::{Config, ConfigFinder};
 use crate::languages::FileType;
 use crate::path::file_name;
@@ -12,8 +16,7 @@ use memchr::memchr;
 use std::collections::HashMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::{fs, io, mem};
 
 /// A directory to search.
@@ -51,6 +54,15 @@ pub(super) struct WalkResult {
     pub(super) excluded: bool,
 }
 
+impl WalkResult {
+    fn merge(&mut self, other: Self) {
+        self.files.extend(other.files);
+        self.problems.extend(other.problems);
+        self.outside.extend(other.outside);
+        self.excluded |= other.excluded;
+    }
+}
+
 /// A source in a directory outside of the root that a symlink refers to.
 pub(super) struct OutsideFile {
     /// The path of the symlink.
@@ -63,31 +75,47 @@ pub(super) struct OutsideFile {
     pub(super) root: usize,
 }
 
-/// A file with a symlink in its path.
-struct SymlinkedFile {
-    /// The nearest symlink, which may be the file itself.
-    link: PathBuf,
-    /// The absolute path of the file, without symlinks.
-    target: PathBuf,
-}
-
 /// Searches all `roots`.
 pub(super) fn walk(
     roots: &[SearchRoot],
     options: &Options<'_>,
     bounds: SearchBounds<'_>,
 ) -> WalkResult {
-    let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
     let ignore_files = IgnoreFiles::default();
+    let Some(builder) = configure_walker(roots, options, &ignore_files) else {
+        return WalkResult { problems: ignore_files.take_problems(), ..WalkResult::default() };
+    };
+
+    let root_indexes =
+        roots.iter().enumerate().map(|(index, root)| (root.path.as_path(), index)).collect();
+    let shared = SharedWalkState {
+        roots,
+        root_indexes,
+        options,
+        bounds,
+        links: DirectoryLinks::default(),
+        result: Mutex::default(),
+    };
+    builder.build_parallel().visit(&mut &shared);
+
+    let mut result = shared.result.into_inner().unwrap_or_else(PoisonError::into_inner);
+    result.problems.extend(ignore_files.take_problems());
+    result
+}
+
+/// Sets up the walker of the `ignore` crate. Returns `None` if no root can be searched.
+fn configure_walker(
+    roots: &[SearchRoot],
+    options: &Options<'_>,
+    ignore_files: &IgnoreFiles,
+) -> Option<WalkBuilder> {
+    let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
 
     let mut walked_roots = roots
         .iter()
         .filter(|root| !uses_ignore_files || ignore_files.check_root(&root.path, &root.absolute));
-    let Some(first) = walked_roots.next() else {
-        return WalkResult { problems: ignore_files.take_problems(), ..WalkResult::default() };
-    };
 
-    let mut builder = WalkBuilder::new(&first.path);
+    let mut builder = WalkBuilder::new(&walked_roots.next()?.path);
     for root in walked_roots {
         builder.add(&root.path);
     }
@@ -103,23 +131,7 @@ pub(super) fn walk(
         .git_ignore(uses_ignore_files)
         .git_exclude(uses_ignore_files)
         .git_global(uses_ignore_files);
-
-    let root_indexes =
-        roots.iter().enumerate().map(|(index, root)| (root.path.as_path(), index)).collect();
-    let shared = SharedWalkState {
-        roots,
-        root_indexes,
-        options,
-        bounds,
-        has_links: AtomicBool::new(false),
-        links: RwLock::default(),
-        result: Mutex::default(),
-    };
-    builder.build_parallel().visit(&mut &shared);
-
-    let mut result = shared.result.into_inner().unwrap_or_else(PoisonError::into_inner);
-    result.problems.extend(ignore_files.take_problems());
-    result
+    Some(builder)
 }
 
 /// State that is shared by the threads of a search.
@@ -129,11 +141,7 @@ struct SharedWalkState<'a> {
     root_indexes: HashMap<&'a Path, usize>,
     options: &'a Options<'a>,
     bounds: SearchBounds<'a>,
-    /// Whether `links` is not empty. Avoids locking it if there are no symlinks.
-    has_links: AtomicBool,
-    /// The symlinks to directories, with their targets. A symlink is added before any entry behind
-    /// it is visited.
-    links: RwLock<HashMap<PathBuf, PathBuf>>,
+    links: DirectoryLinks,
     result: Mutex<WalkResult>,
 }
 
@@ -197,17 +205,14 @@ impl VisitedDirectory {
 impl Drop for WalkThread<'_, '_> {
     fn drop(&mut self) {
         let mut merged = self.shared.result.lock().unwrap_or_else(PoisonError::into_inner);
-        let from_thread = mem::take(&mut self.result);
-        merged.files.extend(from_thread.files);
-        merged.problems.extend(from_thread.problems);
-        merged.outside.extend(from_thread.outside);
-        merged.excluded |= from_thread.excluded;
+        merged.merge(mem::take(&mut self.result));
     }
 }
 
 impl ParallelVisitor for WalkThread<'_, '_> {
     fn visit(&mut self, entry: Result<DirEntry, ignore::Error>) -> WalkState {
         match entry {
+            // The entry is a root, to which no exclusion applies.
             Ok(entry) if entry.depth() == 0 => WalkState::Continue,
             Ok(entry) => self.visit_entry(&entry),
             Err(error) => {
@@ -235,8 +240,10 @@ impl WalkThread<'_, '_> {
         }
 
         if kind.is_dir() {
-            if entry.path_is_symlink() {
-                self.add_directory_link(entry.path());
+            if entry.path_is_symlink()
+                && let Err(error) = self.shared.links.add(entry.path())
+            {
+                self.add_problem(entry.path(), ProblemKind::Unreadable(error));
             }
         } else if let Some(file_type) = self.source_type(root, entry.path()) {
             if kind.is_file() {
@@ -261,77 +268,57 @@ impl WalkThread<'_, '_> {
 
     /// Records a source, or why it is skipped.
     fn add_file(&mut self, root: usize, entry: &DirEntry, file_type: FileType) {
-        let symlinked = match self.resolve_symlink(entry) {
+        let symlinked = match self.shared.links.resolve(entry) {
             Ok(symlinked) => symlinked,
             Err(error) => return self.add_problem(entry.path(), ProblemKind::Unreadable(error)),
         };
 
         let path = without_leading_dot(entry.path());
 
-        // A source that a symlink leads to outside of the root is skipped, unless `may_leave` allows it.
-        if let Some(SymlinkedFile { link, target }) = &symlinked
-            && !target.starts_with(&self.shared.roots[root].canonical)
-            && !(self.shared.bounds.may_leave)(&path, file_type)
-        {
-            let link = link.clone();
-            let target = target.clone();
-            if entry.path_is_symlink() {
-                let root = self.shared.roots[root].path.clone();
-                let kind = ProblemKind::OutsideRoot { root, target, first: None, more: 0 };
-                self.result.problems.push(Problem { path, kind });
-            } else {
-                // All sources behind a symlink to a directory are combined into one problem later.
-                self.result.outside.push(OutsideFile { link, target, file: path, root });
+        let target = match symlinked {
+            Some(symlinked) if self.is_out_of_bounds(root, &path, file_type, &symlinked) => {
+                return self.add_outside_file(root, entry, path, symlinked);
             }
-            return;
-        }
+            Some(symlinked) => Some(symlinked.target),
+            None => None,
+        };
 
         let config = Arc::clone(&self.directory_of(root, entry.path()).config);
-        let target = symlinked.map(|symlinked| symlinked.target);
         self.result.files.push(FoundFile { path, file_type, config, root, target });
+    }
+
+    /// Checks whether a symlink leads out of the root, to a source that the bounds of the search do not allow.
+    fn is_out_of_bounds(
+        &self,
+        root: usize,
+        path: &Path,
+        file_type: FileType,
+        symlinked: &SymlinkedFile,
+    ) -> bool {
+        let leaves_root = !symlinked.target.starts_with(&self.shared.roots[root].canonical);
+        leaves_root && !(self.shared.bounds.may_leave)(path, file_type)
+    }
+
+    /// Records that the source that is shown as `path` is skipped, since it is out of bounds.
+    fn add_outside_file(
+        &mut self,
+        root: usize,
+        entry: &DirEntry,
+        path: PathBuf,
+        SymlinkedFile { link, target }: SymlinkedFile,
+    ) {
+        if entry.path_is_symlink() {
+            let root = self.shared.roots[root].path.clone();
+            let kind = ProblemKind::OutsideRoot { root, target, first: None, more: 0 };
+            self.result.problems.push(Problem { path, kind });
+        } else {
+            // All sources behind a symlink to a directory are combined into one problem later.
+            self.result.outside.push(OutsideFile { link, target, file: path, root });
+        }
     }
 
     fn add_problem(&mut self, path: &Path, kind: ProblemKind) {
         self.result.problems.push(Problem { path: without_leading_dot(path), kind });
-    }
-
-    /// Resolves the nearest symlink in the path of `entry`. Returns `None` if there is none.
-    fn resolve_symlink(&self, entry: &DirEntry) -> io::Result<Option<SymlinkedFile>> {
-        let path = entry.path();
-        if entry.path_is_symlink() {
-            return Ok(Some(SymlinkedFile {
-                link: path.to_owned(),
-                target: fs::canonicalize(path)?,
-            }));
-        }
-        if !self.shared.has_links.load(Ordering::Acquire) {
-            return Ok(None);
-        }
-
-        let links = self.shared.links.read().unwrap_or_else(PoisonError::into_inner);
-        for link in path.ancestors().skip(1).take(entry.depth()) {
-            if let Some(target) = links.get(link)
-                && let Ok(relative) = path.strip_prefix(link)
-            {
-                return Ok(Some(SymlinkedFile {
-                    link: link.to_owned(),
-                    target: target.join(relative),
-                }));
-            }
-        }
-        Ok(None)
-    }
-
-    /// Records the target of the symlink at `path`.
-    fn add_directory_link(&mut self, path: &Path) {
-        match fs::canonicalize(path) {
-            Ok(target) => {
-                let mut links = self.shared.links.write().unwrap_or_else(PoisonError::into_inner);
-                links.insert(path.to_owned(), target);
-                self.shared.has_links.store(true, Ordering::Release);
-            }
-            Err(error) => self.add_problem(path, ProblemKind::Unreadable(error)),
-        }
     }
 
     /// Reports an error of the search. Cycles of symlinks, invalid lines in ignore files, and
@@ -350,19 +337,19 @@ impl WalkThread<'_, '_> {
         };
         if !metadata.is_symlink() {
             self.add_problem(&path, ProblemKind::Unreadable(error));
-            return;
-        }
-
-        // The entry is a symlink that cannot be followed. That only matters if it would be a source.
-        let root = match depth {
-            Some(depth) => self.root_of(&path, depth),
-            None => 0,
-        };
-        let directory = self.directory_of(root, &path);
-        let is_excluded = path.file_name().is_some_and(|name| directory.excludes(name));
-        if !is_excluded && self.source_type(root, &path).is_some() {
+        } else if self.would_be_source(&path, depth) {
             self.add_problem(&path, ProblemKind::of_broken_symlink(error));
         }
+    }
+
+    /// Checks whether a symlink that cannot be followed has the name of a source, and is not excluded.
+    fn would_be_source(&mut self, link: &Path, depth: Option<usize>) -> bool {
+        // Without a depth, the root is not known, and the first root is assumed.
+        let root = depth.map_or(0, |depth| self.root_of(link, depth));
+
+        let directory = self.directory_of(root, link);
+        let is_excluded = link.file_name().is_some_and(|name| directory.excludes(name));
+        !is_excluded && self.source_type(root, link).is_some()
     }
 
     /// Returns the index of the root that contains the entry at `path`, `depth` levels below it.

@@ -12,7 +12,7 @@ impl Project {
     /// see [`Project::config_errors`].
     pub(crate) fn open_folder(path: &Path, overrides: Overrides) -> Self {
         let mut project = Self::empty(&[path.to_owned()], overrides.into());
-        project.workspace.boundaries = vec![directory_of(path.to_owned())];
+        project.workspace.given_paths.boundaries = vec![directory_of(path.to_owned())];
         project.workspace.stamps = Some(FileStamps::default());
         project.discovery().search_paths();
         project.watch_inputs();
@@ -35,7 +35,8 @@ impl Project {
             files.get::<RepositoryTree>(&directory.real);
         }
 
-        for directory in self.workspace.boundaries.iter().flat_map(|folder| folder.ancestors()) {
+        let folders = &self.workspace.given_paths.boundaries;
+        for directory in folders.iter().flat_map(|folder| folder.ancestors()) {
             files.watch(&directory.join(FILE_NAME));
         }
         if let ConfigChoice::File(path) = &self.scope.options.overrides.config {

@@ -24,7 +24,7 @@ impl ProjectFile {
         project: &Project,
     ) {
         let Some(fix) = &mut diagnostic.text_mut().fix else { return };
-        if checked.may_be_for_old_terraform {
+        if checked.fix_hazards.may_be_for_old_terraform {
             fix.safety = Safety::Unsafe;
         }
 
@@ -73,7 +73,7 @@ impl ProjectFile {
             Some(self.why_not_requested(project))
         } else if self.is_generated() {
             Some(Refusal::MarkedAsGenerated)
-        } else if checked.is_pinned {
+        } else if checked.fix_hazards.is_pinned {
             Some(Refusal::PinnedByHash)
         } else if checked.file_check.template.is_some() {
             Some(Refusal::Placeholders)

@@ -2,6 +2,9 @@
 //!
 //! It reads the results of the checks before anything is filtered, and also the results of files outside of the run.
 //! So no selection of lints or files, no level, no suppression and no baseline hides an error from it.
+//!
+//! The errors of a unit, such as a Terraform module, have several [counters](ErrorCounter), and a *regression* is a
+//! counter that has increased. So a fix that removes an `unknown-argument` and adds an `unknown-symbol` is noticed.
 
 use super::round::PendingFile;
 use crate::db::Files;
@@ -32,7 +35,7 @@ type WatchedUnits = BTreeMap<PathBuf, WatchedUnit>;
 struct WatchedUnit {
     members: HashSet<PathBuf>,
     /// The other units whose unsafe fixes can break it, such as the modules that it calls.
-    suspects: Vec<PathBuf>,
+    fixed_dependencies: Vec<PathBuf>,
 }
 
 /// The errors of all watched units.
@@ -115,11 +118,11 @@ impl FixGuard {
     }
 
     /// Returns the units whose unsafe fixes may have caused regressions in other units.
-    pub(super) fn suspects(&self, regressions: &RoundRegressions) -> HashSet<&Path> {
+    pub(super) fn fixed_dependencies(&self, regressions: &RoundRegressions) -> HashSet<&Path> {
         regressions
             .by_unit
             .keys()
-            .flat_map(|unit| &self.units[unit].suspects)
+            .flat_map(|unit| &self.units[unit].fixed_dependencies)
             .map(PathBuf::as_path)
             .collect()
     }
@@ -194,10 +197,10 @@ fn watch_dependents(
     let fixed_files: Vec<&Path> = unsafe_files_by_unit.values().flatten().copied().collect();
     let graph = UnitGraph::new(&fixed_files, files);
 
-    for (suspect, paths) in unsafe_files_by_unit {
+    for (fixed_unit, paths) in unsafe_files_by_unit {
         for unit in graph.units_affected_by(paths, files) {
             let watched = units.entry(unit.path.clone()).or_default();
-            watched.suspects.push(suspect.to_path_buf());
+            watched.fixed_dependencies.push(fixed_unit.to_path_buf());
 
             // A unit can occur many times, and its members only have to be copied once.
             if unit.members.first().is_some_and(|member| !watched.members.contains(member)) {

@@ -1,5 +1,6 @@
 //! Fixing the files of a project. Fixes are applied in memory until none remains, and then written.
 
+mod attempt;
 pub(super) mod bisection;
 pub(super) mod fixer;
 mod guard;

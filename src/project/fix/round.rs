@@ -32,6 +32,13 @@ pub(super) struct PendingFile {
     pub(super) origin_units: BTreeSet<PathBuf>,
 }
 
+impl PendingFile {
+    /// Checks whether a fix with edits in several files may change both files.
+    pub(super) fn may_share_fix_with(&self, other: &Self) -> bool {
+        !self.origin_units.is_disjoint(&other.origin_units)
+    }
+}
+
 /// A diagnostic whose fix is selected.
 struct SelectedFix {
     /// The index of the file with the diagnostic.
@@ -174,21 +181,6 @@ impl RoundBuilder<'_> {
         let carried =
             carried_secrets(SecretSource { text, secrets: &before.sensitive }, &parts, &after);
 
-        let mut batch = FixBatch::new();
-        let mut origin_units = BTreeSet::new();
-        for fix in fixes {
-            let SelectedFix { file: origin, diagnostic } = fix.source;
-            let origin_file = &self.project.files[*origin];
-
-            if fix.parts[0].file == index {
-                let id = FixId::of(diagnostic, origin_file.text()?);
-                batch.insert(FixInFile { id, file: *origin });
-            }
-            if !diagnostic.other_edits().is_empty() {
-                origin_units.insert(origin_file.unit_or_self().to_owned());
-            }
-        }
-
         Some(PendingFile {
             file: index,
             unit: file.unit_or_self().to_owned(),
@@ -197,8 +189,29 @@ impl RoundBuilder<'_> {
             carried_secrets: carried,
             fix_count: fixes.len(),
             has_unsafe_fix: fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
-            batch,
-            origin_units,
+            batch: self.fixes_starting_in(index, fixes)?,
+            origin_units: self.origin_units(fixes),
         })
+    }
+
+    /// Returns the identities of the `fixes` whose first edits are in the file with this `index`.
+    fn fixes_starting_in(&self, index: usize, fixes: &[&RoundCandidate<'_>]) -> Option<FixBatch> {
+        let mut batch = FixBatch::new();
+        for fix in fixes.iter().filter(|fix| fix.parts[0].file == index) {
+            let SelectedFix { file, diagnostic } = fix.source;
+            let id = FixId::of(diagnostic, self.project.files[*file].text()?);
+            batch.insert(FixInFile { id, file: *file });
+        }
+        Some(batch)
+    }
+
+    /// Returns the units with the diagnostics of the `fixes` that change several files.
+    fn origin_units(&self, fixes: &[&RoundCandidate<'_>]) -> BTreeSet<PathBuf> {
+        fixes
+            .iter()
+            .map(|fix| fix.source)
+            .filter(|fix| !fix.diagnostic.other_edits().is_empty())
+            .map(|fix| self.project.files[fix.file].unit_or_self().to_owned())
+            .collect()
     }
 }

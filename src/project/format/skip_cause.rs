@@ -27,13 +27,13 @@ pub(super) fn find_skip_cause(
             // `type = string`. This would break a template or a module for Terraform 0.11.
             candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
                 && differs_beyond_layout(formatted, text);
-            candidate.cause(files)
+            candidate.skip_cause(files)
         }
         Formatted::Invalid(errors) => {
             let errors: Vec<&Diagnostic> = errors.iter().collect();
-            SkipCandidate { errors: &errors, ..candidate }.cause(files)
+            SkipCandidate { errors: &errors, ..candidate }.skip_cause(files)
         }
-        Formatted::Unchanged | Formatted::Rejected(_) => candidate.cause(files),
+        Formatted::Unchanged | Formatted::Rejected(_) => candidate.skip_cause(files),
     }
 }
 

@@ -3,7 +3,9 @@
 //! A root is a root module, a Terragrunt unit or a stack. An edge leads from a root to a path that its plan reads.
 //!
 //! A missed root is a missed deployment, and a needless root only costs a plan. So if no certain edge leads to a changed
-//! file, the roots around the file count as affected.
+//! file, the roots around the file count as affected. Such a root is a *guess*. For example, `file("init.sh")` is a
+//! certain edge to `init.sh`. A changed `scripts/cleanup.sh` that no code names affects, as a guess, the roots that run
+//! the module above `scripts`.
 
 use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use super::removed_roots::{find_removed_roots, has_code};
@@ -53,13 +55,10 @@ impl AffectedRoots {
         let mut affected = Self::default();
         let mut causes: BTreeMap<PathBuf, Vec<AffectingFile>> = BTreeMap::new();
         for (position, change) in changes.files.iter().enumerate() {
-            let mut search = RootSearch {
-                change,
-                roots: index.roots_with_edge_to(position),
-                index: &index,
-                files,
-            };
-            let owner = search.add_guesses(&removed_roots);
+            let roots = index.roots_with_edge_to(position);
+            let mut search =
+                RootSearch { change, roots, index: &index, removed_roots: &removed_roots, files };
+            let owner = search.add_guesses();
 
             if owner == FileOwner::Unknown {
                 affected.unplaced.push(files.shown_name(&change.path));
@@ -72,15 +71,7 @@ impl AffectedRoots {
             }
         }
 
-        let is_in_affected_root = |path: &Path| {
-            nearest_module(path, files).is_some_and(|root| causes.contains_key(&root))
-        };
-        let variable_files: Vec<&Path> = entries
-            .iter()
-            .map(Path::new)
-            .filter(|path| Role::of_file(path) == Role::Values && is_in_affected_root(path))
-            .collect();
-
+        let variable_files = find_variable_files(&entries, &causes, files);
         affected.overview =
             EnvironmentOverview::for_affected_roots(&causes, &variable_files, files);
         affected.removed_roots = removed_roots.iter().map(|root| files.shown_name(root)).collect();
@@ -88,7 +79,42 @@ impl AffectedRoots {
     }
 }
 
-/// Whether it is known what a changed file belongs to.
+/// Returns the variable files among the `entries` of a repository whose nearest module is one of the affected `roots`.
+fn find_variable_files<'e>(
+    entries: &'e BTreeSet<String>,
+    roots: &BTreeMap<PathBuf, Vec<AffectingFile>>,
+    files: Files<'_>,
+) -> Vec<&'e Path> {
+    entries
+        .iter()
+        .map(Path::new)
+        .filter(|path| Role::of_file(path) == Role::Values)
+        .filter(|path| nearest_module(path, files).is_some_and(|root| roots.contains_key(&root)))
+        .collect()
+}
+
+/// The strongest edge that leads from any root to a changed file.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum StrongestEdge {
+    None,
+    /// The edge may lead to the file, as `file("${var.name}.sh")` does.
+    Possible,
+    Certain,
+}
+
+impl StrongestEdge {
+    fn among(roots: &ReachedRoots<'_>) -> Self {
+        if roots.is_empty() {
+            Self::None
+        } else if roots.values().any(|cause| cause.is_certain) {
+            Self::Certain
+        } else {
+            Self::Possible
+        }
+    }
+}
+
+/// Whether it is known what a changed file belongs to. A file with an unknown owner is [`AffectedRoots::unplaced`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum FileOwner {
     Known,
@@ -101,12 +127,15 @@ struct RootSearch<'a, 'r> {
     /// The roots that were found so far. It starts with the roots that have an edge to the file.
     roots: ReachedRoots<'r>,
     index: &'a RootIndex<'r>,
+    /// See [`AffectedRoots::removed_roots`].
+    removed_roots: &'a BTreeSet<&'a Path>,
     files: Files<'a>,
 }
 
 impl<'r> RootSearch<'_, 'r> {
-    /// Adds the roots that may use the file although they have no edge to it.
-    fn add_guesses(&mut self, removed_roots: &BTreeSet<&Path>) -> FileOwner {
+    /// Adds the roots that may use the file although they have no edge to it. Returns whether an edge or the location of
+    /// the file shows what it belongs to.
+    fn add_guesses(&mut self) -> FileOwner {
         let ChangedFile { ref path, category, .. } = *self.change;
 
         // A tool has downloaded or generated the file, as in `.terraform`.
@@ -114,28 +143,29 @@ impl<'r> RootSearch<'_, 'r> {
             return FileOwner::Known;
         }
 
-        let has_edge = !self.roots.is_empty();
-        let needs_no_guess_by_location = match category {
-            // Documentation only counts for the roots that have an edge to it.
-            FileCategory::Documentation => true,
-            // Settings apply to all roots below them, whichever roots have an edge.
-            FileCategory::Settings => false,
-            _ => self.roots.values().any(|cause| cause.is_certain),
-        };
-
+        let edge = StrongestEdge::among(&self.roots);
         self.add_roots_that_lack_its_variables();
-        if needs_no_guess_by_location {
-            return FileOwner::Known;
-        }
 
-        let owner_by_location = self.add_roots_of_module_around(removed_roots);
-        let owner = if has_edge { FileOwner::Known } else { owner_by_location };
-
-        let is_stray_hcl = owner == FileOwner::Unknown && category != FileCategory::Data;
-        if category == FileCategory::Settings || is_stray_hcl {
-            self.add_nearest_roots();
+        match category {
+            // Documentation only counts for the roots that have an edge to it.
+            FileCategory::Documentation => FileOwner::Known,
+            // Settings apply to all roots below them, whichever roots have an edge.
+            FileCategory::Settings => {
+                let owner = self.add_roots_of_module_around(edge);
+                self.add_nearest_roots();
+                owner
+            }
+            _ if edge == StrongestEdge::Certain => FileOwner::Known,
+            FileCategory::Data => self.add_roots_of_module_around(edge),
+            // HCL that belongs to nothing may still be passed to a root, as with `-var-file`.
+            FileCategory::Code | FileCategory::Hcl => {
+                let owner = self.add_roots_of_module_around(edge);
+                if owner == FileOwner::Unknown {
+                    self.add_nearest_roots();
+                }
+                owner
+            }
         }
-        owner
     }
 
     /// Adds the roots that lack a variable which the file sets, unless the module around the file declares it.
@@ -157,11 +187,15 @@ impl<'r> RootSearch<'_, 'r> {
         }
     }
 
-    /// Adds the roots that run the nearest module or unit above the file.
-    fn add_roots_of_module_around(&mut self, removed_roots: &BTreeSet<&Path>) -> FileOwner {
-        let Self { change, index, files, .. } = *self;
+    /// Adds the roots that run the nearest module or unit above the file. Returns whether that module, or the `edge`
+    /// to the file, shows what the file belongs to.
+    fn add_roots_of_module_around(&mut self, edge: StrongestEdge) -> FileOwner {
+        let Self { change, index, removed_roots, files, .. } = *self;
 
-        let mut owner = FileOwner::Unknown;
+        let mut owner = match edge {
+            StrongestEdge::None => FileOwner::Unknown,
+            StrongestEdge::Possible | StrongestEdge::Certain => FileOwner::Known,
+        };
         for alias in &change.aliases {
             let repository = files.repository(parent(alias));
             let is_module = |directory: &&Path| {

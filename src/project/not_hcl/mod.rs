@@ -7,6 +7,7 @@
 mod generators;
 mod old_terraform;
 mod rendered;
+mod tag_errors;
 
 pub(crate) use old_terraform::may_be_for_0_11;
 
@@ -14,13 +15,12 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::languages::{FileType, Semantics, is_template};
-use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
+use crate::messages::syntax_error;
 use crate::schema::find::Subject;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::other_format::OtherFormat;
-use crate::syntax::tags::{self, TagSyntax};
-use crate::syntax::{conflict, hcl1, json};
+use crate::syntax::{conflict, hcl1, json, tags};
 use crate::terragrunt::ConfigReaders;
 use crate::text::file_contains;
 use old_terraform::TerraformGeneration;
@@ -37,10 +37,6 @@ const HEADERS: [(&str, SkipCause); 5] = [
 
 /// The start of a value that SOPS has encrypted.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
-
-/// The lints whose errors any tag can explain.
-const LINTS_THAT_TAGS_EXPLAIN: [&str; 4] =
-    [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
 
 /// Returns the variant of the public [`OtherFormat`] that is closest to a cause.
 pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
@@ -64,18 +60,9 @@ pub(crate) struct SkipCandidate<'a> {
     pub(crate) has_suspect_interpolations: bool,
 }
 
-/// The cause of an error in a file that may be a template.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum ErrorCause {
-    Tag,
-    /// There is no tag at the error, or the tag does not explain it.
-    Mistake,
-    Ambiguous,
-}
-
 impl SkipCandidate<'_> {
     /// Returns why the file is skipped, if it is.
-    pub(crate) fn cause(&self, files: Files<'_>) -> Option<SkipCause> {
+    pub(crate) fn skip_cause(&self, files: Files<'_>) -> Option<SkipCause> {
         if is_template(self.path) {
             return Some(SkipCause::TemplateName);
         }
@@ -158,7 +145,7 @@ impl SkipCandidate<'_> {
 
     /// Guesses from the errors whether the file is a template or HCL 1.
     fn guess_from_syntax(&self, files: Files<'_>) -> Option<SkipCause> {
-        if self.has_errors_from_tags() {
+        if tag_errors::are_due_to_tags(self) {
             return Some(SkipCause::Tags);
         }
 
@@ -176,43 +163,6 @@ impl SkipCandidate<'_> {
             return None;
         };
         if self.has_known_reader(files) { None } else { Some(cause) }
-    }
-
-    /// Checks whether the tags of a template engine explain the errors.
-    fn has_errors_from_tags(&self) -> bool {
-        // The first syntax error that is not ambiguous decides, because later errors may only follow from it.
-        // After a typo such as `<EOT` for `<<EOT`, tags in the text of the heredoc cause errors too.
-        for error in self.syntax_errors() {
-            match self.cause_of_error(error) {
-                ErrorCause::Tag => return true,
-                ErrorCause::Mistake => return false,
-                ErrorCause::Ambiguous => {}
-            }
-        }
-
-        // Without such a syntax error, one error of any lint that a tag causes is enough.
-        self.errors.iter().any(|error| self.cause_of_error(error) == ErrorCause::Tag)
-    }
-
-    fn cause_of_error(&self, error: &Diagnostic) -> ErrorCause {
-        let Some(tag) = tags::at_error(self.text, error.span) else { return ErrorCause::Mistake };
-
-        match tag.syntax {
-            // `<%= name %>` and `<CLUSTER_NAME>` explain an error of any lint.
-            TagSyntax::Erb | TagSyntax::Token => ErrorCause::Tag,
-            // `"{{ key "a" }}"` is either a tag, or a string for consul-template or Helm whose inner quotes
-            // are not escaped. It only counts as a tag in a file without a known language.
-            TagSyntax::Braces if tag.is_quoted && error.lint == syntax_error::NAME => {
-                if self.file_type == FileType::HCL {
-                    ErrorCause::Tag
-                } else {
-                    ErrorCause::Ambiguous
-                }
-            }
-            // Other tags can be meant as text in a string, so they only explain the errors of a few lints.
-            _ if LINTS_THAT_TAGS_EXPLAIN.contains(&error.lint) => ErrorCause::Tag,
-            _ => ErrorCause::Mistake,
-        }
     }
 
     /// Checks whether a file without a language is known to be read as HCL 2: it has a schema or

@@ -21,6 +21,7 @@ pub(super) use redactor::Redactor;
 
 use super::file::ProjectFile;
 use super::{Project, analyzers};
+use crate::analysis::FileReport;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::redact::hide_related_labels;
 use crate::diagnostic::{Diagnostic, RelatedFile};
@@ -56,32 +57,54 @@ impl Derived for FileSecrets {
             return Self { values: whole_text_spans(text), hidden: whole_text_spans(text) };
         }
 
-        // Some values are hidden as a whole. In code, only the revealing parts of a value are hidden.
-        let mut whole_values = report.sensitive.clone();
-        let mut code_values = Vec::new();
-        match analyzers::analyzer_for(path, files) {
-            Some(analyzer) => {
-                code_values = analyzer.secrets(path, files);
-                code_values.extend(literal_arguments(text, "sensitive"));
-            }
-            None => whole_values.extend(secrets_in_other_file(path, files)),
-        }
-        if has_variable_file_name(path) && files.is_confidential(path) {
-            whole_values.extend(all_value_spans(path, text));
-        }
+        let mut values = SecretValues::find(path, &report, files);
 
         // In these files, what looks like a name can be a value that lacks its quotes.
         if is_broken || report.file_type.is_json || has_variable_file_name(path) {
-            whole_values.append(&mut code_values);
+            values.hidden_whole.append(&mut values.in_code);
         }
 
-        let mut hidden = whole_values.clone();
-        hidden.extend(code_values.iter().flat_map(|value| revealing_parts(text, *value)));
+        let mut hidden = values.hidden_parts(text);
         if let Some(carried) = files.option::<CarriedSecrets>() {
             hidden.extend(carried.spans_in(text));
         }
 
-        Self { values: merged([whole_values, code_values].concat()), hidden: merged(hidden) }
+        let all_values = [values.hidden_whole, values.in_code].concat();
+        Self { values: merged(all_values), hidden: merged(hidden) }
+    }
+}
+
+/// The spans of the secret values in a file, by how much of a value is hidden.
+struct SecretValues {
+    hidden_whole: Vec<Span>,
+    /// The values of which only the [revealing parts](revealing_parts) are hidden. In
+    /// `password = try(var.password, "hunter2")`, that is the string.
+    in_code: Vec<Span>,
+}
+
+impl SecretValues {
+    fn find(path: &Path, report: &FileReport, files: Files<'_>) -> Self {
+        let mut hidden_whole = report.sensitive.clone();
+        let mut in_code = Vec::new();
+
+        match analyzers::analyzer_for(path, files) {
+            Some(analyzer) => {
+                in_code = analyzer.secrets(path, files);
+                in_code.extend(literal_arguments(&report.text, "sensitive"));
+            }
+            None => hidden_whole.extend(secrets_in_other_file(path, files)),
+        }
+        if has_variable_file_name(path) && files.is_confidential(path) {
+            hidden_whole.extend(all_value_spans(path, &report.text));
+        }
+        Self { hidden_whole, in_code }
+    }
+
+    /// Returns the spans in `text` that output has to mask, in no particular order.
+    fn hidden_parts(&self, text: &str) -> Vec<Span> {
+        let mut parts = self.hidden_whole.clone();
+        parts.extend(self.in_code.iter().flat_map(|value| revealing_parts(text, *value)));
+        parts
     }
 }
 

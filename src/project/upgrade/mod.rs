@@ -2,6 +2,16 @@
 //!
 //! A root is a module that is deployed by itself. Its constraints and its lock file decide which version of a provider
 //! its child modules get.
+//!
+//! For `rf upgrade aws=6` and a root with `version = "~> 5.0"`, the phases are:
+//!
+//! 1. Check the code with version 5, to tell later which diagnostics are due to the upgrade ([`leftovers`]).
+//! 2. Find the releases that the code already needs ([`needs`]), and the roots that have to keep `~> 5.0` for now
+//!    ([`readiness`]).
+//! 3. Apply the fixes of each major version on the way ([`steps`]). Raising `~> 5.0` to `~> 6.0` is one of the fixes.
+//! 4. Report the code that no fix can change ([`obstacles`]).
+//!
+//! The checks learn the results of the first two phases from an [`UpgradeRun`], of which each check gets a copy.
 
 mod leftovers;
 mod needs;
@@ -20,21 +30,22 @@ use super::fix::{FixSelection, FixSource};
 use super::graph::modules_behind;
 use super::{Fixes, Project};
 use crate::analysis::{EdgeReason, UnitEdge};
-use crate::db::parent;
+use crate::db::{Files, parent};
 use crate::diagnostic::edit::Safety;
 use crate::lints::changed_default;
 use crate::providers::{CatalogOptions, ProviderUpgrade};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, module_paths};
 use crate::terraform::providers::RootVersion;
-use crate::terraform::upgrade::UpgradeRun;
-use foldhash::HashSet;
+use crate::terraform::upgrade::{ModuleProvider, UpgradeRun};
+use foldhash::{HashMap, HashSet};
 use leftovers::EarlierDiagnostics;
+use needs::ModuleNeed;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use steps::UpgradeStep;
 
-/// The lints that can report something about a new version. They run whatever their levels are.
+/// The groups of the lints that can report something about a new version. These lints run whatever their levels are.
 pub(crate) const UPGRADE_LINTS: [&str; 4] = ["correctness", "schema", "suspicious", "deprecated"];
 
 /// Makes a check use the versions that the project has now.
@@ -47,6 +58,20 @@ pub(crate) enum ConstraintPolicy {
     Keep,
 }
 
+/// The result of all steps of an upgrade.
+struct AppliedSteps {
+    fixes: Fixes,
+    /// See [`UpgradeOutcome::default_notes`].
+    default_notes: BTreeSet<String>,
+}
+
+/// What the fixes of a step show, but the fixed code no longer does.
+struct StepPreview {
+    needs: Vec<ModuleNeed>,
+    /// The advice on each old default that a fix writes.
+    default_notes: Vec<String>,
+}
+
 impl Project {
     /// Migrates the code, in memory, to the versions that were passed to [`Self::load_providers`].
     pub(crate) fn upgrade(&mut self, constraints: ConstraintPolicy) -> UpgradeOutcome {
@@ -54,85 +79,60 @@ impl Project {
         let directories = self.files.requested().map(|file| parent(&file.key).to_owned()).collect();
         let modules = self.add_dependencies(&directories);
 
-        let raises_constraints = constraints == ConstraintPolicy::Raise;
-        let mut run = UpgradeRun { directories, raises_constraints, ..UpgradeRun::default() };
-        self.record_old_versions(&modules, &upgrades, &mut run);
+        let mut run = UpgradeRun {
+            directories,
+            raises_constraints: constraints == ConstraintPolicy::Raise,
+            roots_before: find_root_versions(&modules, &upgrades, self.workspace.files()),
+            ..UpgradeRun::default()
+        };
+        run.providers_with_old_lock = find_providers_with_old_lock(&upgrades, &run);
 
-        // The diagnostics with the old versions show which of the later diagnostics are due to the upgrade.
         self.check_with(NO_UPGRADES, &run);
         let earlier_diagnostics = EarlierDiagnostics::from_last_check(self);
-
         let steps = steps::plan_steps(&upgrades, &run, self);
-        if raises_constraints {
-            needs::record_newer_code(&steps, &mut run, self);
-            for upgrade in &upgrades {
-                needs::record_migrated_code(upgrade, &mut run, self.workspace.files());
-            }
 
-            // Which roots have to wait depends on the diagnostics with the new versions.
+        if run.raises_constraints {
+            let rejected_by_old_versions = needs::find_rejected_code(self);
+            needs::record_newer_code(rejected_by_old_versions, &steps, &mut run, self);
+            needs::record_migrated_code(&upgrades, &mut run, self.workspace.files());
+
             self.check_with(&upgrades, &run);
-            readiness::find_waiting_roots(&modules, &mut run, self);
+            run.waiting_roots = readiness::find_waiting_roots(&modules, &run, self);
         }
 
-        let mut notes = BTreeSet::new();
-        let fixes = self.apply_steps(&steps, &mut run, &mut notes);
-        if raises_constraints {
+        let AppliedSteps { fixes, default_notes } = self.apply_steps(&steps, &mut run);
+        if run.raises_constraints {
             self.write_groups.upgraded_files = write_groups::group_by_calls(&fixes.changes, self);
         }
 
         obstacles::add_obstacles(self, &run);
-        UpgradeOutcome { fixes, default_notes: notes, upgrades, run, earlier_diagnostics }
+        UpgradeOutcome { fixes, default_notes, upgrades, run, earlier_diagnostics }
     }
 
-    /// Applies the migrations of each step in turn. If a migration writes an old default into the code, its advice is
-    /// added to `notes`.
-    fn apply_steps(
-        &mut self,
-        steps: &[UpgradeStep],
-        run: &mut UpgradeRun,
-        notes: &mut BTreeSet<String>,
-    ) -> Fixes {
+    /// Applies the fixes of each step in turn, and adds the releases that they need to `run`.
+    fn apply_steps(&mut self, steps: &[UpgradeStep], run: &mut UpgradeRun) -> AppliedSteps {
         let selection = FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe);
         let mut fixer = ProjectFixer::new(self, selection);
+        let mut default_notes = BTreeSet::new();
 
-        for UpgradeStep { upgrades } in steps {
-            // Once a fix is applied, the code no longer shows which release it needs.
-            fixer.project.check_with(upgrades, run);
-            needs::record_fixes(upgrades, run, fixer.project);
-            notes.extend(notes_on_old_defaults(fixer.project));
+        for step in steps {
+            let preview = fixer.project.preview_step(step, run);
+            default_notes.extend(preview.default_notes);
+            needs::record(&preview.needs, run, fixer.project.workspace.files());
 
-            // This check raises the constraints to the recorded releases.
-            fixer.project.check_with(upgrades, run);
+            // With the new needs in `run`, the fixes of the constraints raise them far enough.
+            fixer.project.check_with(&step.upgrades, run);
             fixer.apply_rounds();
         }
-        fixer.finish()
+        AppliedSteps { fixes: fixer.finish(), default_notes }
     }
 
-    /// Records the versions that the roots of the `modules` have, since raising the constraints changes them.
-    fn record_old_versions(
-        &self,
-        modules: &BTreeSet<PathBuf>,
-        upgrades: &[ProviderUpgrade],
-        run: &mut UpgradeRun,
-    ) {
-        let files = self.workspace.files();
-
-        for upgrade in upgrades {
-            for directory in modules {
-                if uses_provider(&files.get(directory), &upgrade.address) {
-                    let roots = RootVersion::in_all_roots(directory, &upgrade.address, files);
-                    run.roots_before.insert((directory.clone(), upgrade.address.clone()), roots);
-                }
-            }
-
-            // For `aws=5..6`, record whether a root is still locked at version 5 or earlier.
-            let Some(old_major) = upgrade.old_major else { continue };
-            let has_old_lock = run
-                .requested_roots(upgrade)
-                .any(|root| root.locked.is_some() && root.is_before(old_major + 1));
-            if has_old_lock {
-                run.providers_with_old_lock.insert(upgrade.address.clone());
-            }
+    /// Checks the project for a step, and reads the offered fixes without applying them.
+    fn preview_step(&mut self, step: &UpgradeStep, run: &UpgradeRun) -> StepPreview {
+        self.check_with(&step.upgrades, run);
+        StepPreview {
+            needs: needs::find_needs_of_fixes(&step.upgrades, self),
+            default_notes: notes_on_old_defaults(self),
         }
     }
 
@@ -164,7 +164,7 @@ impl Project {
         modules
     }
 
-    /// Checks all files against the new versions in `upgrades`.
+    /// Discards all results, and checks all files with the versions in `upgrades` and a copy of `run`.
     fn check_with(&mut self, upgrades: &[ProviderUpgrade], run: &UpgradeRun) {
         self.workspace.set_option(CatalogOptions {
             upgrades: upgrades.to_vec(),
@@ -174,6 +174,38 @@ impl Project {
         self.workspace.outdate_all();
         self.check();
     }
+}
+
+/// Returns the versions that the roots of the `modules` have now. Raising the constraints changes them.
+fn find_root_versions(
+    modules: &BTreeSet<PathBuf>,
+    upgrades: &[ProviderUpgrade],
+    files: Files<'_>,
+) -> HashMap<ModuleProvider, Vec<RootVersion>> {
+    let mut versions = HashMap::default();
+    for ProviderUpgrade { address, .. } in upgrades {
+        for directory in modules {
+            if uses_provider(&files.get(directory), address) {
+                let roots = RootVersion::in_all_roots(directory, address, files);
+                versions.insert((directory.clone(), address.clone()), roots);
+            }
+        }
+    }
+    versions
+}
+
+/// Returns the providers that a requested root still locks at the old version: for `aws=5..6`, at version 5 or earlier.
+fn find_providers_with_old_lock(upgrades: &[ProviderUpgrade], run: &UpgradeRun) -> HashSet<String> {
+    let mut addresses = HashSet::default();
+    for upgrade in upgrades {
+        let Some(old_major) = upgrade.old_major else { continue };
+
+        let mut roots = run.requested_roots(upgrade);
+        if roots.any(|root| root.locked.is_some() && root.is_before(old_major + 1)) {
+            addresses.insert(upgrade.address.clone());
+        }
+    }
+    addresses
 }
 
 /// Checks whether a module declares or uses the provider with an address.

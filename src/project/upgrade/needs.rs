@@ -22,62 +22,107 @@ use crate::version::Version;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
-/// Records the needs of the fixes that the last check has offered.
-pub(super) fn record_fixes(upgrades: &[ProviderUpgrade], run: &mut UpgradeRun, project: &Project) {
-    let files = project.workspace.files();
+/// The release of a provider that some code in a module needs.
+pub(super) struct ModuleNeed {
+    directory: PathBuf,
+    /// The address of the provider.
+    address: String,
+    version: Version,
+}
 
+impl ModuleNeed {
+    fn new(directory: &Path, upgrade: &ProviderUpgrade, version: Version) -> Self {
+        Self { directory: directory.to_owned(), address: upgrade.address.clone(), version }
+    }
+}
+
+/// Adds `needs` to [`UpgradeRun::needed_releases`], which keeps the newest release for each module and provider.
+pub(super) fn record(needs: &[ModuleNeed], run: &mut UpgradeRun, files: Files<'_>) {
+    for ModuleNeed { directory, address, version } in needs {
+        let constraining_callers = |module: &Path| constraining_callers(module, address, files);
+
+        for module in reachable_directories(directory, constraining_callers) {
+            let release = run.needed_releases.entry((module, address.clone())).or_default();
+            *release = version.max(release).clone();
+        }
+    }
+}
+
+/// Returns the callers of a module if it has no constraint for a provider, and so relies on their constraints.
+fn constraining_callers(directory: &Path, address: &str, files: Files<'_>) -> ModuleDirectories {
+    let module = files.get::<Module>(directory);
+    match module.requirements.oldest_allowed_version(address) {
+        Some(_) => ModuleDirectories::default(),
+        None => callers(directory, files),
+    }
+}
+
+/// Returns the needs of the fixes that the last check has offered.
+pub(super) fn find_needs_of_fixes(
+    upgrades: &[ProviderUpgrade],
+    project: &Project,
+) -> Vec<ModuleNeed> {
+    let mut needs = Vec::new();
     for file in project.full_diagnostics() {
         let path = project.workspace.key(file.path);
         for (_, diagnostic) in &file.diagnostics {
             for upgrade in upgrades {
                 if let Some(version) = release_needed_by_fix(diagnostic, upgrade) {
-                    record_need(parent(&path), &upgrade.address, version, run, files);
+                    needs.push(ModuleNeed::new(parent(&path), upgrade, version.clone()));
                 }
             }
         }
     }
+    needs
 }
 
 /// Records the needs of the requested modules that already contain code which a migration writes.
 pub(super) fn record_migrated_code(
-    upgrade: &ProviderUpgrade,
+    upgrades: &[ProviderUpgrade],
     run: &mut UpgradeRun,
     files: Files<'_>,
 ) {
+    for upgrade in upgrades {
+        let needs = find_needs_of_migrated_code(upgrade, run, files);
+        record(&needs, run, files);
+    }
+}
+
+fn find_needs_of_migrated_code(
+    upgrade: &ProviderUpgrade,
+    run: &UpgradeRun,
+    files: Files<'_>,
+) -> Vec<ModuleNeed> {
     let migrations: Vec<_> = provider_migrations(&upgrade.address)
         .iter()
         .filter(|migration| !migration.is_by_hand && migration.default.is_none())
         .filter(|migration| migration.since <= *upgrade.version)
         .collect();
 
-    let directories: Vec<PathBuf> = run
-        .roots_before
-        .keys()
-        .filter(|(directory, address)| {
-            *address == upgrade.address && run.directories.contains(directory)
-        })
-        .map(|(directory, _)| directory.clone())
-        .collect();
+    let mut needs = Vec::new();
+    for (directory, address) in run.roots_before.keys() {
+        if *address != upgrade.address || !run.directories.contains(directory) {
+            continue;
+        }
 
-    for directory in directories {
-        let module = files.get::<Module>(&directory);
+        let module = files.get::<Module>(directory);
         if let Some(version) = release_needed_by(&ModuleSources::new(&module, files), &migrations) {
-            record_need(&directory, &upgrade.address, &version, run, files);
+            needs.push(ModuleNeed::new(directory, upgrade, version));
         }
     }
+    needs
 }
 
 /// Records the needs of code that is already written for a newer version, such as a list that has replaced blocks.
 ///
-/// The old schema rejects such code, and the schema of one of the `steps` accepts it. The last check must have used the
-/// old versions.
+/// Such code is among the code that the old versions have `rejected`, and the schema of one of the `steps` accepts it.
+/// To find that step, the project is checked with each of them.
 pub(super) fn record_newer_code(
+    mut rejected: HashSet<RejectedCode>,
     steps: &[UpgradeStep],
     run: &mut UpgradeRun,
     project: &mut Project,
 ) {
-    let mut rejected = find_rejected_code(project);
-
     for step in steps {
         if rejected.is_empty() {
             return;
@@ -86,48 +131,24 @@ pub(super) fn record_newer_code(
         project.check_with(&step.upgrades, run);
         let still_rejected = find_rejected_code(project);
 
-        // Code that is no longer rejected needs the major version of this step.
-        for code in rejected.difference(&still_rejected) {
-            let upgrade = step
-                .upgrades
-                .iter()
-                .find(|upgrade| schema_address(&upgrade.address) == code.provider);
-            if let Some(ProviderUpgrade { address, first, .. }) = upgrade {
-                let version = Version::start_of(first.major);
-                record_need(&code.module, address, &version, run, project.workspace.files());
-            }
-        }
+        let accepted = rejected.difference(&still_rejected);
+        let needs: Vec<_> = accepted.filter_map(|code| need_of_accepted_code(code, step)).collect();
+        record(&needs, run, project.workspace.files());
+
         rejected.retain(|code| still_rejected.contains(code));
     }
 }
 
-/// Records that the module in a directory needs a version of a provider.
-fn record_need(
-    directory: &Path,
-    address: &str,
-    version: &Version,
-    run: &mut UpgradeRun,
-    files: Files<'_>,
-) {
-    // A module without a constraint relies on the constraints of its callers.
-    let constraining_callers = |module: &Path| match files
-        .get::<Module>(module)
-        .requirements
-        .oldest_allowed_version(address)
-    {
-        Some(_) => ModuleDirectories::default(),
-        None => callers(module, files),
-    };
-
-    for module in reachable_directories(directory, constraining_callers) {
-        let need = run.needed_releases.entry((module, address.to_owned())).or_default();
-        *need = version.max(need).clone();
-    }
+/// Returns the need of code that a `step` is the first to accept: the start of the major version of that step.
+fn need_of_accepted_code(code: &RejectedCode, step: &UpgradeStep) -> Option<ModuleNeed> {
+    let upgrade =
+        step.upgrades.iter().find(|upgrade| schema_address(&upgrade.address) == code.provider)?;
+    Some(ModuleNeed::new(&code.module, upgrade, Version::start_of(upgrade.first.major)))
 }
 
 /// Code that the schema of a provider does not accept.
 #[derive(PartialEq, Eq, Hash)]
-struct RejectedCode {
+pub(super) struct RejectedCode {
     module: PathBuf,
     /// The address of the provider that the schema describes.
     provider: String,
@@ -144,7 +165,7 @@ enum RejectedPlace {
 }
 
 /// Returns the code that a schema has not accepted in the last check.
-fn find_rejected_code(project: &Project) -> HashSet<RejectedCode> {
+pub(super) fn find_rejected_code(project: &Project) -> HashSet<RejectedCode> {
     let mut rejected = HashSet::default();
 
     for file in project.full_diagnostics() {

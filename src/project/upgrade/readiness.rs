@@ -2,6 +2,9 @@
 //!
 //! Only the old constraint tells a later run that a module still needs the old defaults. So a root *waits*, and keeps
 //! its constraints, until all of its local modules are migrated.
+//!
+//! If the roots `prod` and `staging` both call `modules/network`, and only `staging` is upgraded, a migration of the
+//! shared module would break `prod`. The module stays as it is, and `staging` waits.
 
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
@@ -11,7 +14,9 @@ use crate::project::file::{FilePurpose, ProjectFile};
 use crate::providers::ProviderUpgrade;
 use crate::terraform::edges::call_edges;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
+use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -22,16 +27,17 @@ struct PendingMigration<'p> {
     diagnostic: FullDiagnostic,
 }
 
-/// Fills [`UpgradeRun::waiting_roots`]. The project must have been checked with the new versions.
+/// Returns the [`UpgradeRun::waiting_roots`]. The project must have been checked with the new versions.
 pub(super) fn find_waiting_roots(
     modules: &BTreeSet<PathBuf>,
-    run: &mut UpgradeRun,
+    run: &UpgradeRun,
     project: &Project,
-) {
-    let files = project.workspace.files();
+) -> HashMap<PathBuf, WaitReason> {
+    let mut search = WaitingRootSearch { run, project, waiting_roots: HashMap::default() };
+
     for directory in modules {
-        if let Some(reason) = find_unknown_code(directory, files) {
-            make_roots_wait(directory, &reason, run, project);
+        if let Some(reason) = find_unknown_code(directory, project.workspace.files()) {
+            search.add_roots_of(directory, &reason);
         }
     }
 
@@ -46,31 +52,71 @@ pub(super) fn find_waiting_roots(
         } else if diagnostics.next().is_some() {
             // The file has old code, but this run does not write it.
             let reason = WaitReason::NotInRun { path: file.entry.path.display().to_string() };
-            make_roots_wait(directory, &reason, run, project);
+            search.add_roots_of(directory, &reason);
         }
     }
 
-    propagate_waiting(&migrations, run, project);
+    search.add_roots_with_shared_modules(&migrations);
+    search.waiting_roots
 }
 
-/// Makes the roots wait that share a module with a root which keeps its old version.
-///
-/// The shared module cannot be migrated, since that would break the old root. Each root that starts to wait can hold
-/// back further modules, so the search is repeated until it finds no more roots.
-fn propagate_waiting(migrations: &[PendingMigration<'_>], run: &mut UpgradeRun, project: &Project) {
-    let files = project.workspace.files();
+struct WaitingRootSearch<'a> {
+    run: &'a UpgradeRun,
+    project: &'a Project,
+    /// The roots that were found so far, each with the first reason.
+    waiting_roots: HashMap<PathBuf, WaitReason>,
+}
 
-    loop {
-        let count_before = run.waiting_roots.len();
-        for PendingMigration { directory, diagnostic } in migrations {
-            if is_held_back(diagnostic, directory, run) {
-                let module = files.shown_directory(directory).display().to_string();
-                make_roots_wait(directory, &WaitReason::CallerNotUpgraded { module }, run, project);
+impl WaitingRootSearch<'_> {
+    /// Adds the requested roots that run the module in `directory`.
+    fn add_roots_of(&mut self, directory: &Path, reason: &WaitReason) {
+        let project = self.project;
+
+        for ProviderUpgrade { address, .. } in project.upgrades() {
+            for root in roots_before(directory, address, project.workspace.files()) {
+                if self.gets_new_version(&root) {
+                    self.waiting_roots.insert(root.directory, reason.clone());
+                }
             }
         }
-        if run.waiting_roots.len() == count_before {
-            return;
+    }
+
+    /// Adds the roots that share a module with a root which keeps its old version.
+    ///
+    /// Each root that starts to wait can hold back further modules, so the search is repeated until it finds no more
+    /// roots.
+    fn add_roots_with_shared_modules(&mut self, migrations: &[PendingMigration<'_>]) {
+        let files = self.project.workspace.files();
+
+        loop {
+            let count_before = self.waiting_roots.len();
+            for migration in migrations {
+                if self.is_held_back(migration) {
+                    let module = files.shown_name(migration.directory);
+                    self.add_roots_of(
+                        migration.directory,
+                        &WaitReason::CallerNotUpgraded { module },
+                    );
+                }
+            }
+            if self.waiting_roots.len() == count_before {
+                return;
+            }
         }
+    }
+
+    /// Checks whether a migration needs a version that one of the roots of its module does not get.
+    fn is_held_back(&self, migration: &PendingMigration<'_>) -> bool {
+        let Some(release) = migration.diagnostic.fix_needs() else { return false };
+
+        let key = (migration.directory.to_owned(), release.address.clone());
+        let Some(roots) = self.run.roots_before.get(&key) else { return false };
+        roots.iter().any(|root| !self.gets_new_version(root) && root.stays_before(&release.version))
+    }
+
+    /// Checks whether a root is requested, and has no reason to wait so far.
+    fn gets_new_version(&self, root: &RootVersion) -> bool {
+        self.run.upgrades_root(root) && !self.waiting_roots.contains_key(&root.directory)
     }
 }
 
@@ -85,26 +131,6 @@ fn upgrade_diagnostics(
         .into_iter()
         .map(|(_, diagnostic)| diagnostic)
         .filter(|diagnostic| is_about_upgrade(diagnostic, project.workspace.files()))
-}
-
-/// Checks whether the fix of a diagnostic needs a version that a root of the module in `directory` does not get.
-fn is_held_back(diagnostic: &FullDiagnostic, directory: &Path, run: &UpgradeRun) -> bool {
-    let Some(release) = diagnostic.fix_needs() else { return false };
-
-    let key = (directory.to_owned(), release.address.clone());
-    let Some(roots) = run.roots_before.get(&key) else { return false };
-    roots.iter().any(|root| !run.upgrades_root(root) && root.stays_before(&release.version))
-}
-
-/// Records that the requested roots which run the module in `directory` have to wait.
-fn make_roots_wait(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project: &Project) {
-    for ProviderUpgrade { address, .. } in project.upgrades() {
-        for root in roots_before(directory, address, project.workspace.files()) {
-            if run.upgrades_root(&root) {
-                run.waiting_roots.insert(root.directory, reason.clone());
-            }
-        }
-    }
 }
 
 /// Finds a file of a module, or a local module that it calls, whose code is not known.

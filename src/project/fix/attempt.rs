@@ -1,0 +1,130 @@
+//! Applies one round of fixes, and undoes those that may have caused errors.
+//!
+//! A *regression* is an increase of the errors in a unit, such as a Terraform module. It is blamed on the fixes in
+//! that unit first. If it remains without them, it is blamed on the unsafe fixes in the units that it depends on: a
+//! fix that removes `variable "zone"` from a module breaks a caller that passes `zone = "a"`.
+
+use super::FixSource;
+use super::bisection::{BisectionScope, FixBatch};
+use super::guard::{FixGuard, RoundRegressions};
+use super::round::PendingFile;
+use crate::project::Project;
+use std::collections::BTreeMap;
+
+/// The result of [`attempt_round`].
+pub(super) struct RoundOutcome {
+    /// The files that now have their fixed texts.
+    pub(super) kept: Vec<PendingFile>,
+    pub(super) failures: FailedBatches,
+}
+
+/// The failed batches of a round.
+pub(super) type FailedBatches = BTreeMap<BisectionScope, FailedBatch>;
+
+/// The fixes of a round that were undone, and that are bisected together.
+#[derive(Default)]
+pub(super) struct FailedBatch {
+    pub(super) batch: FixBatch,
+    /// One of the errors that they have caused.
+    pub(super) error: String,
+}
+
+/// Gives the files of a `round` their fixed texts, and restores the files whose fixes may have caused errors.
+pub(super) fn attempt_round(
+    round: Vec<PendingFile>,
+    source: FixSource<'_>,
+    project: &mut Project,
+) -> RoundOutcome {
+    let guard = FixGuard::new(&round, project);
+    for pending in &round {
+        project.carry_secrets(&pending.after, &pending.carried_secrets);
+    }
+    set_texts_and_check(round.iter().map(|pending| (pending.file, &*pending.after)), project);
+
+    // Legacy syntax can hide errors, so new errors are no reason to undo its fixes.
+    if source == FixSource::LegacySyntax {
+        return RoundOutcome { kept: round, failures: FailedBatches::new() };
+    }
+    undo_harmful_fixes(round, &guard, project)
+}
+
+/// Restores the files of an applied round whose fixes may have caused regressions.
+fn undo_harmful_fixes(
+    mut applied: Vec<PendingFile>,
+    guard: &FixGuard,
+    project: &mut Project,
+) -> RoundOutcome {
+    // A regression is most likely due to the fixes in its own unit.
+    let regressions = guard.regressions(project);
+    let in_broken_units =
+        take_with_linked_files(&mut applied, |pending| regressions.may_be_due_to(pending, project));
+    restore_texts(&in_broken_units, project);
+
+    let remaining_regressions =
+        if in_broken_units.is_empty() { regressions.clone() } else { guard.regressions(project) };
+
+    // The regressions that remain come from other units, whose fixes are then searched as one batch.
+    let dependencies = guard.fixed_dependencies(&remaining_regressions);
+    let in_dependencies =
+        take_with_linked_files(&mut applied, |pending| dependencies.contains(&*pending.unit));
+    restore_texts(&in_dependencies, project);
+
+    let blames_dependencies = !in_dependencies.is_empty();
+    let mut failures = FailedBatches::new();
+    for pending in in_dependencies {
+        add_failure(&mut failures, BisectionScope::AcrossUnits, pending, &remaining_regressions);
+    }
+    for pending in in_broken_units {
+        // The unit was still broken without its own fixes, so they get another chance.
+        if blames_dependencies && remaining_regressions.has_unit(&pending.unit) {
+            continue;
+        }
+        let scope = BisectionScope::Unit(pending.unit.clone());
+        add_failure(&mut failures, scope, pending, &regressions);
+    }
+    RoundOutcome { kept: applied, failures }
+}
+
+/// Adds the fixes of an `undone` file to the batch of a `scope`, with an error from the `regressions`.
+fn add_failure(
+    failures: &mut FailedBatches,
+    scope: BisectionScope,
+    undone: PendingFile,
+    regressions: &RoundRegressions,
+) {
+    let failure = failures.entry(scope).or_default();
+    failure.error = regressions.describe_new_error(&undone.unit);
+    failure.batch.extend(undone.batch);
+}
+
+/// Takes the files that `is_blamed` accepts out of a round. A fix that changes several files cannot be undone in
+/// parts, so the files that may share a fix with a taken file are taken too.
+fn take_with_linked_files(
+    round: &mut Vec<PendingFile>,
+    is_blamed: impl Fn(&PendingFile) -> bool,
+) -> Vec<PendingFile> {
+    let mut taken: Vec<_> = round.extract_if(.., |pending| is_blamed(pending)).collect();
+
+    // The list grows while it is searched.
+    let mut next = 0;
+    while let Some(file) = taken.get(next) {
+        let linked: Vec<_> = round.extract_if(.., |other| other.may_share_fix_with(file)).collect();
+        taken.extend(linked);
+        next += 1;
+    }
+    taken
+}
+
+/// Gives `files` their texts from before the round, and checks the project.
+fn restore_texts(files: &[PendingFile], project: &mut Project) {
+    set_texts_and_check(files.iter().map(|pending| (pending.file, &*pending.before.text)), project);
+}
+
+/// Sets the texts of the files with these indexes, and checks the project.
+fn set_texts_and_check<'t>(texts: impl Iterator<Item = (usize, &'t str)>, project: &mut Project) {
+    for (index, text) in texts {
+        let path = project.files[index].entry.path.clone();
+        project.set_document(&path, Some(text));
+    }
+    project.check();
+}

@@ -4,7 +4,6 @@ pub(crate) use super::NAME;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::{Name, Span};
-use crate::syntax::document::Node;
 
 /// Reports a value that is not the `expected` kind of address.
 pub(crate) fn expected(span: Span, expected: &str) -> Diagnostic {
@@ -38,10 +37,8 @@ pub(crate) fn wildcard(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, message).help("write `ignore_changes = all`")
 }
 
-/// Reports a list in `ignore_changes` that contains `all`.
-pub(crate) fn all_in_list(list: Node<'_>) -> Diagnostic {
-    let span = list.value_span();
-    let keyword = if list.is_json() { "\"all\"" } else { "all" };
+/// Reports a list in `ignore_changes` that contains `all`. `keyword` is how the syntax of the file writes `all`.
+pub(crate) fn all_in_list(span: Span, keyword: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, "`all` in a list is the name of an attribute")
         .fix(Fix::risky("write it without a list", [Edit::replace(span, keyword)]))
 }

@@ -30,7 +30,8 @@ pub(super) fn check_ignored_changes(evaluator: &mut BlockEvaluator<'_>, list: No
     if lists_all && resource.is_none_or(|resource| resource.member.get("all").is_none()) {
         // Without a schema, this resource may have such an attribute.
         let severity = Severity::error_if(resource.is_some());
-        let diagnostic = invalid_address::all_in_list(list);
+        let keyword = if list.is_json() { "\"all\"" } else { "all" };
+        let diagnostic = invalid_address::all_in_list(list.value_span(), keyword);
         evaluator.report_mistake(diagnostic.at_most(severity));
         return;
     }

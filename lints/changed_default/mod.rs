@@ -6,15 +6,20 @@
 //!   # `sku` is not set. Its default is "Basic" in version 3 of `azurerm`, and "Standard" in version 4.
 //! }
 //! ```
+//!
+//! A *migration* describes one change of a provider, such as this new default. A *root* is a root module that runs the
+//! checked module. Each root can have another version of the provider before the upgrade.
+
+mod fix;
 
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint::declare_lint;
 use crate::lint_files::migrations::{Migration, provider_migrations};
-use crate::migration::{MigrationMatch, is_fixable_block, migration_matches, setting_name};
+use crate::migration::{MigrationMatch, migration_matches, setting_name};
 use crate::providers::ProviderUpgrade;
+use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::Declaration;
@@ -48,19 +53,20 @@ fn check_upgrade(upgrade: &ProviderUpgrade, context: &ModuleContext<'_>) {
         crosses_major(root, migration.since.major, upgrade, files.option())
     };
 
-    let mut migrations = Vec::new();
-    for migration in provider_migrations(&upgrade.address) {
-        if migration.default.is_none() || migration.since.major > upgrade.version.major {
-            continue;
-        }
-        // Code without a required argument cannot have run with the new version.
-        if migration.is_required || roots.iter().any(|root| had_old_default(root, migration)) {
-            migrations.push(migration);
-        }
-    }
+    // Code without a required argument cannot have run with the new version, whatever its roots say.
+    let affects_module = |migration: &Migration| {
+        migration.is_required || roots.iter().any(|root| had_old_default(root, migration))
+    };
+    let migrations: Vec<_> = provider_migrations(&upgrade.address)
+        .iter()
+        .filter(|migration| changes_default(migration, upgrade) && affects_module(migration))
+        .collect();
 
     for matched in migration_matches(context, &migrations) {
-        let Some(mut diagnostic) = check_argument(&matched, upgrade, context) else { continue };
+        let Some(default_use) = DefaultUse::find(&matched, upgrade, context) else { continue };
+
+        let mut diagnostic = default_use.diagnostic(&matched, upgrade);
+        fix::add_fix(&mut diagnostic, &matched, default_use.owner, upgrade, context);
 
         // If a root may have the new default already, writing the old default could change its objects.
         if !matched.migration.is_required
@@ -73,48 +79,85 @@ fn check_upgrade(upgrade: &ProviderUpgrade, context: &ModuleContext<'_>) {
     }
 }
 
-/// Returns a diagnostic if a block relies on the default that a migration changes.
-fn check_argument(
-    matched: &MigrationMatch<'_>,
-    upgrade: &ProviderUpgrade,
-    context: &ModuleContext<'_>,
-) -> Option<FullDiagnostic> {
-    let MigrationMatch { migration, setting, block, .. } = matched;
-    let old_default = migration.default.as_ref()?;
+/// Checks whether a migration changes a default, in the version of an upgrade or before it.
+fn changes_default(migration: &Migration, upgrade: &ProviderUpgrade) -> bool {
+    migration.default.is_some() && migration.since.major <= upgrade.version.major
+}
 
-    let owner = context.declaration_at(block.file, block.header())?;
-    if context.module.requirements.address(owner.provider_name()?) != upgrade.address {
-        return None;
-    }
-    // An override file may set the argument.
-    if !owner.overrides.is_empty() {
-        return None;
-    }
-    if !migration.is_required && is_ignored(matched, owner, context) {
-        return None;
-    }
+/// A block that relies on the default of an argument.
+struct DefaultUse<'a> {
+    /// The declaration that contains the block.
+    owner: &'a Declaration,
+    /// The default before the upgrade, as HCL.
+    old_default: &'a str,
+    argument: DefaultedArgument,
+}
 
-    let (span, state) = match setting.items[..] {
-        [] => (block.header(), "is not set"),
-        [argument] if !argument.is_block() && can_be_null(argument, context) => {
-            (argument.value_span(), "can be `null`")
+/// The reason why an argument gets its default.
+#[derive(Clone, Copy)]
+enum DefaultedArgument {
+    /// The block does not have the argument.
+    Unset,
+    /// `sku = var.sku`, where the value at this span can be `null`.
+    Nullable(Span),
+}
+
+impl<'a> DefaultUse<'a> {
+    /// Returns `None` unless the change of the default affects the block that a migration has matched.
+    fn find(
+        matched: &'a MigrationMatch<'_>,
+        upgrade: &ProviderUpgrade,
+        context: &'a ModuleContext<'_>,
+    ) -> Option<Self> {
+        let MigrationMatch { migration, setting, block, .. } = matched;
+        let old_default = migration.default.as_deref()?;
+
+        let owner = context.declaration_at(block.file, block.header())?;
+        if context.module.requirements.address(owner.provider_name()?) != upgrade.address {
+            return None;
         }
-        _ => return None,
-    };
+        // An override file may set the argument.
+        if !owner.overrides.is_empty() {
+            return None;
+        }
+        if !migration.is_required && is_ignored(matched, owner, context) {
+            return None;
+        }
 
-    let name = &setting.name;
-    let version = format!("{} {}", upgrade.address, migration.since.major);
-    let change = match old_default.as_str() {
-        "null" => "has a default".to_owned(),
-        _ => format!("its default is no longer `{old_default}`"),
-    };
-    let message = format!("`{name}` {state}, and {change} in {version}");
+        let argument = match setting.items[..] {
+            [] => DefaultedArgument::Unset,
+            [argument] if !argument.is_block() && can_be_null(argument, context) => {
+                DefaultedArgument::Nullable(argument.value_span())
+            }
+            _ => return None,
+        };
+        Some(Self { owner, old_default, argument })
+    }
 
-    let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
-    diagnostic.set_provider(&upgrade.address);
-    diagnostic.text_mut().help.clone_from(&migration.help);
-    add_fix(&mut diagnostic, matched, owner, upgrade, context);
-    Some(diagnostic)
+    /// Creates the diagnostic, without a fix.
+    fn diagnostic(
+        &self,
+        matched: &MigrationMatch<'_>,
+        upgrade: &ProviderUpgrade,
+    ) -> FullDiagnostic {
+        let MigrationMatch { migration, setting, block, .. } = matched;
+
+        let (span, state) = match self.argument {
+            DefaultedArgument::Unset => (block.header(), "is not set"),
+            DefaultedArgument::Nullable(value) => (value, "can be `null`"),
+        };
+        let change = match self.old_default {
+            "null" => "has a default".to_owned(),
+            old_default => format!("its default is no longer `{old_default}`"),
+        };
+        let version = format!("{} {}", upgrade.address, migration.since.major);
+        let message = format!("`{}` {state}, and {change} in {version}", setting.name);
+
+        let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
+        diagnostic.set_provider(&upgrade.address);
+        diagnostic.text_mut().help.clone_from(&migration.help);
+        diagnostic
+    }
 }
 
 /// Checks whether `ignore_changes` covers the argument, so that existing objects keep their value.
@@ -139,69 +182,4 @@ fn can_be_null(argument: Node<'_>, context: &ModuleContext<'_>) -> bool {
         Some(values) if values.iter().all(Type::is_never_null) => false,
         _ => context.origins(argument).iter().any(|origin| matches!(origin, ValueOrigin::Null)),
     }
-}
-
-/// Gives a diagnostic the fix that keeps the old default, or the reason why there is no fix.
-fn add_fix(
-    diagnostic: &mut FullDiagnostic,
-    matched: &MigrationMatch<'_>,
-    owner: &Declaration,
-    upgrade: &ProviderUpgrade,
-    context: &ModuleContext<'_>,
-) {
-    let MigrationMatch { migration, block, .. } = matched;
-
-    if migration.is_by_hand {
-        diagnostic.refuse_fix(MigrationRefusal::NeedsDecision);
-    } else if let Some(refusal) = context.why_not_rewritable(block.file) {
-        diagnostic.refuse_fix(refusal);
-    } else if let Some(fix) = write_default(matched)
-        && is_fixable_block(owner, context)
-    {
-        diagnostic.set_migration(fix, Vec::new());
-        // A fix replaces the help, but the advice of the migration still applies.
-        diagnostic.text_mut().help.clone_from(&migration.help);
-
-        if fix_needs_new_version(matched, owner, context) {
-            diagnostic.set_fix_needs(&upgrade.address, &migration.since);
-        }
-    }
-}
-
-/// Returns the fix that writes out the old default.
-fn write_default(matched: &MigrationMatch<'_>) -> Option<Fix> {
-    let MigrationMatch { migration, setting, .. } = matched;
-    let old_default = migration.default.as_deref()?;
-    let path = migration.replacement(&setting.name).unwrap_or_else(|| setting.name.clone());
-
-    let edits = if let Some(argument) = setting.items.first() {
-        let value = argument.value_span();
-        if argument.word() == "null" {
-            // `sku = null` becomes `sku = "Basic"`.
-            vec![Edit::replace(value, old_default)]
-        } else {
-            // `sku = var.sku` becomes `sku = coalesce(var.sku, "Basic")`.
-            Edit::around(value, "coalesce(", format!(", {old_default})")).into()
-        }
-    } else if let Some((_, attribute)) = path.split_once('.') {
-        // The path `block.attribute` is written as `block { attribute = … }`.
-        vec![setting.block_insertion(attribute, old_default)?]
-    } else {
-        vec![setting.attribute_insertion(old_default)?]
-    };
-    Some(Fix::risky(format!("write `{path} = {old_default}`"), edits))
-}
-
-/// Checks whether the fixed code may only work with the new version of the provider.
-fn fix_needs_new_version(
-    matched: &MigrationMatch<'_>,
-    owner: &Declaration,
-    context: &ModuleContext<'_>,
-) -> bool {
-    // Early releases of the previous major version may lack the argument.
-    let path = [owner.symbol.type_name().unwrap_or_default(), &matched.setting.name];
-    let old_argument = context.typing().schema_fit(owner).and_then(|fit| fit.former_member(&path));
-    let is_top_level = matched.block.header() == owner.header;
-
-    matched.migration.is_required || (is_top_level && old_argument.is_none())
 }

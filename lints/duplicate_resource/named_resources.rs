@@ -5,6 +5,9 @@
 //!   name = "/apps/${var.name}" # two calls with the same `name` manage the same log group
 //! }
 //! ```
+//!
+//! The *identity* of a resource consists of the arguments that tell its object from other objects of its type. The
+//! *key* of an argument is a form of its value that can be compared between two calls.
 
 use super::identity::ResourceIdentity;
 use crate::db::{Derived, Files};
@@ -29,6 +32,7 @@ pub(super) struct NamedResource {
     pub(super) header: Span,
     /// The names of all variables that the identity depends on.
     pub(super) variables: BTreeSet<String>,
+    /// The variables that need a value, since the cloud would choose a name otherwise.
     name_variables: Vec<NameVariable>,
 }
 
@@ -38,6 +42,28 @@ struct NameVariable {
     name: String,
     /// Whether its default is neither `null` nor empty.
     has_default_name: bool,
+}
+
+impl NameVariable {
+    /// Returns the variable that is the whole value of an argument, if there is one.
+    fn of(argument: Node<'_>, module: &Module, typing: &Typing) -> Option<Self> {
+        let tree = argument.document().template_tree(argument.value()?)?;
+        let ["var", name] = plain_reference(tree.expression())?[..] else { return None };
+        let variable = module.find_by_names(SymbolKind::Variable, &[name])?;
+
+        Some(Self {
+            name: variable.symbol.name().to_owned(),
+            has_default_name: typing.default_of(variable).is_some_and(Type::is_never_empty),
+        })
+    }
+
+    /// Checks whether the variable certainly has a name in a `call`, from an argument or from its default.
+    fn has_name_in(&self, call: &ScenarioInstance<'_>, context: &ModuleContext<'_>) -> bool {
+        if context.argument(call.declaration, &self.name).is_none() {
+            return self.has_default_name;
+        }
+        context.argument_key(call, &self.name).is_some_and(|key| key != ArgumentKey::Unset)
+    }
 }
 
 /// The [`NamedResource`]s of the module in a directory. If several resources depend on the same variables, only
@@ -73,6 +99,7 @@ impl Derived for NamedResources {
 }
 
 impl NamedResource {
+    /// Returns `None` unless two calls with the same arguments certainly manage the same object with this resource.
     fn new(resource: &Declaration, typing: &Typing, sources: &ModuleSources<'_>) -> Option<Self> {
         let module = sources.module;
         if resource.repetition.is_some() || !module.is_reliable(resource) {
@@ -91,15 +118,9 @@ impl NamedResource {
         let mut name_variables = Vec::new();
         for name in &identity.names {
             let argument = find_item(name)?;
-            if typing.value_of(argument).is_never_empty() {
-                continue;
+            if !typing.value_of(argument).is_never_empty() {
+                name_variables.push(NameVariable::of(argument, module, typing)?);
             }
-
-            let variable = whole_variable(argument, module)?;
-            name_variables.push(NameVariable {
-                name: variable.symbol.name().to_owned(),
-                has_default_name: typing.default_of(variable).is_some_and(Type::is_never_empty),
-            });
         }
 
         let mut variables = BTreeSet::new();
@@ -124,25 +145,17 @@ impl NamedResource {
         call: &ScenarioInstance<'_>,
         context: &ModuleContext<'_>,
     ) -> Option<Vec<ArgumentKey>> {
-        let has_argument = |variable: &str| context.argument(call.declaration, variable).is_some();
-
-        for variable in &self.name_variables {
-            let has_name = if has_argument(&variable.name) {
-                context.argument_key(call, &variable.name)? != ArgumentKey::Unset
-            } else {
-                variable.has_default_name
-            };
-            if !has_name {
-                return None;
-            }
+        if !self.name_variables.iter().all(|variable| variable.has_name_in(call, context)) {
+            return None;
         }
 
+        // Calls with different `providers` can be for different accounts or regions.
         let mut keys = vec![context.argument_key(call, "providers")?];
         for variable in &self.variables {
             let key = context.argument_key(call, variable)?;
             // `name = null` and `name = ""` compare like a missing argument. But only a missing argument gets the
             // default of the variable, so the values may differ.
-            if key == ArgumentKey::Unset && has_argument(variable) {
+            if key == ArgumentKey::Unset && context.argument(call.declaration, variable).is_some() {
                 return None;
             }
             keys.push(key);
@@ -155,13 +168,6 @@ impl NamedResource {
 fn may_configure_provider(module: &Module) -> bool {
     let mut providers = module.declarations.iter().filter_map(|block| block.provider());
     module.may_hide(&["provider"]) || providers.any(|provider| provider.has_settings)
-}
-
-/// Returns the variable that is the whole value of an argument, as in `name = var.name`.
-fn whole_variable<'m>(argument: Node<'_>, module: &'m Module) -> Option<&'m Declaration> {
-    let tree = argument.document().template_tree(argument.value()?)?;
-    let ["var", name] = plain_reference(tree.expression())?[..] else { return None };
-    module.find_by_names(SymbolKind::Variable, &[name])
 }
 
 /// Returns the variables that an argument of `resource` depends on, or `None` if its value can differ between

@@ -12,6 +12,7 @@ pub(crate) mod messages;
 
 mod edits;
 mod rootform;
+mod safety;
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
@@ -23,6 +24,7 @@ use crate::syntax::document::Document;
 use crate::syntax::literal::{group, is_trivia, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind as T};
 use edits::{ValuePosition, innermost, remove_wrappers};
+use safety::fix_safety;
 
 declare_lint! {
     name: "interpolation-only",
@@ -54,6 +56,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
             continue;
         }
 
+        // A wrapper starts with the quote directly before its `${`.
         let (before, rest) = tokens.split_at(interpolation - 1);
         let Some(wrapper) = leading_wrapper(rest) else { continue };
         let after = &rest[wrapper.len()..];
@@ -90,46 +93,6 @@ fn leading_wrapper(tokens: &[Token]) -> Option<&[Token]> {
     wrapped(template).is_some().then_some(template)
 }
 
-/// Returns `Safe` if an expression means the same without its wrapper. The tokens `after` follow the wrapper.
-fn fix_safety(expression: &[Token], after: &[Token], language: &Language) -> Safety {
-    let keeps_value = match language.name {
-        // Packer does not know a bare name as in `"${name}"`, so another program must be replacing it.
-        "packer" => expression.len() > 1,
-        "bake" | "terragrunt" => true,
-        // `terraform fmt` removes these interpolations too.
-        _ => language.semantics == Semantics::Terraform,
-    };
-    // Other programs may convert the value of a wrapper to a string, which only leaves strings unchanged.
-    if !keeps_value && !is_string(expression) {
-        return Safety::Unsafe;
-    }
-
-    // An index in an object key can make the key ambiguous, but not if it is a reference such as `var.name`.
-    let is_reference = expression.get(1).is_some_and(|token| token.kind == T::Dot);
-    if is_reference || !may_index_key(after) { Safety::Safe } else { Safety::Unsafe }
-}
-
-/// Checks whether the tokens `after` a value may be the rest of an object key in which it is an
-/// index. `{ a["${0}"] = b }` is valid, but `{ a[0] = b }` is not.
-fn may_index_key(after: &[Token]) -> bool {
-    let mut kinds = after.iter().map(|token| token.kind).skip_while(|kind| is_trivia(*kind));
-    if kinds.next() != Some(T::CloseBracket) {
-        return false;
-    }
-
-    // Skip the rest of the traversal, and look at what follows it.
-    let mut depth = 0;
-    for kind in kinds {
-        let is_step =
-            matches!(kind, T::Dot | T::Identifier | T::Number | T::OpenBracket | T::BlockComment);
-        if depth <= 0 && !is_step {
-            return matches!(kind, T::Equal | T::Colon);
-        }
-        depth += kind.nesting();
-    }
-    false
-}
-
 /// Checks whether the expression is a single quoted string or heredoc.
 fn is_string(tokens: &[Token]) -> bool {
     tokens.first().is_some_and(|first| matches!(first.kind, T::OpenQuote | T::OpenHeredoc))
@@ -140,17 +103,23 @@ fn is_string(tokens: &[Token]) -> bool {
 /// object or an operand. `before` and `after` are the tokens around it.
 fn is_whole_value(text: &str, before: &[Token], wrapper: &[Token], after: &[Token]) -> bool {
     let Some(previous) = before.iter().rfind(|token| !is_trivia(token.kind)) else { return false };
-    match previous.kind {
-        T::OpenBracket | T::OpenParen => {
-            // Without quotes, `for` as the first item would start a `for` expression.
-            if innermost(wrapper).first().is_some_and(|first| first.text(text) == "for") {
-                return false;
-            }
-        }
-        T::Equal | T::Comma | T::Colon | T::FatArrow => {}
-        _ => return false,
-    }
+    starts_value(text, previous.kind, wrapper) && ends_value(previous.kind, after)
+}
 
+/// Checks whether the expression in a `wrapper` can start a value after a token of the kind `previous`.
+fn starts_value(text: &str, previous: T, wrapper: &[Token]) -> bool {
+    match previous {
+        // Without quotes, `for` as the first item would start a `for` expression.
+        T::OpenBracket | T::OpenParen => {
+            innermost(wrapper).first().is_none_or(|first| first.text(text) != "for")
+        }
+        T::Equal | T::Comma | T::Colon | T::FatArrow => true,
+        _ => false,
+    }
+}
+
+/// Checks whether the tokens `after` a wrapper end the value, which started after a token of the kind `previous`.
+fn ends_value(previous: T, after: &[Token]) -> bool {
     let Some(next) = after.iter().find(|token| !is_trivia(token.kind)) else { return true };
     if matches!(next.kind, T::Comma | T::CloseBracket | T::CloseParen | T::CloseBrace) {
         return true;
@@ -158,7 +127,7 @@ fn is_whole_value(text: &str, before: &[Token], wrapper: &[Token], after: &[Toke
 
     // The value of an attribute ends with its line.
     let next_on_line = after.iter().find(|token| token.kind != T::BlockComment);
-    previous.kind == T::Equal && next_on_line.is_some_and(|token| token.kind.ends_line())
+    previous == T::Equal && next_on_line.is_some_and(|token| token.kind.ends_line())
 }
 
 /// Checks a wrapper that is not a whole value, so that its expression may need parentheses.

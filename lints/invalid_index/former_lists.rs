@@ -9,6 +9,9 @@
 //! ```
 //!
 //! Inference finds some of these mistakes too, but not inside `try`, whose fallback would silently take over.
+//!
+//! The *origins* of a value are the places that it can come from. With `info = helm_release.web.metadata` in `locals`,
+//! that attribute is the origin of `local.info`, so `local.info[0]` is reported too.
 
 use super::messages::{index_on_former_list, lookup_of_removed};
 use crate::db::Files;
@@ -47,6 +50,30 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     }
 }
 
+/// An expression with some steps after it, such as the part of `helm_release.web.metadata[0]` before the index.
+#[derive(Clone, Copy)]
+struct AccessPath<'e> {
+    start: &'e Expression,
+    steps: &'e [Decorated<TraversalOperator>],
+}
+
+impl<'e> AccessPath<'e> {
+    fn of(traversal: &'e Traversal) -> Self {
+        Self { start: &traversal.expr, steps: &traversal.operators }
+    }
+}
+
+/// The way in which code treats a value as a list.
+#[derive(Clone, Copy)]
+enum ListUse {
+    /// `list[0]` or `list.0`
+    FirstElement,
+    /// `one(list)`, with the span of the call.
+    One { call: Span },
+    /// `[for element in list : …]`
+    Loop,
+}
+
 /// A checker for the value of one attribute.
 struct FormerListChecker<'a> {
     context: &'a ModuleContext<'a>,
@@ -68,9 +95,9 @@ impl FormerListChecker<'_> {
     fn check_indexes(&self, traversal: &Traversal) {
         for (position, step) in traversal.operators.iter().enumerate() {
             if selects_first_element(step) {
-                let span = self.tree.span_of(step);
-                let fix = Fix::risky("remove the index", [Edit::delete(span)]);
-                self.check_list_use(&traversal.expr, &traversal.operators[..position], span, fix);
+                let list =
+                    AccessPath { start: &traversal.expr, steps: &traversal.operators[..position] };
+                self.check_list_use(list, ListUse::FirstElement, self.tree.span_of(step));
             }
         }
     }
@@ -79,10 +106,8 @@ impl FormerListChecker<'_> {
     fn check_call(&self, call: &FuncCall, call_span: Span) {
         match (call.name.name.as_str(), call.args.get(0), call.args.get(1)) {
             ("one", Some(argument @ Expression::Traversal(list)), None) => {
-                let span = self.tree.span_of(argument);
-                let edit = Edit::replace(call_span, self.attribute.text(span));
-                let fix = Fix::risky("remove `one`", [edit]);
-                self.check_list_use(&list.expr, &list.operators, span, fix);
+                let list_use = ListUse::One { call: call_span };
+                self.check_list_use(AccessPath::of(list), list_use, self.tree.span_of(argument));
             }
             ("lookup", Some(resource), Some(key)) => self.check_lookup(resource, key),
             _ => {}
@@ -91,28 +116,19 @@ impl FormerListChecker<'_> {
 
     /// Checks the collection in `[for element in collection : …]`.
     fn check_loop(&self, collection: &Expression) {
-        let Expression::Traversal(list) = collection else { return };
-
-        let span = self.tree.span_of(collection);
-        let edit = Edit::replace(span, format!("[{}]", self.attribute.text(span)));
-        let fix = Fix::risky("put it in a list", [edit]);
-        self.check_list_use(&list.expr, &list.operators, span, fix);
+        if let Expression::Traversal(list) = collection {
+            self.check_list_use(AccessPath::of(list), ListUse::Loop, self.tree.span_of(collection));
+        }
     }
 
-    /// Reports the use of a list at `span`, if `start` with its `steps` is an object in the new version.
-    fn check_list_use(
-        &self,
-        start: &Expression,
-        steps: &[Decorated<TraversalOperator>],
-        span: Span,
-        fix: Fix,
-    ) {
-        let Some(former_list) = self.former_list(start, steps) else { return };
+    /// Reports a use of `list` if it is an object in the new version. `span` is the index, or else the list itself.
+    fn check_list_use(&self, list: AccessPath<'_>, list_use: ListUse, span: Span) {
+        let Some(former_list) = self.former_list(list) else { return };
         let schema_fit = &former_list.schema_fit;
         let Some(new_version) = &schema_fit.upgrade else { return };
 
         let mut diagnostic = FullDiagnostic::from(index_on_former_list(span, &former_list.name));
-        diagnostic.set_migration(fix, Vec::new());
+        diagnostic.set_migration(self.fix_for(list_use, span), Vec::new());
         diagnostic
             .set_fix_needs(schema_fit.provider.address(), &Version::start_of(new_version.major));
         if let Some(refusal) = self.context.why_not_rewritable(self.attribute.file) {
@@ -121,14 +137,22 @@ impl FormerListChecker<'_> {
         self.context.report(self.attribute.file, schema_fit.adjust_error(diagnostic));
     }
 
-    /// Returns the first origin of `start` with its `steps`, if all origins are lists that have become objects.
-    ///
-    /// An origin is a place that a value can come from, for example through a local value or a conditional.
-    fn former_list(
-        &self,
-        start: &Expression,
-        steps: &[Decorated<TraversalOperator>],
-    ) -> Option<UpgradedAttribute> {
+    /// Returns the fix that makes a use work with an object. `span` is the span of the diagnostic.
+    fn fix_for(&self, list_use: ListUse, span: Span) -> Fix {
+        let text = self.attribute.text(span);
+        match list_use {
+            ListUse::FirstElement => Fix::risky("remove the index", [Edit::delete(span)]),
+            ListUse::One { call } => Fix::risky("remove `one`", [Edit::replace(call, text)]),
+            ListUse::Loop => {
+                Fix::risky("put it in a list", [Edit::replace(span, format!("[{text}]"))])
+            }
+        }
+    }
+
+    /// Returns the first origin of a value, if all its origins are lists that have become objects.
+    fn former_list(&self, path: AccessPath<'_>) -> Option<UpgradedAttribute> {
+        let AccessPath { start, steps } = path;
+
         // After a splat, the list contains the instances of the resource.
         if steps.iter().any(|step| is_splat(step)) {
             return None;
@@ -140,7 +164,7 @@ impl FormerListChecker<'_> {
         let is_object = inferred.is_some_and(|value| value.fields().is_some());
 
         let mut first_origin = None;
-        for origin in self.origins(start, steps) {
+        for origin in self.origins(path) {
             let origin = origin?;
             // Origins ignore indexes, so a local value may also be a list of such objects.
             let is_attribute_itself = is_object || step_name(last_step) == Some(&origin.name);
@@ -154,10 +178,11 @@ impl FormerListChecker<'_> {
 
     /// Reports the `key` in `lookup(resource, key, …)` if it names a removed attribute.
     fn check_lookup(&self, resource: &Expression, key: &Expression) {
+        // `lookup(resource, "name", …)` has the same origins as `resource.name`.
         let Some(name) = key.as_str().and_then(|name| Ident::try_new(name).ok()) else { return };
         let step = Decorated::new(TraversalOperator::GetAttr(name.into()));
 
-        let origins = self.origins(resource, &[step]);
+        let origins = self.origins(AccessPath { start: resource, steps: &[step] });
         if let Some(removed_attribute) = origins.iter().flatten().find(|origin| origin.is_removed())
         {
             let diagnostic = lookup_of_removed(self.tree.span_of(key), &removed_attribute.name);
@@ -166,13 +191,10 @@ impl FormerListChecker<'_> {
         }
     }
 
-    /// Returns the origins of `start` with its `steps`, with `None` for each origin that is not the attribute of a
+    /// Returns the origins of a value, with `None` for each origin that is not the attribute of a
     /// resource with a known schema.
-    fn origins(
-        &self,
-        start: &Expression,
-        steps: &[Decorated<TraversalOperator>],
-    ) -> Vec<Option<UpgradedAttribute>> {
+    fn origins(&self, path: AccessPath<'_>) -> Vec<Option<UpgradedAttribute>> {
+        let AccessPath { start, steps } = path;
         let files = self.context.files();
         let sources = self.context.sources();
         let origins = origins_of_part((self.attribute, self.tree), (start, steps), sources, files);
@@ -191,6 +213,7 @@ struct UpgradedAttribute {
 }
 
 impl UpgradedAttribute {
+    /// Returns `None` unless the origin is an attribute of a resource with a known schema.
     fn of(origin: &ValueOrigin, files: Files<'_>) -> Option<Self> {
         let ValueOrigin::Attribute(attribute) = origin else { return None };
         let typing = files.get::<Typing>(&attribute.directory);
@@ -211,6 +234,7 @@ impl UpgradedAttribute {
     }
 
     fn has_become_object(&self) -> bool {
+        // A member without layers is not wrapped in a list, a set or a map.
         let is_object = |member: &SchemaMember| member.layers.is_empty() && member.body().is_some();
         self.new.as_deref().is_some_and(is_object) && !self.old.as_deref().is_some_and(is_object)
     }

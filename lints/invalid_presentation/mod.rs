@@ -12,6 +12,7 @@
 //! ```
 
 mod label;
+mod strings;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
@@ -20,12 +21,13 @@ use crate::rootform::passes::{Presentation, PresentationPass};
 use crate::rootform::presentation::{Content, SECTIONS};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
-use crate::rootform::value::{MAX_PRESENTATION, identifier_fault};
+use crate::rootform::value::MAX_PRESENTATION;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::duplicates::for_each_twice;
 use crate::syntax::json::{JsonString, Property, Value, parse};
-use crate::text::{grouped, invalid, listed, quoted};
+use crate::text::{grouped, quoted};
+use strings::{Violation, check_label, check_resource_key, check_symbol};
 
 declare_lint! {
     name: "invalid-presentation",
@@ -35,12 +37,6 @@ declare_lint! {
     fix: Unsafe,
     passes: [PresentationPass(check)],
 }
-
-/// Kinds of Terraform blocks that can have a presentation.
-const BLOCKS: [&str; 4] = ["resource", "data", "ephemeral", "action"];
-
-/// Maximum number of characters in the key of a resource, and in a symbol.
-const MAX_LENGTH: usize = 129;
 
 fn check(&Presentation { text, root, .. }: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     if text.len() > MAX_PRESENTATION {
@@ -79,17 +75,22 @@ impl PresentationChecker<'_> {
             {
                 self.check_section(&property.value, *key_kind, *content);
             } else {
-                let sections = SECTIONS.map(|(section, ..)| section);
-                let candidates = [&["format_version"], &sections[..]].concat();
-                let help = format!("expected {}", quoted(&candidates));
-                let message = format!("unknown name `{name}`");
-                self.report_unknown(&property.name, message, &candidates, properties, help);
+                self.report_unknown_section(&property.name, properties);
             }
         }
 
         if !has_version {
             self.report_missing_version(file, properties.first());
         }
+    }
+
+    /// Reports a `key` at the top level that is neither the version nor a section.
+    fn report_unknown_section(&mut self, key: &JsonString, siblings: &[Property]) {
+        let sections = SECTIONS.map(|(section, ..)| section);
+        let candidates = [&["format_version"], &sections[..]].concat();
+        let help = format!("expected {}", quoted(&candidates));
+        let message = format!("unknown name `{}`", key.value(self.text));
+        self.report_unknown(key, message, &candidates, siblings, help);
     }
 
     /// Reports a file without a version. The fix adds the version before the `first` property.
@@ -156,14 +157,19 @@ impl PresentationChecker<'_> {
         };
 
         let text = string.value(self.text);
-        let (noun, fault) = match content {
-            Content::Symbol => ("value", symbol_fault(&text)),
-            Content::Label => ("label", label::fault(&text)),
+        let result = match content {
+            Content::Symbol => check_symbol(&text),
+            Content::Label => check_label(&text),
         };
-        if let Some(reason) = fault {
-            self.report(string.span, invalid(noun, &text, reason));
-        } else if matches!(content, Content::Symbol) && text.len() > MAX_LENGTH {
-            self.warn(string.span, too_long("a symbol", &text));
+        if let Err(violation) = result {
+            self.report_violation(string.span, violation);
+        }
+    }
+
+    /// Checks a key such as `resource/aws_subnet`.
+    fn check_resource_type(&mut self, key: &JsonString) {
+        if let Err(violation) = check_resource_key(&key.value(self.text)) {
+            self.report_violation(key.span, violation);
         }
     }
 
@@ -181,43 +187,15 @@ impl PresentationChecker<'_> {
         self.report_unknown(name, format!("unknown {word} `{text}`"), &candidates, siblings, help);
     }
 
-    /// Checks a key such as `resource/aws_subnet`.
-    fn check_resource_type(&mut self, name: &JsonString) {
-        let text = name.value(self.text);
-        let (block, type_name) = text.split_once('/').unwrap_or((&text, ""));
-        let is_name_character = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
-
-        if !BLOCKS.contains(&block) {
-            let reason = format!("it must start with {}, followed by `/`", listed(&BLOCKS, "or"));
-            self.report(name.span, invalid("resource", &text, &reason));
-        } else if type_name.is_empty() || !type_name.chars().all(is_name_character) {
-            let reason = "expected a resource type after `/`";
-            self.report(name.span, invalid("resource", &text, reason));
-        } else {
-            self.check_bounds_of_resource_type(name.span, &text, type_name);
-        }
-    }
-
-    /// Checks a `key` such as `resource/aws_subnet`, with its `type_name`, against the JSON Schema of the file.
-    fn check_bounds_of_resource_type(&mut self, span: Span, key: &str, type_name: &str) {
-        let is_lowercase = type_name.starts_with(|c: char| c.is_ascii_lowercase())
-            && !type_name.contains(|c: char| c.is_ascii_uppercase());
-
-        if !is_lowercase {
-            let reason = "the type must start with a letter, and have no capitals";
-            self.warn(span, invalid("resource", key, reason));
-        } else if key.len() > MAX_LENGTH {
-            self.warn(span, too_long("a key", key));
-        }
-    }
-
     fn report(&mut self, span: Span, message: String) {
         self.out.push(Diagnostic::new(NAME, span, message));
     }
 
-    /// Reports a value that only the JSON Schema of the file forbids. Rootform itself may accept it.
-    fn warn(&mut self, span: Span, message: String) {
-        self.out.push(Diagnostic::new(NAME, span, message).warning());
+    fn report_violation(&mut self, span: Span, violation: Violation) {
+        self.out.push(match violation {
+            Violation::OfRootform(message) => Diagnostic::new(NAME, span, message),
+            Violation::OfJsonSchema(message) => Diagnostic::new(NAME, span, message).warning(),
+        });
     }
 
     /// Reports an unknown name. The fix replaces it with a similar name among the `candidates`, unless one of the
@@ -243,20 +221,4 @@ impl PresentationChecker<'_> {
             None => diagnostic.help(help),
         });
     }
-}
-
-/// Returns why `text` is not a symbol such as `network/subnet`, or `None` if it is valid.
-fn symbol_fault(text: &str) -> Option<&'static str> {
-    if let Some((family, name)) = text.split_once('/')
-        && identifier_fault(family).is_none()
-        && identifier_fault(name).is_none()
-    {
-        return None;
-    }
-    Some("expected a family and a name, such as `network/subnet`")
-}
-
-/// Returns the message for a `text` that is longer than [`MAX_LENGTH`].
-fn too_long(subject: &str, text: &str) -> String {
-    format!("{subject} must have at most {MAX_LENGTH} characters, found {}", text.len())
 }

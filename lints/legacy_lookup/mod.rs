@@ -60,6 +60,17 @@ impl<'e> LookupCall<'e> {
     }
 }
 
+/// What the first argument of `lookup` is. That decides how the call is written without `lookup`.
+enum LookupTarget {
+    /// A value in which an index selects the key: a map, an object, or the instances of a block.
+    Indexable,
+    /// A resource or a module call without instances. In brackets, Terraform would take the name of an attribute for
+    /// the key of an instance.
+    SingleInstance,
+    /// A resource or a module call of which it is not known whether it has instances.
+    UnknownBlock,
+}
+
 /// A checker for the calls in the value of one attribute.
 struct LookupChecker<'a, 'u> {
     context: &'a UnitContext<'u>,
@@ -71,6 +82,7 @@ struct LookupChecker<'a, 'u> {
 
 impl LookupChecker<'_, '_> {
     fn visit(&mut self, part: &Expression, reach: ExpressionReach<'_>) {
+        // An object is visited before its keys, so their offsets are known when a call in a key is checked.
         if let Some(object) = part.as_object() {
             let computed_keys = object.iter().map(|(key, _)| key).filter(|key| key.is_expr());
             let ranges = computed_keys.filter_map(|key| trimmed_range(key, self.tree));
@@ -89,33 +101,42 @@ impl LookupChecker<'_, '_> {
         lookup: &LookupCall<'_>,
         reach: ExpressionReach<'_>,
     ) -> Option<Diagnostic> {
-        let safety = self.fix_safety(lookup, reach);
+        let safety = self.index_safety(lookup, reach);
         let source = LookupSource::new(lookup, self.tree, &self.key_starts)?;
         let diagnostic = Diagnostic::new(NAME, source.span(), "`lookup` without a default value")
             .quoting_no_secret();
 
-        if may_have_instances(lookup.map) {
-            let address = plain_reference(lookup.map).unwrap_or_default().join(".");
-            let Some(is_single_instance) = self.context.is_single_instance(&address) else {
-                let help = "write an attribute after a dot, or the key of an instance in brackets";
-                return Some(diagnostic.help(help));
-            };
+        Some(match self.classify_target(lookup.map) {
+            LookupTarget::Indexable => match source.rewrite_as_index() {
+                Some(edits) => {
+                    let message = "write the key in brackets".to_owned();
+                    diagnostic.fix(Fix { message, safety, edits })
+                }
+                None => diagnostic.help("write the key in brackets after the map"),
+            },
+            LookupTarget::SingleInstance => diagnostic
+                .help("write the name of the attribute after a dot")
+                .fix_from_help(source.rewrite_as_attribute()),
+            LookupTarget::UnknownBlock => diagnostic
+                .help("write an attribute after a dot, or the key of an instance in brackets"),
+        })
+    }
 
-            // In brackets, Terraform would take the name of an attribute for the key of an instance.
-            if is_single_instance {
-                let help = "write the name of the attribute after a dot";
-                return Some(diagnostic.help(help).fix_from_help(source.rewrite_as_attribute()));
-            }
+    fn classify_target(&self, map: &Expression) -> LookupTarget {
+        if !may_have_instances(map) {
+            return LookupTarget::Indexable;
         }
 
-        let Some(edits) = source.rewrite_as_index() else {
-            return Some(diagnostic.help("write the key in brackets after the map"));
-        };
-        Some(diagnostic.fix(Fix { message: "write the key in brackets".to_owned(), safety, edits }))
+        let address = plain_reference(map).unwrap_or_default().join(".");
+        match self.context.is_single_instance(&address) {
+            Some(true) => LookupTarget::SingleInstance,
+            Some(false) => LookupTarget::Indexable,
+            None => LookupTarget::UnknownBlock,
+        }
     }
 
     /// Returns `Safe` if `map[key]` certainly behaves like `lookup(map, key)`.
-    fn fix_safety(&self, lookup: &LookupCall<'_>, reach: ExpressionReach<'_>) -> Safety {
+    fn index_safety(&self, lookup: &LookupCall<'_>, reach: ExpressionReach<'_>) -> Safety {
         // On a map, an index behaves like `lookup` for any key. A deferred type is only certain in a plan.
         let map_type = self.context.type_at(self.file, self.tree.span_of(lookup.map));
         let is_map =

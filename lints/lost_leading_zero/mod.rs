@@ -20,6 +20,7 @@ use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::{Type, TypeShape};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
+use std::borrow::Cow;
 
 declare_lint! {
     name: "lost-leading-zero",
@@ -58,29 +59,39 @@ fn check_file(document: Document<'_>, file: FileId, context: &ModuleContext<'_>)
         }
         let Some(attribute) = document.attribute_at(number) else { continue };
 
-        // In a `variable` block, the name of the variable says what the number is for.
-        let name = match context.declaration_at(file, number) {
-            Some(owner) if owner.variable().is_some() => owner.symbol.name().into(),
-            _ => attribute.name(),
-        };
         // A file mode such as `0644` means the same without its zero.
-        if is_file_mode(digits, &name) {
+        if is_file_mode(digits, &purpose_name(number, attribute, file, context)) {
             continue;
         }
 
-        let string_numbers = converted_by_attribute
+        let converted = converted_by_attribute
             .entry(attribute.name_span().start)
             .or_insert_with(|| converted_numbers(attribute, file, context));
 
-        let diagnostic =
-            Diagnostic::new(NAME, number, "this number loses its leading zero as a string");
-        if string_numbers.contains(&number) {
+        if converted.contains(&number) {
             let fix = Fix::risky("put it in quotes", Edit::around(number, "\"", "\""));
-            context.report(file, diagnostic.fix(fix));
+            context.report(file, lost_zero(number).fix(fix));
         } else if digits.len() == ACCOUNT_ID_LENGTH {
             let help = "if it is the ID of an account, put it in quotes";
-            context.report(file, diagnostic.help(help));
+            context.report(file, lost_zero(number).help(help));
         }
+    }
+}
+
+fn lost_zero(number: Span) -> Diagnostic {
+    Diagnostic::new(NAME, number, "this number loses its leading zero as a string")
+}
+
+/// Returns the name that says what a number is for: that of its `variable` block, or else that of its attribute.
+fn purpose_name<'a>(
+    number: Span,
+    attribute: Node<'a>,
+    file: FileId,
+    context: &ModuleContext<'a>,
+) -> Cow<'a, str> {
+    match context.declaration_at(file, number) {
+        Some(owner) if owner.variable().is_some() => owner.symbol.name().into(),
+        _ => attribute.name(),
     }
 }
 

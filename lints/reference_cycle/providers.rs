@@ -27,11 +27,12 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         .symbols(SymbolKind::Provider)
         .filter(|block| block.provider().is_some_and(|provider| provider.has_settings))
         .map(DependencyVertex::of);
+    // The diagnostic only names the vertices, so the edges carry no data.
     let edges_from = |vertex| successors(vertex, context).map(|successor| (successor, ()));
 
     for cycle in find_cycles(providers, edges_from) {
         let mut members: Vec<&Declaration> =
-            cycle.vertices.iter().map(|vertex| &module.declarations[vertex.id]).collect();
+            cycle.vertices.iter().map(|vertex| &module.declarations[vertex.id()]).collect();
 
         // The engine reports the cycles without a provider.
         let Some(start) = members.iter().position(|member| member.provider().is_some()) else {
@@ -46,17 +47,28 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     }
 }
 
-/// A declaration, or one output of a call. An output only depends on some resources of the called module, so each
-/// output is a vertex of its own.
+/// A vertex in the graph of the dependencies in a module.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-struct DependencyVertex<'a> {
-    id: DeclarationId,
-    output: Option<&'a str>,
+enum DependencyVertex<'a> {
+    Declaration(DeclarationId),
+    /// `module.network.id`. An output only depends on some resources of the called module, so each output is a vertex
+    /// of its own.
+    Output {
+        call: DeclarationId,
+        name: &'a str,
+    },
 }
 
 impl DependencyVertex<'_> {
     const fn of(declaration: &Declaration) -> Self {
-        Self { id: declaration.id, output: None }
+        Self::Declaration(declaration.id)
+    }
+
+    /// Returns the declaration that stands for the vertex in a message.
+    const fn id(self) -> DeclarationId {
+        match self {
+            Self::Declaration(id) | Self::Output { call: id, .. } => id,
+        }
     }
 }
 
@@ -65,12 +77,13 @@ fn successors<'a>(
     vertex: DependencyVertex<'a>,
     context: &'a ModuleContext<'_>,
 ) -> impl Iterator<Item = DependencyVertex<'a>> {
-    let user = &context.module.declarations[vertex.id];
-    let declarations = match vertex.output {
-        Some(output) => providers_of_output(user, output, context),
-        None => dependencies(user, context),
+    let user = &context.module.declarations[vertex.id()];
+    let declarations = match vertex {
+        DependencyVertex::Declaration(_) => dependencies(user, context),
+        DependencyVertex::Output { name, .. } => providers_of_output(user, name, context),
     };
 
+    // Only a declaration that refers to a call can use its outputs.
     let uses_call = declarations.iter().any(|declaration| declaration.call().is_some());
     let outputs = if uses_call { used_outputs(user, context) } else { Vec::new() };
     declarations.into_iter().map(DependencyVertex::of).chain(outputs)
@@ -96,6 +109,7 @@ fn dependencies<'a>(user: &Declaration, context: &'a ModuleContext<'_>) -> Vec<&
             .referenced_declarations(user)
             .chain(provider_of(user, context))
             .collect(),
+        // A call is only followed through its outputs.
         SymbolKind::Module | SymbolKind::Variable | SymbolKind::Output => Vec::new(),
     }
 }
@@ -126,7 +140,7 @@ fn used_outputs<'a>(
             && user.span.covers(reference.output.span)
             && let Some(call) = context.module.find_by_names(SymbolKind::Module, &[reference.call])
         {
-            outputs.push(DependencyVertex { id: call.id, output: Some(&reference.output.name) });
+            outputs.push(DependencyVertex::Output { call: call.id, name: &reference.output.name });
         }
     }
     outputs

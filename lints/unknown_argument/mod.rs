@@ -9,7 +9,7 @@
 
 pub(crate) mod messages;
 
-use super::unknown_symbol::terraform::check_interface_name;
+use super::unknown_symbol::interface::check_interface_name;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{FileId, Id};

@@ -10,8 +10,10 @@
 //!
 //! In languages other than Terraform, the engine reports it with the functions in `messages.rs`.
 
+pub(super) mod interface;
 pub(crate) mod messages;
-pub(super) mod terraform;
+mod suggestions;
+mod terraform;
 
 use crate::lint::declare_lint;
 use crate::terraform::pass::ModulePass;

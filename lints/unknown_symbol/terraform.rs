@@ -1,13 +1,16 @@
 //! References in a Terraform module to symbols that it does not define.
+//!
+//! Parts of a module may not be readable, such as a file with a syntax error or a generated file. The more likely it
+//! is that such a part defines a symbol, the less is reported. See [`NameAbsence`].
 
 use super::NAME;
+use super::interface::check_interface_name;
+use super::suggestions::{how_to_define, unknown_reference, unknown_with_suggestion};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::messages::unknown_symbol::probable_typo;
-use crate::suggest::{SuggestionBudget, did_you_mean, similar_name};
-use crate::terraform::model::{
-    Module, NameAbsence, Place, Reference, Role, Symbol, SymbolKind, Usage,
-};
+use crate::suggest::SuggestionBudget;
+use crate::terraform::model::{Module, NameAbsence, Reference, Role, Symbol, SymbolKind, Usage};
 use crate::terraform::pass::ModuleContext;
 use foldhash::HashMap;
 
@@ -20,7 +23,11 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 }
 
 /// Reports a diagnostic, as a warning if Terraform may never evaluate its place.
-fn report(context: &ModuleContext<'_>, file: FileId, diagnostic: Diagnostic) {
+fn report_with_severity_of_place(
+    context: &ModuleContext<'_>,
+    file: FileId,
+    diagnostic: Diagnostic,
+) {
     let severity = context.severity_at(file, diagnostic.span);
     context.report(file, diagnostic.at_most(severity));
 }
@@ -30,46 +37,56 @@ fn report(context: &ModuleContext<'_>, file: FileId, diagnostic: Diagnostic) {
 fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut SuggestionBudget) {
     let module = context.module;
     // The same undefined name can occur many times, and each search for a typo spends the budget.
-    let mut evidence_by_symbol = HashMap::default();
+    let mut verdicts = HashMap::default();
 
     for (file, reference) in context.references().undefined_references(module) {
         let symbol = &reference.symbol;
-        let evidence = evidence_by_symbol
-            .entry(symbol)
-            .or_insert_with(|| MistakeEvidence::gather(module, symbol, budget));
+        let verdict =
+            verdicts.entry(symbol).or_insert_with(|| SymbolVerdict::decide(module, symbol, budget));
 
-        let diagnostic = if evidence.absence == NameAbsence::Certain {
-            unknown_with_suggestion(module, reference, budget)
-        } else if let Some(intended) = evidence.intended {
-            probable_typo(unknown(reference), &intended.address)
-        } else if evidence.absence == NameAbsence::Probable {
-            unknown(reference)
+        let diagnostic = match verdict {
+            SymbolVerdict::Undefined => unknown_with_suggestion(module, reference, budget),
+            SymbolVerdict::TypoOf(intended) => {
+                probable_typo(unknown_reference(reference), &intended.address)
+            }
+            SymbolVerdict::ProbablyUndefined => unknown_reference(reference)
                 .label("not defined, unless an ignored file is generated here")
                 .help(how_to_define(symbol))
-                .warning()
-        } else {
-            // A part that cannot be read may define the symbol, so only a typo is reported.
-            continue;
+                .warning(),
+            SymbolVerdict::MayBeDefined => continue,
         };
-        report(context, file, diagnostic);
+        report_with_severity_of_place(context, file, diagnostic);
     }
 }
 
-/// The evidence that a reference without a definition is a mistake.
-struct MistakeEvidence<'m> {
-    /// How certain it is that the module lacks the symbol.
-    absence: NameAbsence,
-    /// The defined symbol of which the name may be a typo. It is only searched for if the absence is in doubt.
-    intended: Option<&'m Symbol>,
+/// The conclusion about a symbol that the readable parts of a module do not define.
+enum SymbolVerdict<'m> {
+    /// No other part can define it.
+    Undefined,
+    /// Another part could define it, but it looks like a typo of this symbol: `var.regoin` for `var.region`.
+    TypoOf(&'m Symbol),
+    /// Only a file that probably does not exist could define it.
+    ProbablyUndefined,
+    /// Another part may well define it, so it is not reported.
+    MayBeDefined,
 }
 
-impl<'m> MistakeEvidence<'m> {
-    fn gather(module: &'m Module, symbol: &Symbol, budget: &mut SuggestionBudget) -> Self {
-        let absence = module.absence(symbol.name());
-        let is_in_doubt = matches!(absence, NameAbsence::Probable | NameAbsence::Possible);
-        let intended =
-            if is_in_doubt && budget.spend() { module.typo_correction(symbol) } else { None };
-        Self { absence, intended }
+impl<'m> SymbolVerdict<'m> {
+    /// Spends the `budget` on a search for a typo if it is in doubt whether the symbol is defined.
+    fn decide(module: &'m Module, symbol: &Symbol, budget: &mut SuggestionBudget) -> Self {
+        let without_typo = match module.absence(symbol.name()) {
+            NameAbsence::Certain => return Self::Undefined,
+            NameAbsence::Unlikely => return Self::MayBeDefined,
+            NameAbsence::Probable => Self::ProbablyUndefined,
+            NameAbsence::Possible => Self::MayBeDefined,
+        };
+
+        if budget.spend()
+            && let Some(intended) = module.typo_correction(symbol)
+        {
+            return Self::TypoOf(intended);
+        }
+        without_typo
     }
 }
 
@@ -89,7 +106,7 @@ fn check_scoped_data_sources(context: &ModuleContext<'_>) {
 
         let is_in_block = data_source.file == file && check_block.covers(reference.span);
         if !is_in_block {
-            report(context, file, out_of_scope(reference));
+            report_with_severity_of_place(context, file, out_of_scope(reference));
         }
     }
 }
@@ -119,7 +136,7 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBu
         {
             // In `depends_on`, Terraform accepts an output that does not exist.
             let severity = Severity::warning_if(output_use.is_dependency);
-            report(context, output_use.file, diagnostic.at_most(severity));
+            report_with_severity_of_place(context, output_use.file, diagnostic.at_most(severity));
         }
     }
 }
@@ -156,116 +173,9 @@ fn has_run_block(file: FileId, context: &ModuleContext<'_>) -> bool {
     document.is_some_and(|document| document.top_level().find("run").is_some())
 }
 
-/// Creates the diagnostic for an undefined reference, without a help.
-fn unknown(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
-    Diagnostic::new(NAME, *span, format!("unknown {} `{}`", symbol.kind.noun(), symbol.full_name()))
-}
-
-/// Like [`unknown`], with a fix or a help that names the symbol that was probably meant.
-fn unknown_with_suggestion(
-    module: &Module,
-    reference: &Reference,
-    budget: &mut SuggestionBudget,
-) -> Diagnostic {
-    let symbol = &reference.symbol;
-    let diagnostic = unknown(reference);
-    if !budget.spend() {
-        return diagnostic.help(how_to_define(symbol));
-    }
-
-    if let Some(intended) = module.suggest_symbol(symbol) {
-        // The fix only replaces the last name of the address.
-        if intended.kind == symbol.kind && intended.type_name() == symbol.type_name() {
-            return diagnostic.suggest(reference.name, intended.name());
-        }
-        return diagnostic.help(did_you_mean(&intended.address));
-    }
-
-    match similar_address(module, symbol) {
-        Some(suggestion) => diagnostic.help(did_you_mean(&suggestion)),
-        None => diagnostic.help(how_to_define(symbol)),
-    }
-}
-
-/// Returns a similar address whose first part differs, such as `var.region` for `vars.region`.
-fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
-    let defined_names: Vec<_> =
-        module.symbols(symbol.kind).map(|declaration| declaration.symbol.full_name()).collect();
-    if let Some(suggestion) = similar_name(symbol.full_name(), &defined_names) {
-        return Some(suggestion.to_owned());
-    }
-
-    // A misspelled prefix such as `vars` is read as the type of a resource.
-    if symbol.kind != SymbolKind::Resource {
-        return None;
-    }
-    let prefixes = ["var", "local", "module", "data", "each", "self", "path"];
-    let prefix = similar_name(symbol.type_name()?, &prefixes)?;
-    Some(format!("{prefix}.{}", symbol.name()))
-}
-
-/// Returns the help for a symbol that is not defined.
-fn how_to_define(symbol: &Symbol) -> String {
-    let name = symbol.name();
-    match (symbol.kind, symbol.type_name()) {
-        (SymbolKind::Local, _) => format!("define `{name}` in a `locals` block"),
-        (SymbolKind::Variable, _) => format!("define it with `variable \"{name}\" {{ … }}`"),
-        (SymbolKind::Module, _) => format!("define it with `module \"{name}\" {{ … }}`"),
-        // `rule.value` is probably meant as the iterator of a `dynamic` block.
-        (SymbolKind::Resource, _) if matches!(name, "key" | "value") => {
-            "use `each`, or the label or `iterator` of a `dynamic` block around it".to_owned()
-        }
-        (kind, type_name) => {
-            let block_type = match kind {
-                SymbolKind::Data => "data",
-                SymbolKind::Ephemeral => "ephemeral",
-                _ => "resource",
-            };
-            let type_name = type_name.unwrap_or_default();
-            format!("define it with `{block_type} \"{type_name}\" \"{name}\" {{ … }}`")
-        }
-    }
-}
-
 fn out_of_scope(reference: &Reference) -> Diagnostic {
     let name = reference.symbol.full_name();
     let message = format!("data source `{name}` is only available in its `check` block");
     Diagnostic::new(NAME, reference.span, message)
         .help("define the data source outside of the `check` block")
-}
-
-/// Returns a diagnostic if `module` does not define the name at `place`, which names a variable or an output.
-/// `describe` creates the diagnostic without a help.
-pub(crate) fn check_interface_name(
-    module: &Module,
-    kind: SymbolKind,
-    place: &Place,
-    budget: &mut SuggestionBudget,
-    describe: &dyn Fn() -> Diagnostic,
-) -> Option<Diagnostic> {
-    let name = &place.name;
-    if module.find_by_names(kind, &[name]).is_some() {
-        return None;
-    }
-
-    let absence = module.absence(name);
-    match absence {
-        NameAbsence::Certain | NameAbsence::Probable => {}
-        // A part that cannot be read may define the name, so only a typo is reported.
-        NameAbsence::Possible => {
-            if !budget.spend() {
-                return None;
-            }
-            return Some(probable_typo(describe(), module.name_correction(kind, name)?));
-        }
-        // A part that cannot be read probably defines the name.
-        NameAbsence::Unlikely => return None,
-    }
-
-    let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());
-    let diagnostic = match budget.similar_name(name, defined_names) {
-        Some(suggestion) => describe().suggest(place.span, suggestion),
-        None => describe().help(format!("define `{} \"{name}\"` in the module", kind.noun())),
-    };
-    Some(diagnostic.doubted_if(absence == NameAbsence::Probable))
 }

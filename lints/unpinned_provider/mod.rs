@@ -48,26 +48,39 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     // Each provider is reported once: at its entry in `required_providers`, or else at its first use.
-    let mut finished_providers = pinned_providers(module);
+    let pinned = pinned_providers(module);
+    let pinned_or_listed = check_entries(pinned, context);
+    check_first_uses(pinned_or_listed, context);
+}
 
-    for (file_id, file) in module.configuration_files() {
+/// Reports the first entry in `required_providers` of each provider that is not among the `skipped` providers.
+/// Returns those providers together with all providers that have an entry.
+fn check_entries<'a>(
+    mut skipped: HashSet<&'a str>,
+    context: &ModuleContext<'a>,
+) -> HashSet<&'a str> {
+    for (file_id, file) in context.module.configuration_files() {
         for entry in &file.required_providers {
             let name = &*entry.name.name;
-            let is_first_entry = finished_providers.insert(name);
+
+            let is_first_entry = skipped.insert(name);
             if is_first_entry && !is_pinned_by_callers(context, name) {
-                context.report(
-                    file_id,
-                    missing_constraint(name, entry.name.span).help("add a `version`"),
-                );
+                let diagnostic = missing_constraint(name, entry.name.span).help("add a `version`");
+                context.report(file_id, diagnostic);
             }
         }
     }
+    skipped
+}
 
+/// Reports the first block that uses each provider, except for the `skipped` providers.
+fn check_first_uses<'a>(mut skipped: HashSet<&'a str>, context: &ModuleContext<'a>) {
     let suppressed_providers = LazyCell::new(|| providers_with_tflint_comment(context));
-    for (file_id, definition) in configuration_definitions(module) {
+
+    for (file_id, definition) in configuration_definitions(context.module) {
         let Some(name) = definition.provider_name() else { continue };
 
-        let is_first_use = finished_providers.insert(name);
+        let is_first_use = skipped.insert(name);
         if is_first_use
             && !suppressed_providers.contains(name)
             && !is_pinned_by_callers(context, name)

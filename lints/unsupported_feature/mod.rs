@@ -12,6 +12,7 @@
 
 mod items;
 mod null_guards;
+mod null_reference;
 mod releases;
 
 use crate::diagnostic::full::FullDiagnostic;
@@ -42,13 +43,10 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
+    // The functions are only collected here, so that each file is searched for all of them at once.
     let mut unavailable_functions = Vec::new();
     for row in features::FEATURE_TABLE.iter().filter(|row| is_unavailable(row.since, context)) {
-        for &name in &row.names {
-            if EXPERIMENTS.contains(&name) && context.sources().has_experiments() {
-                continue;
-            }
-
+        for &name in row.names.iter().filter(|name| !may_be_enabled_by_experiment(name, context)) {
             if row.kind == FeatureKind::Function {
                 unavailable_functions.push(UnavailableFunction { name, since: row.since });
             } else {
@@ -63,11 +61,17 @@ fn check(context: &ModuleContext<'_>) {
     for (file, _) in module.configuration_files().filter(|(_, file)| file.is_own()) {
         let Some(document) = context.sources().valid_document(file) else { continue };
 
-        check_calls(context, &unavailable_functions, file, document);
+        check_provider_calls(context, file, document);
+        check_built_in_calls(context, &unavailable_functions, file, document);
         if is_unavailable(features::SHORT_CIRCUIT, context) {
             null_guards::check(context, file, document);
         }
     }
+}
+
+/// Checks whether a setting such as `experiments = [module_variable_optional_attrs]` may provide a feature.
+fn may_be_enabled_by_experiment(feature: &str, context: &ModuleContext<'_>) -> bool {
+    EXPERIMENTS.contains(&feature) && context.sources().has_experiments()
 }
 
 /// Checks whether the module is known to run with one tool, or only with old releases of Terraform.
@@ -137,19 +141,21 @@ struct UnavailableFunction {
     since: FirstReleases,
 }
 
-/// Reports the calls in a file whose functions are too new.
-fn check_calls(
+/// Reports calls such as `provider::aws::arn_parse(…)`, if no allowed release has functions of providers.
+fn check_provider_calls(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
+    for call in provider_calls(document) {
+        let feature = "a function of a provider";
+        report_if_unavailable(features::PROVIDER_FUNCTIONS, feature, file, call.namespace, context);
+    }
+}
+
+/// Reports the calls of the `functions` in a file.
+fn check_built_in_calls(
     context: &ModuleContext<'_>,
     functions: &[UnavailableFunction],
     file: FileId,
     document: Document<'_>,
 ) {
-    // provider::aws::arn_parse(…)
-    for call in provider_calls(document) {
-        let feature = "a function of a provider";
-        report_if_unavailable(features::PROVIDER_FUNCTIONS, feature, file, call.namespace, context);
-    }
-
     let names: Vec<&str> = functions.iter().map(|function| function.name).collect();
     document.visit_trees_with(&names, |tree| {
         visit_parts(tree.expression(), &mut |part, _| {

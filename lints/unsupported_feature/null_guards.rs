@@ -8,6 +8,7 @@
 //! A *chain* is a sequence of operands with the same logical operator, such as `a || b || c`.
 
 use super::NAME;
+use super::null_reference::TestedReference;
 use super::releases::report_with_cause;
 use crate::diagnostic::Diagnostic;
 use crate::id::{DeclarationId, FileId};
@@ -15,14 +16,9 @@ use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::{ExpressionReach, null_test, visit_parts};
-use crate::terraform::identifiers::plain_reference;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::SHORT_CIRCUIT;
-use crate::terraform::typing::OLDER_FUNCTIONS;
-use crate::types::{
-    Certainty, FunctionTable, InferenceScope, ResolvedSymbol, StepBudget, Type, TypeProblem,
-    TypeShape, ValueReference, infer,
-};
+use crate::types::StepBudget;
 use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOperator, Expression};
 use std::rc::Rc;
@@ -31,6 +27,19 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
     let tool = context.toolchain().tool();
     let Some(release) = SHORT_CIRCUIT.for_tool(tool) else { return };
 
+    let tests = collect_tests(context, file, document);
+    for test in &tests.ineffective {
+        // Another test in the same block, such as one in its `count`, may already rule out `null`.
+        if tests.outside_of_chains.iter().any(|other| other.may_be_same_as(&test.tested_value)) {
+            continue;
+        }
+
+        let label = format!("before {tool} {release}, both operands are evaluated");
+        report_with_cause(test.diagnostic().label(label), SHORT_CIRCUIT, file, context);
+    }
+}
+
+fn collect_tests(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) -> NullTests {
     let budget = Rc::new(StepBudget::for_size(document.text().len()));
     let mut tests = NullTests::default();
 
@@ -48,15 +57,7 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
         visit_parts(tree.expression(), &mut |part, reach| collector.visit(part, reach));
     });
 
-    for IneffectiveTest { tested_value, diagnostic } in tests.ineffective {
-        // Another test in the same block, such as one in its `count`, may already rule out `null`.
-        if tests.outside_of_chains.iter().any(|other| other.may_be_same_as(&tested_value)) {
-            continue;
-        }
-
-        let label = format!("before {tool} {release}, both operands are evaluated");
-        report_with_cause(diagnostic.label(label), SHORT_CIRCUIT, file, context);
-    }
+    tests
 }
 
 /// The tests for `null` in one file.
@@ -70,11 +71,51 @@ struct NullTests {
 /// A test in a chain of `&&` or `||`, next to an operand that fails in spite of the test.
 struct IneffectiveTest {
     tested_value: TestedValue,
-    /// The diagnostic at the failing operand.
-    diagnostic: Diagnostic,
+    /// The tested reference as text, such as `var.zones`.
+    path: String,
+    operator: ChainOperator,
+    failing_operand: Span,
 }
 
-/// A reference that is compared with `null`, such as `var.rule.port`.
+impl IneffectiveTest {
+    fn diagnostic(&self) -> Diagnostic {
+        let path = &self.path;
+        let result_for_null = match self.operator {
+            ChainOperator::Or => "true",
+            ChainOperator::And => "false",
+        };
+
+        Diagnostic::new(NAME, self.failing_operand, format!("this fails if `{path}` is `null`"))
+            .help(format!("write `{path} == null ? {result_for_null} : …`"))
+    }
+}
+
+/// The operator between the operands of a chain.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ChainOperator {
+    And,
+    Or,
+}
+
+impl ChainOperator {
+    const fn of(operator: BinaryOperator) -> Option<Self> {
+        match operator {
+            BinaryOperator::And => Some(Self::And),
+            BinaryOperator::Or => Some(Self::Or),
+            _ => None,
+        }
+    }
+
+    /// Returns the comparison with which a `null` decides the result: `x == null || …` and `x != null && …`.
+    const fn deciding_comparison(self) -> BinaryOperator {
+        match self {
+            Self::And => BinaryOperator::NotEq,
+            Self::Or => BinaryOperator::Eq,
+        }
+    }
+}
+
+/// What is needed to tell whether two tests in a file are about the same value, such as `var.rule.port`.
 struct TestedValue {
     /// The declaration that contains the test.
     declaration: Option<DeclarationId>,
@@ -116,32 +157,32 @@ impl NullTestCollector<'_> {
             return;
         }
 
-        let operator = *operation.operator;
-        if matches!(operator, BinaryOperator::And | BinaryOperator::Or) {
+        if let Some(operator) = ChainOperator::of(*operation.operator) {
             let mut operands = Vec::new();
             self.collect_operands(part, operator, &mut operands);
             if let Some(test) = self.find_ineffective_test(&operands, operator) {
                 self.tests.ineffective.push(test);
             }
-        } else if let Some((reference, _)) = null_test(part)
-            && let Some(names) = plain_names(reference)
-            && let Some(tested_value) = self.tested_value(reference, &names)
+        } else if let Some((expression, _comparison)) = null_test(part)
+            && let Some(reference) = TestedReference::new(expression, self.tree)
         {
+            let tested_value = self.tested_value(&reference);
             self.tests.outside_of_chains.push(tested_value);
         }
     }
 
-    /// Collects `a`, `b` and `c` for `a || b || c`, if `operator` is `||`.
+    /// Collects `a`, `b` and `c` for `a || b || c`, if `operator` is `||`. Marks the inner operations and the tests as
+    /// visited, so that they count neither as chains of their own nor as tests outside of chains.
     fn collect_operands<'e>(
         &mut self,
         expression: &'e Expression,
-        operator: BinaryOperator,
+        operator: ChainOperator,
         operands: &mut Vec<&'e Expression>,
     ) {
         let part = unwrapped(expression);
 
         if let Some(operation) = part.as_binary_op()
-            && *operation.operator == operator
+            && ChainOperator::of(*operation.operator) == Some(operator)
         {
             self.visited_in_chains.insert(self.tree.span_of(part));
             self.collect_operands(&operation.lhs_expr, operator, operands);
@@ -159,129 +200,43 @@ impl NullTestCollector<'_> {
     fn find_ineffective_test(
         &self,
         operands: &[&Expression],
-        operator: BinaryOperator,
+        operator: ChainOperator,
     ) -> Option<IneffectiveTest> {
-        // Only `x == null` decides the result of `||`, and only `x != null` the result of `&&`.
-        let (deciding_comparison, result_for_null) = match operator {
-            BinaryOperator::Or => (BinaryOperator::Eq, "true"),
-            _ => (BinaryOperator::NotEq, "false"),
-        };
-
-        for (reference, comparison) in operands.iter().filter_map(|operand| null_test(operand)) {
-            if comparison != deciding_comparison || self.budget.is_exhausted() {
+        for (expression, comparison) in operands.iter().filter_map(|operand| null_test(operand)) {
+            if self.budget.is_exhausted() {
+                return None;
+            }
+            if comparison != operator.deciding_comparison() {
                 continue;
             }
-            let Some(names) = plain_names(reference) else { continue };
-            let Some(tested_value) = self.tested_value(reference, &names) else { continue };
+            let Some(reference) = TestedReference::new(expression, self.tree) else { continue };
 
-            let failing_operand =
-                operands.iter().find(|operand| self.fails_for_null(operand, &names));
+            let failing_operand = operands
+                .iter()
+                .find(|operand| reference.null_breaks(operand, self.tree, self.budget));
             let Some(&failing_operand) = failing_operand else { continue };
-            if self.is_never_null(reference, &tested_value.last_name) {
+            if reference.is_never_null(self.file, self.context) {
                 continue;
             }
 
-            let path = names.join(".");
-            let message = format!("this fails if `{path}` is `null`");
-            let diagnostic = Diagnostic::new(NAME, self.tree.span_of(failing_operand), message)
-                .help(format!("write `{path} == null ? {result_for_null} : …`"));
-            return Some(IneffectiveTest { tested_value, diagnostic });
+            return Some(IneffectiveTest {
+                tested_value: self.tested_value(&reference),
+                path: reference.path(),
+                operator,
+                failing_operand: self.tree.span_of(failing_operand),
+            });
         }
         None
     }
 
-    /// Describes the `reference` in a test, which consists of these `names`.
-    fn tested_value(&self, reference: &Expression, names: &[&str]) -> Option<TestedValue> {
-        let last_name = (*names.last()?).to_owned();
-        let declaration = self.context.declaration_at(self.file, self.tree.span_of(reference));
-        let variable_path = if names[0] == "var" { Some(names.join(".")) } else { None };
+    fn tested_value(&self, reference: &TestedReference<'_>) -> TestedValue {
+        let declaration = self.context.declaration_at(self.file, reference.span);
+        let variable_path = if reference.root() == "var" { Some(reference.path()) } else { None };
 
-        Some(TestedValue {
+        TestedValue {
             declaration: declaration.map(|declaration| declaration.id),
-            last_name,
+            last_name: reference.last_name().to_owned(),
             variable_path,
-        })
-    }
-
-    /// Checks whether an operand certainly fails, or is `null`, if the reference with these `names` is `null`.
-    fn fails_for_null(&self, operand: &Expression, names: &[&str]) -> bool {
-        let mut scope = NullScope { names, budget: self.budget };
-        let inferred = infer(&mut scope, operand, self.tree.source(), &|span| span);
-
-        // An unknown function, for example, fails whatever the value is, and is reported elsewhere.
-        let is_failure = |problem: &TypeProblem| {
-            problem.certainty == Certainty::Always && !problem.is_reported_in_try
-        };
-        inferred.value.is_null() || inferred.problems.iter().any(is_failure)
-    }
-
-    /// Checks whether the types show that a reference is never `null`.
-    fn is_never_null(&self, reference: &Expression, last_name: &str) -> bool {
-        let span = self.tree.span_of(reference);
-        if self.context.type_at(self.file, span).is_never_null() {
-            return true;
         }
-
-        // The default in `port = optional(number, 80)` also replaces an explicit `null`.
-        let Some(declaration) = self.context.declaration_at(self.file, span) else { return false };
-        let interface = self.context.interface();
-        interface
-            .variables_at(declaration, self.file, declaration.span)
-            .into_iter()
-            .chain([declaration])
-            .filter_map(|variable| interface.variable_type(variable.symbol.name()))
-            .any(|variable_type| has_default_for(variable_type, last_name))
-    }
-}
-
-/// A scope in which one reference is `null`, and all others are unknown.
-struct NullScope<'a> {
-    /// The root and the attributes of the reference.
-    names: &'a [&'a str],
-    budget: &'a Rc<StepBudget>,
-}
-
-impl InferenceScope for NullScope<'_> {
-    fn resolve(
-        &mut self,
-        reference: &ValueReference<'_>,
-        _: &mut Vec<TypeProblem>,
-    ) -> ResolvedSymbol {
-        let attributes = &self.names[1..];
-        let starts_with_names = reference.root == self.names[0]
-            && attributes.iter().enumerate().all(|(step, name)| reference.name(step) == Some(name));
-        if starts_with_names {
-            ResolvedSymbol::new(Type::NULL, attributes.len())
-        } else {
-            ResolvedSymbol::UNKNOWN
-        }
-    }
-
-    fn budget(&self) -> Option<Rc<StepBudget>> {
-        Some(Rc::clone(self.budget))
-    }
-
-    fn functions(&self) -> Option<&'static FunctionTable> {
-        Some(&OLDER_FUNCTIONS)
-    }
-}
-
-/// Checks whether a type has an optional attribute `name` whose default is not `null`, at any level.
-fn has_default_for(variable_type: &Type, name: &str) -> bool {
-    if let TypeShape::Collection(_, elements) = variable_type.shape() {
-        return has_default_for(&elements.element_type, name);
-    }
-
-    variable_type.fields().unwrap_or_default().iter().any(|field| {
-        let has_default = field.default.as_ref().is_some_and(|default| !default.is_null());
-        (has_default && *field.name == *name) || has_default_for(&field.value, name)
-    })
-}
-
-/// Returns the names in a reference without indexes, such as `rule.port`.
-fn plain_names(expression: &Expression) -> Option<Vec<&str>> {
-    match expression.as_variable() {
-        Some(name) => Some(vec![name.as_str()]),
-        None => Some(plain_reference(expression)?.to_vec()),
     }
 }

@@ -1,4 +1,11 @@
 //! Finds out how a module uses its local values, and its variables without a type.
+//!
+//! A *usage* is what the code around an expression does with its value. The visitor passes it down from the attribute
+//! to each reference:
+//!
+//! ```hcl
+//! count = var.on ? var.size + 1 : 0 # `var.on` is converted to a bool, and `var.size` to a number
+//! ```
 
 use super::attributes::usage_of_attribute;
 use super::usage::{AS_BOOL, AS_NUMBER, PrimitiveType, ValueUsage};
@@ -48,19 +55,19 @@ pub(super) fn collect_usages(context: &ModuleContext<'_>) -> Option<UsagesByDecl
 /// Returns the attributes in a file that may use a local value, or a variable without a type. Returns `None` if the
 /// attribute of such a use cannot be found.
 fn attributes_with_uses<'a>(file: FileId, context: &ModuleContext<'a>) -> Option<Vec<Node<'a>>> {
-    let FileReferences { references, unparsed_values: unread, .. } =
-        &*context.references().files[file];
+    let FileReferences { references, unparsed_values, .. } = &*context.references().files[file];
     let reference_spans = references
         .iter()
         .filter(|reference| is_local_or_untyped(reference, context.module))
         .map(|reference| &reference.span);
 
     let mut attributes = Vec::new();
-    for &span in reference_spans.chain(unread) {
+    for &span in reference_spans.chain(unparsed_values) {
         attributes.push(context.sources().attribute_at(file, span)?);
     }
 
     attributes.dedup_by_key(|attribute| attribute.name_span());
+    // A value that is not parsed is only of interest if it may have such a reference.
     attributes.retain(|item| item.has_name_in_code("var") || item.has_name_in_code("local"));
     Some(attributes)
 }
@@ -108,7 +115,7 @@ impl UsageCollector<'_> {
     fn visit_branch(&mut self, branch: &Expression, other_branch: &Expression) {
         let unification = self.usage_by_unification(&self.type_of(other_branch));
         if let Expression::Traversal(reference) = unwrapped(branch) {
-            self.record(reference, unification);
+            self.record_usage(reference, unification);
         }
         self.visit_expr(branch);
     }
@@ -141,13 +148,9 @@ impl UsageCollector<'_> {
         let name = call.name.name.as_str();
 
         // No signature applies to `provider::aws::f(…)`, or to the arguments in `f(list...)`.
-        let is_plain = !call.name.is_namespaced() && !call.args.expand_final();
-        if is_plain
-            && let Some(signature) = FUNCTIONS.get(name)
-            && let Some(parameter) = signature.parameter(position)
-            && !parameter.value_type.is_open()
-        {
-            return ValueUsage::converted_to(&parameter.value_type);
+        let has_signature = !call.name.is_namespaced() && !call.args.expand_final();
+        if has_signature && let Some(usage) = usage_by_signature(name, position) {
+            return usage;
         }
 
         let is_converted_to_map =
@@ -165,20 +168,22 @@ impl UsageCollector<'_> {
 
             // These arguments, or their elements, are passed on to the result.
             "lookup" if position == 2 => self.usage,
-            "merge" if is_plain && is_converted_to_map => self.usage,
+            "merge" if has_signature && is_converted_to_map => self.usage,
             "merge" | "concat" if !unwrapped(argument).is_traversal() => self.usage,
-            _ if is_plain && FUNCTIONS.is(name, FunctionProperty::Passing) => self.usage,
+            _ if has_signature && FUNCTIONS.is(name, FunctionProperty::Passing) => self.usage,
 
             _ => ValueUsage::Encoded,
         }
     }
 
     /// Records a usage of the variable or the local value that a traversal starts with, if there is one.
-    fn record(&mut self, traversal: &Traversal, usage: ValueUsage) {
+    fn record_usage(&mut self, traversal: &Traversal, usage: ValueUsage) {
         let Some(declaration) = referenced_value(traversal, self.context.module) else { return };
 
         let usages = self.usages.entry(declaration.id).or_default();
         usages.push(usage);
+
+        // In `try(var.a + 1, 0)`, a value that is not a number works too.
         if self.is_caught {
             usages.push(ValueUsage::Any);
         }
@@ -227,7 +232,7 @@ impl Visit for UsageCollector<'_> {
     }
 
     fn visit_traversal(&mut self, node: &Traversal) {
-        self.record(node, self.usage);
+        self.record_usage(node, self.usage);
         self.visit_as(&node.expr, ValueUsage::Encoded);
         for step in &node.operators {
             if let TraversalOperator::Index(key) = step.value() {
@@ -287,6 +292,15 @@ impl Visit for UsageCollector<'_> {
         // The default method leaves out the collection.
         visit_for_template_expr(self, node);
     }
+}
+
+/// Returns the usage of the argument at `position` of a built-in `function`, if its parameter has a fixed type.
+fn usage_by_signature(function: &str, position: usize) -> Option<ValueUsage> {
+    let parameter = FUNCTIONS.get(function)?.parameter(position)?;
+    if parameter.value_type.is_open() {
+        return None;
+    }
+    Some(ValueUsage::converted_to(&parameter.value_type))
 }
 
 /// Returns the variable or the local value that a traversal such as `var.a[0]` starts with.

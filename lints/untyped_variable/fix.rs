@@ -1,7 +1,17 @@
 //! The fix that gives a variable the type of its default, or the type to which all uses convert it.
 //!
 //! A type converts the inputs, so the fix is only offered if the uses and the known inputs show that no plan changes.
+//!
+//! ```hcl
+//! variable "stage" { default = "dev" } # gets `type = string` from its default
+//! variable "zones" {}                  # gets `type = list(string)` from its use
+//!
+//! locals {
+//!   name = "${var.stage}-${join("-", var.zones)}"
+//! }
+//! ```
 
+use super::inputs::VariableInputs;
 use super::usage::{PrimitiveType, SimpleType};
 use super::uses::{UsageIndex, UsageVerdict};
 use crate::diagnostic::edit::Fix;
@@ -9,14 +19,10 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, TypeRefusal, refuse_if};
 use crate::schema::insertion::{Position, insert_into};
 use crate::syntax::document::Node;
-use crate::terraform::evaluation::{KnownInputs, known_inputs};
 use crate::terraform::model::{Declaration, Role};
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::purpose::ModuleExamples;
-use crate::terraform::variable_setters::VariableSetters;
-use crate::types::{Type, convert};
+use crate::types::Type;
 use crate::version::MinorRelease;
-use std::cell::OnceCell;
 
 /// The first release with types that are not quoted.
 const TYPE_EXPRESSIONS: MinorRelease = MinorRelease::new(0, 12);
@@ -61,15 +67,28 @@ fn position_of_type(block: Node<'_>) -> Position {
     }
 }
 
+/// A default that is a string, a number or a bool.
+#[derive(Clone, Copy)]
+struct PrimitiveDefault<'a> {
+    value: &'a Type,
+    primitive: PrimitiveType,
+}
+
+/// The code that suggests a type for a variable.
+enum TypeSource<'a> {
+    /// Only the uses, since the variable has no primitive default.
+    Uses,
+    /// Only the default, which is a string.
+    Default(PrimitiveDefault<'a>),
+    /// The default, whose type is also the type to which all uses convert the value.
+    DefaultAndUses(PrimitiveDefault<'a>),
+}
+
 /// The facts about a module from which the types of its variables are chosen.
 struct TypeChooser<'a> {
     context: &'a ModuleContext<'a>,
     uses: UsageIndex,
-    /// The values that variable files and callers give to the variables. They are computed on demand, since that
-    /// searches the repository.
-    inputs: OnceCell<Option<KnownInputs>>,
-    /// Everything else that may set a variable. Computing it searches the repository too.
-    setters: OnceCell<VariableSetters<'a>>,
+    inputs: VariableInputs<'a>,
 }
 
 impl<'a> TypeChooser<'a> {
@@ -84,97 +103,83 @@ impl<'a> TypeChooser<'a> {
         }
 
         let uses = UsageIndex::of(context)?;
-        Some(Self { context, uses, inputs: OnceCell::new(), setters: OnceCell::new() })
+        Some(Self { context, uses, inputs: VariableInputs::new(context) })
     }
 
     /// Returns a type for a variable that changes no plan.
     fn type_for(&self, variable: &Declaration) -> OrRefusal<SimpleType> {
-        let default = self.context.typing().default_of(variable);
-        let Some(default) = default.filter(|value| !value.is_null()) else {
-            return self.type_from_uses(variable, None);
-        };
-        let Some(primitive) = PrimitiveType::of(default) else {
-            return self.type_from_uses(variable, Some(default));
-        };
+        let default = self.context.typing().default_of(variable).filter(|value| !value.is_null());
 
-        // No other type is considered, since a type that contradicts the default would only puzzle its readers.
-        let type_of_default = SimpleType::primitive(primitive);
-        let is_converted_anyway = self.uses.common_type(variable.id) == Some(type_of_default);
-
-        // With `type = number`, `-var release=1.30` becomes `1.3`, which `"v${var.release}"` shows.
-        if primitive != PrimitiveType::String && !is_converted_anyway {
-            let refusal = self.why_no_common_type(variable, TypeRefusal::UsesDisagreeWithDefault);
-            return Err(refusal.into());
-        }
-
-        match self.check_type_of_default(variable, default, primitive) {
-            Ok(()) => Ok(type_of_default),
-            Err(_) if is_converted_anyway => self.type_from_uses(variable, Some(default)),
-            Err(refusal) => Err(refusal),
+        match self.type_source(variable, default)? {
+            TypeSource::Uses => self.type_from_uses(variable, default),
+            TypeSource::Default(default) => self.type_from_default(variable, default),
+            // Both give the same type, so it is enough if one of them shows that no plan changes.
+            TypeSource::DefaultAndUses(default) => self
+                .type_from_default(variable, default)
+                .or_else(|_| self.type_from_uses(variable, Some(default.value))),
         }
     }
 
-    /// Returns the type to which all uses convert the value anyway.
+    /// Decides where the type of a variable comes from. A primitive default rules out all other types, since a type
+    /// that contradicts the default would only puzzle its readers.
+    fn type_source<'d>(
+        &self,
+        variable: &Declaration,
+        default: Option<&'d Type>,
+    ) -> OrRefusal<TypeSource<'d>> {
+        let Some(value) = default else { return Ok(TypeSource::Uses) };
+        let Some(primitive) = PrimitiveType::of(value) else { return Ok(TypeSource::Uses) };
+        let default = PrimitiveDefault { value, primitive };
+
+        if self.uses.common_type(variable.id) == Some(SimpleType::primitive(primitive)) {
+            return Ok(TypeSource::DefaultAndUses(default));
+        }
+        if primitive == PrimitiveType::String {
+            return Ok(TypeSource::Default(default));
+        }
+
+        // With `type = number`, `-var release=1.30` becomes `1.3`, which `"v${var.release}"` shows.
+        Err(self.why_no_common_type(variable, TypeRefusal::UsesDisagreeWithDefault).into())
+    }
+
+    /// Returns the type to which all uses convert the value anyway, if it accepts all inputs.
     fn type_from_uses(
         &self,
         variable: &Declaration,
         default: Option<&Type>,
     ) -> OrRefusal<SimpleType> {
-        let name = variable.symbol.name();
-        let Some(common) = self.uses.common_type(variable.id) else {
+        let Some(common_type) = self.uses.common_type(variable.id) else {
             return Err(self.why_no_common_type(variable, TypeRefusal::UsesDisagree).into());
         };
 
         let has_other_uses =
-            self.is_used_in_tests(variable) || self.setters().is_in_unread_text(name);
+            self.is_used_in_tests(variable) || self.inputs.is_in_unread_text(variable);
         refuse_if(has_other_uses, TypeRefusal::UsedInUnreadCode)?;
 
-        // An input of another type works if no use is evaluated, as with `count = 0`. But a type would reject it.
-        let examples = self.example_values(variable);
-        let mut values = self.inputs()?.values_for(variable).iter().chain(default).chain(&examples);
-        refuse_if(values.any(|value| may_reject(common, value)), TypeRefusal::InputOfOtherType)?;
+        let are_accepted = self.inputs.are_accepted_by(common_type, variable, default)?;
+        refuse_if(!are_accepted, TypeRefusal::InputOfOtherType)?;
 
-        // Without a type, text from the command line is not parsed.
-        let may_parse_text = common.collection.is_some() && self.setters().may_set_as_text(name);
-        refuse_if(may_parse_text, TypeRefusal::InputOfOtherType)?;
-        Ok(common)
+        Ok(common_type)
     }
 
-    /// Checks that the type of the default fits all uses, and leaves all inputs in the repository as they are.
-    fn check_type_of_default(
+    /// Returns the type of the default, if it fits all uses and leaves all inputs as they are.
+    fn type_from_default(
         &self,
         variable: &Declaration,
-        default: &Type,
-        primitive: PrimitiveType,
-    ) -> OrRefusal<()> {
-        let name = variable.symbol.name();
-        let verdict = self.uses.verdict(variable.id, primitive);
+        default: PrimitiveDefault<'_>,
+    ) -> OrRefusal<SimpleType> {
+        let verdict = self.uses.verdict(variable.id, default.primitive);
         refuse_if(verdict == UsageVerdict::Against, TypeRefusal::UseNeedsOtherType)?;
 
-        let inputs = self.inputs()?;
-        let setters = self.setters();
-        let values = inputs.values_for(variable);
-        let has_unknown_input = if values.is_empty() {
-            setters.may_set_in_code(name)
-        } else {
-            setters.may_set_except_in(name, &inputs.paths)
-        };
-        refuse_if(has_unknown_input, TypeRefusal::InputOfOtherType)?;
-
-        // Even `null` changes: with a type, it makes `coalesce(var.a, 1)` convert the other arguments.
-        let is_changed =
-            |value: &Type| value.is_null() || PrimitiveType::of(value) != Some(primitive);
-        let examples = self.example_values(variable);
-        refuse_if(values.iter().chain(&examples).any(is_changed), TypeRefusal::InputOfOtherType)?;
-
-        // Text from a script or from Terragrunt only stays a string if the variable has no other type.
-        let may_convert_text = primitive != PrimitiveType::String && setters.may_set_as_text(name);
-        refuse_if(may_convert_text, TypeRefusal::InputOfOtherType)?;
+        let are_unchanged = self.inputs.are_unchanged_by(default.primitive, variable)?;
+        refuse_if(!are_unchanged, TypeRefusal::InputOfOtherType)?;
 
         // An empty string can mean "not set" for any type.
-        let is_always_empty =
-            values.iter().chain([default]).all(|value| value.as_str() == Some(""));
-        refuse_if(is_always_empty && verdict != UsageVerdict::For, TypeRefusal::OnlyEmptyStrings)
+        let mut values = self.inputs.known_values(variable)?.iter().chain([default.value]);
+        let is_always_empty = values.all(|value| value.as_str() == Some(""));
+        refuse_if(is_always_empty && verdict != UsageVerdict::For, TypeRefusal::OnlyEmptyStrings)?;
+
+        Ok(SimpleType::primitive(default.primitive))
     }
 
     /// Returns `disagreement`, unless the variable has no uses that could disagree.
@@ -190,28 +195,4 @@ impl<'a> TypeChooser<'a> {
             .flat_map(|(_, file_references)| &file_references.references)
             .any(|reference| reference.symbol == variable.symbol)
     }
-
-    fn inputs(&self) -> OrRefusal<&KnownInputs> {
-        let inputs =
-            self.inputs.get_or_init(|| known_inputs(self.context.typing(), self.context.files()));
-        inputs.as_ref().ok_or(TypeRefusal::UnknownInputs.into())
-    }
-
-    fn setters(&self) -> &VariableSetters<'a> {
-        self.setters.get_or_init(|| {
-            VariableSetters::of(&self.context.module.directory, self.context.files())
-        })
-    }
-
-    /// Returns the values that the examples of the module give to a variable.
-    fn example_values(&self, variable: &Declaration) -> Vec<Type> {
-        let examples = self.context.files().get::<ModuleExamples>(&self.context.module.directory);
-        examples.types_of(variable.symbol.name()).collect()
-    }
-}
-
-/// Checks whether a variable of this type may reject a value.
-fn may_reject(variable_type: SimpleType, value: &Type) -> bool {
-    let may_be_anything = value.is_unknown() && !value.is_null();
-    may_be_anything || convert(value, &variable_type.constraint()).is_err()
 }

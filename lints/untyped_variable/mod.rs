@@ -9,6 +9,7 @@
 mod attributes;
 mod collector;
 mod fix;
+mod inputs;
 mod usage;
 mod uses;
 

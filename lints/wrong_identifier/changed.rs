@@ -5,6 +5,8 @@
 //!   group_object_id = azuread_group.admins.id # needs the `object_id` since version 3
 //! }
 //! ```
+//!
+//! A *migration* describes one such change: the argument, and the attribute that it takes before and after the release.
 
 use super::changed_report::report;
 use crate::lint_files::migrations::{Migration, ReferenceChange, provider_migrations};
@@ -49,41 +51,77 @@ fn check_types(types: &ChangedTypes, context: &ModuleContext<'_>) {
     let has_changed_type = |declaration: &&Declaration| {
         declaration.resource().is_some() && declaration.symbol.full_name().starts_with(types.prefix)
     };
+    // All these types have the same provider, so any resource tells which of its releases are allowed.
     let Some(resource) = declarations.iter().find(has_changed_type) else { return };
     let Some(schema_fit) = context.typing().schema_fit(resource) else { return };
 
-    // Fast path: the migrations are only read if the text of some declaration may refer to such an attribute.
-    let may_read_attribute = |node: Node<'_>| {
-        node.text(node.extent()).contains(types.prefix)
-            && (schema_fit.upgrade.is_some()
-                || types.old_attributes.iter().any(|name| node.has_name_in_code(name)))
-    };
-    let readers: Vec<_> = declarations
-        .iter()
-        .filter(|declaration| context.sources().nodes(declaration).any(may_read_attribute))
-        .collect();
-    if readers.is_empty() {
-        return;
-    }
+    // Fast path: the migrations are only read if some declaration may refer to such an attribute.
+    let Some(reach) = AttributeReach::of(types, schema_fit, context) else { return };
 
     let Some(migrations) = identifier_migrations(schema_fit) else { return };
-    let mut uses = uses_in(context.sources(), &migrations, context);
+    let uses = collect_uses(reach, &migrations, context);
 
-    // A local value, an output or a call can pass the attribute to another module.
-    if readers.iter().any(|reader| reader.resource().is_none()) {
-        for directory in connected_modules(context) {
-            let module = context.files().get::<Module>(&directory);
-            let sources = ModuleSources::new(&module, context.files());
-            uses.extend(uses_in(&sources, &migrations, context));
-        }
-    }
-
+    // The uses of other attributes are not reported, but they can rule out a fix.
     for attribute_use in &uses {
         if let Some(selected) = attribute_use.attribute.whole_selection(&attribute_use.change.from)
         {
             report(attribute_use, selected, &uses, schema_fit, context);
         }
     }
+}
+
+/// How far the attributes of the changed types can be passed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AttributeReach {
+    /// Only resources refer to them, so they stay in the checked module.
+    ThisModule,
+    /// A local value, an output or a call can pass them to another module.
+    ConnectedModules,
+}
+
+impl AttributeReach {
+    /// Returns `None` if the text of the module shows that no declaration refers to such an attribute.
+    fn of(
+        types: &ChangedTypes,
+        schema_fit: &SchemaFit,
+        context: &ModuleContext<'_>,
+    ) -> Option<Self> {
+        let may_read_attribute = |node: Node<'_>| {
+            node.text(node.extent()).contains(types.prefix)
+                && (schema_fit.upgrade.is_some()
+                    || types.old_attributes.iter().any(|name| node.has_name_in_code(name)))
+        };
+
+        let mut reach = None;
+        for declaration in &context.module.declarations {
+            if !context.sources().nodes(declaration).any(may_read_attribute) {
+                continue;
+            }
+            if declaration.resource().is_none() {
+                return Some(Self::ConnectedModules);
+            }
+            reach = Some(Self::ThisModule);
+        }
+        reach
+    }
+}
+
+/// Returns the uses of the attributes of the checked module, in all modules that they can `reach`.
+fn collect_uses(
+    reach: AttributeReach,
+    migrations: &[&'static Migration],
+    context: &ModuleContext<'_>,
+) -> Vec<AttributeUse> {
+    let mut uses = uses_in(context.sources(), migrations, context);
+
+    if reach == AttributeReach::ConnectedModules {
+        for directory in connected_modules(context) {
+            let module = context.files().get::<Module>(&directory);
+            let sources = ModuleSources::new(&module, context.files());
+            uses.extend(uses_in(&sources, migrations, context));
+        }
+    }
+    uses
 }
 
 /// Returns the changes of identifiers that all allowed releases of a provider have. Returns `None` if its oldest

@@ -1,0 +1,83 @@
+//! The diagnostic for an undefined reference in a Terraform module, with a suggestion of what was meant.
+//!
+//! ```hcl
+//! a = var.regoin  # the fix changes the name to `region`
+//! b = vars.region # the help suggests `var.region`
+//! c = var.zone    # nothing is similar, so the help shows how to define it
+//! ```
+
+use super::NAME;
+use crate::diagnostic::Diagnostic;
+use crate::suggest::{SuggestionBudget, did_you_mean, similar_name};
+use crate::terraform::model::{Module, Reference, Symbol, SymbolKind};
+
+/// Creates the diagnostic for an undefined reference, without a help.
+pub(super) fn unknown_reference(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
+    Diagnostic::new(NAME, *span, format!("unknown {} `{}`", symbol.kind.noun(), symbol.full_name()))
+}
+
+/// Like [`unknown_reference`], with a fix or a help that names the symbol that was probably meant.
+pub(super) fn unknown_with_suggestion(
+    module: &Module,
+    reference: &Reference,
+    budget: &mut SuggestionBudget,
+) -> Diagnostic {
+    let symbol = &reference.symbol;
+    let diagnostic = unknown_reference(reference);
+    if !budget.spend() {
+        return diagnostic.help(how_to_define(symbol));
+    }
+
+    if let Some(intended) = module.suggest_symbol(symbol) {
+        // The fix only replaces the last name of the address.
+        if intended.kind == symbol.kind && intended.type_name() == symbol.type_name() {
+            return diagnostic.suggest(reference.name, intended.name());
+        }
+        return diagnostic.help(did_you_mean(&intended.address));
+    }
+
+    match similar_address(module, symbol) {
+        Some(suggestion) => diagnostic.help(did_you_mean(&suggestion)),
+        None => diagnostic.help(how_to_define(symbol)),
+    }
+}
+
+/// Returns a similar address whose first part differs, such as `var.region` for `vars.region`.
+fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
+    let defined_names: Vec<_> =
+        module.symbols(symbol.kind).map(|declaration| declaration.symbol.full_name()).collect();
+    if let Some(suggestion) = similar_name(symbol.full_name(), &defined_names) {
+        return Some(suggestion.to_owned());
+    }
+
+    // A misspelled prefix such as `vars` is read as the type of a resource.
+    if symbol.kind != SymbolKind::Resource {
+        return None;
+    }
+    let prefixes = ["var", "local", "module", "data", "each", "self", "path"];
+    let prefix = similar_name(symbol.type_name()?, &prefixes)?;
+    Some(format!("{prefix}.{}", symbol.name()))
+}
+
+/// Returns the help for a symbol that is not defined.
+pub(super) fn how_to_define(symbol: &Symbol) -> String {
+    let name = symbol.name();
+    match (symbol.kind, symbol.type_name()) {
+        (SymbolKind::Local, _) => format!("define `{name}` in a `locals` block"),
+        (SymbolKind::Variable, _) => format!("define it with `variable \"{name}\" {{ … }}`"),
+        (SymbolKind::Module, _) => format!("define it with `module \"{name}\" {{ … }}`"),
+        // `rule.value` is probably meant as the iterator of a `dynamic` block.
+        (SymbolKind::Resource, _) if matches!(name, "key" | "value") => {
+            "use `each`, or the label or `iterator` of a `dynamic` block around it".to_owned()
+        }
+        (kind, type_name) => {
+            let block_type = match kind {
+                SymbolKind::Data => "data",
+                SymbolKind::Ephemeral => "ephemeral",
+                _ => "resource",
+            };
+            let type_name = type_name.unwrap_or_default();
+            format!("define it with `{block_type} \"{type_name}\" \"{name}\" {{ … }}`")
+        }
+    }
+}

@@ -127,7 +127,33 @@ pub(crate) fn components<V: Clone + Eq + Hash>(
     starts: impl IntoIterator<Item = V>,
     targets_of: impl Fn(&V) -> Vec<V>,
 ) -> HashMap<V, usize> {
-    // List the vertices in post-order, and reverse the edges.
+    let ReversedGraph { post_order, mut sources } = reverse_graph(starts, targets_of);
+
+    // In reverse post-order, the vertices without a number that reach a vertex are its component.
+    // Edges are removed when they are followed, so each is followed once.
+    let mut numbers = HashMap::default();
+    for (number, root) in post_order.into_iter().rev().enumerate() {
+        let mut stack = vec![root];
+        while let Some(vertex) = stack.pop() {
+            stack.extend(sources.remove(&vertex).into_iter().flatten());
+            numbers.entry(vertex).or_insert(number);
+        }
+    }
+    numbers
+}
+
+/// The result of the first pass of Kosaraju's algorithm.
+struct ReversedGraph<V> {
+    /// The vertices in the order in which a depth-first search leaves them.
+    post_order: Vec<V>,
+    /// For each vertex, the vertices that have an edge to it.
+    sources: HashMap<V, Vec<V>>,
+}
+
+fn reverse_graph<V: Clone + Eq + Hash>(
+    starts: impl IntoIterator<Item = V>,
+    targets_of: impl Fn(&V) -> Vec<V>,
+) -> ReversedGraph<V> {
     let mut post_order = Vec::new();
     let mut sources: HashMap<V, Vec<V>> = HashMap::default();
     let mut visited = HashSet::default();
@@ -148,18 +174,7 @@ pub(crate) fn components<V: Clone + Eq + Hash>(
             SearchStep::Leave(vertex) => post_order.push(vertex),
         }
     }
-
-    // In reverse post-order, the vertices without a number that reach a vertex are its component.
-    // Edges are removed when they are followed, so each is followed once.
-    let mut numbers = HashMap::default();
-    for (number, root) in post_order.into_iter().rev().enumerate() {
-        let mut stack = vec![root];
-        while let Some(vertex) = stack.pop() {
-            stack.extend(sources.remove(&vertex).into_iter().flatten());
-            numbers.entry(vertex).or_insert(number);
-        }
-    }
-    numbers
+    ReversedGraph { post_order, sources }
 }
 
 /// A topological order: each vertex comes after the targets of its edges, except for edges that
@@ -167,6 +182,14 @@ pub(crate) fn components<V: Clone + Eq + Hash>(
 pub(crate) struct TopologicalOrder {
     pub(crate) vertices: Vec<DeclarationId>,
     pub(crate) has_cycle: bool,
+}
+
+/// How far the search for a [`TopologicalOrder`] has got with a vertex.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SortProgress {
+    Unvisited,
+    OnPath,
+    Sorted,
 }
 
 /// Sorts the vertices that can be reached from `starts` topologically, with a depth-first search. All vertices
@@ -177,30 +200,31 @@ pub(crate) fn dependencies_first<I: Iterator<Item = DeclarationId>>(
     targets_of: impl Fn(DeclarationId) -> I,
 ) -> TopologicalOrder {
     let mut order = TopologicalOrder { vertices: Vec::with_capacity(count), has_cycle: false };
-    let mut is_started = vec![false; count];
-    let mut is_done = vec![false; count];
+    let mut progress = vec![SortProgress::Unvisited; count];
     let mut path = Vec::new();
 
     for start in starts {
-        if is_started[start] {
+        if progress[start] != SortProgress::Unvisited {
             continue;
         }
-        is_started[start] = true;
+        progress[start] = SortProgress::OnPath;
         path.push((start, targets_of(start)));
 
         while let Some((vertex, targets)) = path.last_mut() {
-            match targets.next() {
-                // A vertex that is started and not done is on the path.
-                Some(target) if is_started[target] => order.has_cycle |= !is_done[target],
-                Some(target) => {
-                    is_started[target] = true;
+            let Some(target) = targets.next() else {
+                progress[*vertex] = SortProgress::Sorted;
+                order.vertices.push(*vertex);
+                path.pop();
+                continue;
+            };
+
+            match progress[target] {
+                SortProgress::Unvisited => {
+                    progress[target] = SortProgress::OnPath;
                     path.push((target, targets_of(target)));
                 }
-                None => {
-                    is_done[*vertex] = true;
-                    order.vertices.push(*vertex);
-                    path.pop();
-                }
+                SortProgress::OnPath => order.has_cycle = true,
+                SortProgress::Sorted => {}
             }
         }
     }

@@ -2,6 +2,16 @@
 //!
 //! Inference visits all branches, so the paths hold for all inputs. Relative paths stay relative, since they start in
 //! the directory of whichever root runs the code.
+//!
+//! Each path becomes a [`UnitEdge`], whose reason says how the path is used:
+//!
+//! ```hcl
+//! policy = file("${path.module}/policy.json") # `Reads`
+//! pages  = fileset("site", "*.html")          # `Lists`
+//! script = "python3 ../scripts/build.py"      # `Names`: the string may or may not be a path
+//! ```
+//!
+//! An unknown part of a path, such as `${var.name}`, is a [gap](crate::types::partial): a placeholder for any text.
 
 use super::{EdgeReason, UnitEdge};
 use crate::span::Span;
@@ -45,9 +55,13 @@ impl PathCollector<'_> {
             for inner in item.items().iter() {
                 self.add_item(inner, block_type);
             }
-            return;
+        } else {
+            self.add_attribute(item, block_type);
         }
+    }
 
+    fn add_attribute(&mut self, item: Node<'_>, block_type: &str) {
+        // Inference adds edges on its way, since it calls `evaluate_call` and `observe` of this scope.
         let first_new_edge = self.edges.len();
         let value = match infer_attribute(self, item) {
             Some(inferred) => inferred.value,
@@ -102,6 +116,8 @@ impl PathCollector<'_> {
     /// Adds a pattern with a gap for each wildcard: `*`, `?`, `{a,b}` or `[ab]`.
     fn add_glob(&mut self, reason: EdgeReason, glob: &str) {
         let glob = glob.replace("**/", "*");
+
+        // After the split, `{a,b}.txt` has the part `a,b}.txt`, of which only the end is literal.
         let literal_parts: Vec<_> = glob
             .split(['*', '?', '{', '['])
             .filter_map(|part| part.rsplit(['}', ']']).next())
@@ -184,6 +200,7 @@ impl InferenceScope for PathCollector<'_> {
                 let file_name = texts.first().unwrap_or(&"terragrunt.hcl");
                 self.add_parent_search(file_name, result.as_ref().and_then(Type::as_str));
             }
+            // A command can read any file.
             ("run_cmd", _) => self.add(EdgeReason::Reads, UNKNOWN_TEXT),
             (name, [path, ..]) if name.starts_with("file") || READING_FUNCTIONS.contains(&name) => {
                 self.add(EdgeReason::Reads, path);

@@ -153,40 +153,61 @@ impl InferenceScope for MatrixCombination<'_> {
     }
 }
 
-/// Resolves a reference against the matrix of the target around `attribute`. Returns whether the reference may
-/// be to a key of that matrix.
-pub(super) fn resolve_key<'a>(
+/// Whether a name in a target refers to a key of its matrix.
+#[derive(Clone, Copy)]
+pub(super) enum MatrixLookup {
+    Key,
+    NoKey,
+    /// The keys are not known, as in `matrix = jsondecode(MATRIX)`.
+    UnknownKeys,
+}
+
+/// Looks for `name` among the keys of the matrix of the target around `attribute`.
+pub(super) fn look_up_key<'a>(
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    name: &str,
+) -> MatrixLookup {
+    let Some(matrix) = attribute.top().attribute("matrix") else { return MatrixLookup::NoKey };
+
+    // A matrix cannot use its own keys.
+    if matrix.id == attribute.id {
+        return MatrixLookup::NoKey;
+    }
+
+    let value = checker.type_of(matrix);
+    if value.fields().is_none() {
+        return MatrixLookup::UnknownKeys;
+    }
+    if value.field(name).is_some() { MatrixLookup::Key } else { MatrixLookup::NoKey }
+}
+
+/// Records a reference that means either a variable or a key of an unknown matrix. Such a variable is neither
+/// reported as unused nor renamed.
+pub(super) fn add_ambiguous_use<'a>(
     checker: &mut TableChecker<'a>,
     attribute: TableItem<'a>,
     reference: &ValueReference<'_>,
-) -> bool {
-    let Some(matrix) = attribute.top().attribute("matrix") else { return false };
-    if matrix.id == attribute.id {
-        return false;
-    }
-
+) {
     let name = reference.root;
-    let value = checker.type_of(matrix);
-    if value.fields().is_some() {
-        return value.field(name).is_some();
+    let variables = checker.names.find(&VARIABLE, name).to_vec();
+    if variables.is_empty() {
+        return;
     }
 
-    // The keys are not known, so a variable with the name may or may not be meant.
-    let variables = checker.names.find(&VARIABLE, name).to_vec();
-    if !variables.is_empty() {
-        checker.names.uses.push(NameMention::new(&VARIABLE, name, attribute, reference.span));
-    }
+    checker.names.uses.push(NameMention::new(&VARIABLE, name, attribute, reference.span));
     for id in variables {
-        checker.names.definitions[id].fixed =
+        checker.names.definitions[id].rename_refusal =
             Some("a computed matrix may have a key with the name");
     }
-    name != "target"
 }
 
 /// Checks whether the `name` of any matrix in the unit may produce a target.
 pub(super) fn may_produce(checker: &mut TableChecker<'_>, target: &str) -> bool {
     let patterns = checker.name_patterns.get_or_insert_with(|| {
         let names = checker.unit.top_level().filter_map(|block| block.attribute("name"));
+
+        // A `name` that is not a template gets the default pattern, which matches any target.
         names.map(|name| name_pattern(name).unwrap_or_default()).collect()
     });
     patterns.iter().any(|pattern| pattern.matches(target))

@@ -18,6 +18,7 @@ use crate::table_checker::{
 };
 use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 use foldhash::HashSet;
+use matrix::MatrixLookup;
 use other_files::{RepositoryNames, are_separate, is_compose_service, is_default_file};
 use std::path::Path;
 use std::sync::LazyLock;
@@ -66,10 +67,20 @@ impl ToolRules for BakeRules {
         problems: &mut Vec<TypeProblem>,
     ) -> Option<ResolvedSymbol> {
         // The parameters of a function and the keys of a matrix hide all other names.
-        if user_functions::has_parameter(attribute.top(), reference.root)
-            || matrix::resolve_key(checker, attribute, reference)
-        {
+        if user_functions::has_parameter(attribute.top(), reference.root) {
             return Some(ResolvedSymbol::UNKNOWN);
+        }
+        match matrix::look_up_key(checker, attribute, reference.root) {
+            MatrixLookup::Key => return Some(ResolvedSymbol::UNKNOWN),
+            MatrixLookup::NoKey => {}
+            MatrixLookup::UnknownKeys => {
+                matrix::add_ambiguous_use(checker, attribute, reference);
+
+                // `target.app.tags` is still taken for a reference to a target.
+                if reference.root != "target" {
+                    return Some(ResolvedSymbol::UNKNOWN);
+                }
+            }
         }
 
         let is_variable = !checker.names.find(&VARIABLE, reference.root).is_empty();
@@ -132,12 +143,7 @@ impl ToolRules for BakeRules {
         }
 
         targets::check_inheritance(checker);
-
-        for id in 0..checker.names.definitions.len() {
-            let reason = why_name_is_fixed(checker, id);
-            let definition = &mut checker.names.definitions[id];
-            definition.fixed = definition.fixed.or(reason);
-        }
+        add_rename_refusals(checker);
     }
 
     fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
@@ -174,8 +180,17 @@ fn may_be_accepted(
     is_never_evaluated || is_dropped || may_be_in_other_file
 }
 
+/// Records why definitions cannot be renamed. A definition that already has a reason keeps it.
+fn add_rename_refusals(checker: &mut TableChecker<'_>) {
+    for id in 0..checker.names.definitions.len() {
+        let reason = rename_refusal(checker, id);
+        let definition = &mut checker.names.definitions[id];
+        definition.rename_refusal = definition.rename_refusal.or(reason);
+    }
+}
+
 /// Returns the reason why a definition cannot be renamed, if there is one.
-fn why_name_is_fixed(checker: &mut TableChecker<'_>, id: usize) -> Option<&'static str> {
+fn rename_refusal(checker: &mut TableChecker<'_>, id: usize) -> Option<&'static str> {
     let kind = checker.names.definitions[id].mention.kind;
     let block = checker.defining_item(id);
     let name = block.label()?;

@@ -16,10 +16,10 @@ use crate::span::Span;
 use hcl_edit::expr::Conditional;
 
 impl ConstantEvaluator<'_> {
-    pub(super) fn conditional(&mut self, expr: &Conditional) -> EvalResult {
-        let condition = self.condition(&expr.cond_expr);
-        let if_true = self.expression(&expr.true_expr);
-        let if_false = self.expression(&expr.false_expr);
+    pub(super) fn evaluate_conditional(&mut self, expr: &Conditional) -> EvalResult {
+        let condition = self.evaluate_condition(&expr.cond_expr);
+        let if_true = self.evaluate(&expr.true_expr);
+        let if_false = self.evaluate(&expr.false_expr);
         self.select_branch(condition, if_true, if_false, span_of(expr))
     }
 

@@ -1,5 +1,8 @@
 //! Evaluation of literals, collections and variables. Conditionals, operators, traversals, `for`
 //! expressions and templates are in separate modules.
+//!
+//! A failure keeps the type that the value would have had, since HCL still unifies that type with the other branch of
+//! a conditional. So an invalid part, as in `[1, 0 / 0]`, does not stop the evaluation of the other parts.
 
 use super::convert::{Unfit, string};
 use super::failure::{
@@ -36,7 +39,7 @@ impl<'a> ConstantEvaluator<'a> {
         Self { text, scope: Vec::new(), remaining_budget: BUDGET }
     }
 
-    pub(super) fn expression(&mut self, expr: &Expression) -> EvalResult {
+    pub(super) fn evaluate(&mut self, expr: &Expression) -> EvalResult {
         let span = span_of(expr);
         self.spend(1, span)?;
 
@@ -49,22 +52,22 @@ impl<'a> ConstantEvaluator<'a> {
                 Ok(string(text.value()))
             }
             Expression::Array(elements) => {
-                collect_tuple(elements.iter().map(|element| self.expression(element)).collect())
+                collect_tuple(elements.iter().map(|element| self.evaluate(element)).collect())
             }
-            Expression::Object(object) => self.object(object),
-            Expression::StringTemplate(template) => self.quoted_template(template, span),
-            Expression::HeredocTemplate(template) => self.heredoc(template),
-            Expression::Parenthesis(inner) => self.expression(inner.inner()),
-            Expression::Variable(name) => self.variable(name.as_str(), span),
-            Expression::Conditional(conditional) => self.conditional(conditional),
+            Expression::Object(object) => self.evaluate_object(object),
+            Expression::StringTemplate(template) => self.evaluate_quoted_template(template, span),
+            Expression::HeredocTemplate(template) => self.evaluate_heredoc(template),
+            Expression::Parenthesis(inner) => self.evaluate(inner.inner()),
+            Expression::Variable(name) => self.evaluate_variable(name.as_str(), span),
+            Expression::Conditional(conditional) => self.evaluate_conditional(conditional),
             Expression::FuncCall(call) => {
                 let function = NotConstant { name: qualified_name(call), is_function: true, span };
                 Err(EvalFailure::new(FailureCause::NotConstant(function)))
             }
-            Expression::Traversal(traversal) => self.traversal(traversal),
-            Expression::UnaryOp(operation) => self.unary(operation),
-            Expression::BinaryOp(operation) => self.binary(operation),
-            Expression::ForExpr(expr) => self.for_expression(expr),
+            Expression::Traversal(traversal) => self.evaluate_traversal(traversal),
+            Expression::UnaryOp(operation) => self.evaluate_unary(operation),
+            Expression::BinaryOp(operation) => self.evaluate_binary(operation),
+            Expression::ForExpr(expr) => self.evaluate_for(expr),
         }
     }
 
@@ -77,7 +80,7 @@ impl<'a> ConstantEvaluator<'a> {
         }
     }
 
-    fn variable(&mut self, name: &str, span: Option<Span>) -> EvalResult {
+    fn evaluate_variable(&mut self, name: &str, span: Option<Span>) -> EvalResult {
         let Some(index) = self.scope.iter().rposition(|binding| binding.name == name) else {
             let variable = NotConstant { name: name.to_owned(), is_function: false, span };
             return Err(EvalFailure::new(FailureCause::NotConstant(variable)));
@@ -88,14 +91,14 @@ impl<'a> ConstantEvaluator<'a> {
         self.scope[index].value.clone()
     }
 
-    fn object(&mut self, object: &Object) -> EvalResult {
+    fn evaluate_object(&mut self, object: &Object) -> EvalResult {
         let mut attributes = BTreeMap::new();
         // The first failure in the source, whereas `attributes` is sorted by name.
         let mut first_failure = None;
 
         for (key, value) in object {
-            let name = self.object_key(key);
-            let value = self.expression(value.expr());
+            let name = self.evaluate_key(key);
+            let value = self.evaluate(value.expr());
 
             let name = match name {
                 Ok(name) => name,
@@ -119,34 +122,34 @@ impl<'a> ConstantEvaluator<'a> {
         }
     }
 
-    fn object_key(&mut self, key: &ObjectKey) -> EvalResult<String> {
+    fn evaluate_key(&mut self, key: &ObjectKey) -> EvalResult<String> {
         match key {
             ObjectKey::Ident(name) => Ok(text_of(&string(name.as_str()))),
             // As a key, `null` is a name like any other identifier.
             ObjectKey::Expression(expr) if expr.is_null() => Ok("null".to_owned()),
-            ObjectKey::Expression(expr) => self.computed_key(expr),
+            ObjectKey::Expression(expr) => self.evaluate_computed_key(expr),
         }
     }
 
     /// Evaluates `expr` as the key of an object.
-    pub(super) fn computed_key(&mut self, expr: &Expression) -> EvalResult<String> {
-        let key = self.converted(expr, Value::to_string_value)?;
+    pub(super) fn evaluate_computed_key(&mut self, expr: &Expression) -> EvalResult<String> {
+        let key = self.evaluate_and_convert(expr, Value::to_string_value)?;
         Ok(text_of(&key))
     }
 
     /// Evaluates `expr` as a Boolean.
-    pub(super) fn condition(&mut self, expr: &Expression) -> EvalResult<bool> {
-        Ok(self.converted(expr, Value::to_bool)? == Value::Bool(true))
+    pub(super) fn evaluate_condition(&mut self, expr: &Expression) -> EvalResult<bool> {
+        Ok(self.evaluate_and_convert(expr, Value::to_bool)? == Value::Bool(true))
     }
 
     /// Evaluates `expr` and converts its value with `convert`. Fails if the result is null.
-    pub(super) fn converted(
+    pub(super) fn evaluate_and_convert(
         &mut self,
         expr: &Expression,
         convert: fn(Value) -> Result<Value, Unfit>,
     ) -> EvalResult {
         let span = span_of(expr);
-        let value = convert(self.expression(expr)?).map_err(|reason| error(reason, span))?;
+        let value = convert(self.evaluate(expr)?).map_err(|reason| error(reason, span))?;
         if value.is_null() {
             return Err(error("unexpected `null`", span));
         }

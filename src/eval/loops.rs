@@ -1,5 +1,8 @@
 //! Evaluation of `for` expressions: collections, loop variables, conditions and grouping. `for`
 //! directives in templates use the same functions for collections and loop variables.
+//!
+//! A failure keeps the type that the value would have had, since HCL still unifies that type with the other branch of
+//! a conditional. So a loop also runs over a collection that has failed, such as `[1, 0 / 0]`.
 
 use super::evaluate::{ConstantEvaluator, span_of};
 use super::failure::{EvalFailure, EvalResult, collect_object, collect_tuple, error, type_of};
@@ -30,17 +33,19 @@ pub(super) struct LoopElement {
 }
 
 impl ConstantEvaluator<'_> {
-    pub(super) fn for_expression(&mut self, expr: &ForExpr) -> EvalResult {
+    pub(super) fn evaluate_for(&mut self, expr: &ForExpr) -> EvalResult {
         let intro = &expr.intro;
-        let collection = self.loop_collection(&intro.collection_expr)?;
+        let collection = self.evaluate_collection(&intro.collection_expr)?;
         let names = LoopNames {
             key: intro.key_var.as_ref().map(|name| name.as_str()),
             value: intro.value_var.as_str(),
         };
 
         let result = match &expr.key_expr {
-            None => collect_tuple(self.tuple_elements(expr, names, collection.elements)?),
-            Some(key) => self.for_object(expr, key, names, collection.elements),
+            None => {
+                collect_tuple(self.evaluate_tuple_elements(expr, names, collection.elements)?)
+            }
+            Some(key) => self.evaluate_object_for(expr, key, names, collection.elements),
         };
         match collection.failure {
             Some(failure) => Err(failure.with_type(type_of(&result))),
@@ -49,7 +54,7 @@ impl ConstantEvaluator<'_> {
     }
 
     /// Evaluates the elements of `[for name in list : value if condition]`.
-    fn tuple_elements(
+    fn evaluate_tuple_elements(
         &mut self,
         expr: &ForExpr,
         names: LoopNames<'_>,
@@ -59,7 +64,7 @@ impl ConstantEvaluator<'_> {
         for element in elements {
             self.with_element(names, element, |evaluator| {
                 if evaluator.passes_condition(expr)? {
-                    values.push(evaluator.expression(&expr.value_expr));
+                    values.push(evaluator.evaluate(&expr.value_expr));
                 }
                 Ok(())
             })?;
@@ -68,7 +73,7 @@ impl ConstantEvaluator<'_> {
     }
 
     /// Evaluates `{ for name in list : key => value if condition }`.
-    fn for_object(
+    fn evaluate_object_for(
         &mut self,
         expr: &ForExpr,
         key: &Expression,
@@ -80,9 +85,9 @@ impl ConstantEvaluator<'_> {
             self.with_element(names, element, |evaluator| {
                 if evaluator.passes_condition(expr)? {
                     let name = evaluator
-                        .computed_key(key)
+                        .evaluate_computed_key(key)
                         .map_err(|failure| failure.with_type(Type::Dynamic))?;
-                    let value = evaluator.expression(&expr.value_expr);
+                    let value = evaluator.evaluate(&expr.value_expr);
                     values_by_key.entry(name).or_default().push(value);
                 }
                 Ok(())
@@ -112,12 +117,12 @@ impl ConstantEvaluator<'_> {
     /// Evaluates the `if` clause of a loop. Without such a clause, each element passes.
     fn passes_condition(&mut self, expr: &ForExpr) -> EvalResult<bool> {
         let Some(condition) = &expr.cond else { return Ok(true) };
-        self.condition(&condition.expr).map_err(|failure| failure.with_type(Type::Dynamic))
+        self.evaluate_condition(&condition.expr).map_err(|failure| failure.with_type(Type::Dynamic))
     }
 
     /// Evaluates the collection of a loop. Fails if its keys are not known.
-    pub(super) fn loop_collection(&mut self, expr: &Expression) -> EvalResult<LoopCollection> {
-        let elements = match self.expression(expr) {
+    pub(super) fn evaluate_collection(&mut self, expr: &Expression) -> EvalResult<LoopCollection> {
+        let elements = match self.evaluate(expr) {
             Ok(Value::Tuple(values) | Value::List(_, values)) => {
                 with_indexes(values.into_iter().map(Ok))
             }

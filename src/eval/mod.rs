@@ -88,7 +88,7 @@ pub fn evaluate_with(expr: &Expression, text: &str, variables: &[(&str, Value)])
         evaluator.bind(name, Ok(value.clone()));
     }
 
-    match evaluator.expression(expr) {
+    match evaluator.evaluate(expr) {
         Ok(value) => Constant::Known(value),
         Err(failure) => match failure.cause {
             FailureCause::NotConstant(reason) => Constant::NotConstant(reason),

@@ -8,20 +8,20 @@ use super::value::{Type, Value};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, UnaryOp, UnaryOperator};
 
 impl ConstantEvaluator<'_> {
-    pub(super) fn unary(&mut self, operation: &UnaryOp) -> EvalResult {
+    pub(super) fn evaluate_unary(&mut self, operation: &UnaryOp) -> EvalResult {
         match operation.operator.value() {
             UnaryOperator::Neg => match self.number(&operation.expr) {
                 Ok(operand) => Ok(Value::Number(operand.negated())),
                 Err(failure) => Err(failure.with_type(Type::Number)),
             },
-            UnaryOperator::Not => match self.condition(&operation.expr) {
+            UnaryOperator::Not => match self.evaluate_condition(&operation.expr) {
                 Ok(operand) => Ok(Value::Bool(!operand)),
                 Err(failure) => Err(failure.with_type(Type::Bool)),
             },
         }
     }
 
-    pub(super) fn binary(&mut self, operation: &BinaryOp) -> EvalResult {
+    pub(super) fn evaluate_binary(&mut self, operation: &BinaryOp) -> EvalResult {
         match operation.operator.value() {
             BinaryOperator::Eq => Ok(Value::Bool(self.has_equal_operands(operation)?)),
             BinaryOperator::NotEq => Ok(Value::Bool(!self.has_equal_operands(operation)?)),
@@ -40,13 +40,13 @@ impl ConstantEvaluator<'_> {
     }
 
     fn has_equal_operands(&mut self, operation: &BinaryOp) -> EvalResult<bool> {
-        let (left, right) = self.operands(operation, Self::expression, Type::Bool)?;
+        let (left, right) = self.operands(operation, Self::evaluate, Type::Bool)?;
         self.spend(left.weight() + right.weight(), span_of(operation))?;
         Ok(left.equals(&right))
     }
 
     fn logical(&mut self, operation: &BinaryOp, combine: fn(bool, bool) -> bool) -> EvalResult {
-        let (left, right) = self.operands(operation, Self::condition, Type::Bool)?;
+        let (left, right) = self.operands(operation, Self::evaluate_condition, Type::Bool)?;
         Ok(Value::Bool(combine(left, right)))
     }
 
@@ -90,7 +90,7 @@ impl ConstantEvaluator<'_> {
 
     /// Evaluates `expr` as a number.
     fn number(&mut self, expr: &Expression) -> EvalResult<Number> {
-        match self.converted(expr, Value::to_number)? {
+        match self.evaluate_and_convert(expr, Value::to_number)? {
             Value::Number(number) => Ok(number),
             other => {
                 Err(error(format!("expected a number, found {}", other.noun()), span_of(expr)))

@@ -1,4 +1,7 @@
 //! Evaluation of traversals: attributes, indexes, legacy indexes, and both kinds of splats.
+//!
+//! A failure keeps the type that the value would have had, since HCL still unifies that type with the other branch of
+//! a conditional. So steps are also applied to a failure: `["a", 0 / 0][0]` fails with the type `string`.
 
 use super::evaluate::{ConstantEvaluator, span_of, text_of};
 use super::failure::{EvalFailure, EvalResult, collect_tuple, error, type_of};
@@ -13,7 +16,7 @@ use hcl_edit::expr::{Traversal, TraversalOperator};
 type DecoratedStep = Decorated<TraversalOperator>;
 
 impl ConstantEvaluator<'_> {
-    pub(super) fn traversal(&mut self, traversal: &Traversal) -> EvalResult {
+    pub(super) fn evaluate_traversal(&mut self, traversal: &Traversal) -> EvalResult {
         // `list.0.1`
         for pair in traversal.operators.windows(2) {
             if pair.iter().all(is_legacy_index) {
@@ -22,7 +25,7 @@ impl ConstantEvaluator<'_> {
             }
         }
 
-        let value = self.expression(&traversal.expr);
+        let value = self.evaluate(&traversal.expr);
         self.apply_steps(value, &traversal.operators)
     }
 
@@ -39,14 +42,14 @@ impl ConstantEvaluator<'_> {
                 TraversalOperator::LegacyIndex(index) => {
                     apply_index(value, Ok(Value::Number(Number::from(*index.value()))), span)
                 }
-                TraversalOperator::Index(key) => apply_index(value, self.expression(key), span),
+                TraversalOperator::Index(key) => apply_index(value, self.evaluate(key), span),
                 TraversalOperator::AttrSplat(_) => {
                     let (element_steps, result_steps) = split_attribute_splat(steps)?;
                     steps = result_steps;
-                    self.splat(value, element_steps, span)
+                    self.apply_splat(value, element_steps, span)
                 }
                 // All steps after `[*]` apply to each element.
-                TraversalOperator::FullSplat(_) => return self.splat(value, steps, span),
+                TraversalOperator::FullSplat(_) => return self.apply_splat(value, steps, span),
             };
         }
         value
@@ -54,7 +57,7 @@ impl ConstantEvaluator<'_> {
 
     /// Applies `steps` to each element of a sequence. Any other value is the only element, and `null`
     /// has none.
-    fn splat(
+    fn apply_splat(
         &mut self,
         value: EvalResult,
         steps: &[DecoratedStep],

@@ -11,7 +11,7 @@ use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use hcl_edit::template::{ForDirective, HeredocTemplate, StringTemplate};
 
 impl ConstantEvaluator<'_> {
-    pub(super) fn quoted_template(
+    pub(super) fn evaluate_quoted_template(
         &mut self,
         template: &StringTemplate,
         span: Option<Span>,
@@ -19,7 +19,7 @@ impl ConstantEvaluator<'_> {
         self.template(&quoted_parts(template, self.text), span)
     }
 
-    pub(super) fn heredoc(&mut self, heredoc: &HeredocTemplate) -> EvalResult {
+    pub(super) fn evaluate_heredoc(&mut self, heredoc: &HeredocTemplate) -> EvalResult {
         self.template(&heredoc_parts(heredoc, self.text), span_of(heredoc))
     }
 
@@ -27,7 +27,7 @@ impl ConstantEvaluator<'_> {
     /// inside, otherwise a string.
     fn template(&mut self, parts: &[TemplatePart<'_>], span: Option<Span>) -> EvalResult {
         match parts {
-            [TemplatePart::Interpolation(expr)] => self.expression(expr),
+            [TemplatePart::Interpolation(expr)] => self.evaluate(expr),
             _ => self.join_parts(parts, span),
         }
     }
@@ -56,12 +56,12 @@ impl ConstantEvaluator<'_> {
                 Ok(Value::String(text.to_string()))
             }
             TemplatePart::Interpolation(expr) => {
-                let text = self.converted(expr, Value::to_string_value)?;
+                let text = self.evaluate_and_convert(expr, Value::to_string_value)?;
                 self.spend(text.weight(), span_of(*expr))?;
                 Ok(text)
             }
             TemplatePart::If { directive, yes, no } => {
-                let condition = self.condition(&directive.if_expr.cond_expr);
+                let condition = self.evaluate_condition(&directive.if_expr.cond_expr);
                 let if_true = self.join_parts(yes, span);
                 let if_false = match no {
                     Some(parts) => self.join_parts(parts, span),
@@ -81,7 +81,7 @@ impl ConstantEvaluator<'_> {
         span: Option<Span>,
     ) -> EvalResult {
         let intro = &directive.for_expr;
-        let collection = self.loop_collection(&intro.collection_expr)?;
+        let collection = self.evaluate_collection(&intro.collection_expr)?;
         let names = LoopNames {
             key: intro.key_var.as_ref().map(|name| name.as_str()),
             value: intro.value_var.as_str(),

@@ -30,10 +30,20 @@ const STEPS: [&str; 4] = [
 const BUCKET_NAMES: [&str; 2] =
     ["hcp_packer_registry.bucket_name", "build.hcp_packer_registry.bucket_name"];
 
+/// The sources of a build.
+enum BuildSources {
+    /// The names that the sources have in the build, such as `docker.web`.
+    Known(Vec<String>),
+    /// A source is computed or not defined, so the build may have any name.
+    Unknown,
+}
+
 /// Checks a `build` block.
 pub(super) fn check<'a>(checker: &mut TableChecker<'a>, build: TableItem<'a>) {
     let sources = check_sources(checker, build);
-    if sources.as_ref().is_some_and(Vec::is_empty) {
+    if let BuildSources::Known(names) = &sources
+        && names.is_empty()
+    {
         let example = "sources = [\"source.TYPE.NAME\"]";
         let diagnostic =
             missing_attribute::missing(build.span(), "sources", Some("build"), example);
@@ -41,13 +51,13 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, build: TableItem<'a>) {
     }
 
     for step in STEPS.iter().flat_map(|path| build.select(path)) {
-        check_filters(checker, step, sources.as_deref());
+        check_filters(checker, step, &sources);
         components::check(checker, step);
     }
 }
 
-/// Checks the sources of a build. Returns the names that they have in the build, if all names are known.
-fn check_sources<'a>(checker: &mut TableChecker<'a>, build: TableItem<'a>) -> Option<Vec<String>> {
+/// Checks the sources of a build. Returns the names that they have in the build.
+fn check_sources<'a>(checker: &mut TableChecker<'a>, build: TableItem<'a>) -> BuildSources {
     let mut names = Vec::new();
 
     if let Some(list) = build.attribute("sources") {
@@ -64,7 +74,10 @@ fn check_sources<'a>(checker: &mut TableChecker<'a>, build: TableItem<'a>) -> Op
         names.push(name);
     }
 
-    names.into_iter().collect()
+    match names.into_iter().collect() {
+        Some(names) => BuildSources::Known(names),
+        None => BuildSources::Unknown,
+    }
 }
 
 /// Checks the address of a source in `item`. Returns the name of the source in the build.
@@ -85,17 +98,14 @@ fn check_source<'a>(
         return None;
     }
 
+    // source "docker.db" { name = "test" }
     let Some(new_name) = item.attribute("name") else { return Some(name.to_owned()) };
     let source_type = name.split('.').next()?;
     Some(format!("{source_type}.{}", checker.type_of(new_name).as_str()?))
 }
 
-/// Checks the attributes `only` and `except` of a step. `sources` has the names in its build, if they are known.
-fn check_filters<'a>(
-    checker: &mut TableChecker<'a>,
-    step: TableItem<'a>,
-    sources: Option<&[String]>,
-) {
+/// Checks the attributes `only` and `except` of a step.
+fn check_filters<'a>(checker: &mut TableChecker<'a>, step: TableItem<'a>, sources: &BuildSources) {
     let only = non_empty_list(checker, step, "only");
     let except = non_empty_list(checker, step, "except");
     if let Some(only) = only
@@ -104,7 +114,7 @@ fn check_filters<'a>(
         checker.report_structure(step, conflicting_attributes::conflict(only.key(), except.key()));
     }
 
-    let Some(sources) = sources else { return };
+    let BuildSources::Known(sources) = sources else { return };
     for filter in [only, except].into_iter().flatten() {
         check_filter_entries(checker, filter, sources);
     }

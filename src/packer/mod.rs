@@ -86,13 +86,12 @@ impl ToolRules for PackerRules {
         let value = match reference.root {
             "path" => uniform_object(&["cwd", "root"], &Type::STRING),
             "source" => uniform_object(&["name", "type"], &Type::STRING),
-            // Only the dependency is recorded here. The table checker resolves the reference.
             "data" => {
-                let name = format!("{}.{}", reference.name(0)?, reference.name(1)?);
-                let id = checker.definition(&DATA, &name, attribute.file)?;
-                checker.add_dependency(attribute, id, reference.span_to(2));
+                // The table checker resolves the reference, but only records dependencies on values.
+                add_dependency_on_data_source(checker, attribute, reference);
                 return None;
             }
+            // A local value is computed before any build, so `build` has no attributes there.
             "build" if matches!(attribute.top().name(), "local" | "locals") => {
                 uniform_object(&[], &Type::UNKNOWN)
             }
@@ -109,17 +108,13 @@ impl ToolRules for PackerRules {
         call: AttributeCall<'_, 'a>,
         problems: &mut Vec<TypeProblem>,
     ) -> bool {
-        let is_env = call.function() == "env";
-        let is_allowed = is_env == is_default(call.attribute);
-        if is_allowed {
-            return false;
-        }
-
-        let diagnostic = if is_env {
-            unknown_function::unknown(call.span, "env", None)
-                .help("`env` only exists in the default of a variable")
-        } else {
-            non_constant_value::call(call.span, call.attribute.name())
+        let is_in_default = is_default(call.attribute);
+        let diagnostic = match call.function() {
+            "env" if is_in_default => return false,
+            "env" => unknown_function::unknown(call.span, "env", None)
+                .help("`env` only exists in the default of a variable"),
+            _ if is_in_default => non_constant_value::call(call.span, call.attribute.name()),
+            _ => return false,
         };
         problems.push(failure(diagnostic));
         true
@@ -133,6 +128,7 @@ impl ToolRules for PackerRules {
         Some(parent(attribute.path()))
     }
 
+    /// A file with symlinks is also part of the templates in which the links are.
     fn is_defined_elsewhere(
         &self,
         item: TableItem<'_>,
@@ -197,6 +193,20 @@ impl ToolRules for PackerRules {
             let may_be_in_other_part = is_fragment && diagnostic.lint == unknown_symbol::NAME;
             Some(diagnostic.at_most(Severity::warning_if(is_overlooked || may_be_in_other_part)))
         })
+    }
+}
+
+/// Records that the definition around `attribute` needs the data source in a reference such as `data.http.ip.body`.
+fn add_dependency_on_data_source<'a>(
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+) {
+    let Some(source_type) = reference.name(0) else { return };
+    let Some(name) = reference.name(1) else { return };
+
+    if let Some(id) = checker.definition(&DATA, &format!("{source_type}.{name}"), attribute.file) {
+        checker.add_dependency(attribute, id, reference.span_to(2));
     }
 }
 

@@ -1,5 +1,11 @@
 //! The state and the order of the checks of a unit.
+//!
+//! A unit is the set of files that a tool reads together, such as the `*.pkr.hcl` files of a directory. Its
+//! [`TableChecker`] checks the structure, then infers each value, and finally runs the checks that need all uses of
+//! the names. [`UnitAnalysis`] keeps the result.
 
+use super::dependencies::DefinitionGraph;
+use super::inference::UnitInference;
 use super::placeholders::is_about_placeholder;
 use super::structure::has_user_schema;
 use super::units::{members, tool_of};
@@ -13,12 +19,11 @@ use crate::messages::wrong_type;
 use crate::schema::built_in::from_table;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
-use crate::types::{StepBudget, Type, TypeTable};
-use foldhash::{HashMap, HashSet};
+use crate::types::TypeTable;
+use foldhash::HashSet;
 use std::iter::zip;
 use std::mem;
 use std::path::{Path, PathBuf};
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// The names, types and diagnostics of the files that a tool reads together.
@@ -33,6 +38,7 @@ pub(super) struct UnitAnalysis {
 impl UnitAnalysis {
     /// Returns the analysis of the unit of the file at `path`, and the index of the file in the unit.
     pub(super) fn containing(path: &Path, files: Files<'_>) -> (Arc<Self>, FileId) {
+        // A unit is identified by the path of its first file.
         let analysis = files.get::<Self>(&members(path, files)[0]);
         let index = analysis.paths.iter().position(|member| member == path);
         (analysis, index.map(FileId::new).unwrap_or_default())
@@ -54,15 +60,15 @@ impl Derived for UnitAnalysis {
         checker.run();
         let diagnostics = checker.take_diagnostics();
 
-        let TableChecker { names, expression_types, mut omissions, step_budget, .. } = checker;
-        if step_budget.is_exhausted() {
+        let TableChecker { names, inference, mut omissions, .. } = checker;
+        if inference.step_budget.is_exhausted() {
             omissions.add(OmissionKind::Values, UncheckedValues::InferenceBudget, None);
         }
         if !items.is_complete {
             omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
         }
 
-        Self { paths, names, types: expression_types, diagnostics, omissions }
+        Self { paths, names, types: inference.expression_types, diagnostics, omissions }
     }
 }
 
@@ -79,19 +85,11 @@ pub(crate) struct TableChecker<'a> {
     pub(crate) name_patterns: Option<Vec<NamePattern>>,
     /// The names that misspelled references probably mean. They are not reported as unused.
     pub(super) intended_names: Vec<NameMention>,
-    /// The indexes of the definitions by the ids of their items.
-    pub(super) definition_of_item: HashMap<usize, usize>,
-    /// For each definition, the definitions that it needs, each with the span of the reference.
-    pub(super) dependencies: Vec<Vec<(usize, Span)>>,
+    pub(super) dependencies: DefinitionGraph,
     /// Limits the searches for similar names.
     pub(crate) similar_name_budget: SuggestionBudget,
 
-    /// The type of each item, once its inference has started.
-    pub(super) item_types: Vec<Option<Type>>,
-    pub(super) expression_types: TypeTable,
-    /// The number of inferences that wait for the type of another item.
-    pub(super) inference_depth: usize,
-    pub(super) step_budget: Rc<StepBudget>,
+    pub(super) inference: UnitInference,
 
     /// The diagnostics so far, before the [`DiagnosticFilter`](super::DiagnosticFilter) of the language.
     pub(super) diagnostics: Vec<UnitDiagnostic>,
@@ -101,18 +99,10 @@ pub(crate) struct TableChecker<'a> {
 impl<'a> TableChecker<'a> {
     fn new(tool: &'static ToolLanguage, unit: &'a UnitItems<'a>, files: Files<'a>) -> Self {
         let names = NameTable::new(tool, unit);
-        let definition_of_item = names
-            .definitions
-            .iter()
-            .enumerate()
-            .map(|(index, definition)| (definition.item, index))
-            .collect();
-        let dependencies = vec![Vec::new(); names.definitions.len()];
-
+        let dependencies = DefinitionGraph::new(&names);
         let has_user_schema = zip(unit.paths, unit.parsed)
             .map(|(path, file)| has_user_schema(path, file, files))
             .collect();
-        let size = unit.parsed.iter().map(|file| file.text.len()).sum();
 
         Self {
             tool,
@@ -122,13 +112,9 @@ impl<'a> TableChecker<'a> {
             names,
             name_patterns: None,
             intended_names: Vec::new(),
-            definition_of_item,
             dependencies,
             similar_name_budget: SuggestionBudget::default(),
-            item_types: vec![None; unit.all().len()],
-            expression_types: TypeTable::default(),
-            inference_depth: 0,
-            step_budget: Rc::new(StepBudget::for_size(size)),
+            inference: UnitInference::new(unit),
             diagnostics: Vec::new(),
             omissions: Omissions::default(),
         }
@@ -172,11 +158,8 @@ impl<'a> TableChecker<'a> {
             let item = self.unit.item_around(file, diagnostic.span);
             let Some(diagnostic) = filter(item, diagnostic.into_public()) else { continue };
 
-            // The body of a loop is visited for each element, which repeats its diagnostics. The schema and
-            // inference both find a constant of the wrong type, but describe it in different words.
-            let is_wrong_type = diagnostic.lint == wrong_type::NAME;
-            let message = if is_wrong_type { None } else { Some(diagnostic.message.clone()) };
-            if seen.insert((file, diagnostic.span, message)) {
+            // The body of a loop is visited for each element, which repeats its diagnostics.
+            if seen.insert(DuplicateKey::new(file, &diagnostic)) {
                 let diagnostic = from_table(Diagnostic { code: None, ..diagnostic });
                 reported.push(UnitDiagnostic::new(file, diagnostic));
             }
@@ -197,5 +180,30 @@ impl<'a> TableChecker<'a> {
         for diagnostic in diagnostics {
             self.diagnostics.push(UnitDiagnostic::new(file, diagnostic));
         }
+    }
+}
+
+/// The parts in which two diagnostics agree if one of them is a duplicate.
+#[derive(PartialEq, Eq, Hash)]
+enum DuplicateKey {
+    /// The schema and inference both find a constant of the wrong type, but describe it in different words.
+    WrongType {
+        file: FileId,
+        span: Span,
+    },
+    Other {
+        file: FileId,
+        span: Span,
+        message: String,
+    },
+}
+
+impl DuplicateKey {
+    fn new(file: FileId, diagnostic: &Diagnostic) -> Self {
+        let span = diagnostic.span;
+        if diagnostic.lint == wrong_type::NAME {
+            return Self::WrongType { file, span };
+        }
+        Self::Other { file, span, message: diagnostic.message.clone() }
     }
 }

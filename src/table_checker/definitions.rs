@@ -1,7 +1,6 @@
 //! The checks of definitions: duplicates, unused definitions and cycles.
 
 use super::{NameMention, RepeatPolicy, TableChecker, TableItem, ToolNameKind};
-use crate::analysis::cycles::find_cycles;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::{Location, RelatedFile};
 use crate::id::FileId;
@@ -112,8 +111,7 @@ impl<'a> TableChecker<'a> {
 
     /// Reports the definitions that depend on themselves.
     pub(super) fn check_cycles(&mut self) {
-        let ids = 0..self.dependencies.len();
-        for cycle in find_cycles(ids, |id| self.dependencies[id].iter().copied()) {
+        for cycle in self.dependencies.cycles() {
             let diagnostic =
                 reference_cycle::cycle(cycle.edge, &self.names.addresses(&cycle.vertices));
             self.report(self.defining_item(cycle.vertices[0]), diagnostic);

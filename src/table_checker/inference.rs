@@ -1,40 +1,73 @@
 //! Infers the types of attributes and definitions, each at most once.
+//!
+//! Inference follows references on demand. For `a = local.b`, it first infers the attribute `b`, wherever that is.
+//! The problems in a value are reported when its type is first needed, and [`UnitInference`] keeps the type.
 
 use super::scope::CheckerScope;
-use super::{TableChecker, TableItem};
+use super::{TableChecker, TableItem, UnitItems};
 use crate::diagnostic::Severity;
-use crate::types::{InferredValue, Type, TypeProblem, declared_type, infer_attribute};
+use crate::types::{
+    InferredValue, StepBudget, Type, TypeProblem, TypeTable, declared_type, infer_attribute,
+};
+use std::rc::Rc;
 
 /// Maximum length of a chain of definitions that inference follows at once.
 const MAX_DEPTH: usize = 12;
 
+/// The types that have been inferred in a unit so far, and the limits on further inference.
+pub(super) struct UnitInference {
+    /// The type of each item, once its inference has started.
+    item_types: Vec<Option<Type>>,
+    /// The number of inferences that wait for the type of another item.
+    depth: usize,
+    pub(super) expression_types: TypeTable,
+    pub(super) step_budget: Rc<StepBudget>,
+}
+
+impl UnitInference {
+    pub(super) fn new<'t>(unit: &'t UnitItems<'t>) -> Self {
+        let size = unit.parsed.iter().map(|file| file.text.len()).sum();
+        Self {
+            item_types: vec![None; unit.all().len()],
+            depth: 0,
+            expression_types: TypeTable::default(),
+            step_budget: Rc::new(StepBudget::for_size(size)),
+        }
+    }
+}
+
 impl<'a> TableChecker<'a> {
-    /// Returns the type of an attribute. The first call reports the mistakes in its value.
+    /// Returns the type of an attribute. The first call reports the problems in its value.
     pub(crate) fn type_of(&mut self, attribute: TableItem<'a>) -> Type {
-        if let Some(cached) = &self.item_types[attribute.id] {
+        if let Some(cached) = &self.inference.item_types[attribute.id] {
             return cached.clone();
         }
-        if attribute.is_block || self.inference_depth >= MAX_DEPTH {
+        if attribute.is_block || self.inference.depth >= MAX_DEPTH {
             return Type::UNKNOWN;
         }
 
         // A value that refers to itself finds this entry, which ends the recursion.
-        self.item_types[attribute.id] = Some(Type::UNKNOWN);
+        self.inference.item_types[attribute.id] = Some(Type::UNKNOWN);
 
-        self.inference_depth += 1;
-        let result = match (attribute.parent().map(TableItem::name), attribute.name()) {
+        self.inference.depth += 1;
+        let result = self.compute_type(attribute);
+        self.inference.depth -= 1;
+
+        self.inference.item_types[attribute.id] = Some(result.clone());
+        result
+    }
+
+    /// Reads an attribute as a type, as names, or as a value, depending on where it is.
+    fn compute_type(&mut self, attribute: TableItem<'a>) -> Type {
+        match (attribute.parent().map(TableItem::name), attribute.name()) {
             (Some("variable"), "type") if attribute.rules.is_some() => {
                 self.read_type_constraint(attribute)
             }
             // These attributes declare names, and do not refer to any.
             (Some("dynamic"), "iterator")
             | (Some("function"), "params" | "variadic_params" | "variadic_param") => Type::UNKNOWN,
-            _ => self.infer(attribute),
-        };
-        self.inference_depth -= 1;
-
-        self.item_types[attribute.id] = Some(result.clone());
-        result
+            _ => self.infer_and_report(attribute),
+        }
     }
 
     /// Returns the type that a reference to a definition has.
@@ -86,7 +119,8 @@ impl<'a> TableChecker<'a> {
         constraint
     }
 
-    fn infer(&mut self, attribute: TableItem<'a>) -> Type {
+    /// Infers the value of an attribute, which records the names that it uses, and reports its problems.
+    fn infer_and_report(&mut self, attribute: TableItem<'a>) -> Type {
         let Some(value) = attribute.value() else { return Type::UNKNOWN };
 
         // Parsing long heredocs would take most of the time.
@@ -119,7 +153,10 @@ impl<'a> TableChecker<'a> {
 
         let severity = Severity::warning_if(self.may_not_be_generated(attribute));
         for problem in problems {
-            self.report(attribute, problem.into_diagnostic(true).into_public().at_most(severity));
+            // These tools evaluate each value with all inputs.
+            let is_evaluated = true;
+            let diagnostic = problem.into_diagnostic(is_evaluated).into_public();
+            self.report(attribute, diagnostic.at_most(severity));
         }
     }
 

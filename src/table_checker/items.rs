@@ -1,6 +1,19 @@
 //! The nodes of a unit with their declarations in the schema, and with links to the blocks around them.
 //!
 //! The `content` of `dynamic "x"` appears as a block `x` without labels, next to the `dynamic` block.
+//!
+//! ```hcl
+//! group "web" {
+//!   dynamic "task" {       # a child of the group, whose only child is `for_each`
+//!     for_each = var.tasks
+//!     content {            # another child of the group: a `task`, whose *generator* is the `dynamic` block
+//!       driver = "docker"
+//!     }
+//!   }
+//! }
+//! ```
+//!
+//! All items are in one list, and an *id* is an index into that list. A [`TableItem`] is an id with its list.
 
 use super::ToolLanguage;
 use crate::db::ParsedFile;
@@ -31,7 +44,7 @@ pub(crate) struct UnitItems<'t> {
     top_level: Vec<usize>,
 }
 
-/// The data of an [`TableItem`]. It refers to other items by their ids.
+/// The data of a [`TableItem`]. It refers to other items by their ids.
 pub(crate) struct ItemData<'t> {
     pub(crate) node: Node<'t>,
     /// The index of its file.
@@ -145,6 +158,8 @@ impl<'t> UnitItems<'t> {
         self.entries[id].body = declared;
 
         let inside = BodyContext { parent: Some(id), declared, depth: context.depth + 1 };
+
+        // At the top level, `dynamic` has no special meaning.
         if block.is("dynamic")
             && context.depth > 0
             && let Some(dynamic) = DynamicNode::new(block)
@@ -154,6 +169,8 @@ impl<'t> UnitItems<'t> {
             for node in block.items().iter().filter(|node| !is_content(node)) {
                 self.add(node, inside);
             }
+
+            // The generated blocks belong to the outer body, but count as nested for `MAX_DEPTH`.
             self.add_generated(&dynamic, id, BodyContext { depth: inside.depth, ..context });
         } else {
             self.add_all(block.items(), inside);

@@ -6,6 +6,7 @@
 mod analyzer;
 mod checker;
 mod definitions;
+mod dependencies;
 mod editor;
 mod functions;
 mod inference;

@@ -39,7 +39,7 @@ pub(crate) struct NameDefinition {
     pub(crate) extent: Span,
     pub(crate) value_type: Type,
     /// The reason why the name cannot be renamed, if there is one.
-    pub(crate) fixed: Option<&'static str>,
+    pub(crate) rename_refusal: Option<&'static str>,
 }
 
 /// A place that may use any name of a kind, such as `var[key]`.
@@ -153,7 +153,7 @@ impl NameTable {
             item: item.id,
             extent: item.node.extent(),
             value_type: Type::UNKNOWN,
-            fixed: kind.rename_refusal,
+            rename_refusal: kind.rename_refusal,
         });
         self.index.entry(kind.noun).or_default().entry(name).or_default().push(id);
     }

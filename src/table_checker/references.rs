@@ -58,10 +58,7 @@ impl<'a> TableChecker<'a> {
 
     /// Records that the definition around `item` needs the definition `id`.
     pub(crate) fn add_dependency(&mut self, item: TableItem<'_>, id: usize, span: Span) {
-        let owner = item.ancestors().find_map(|outer| self.definition_of_item.get(&outer.id));
-        if let Some(&owner) = owner {
-            self.dependencies[owner].push((id, span));
-        }
+        self.dependencies.add_edge(item, id, span);
     }
 
     /// Records a use of a name. Returns a diagnostic if nothing defines it.
@@ -81,6 +78,7 @@ impl<'a> TableChecker<'a> {
             return None;
         }
 
+        // The name that is probably meant must not also be reported as unused.
         let suggestion = self.similar_name_budget.similar_name(name, self.names.defined(kind));
         if let Some(suggestion) = suggestion {
             self.intended_names.push(NameMention::new(kind, suggestion, item, span));

@@ -1,4 +1,16 @@
 //! The reasons to refuse a rename.
+//!
+//! A rename only replaces the occurrences that the analysis has resolved. It is refused if the old or the new name
+//! may occur anywhere else:
+//!
+//! ```hcl
+//! a = var[local.key]        # an expression may depend on the name
+//! b = "{{ user `region` }}" # a string may use it
+//! ```
+//!
+//! [`check_unit`] looks at the *home* of the symbol, which is the unit that defines it. [`check_other_files`] looks
+//! for the names in the rest of the repository, such as `PKR_VAR_region` in a script. A name is *bare* if it is
+//! written without a root such as `var`, like the variables of Bake.
 
 use super::checker::UnitAnalysis;
 use super::names::NameDefinition;
@@ -11,7 +23,7 @@ use crate::languages::is_markdown;
 use crate::span::Span;
 use crate::symbol::Symbol;
 use crate::syntax::token::TokenKind;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Words that have another meaning where a bare name can be.
@@ -45,7 +57,7 @@ impl RenameCheck<'_> {
     fn check_definitions(&self) -> Result<(), String> {
         for definition in self.definitions() {
             let mention = &definition.mention;
-            if let Some(reason) = definition.fixed {
+            if let Some(reason) = definition.rename_refusal {
                 return self.refuse(reason, mention.file, mention.span);
             }
             if self.is_new_name_reserved(mention.kind) {
@@ -133,6 +145,7 @@ fn has_bare_names(kind: &ToolNameKind) -> bool {
 /// Checks whether a file may use `name` in a template that inference has not read. `resolved_count` is the
 /// number of the occurrences that the rename replaces.
 fn string_may_use(file: &ParsedFile, name: &str, resolved_count: usize) -> bool {
+    // In JSON, any string can be a template, so each occurrence has to be among the resolved ones.
     if file.json.is_some() && word_spans(&file.text, name).count() > resolved_count {
         return true;
     }
@@ -172,7 +185,7 @@ fn word_spans<'a>(text: &'a str, word: &'a str) -> impl Iterator<Item = Span> + 
 
 /// Refuses to rename a name that other files of the repository may set or request, such as variable files,
 /// scripts and workflows.
-pub(super) fn check_scripts(
+pub(super) fn check_other_files(
     rename: &SymbolRename<'_>,
     home: &Path,
     files: Files<'_>,
@@ -180,13 +193,8 @@ pub(super) fn check_scripts(
     let tool = tool_of(home, files);
     let unit_members = members(home, files);
 
-    let read = |path: &Path| (path.to_owned(), files.text(path).unwrap_or_default());
-    let sources = rename.searched.iter().map(|path| read(path));
-    let environment_file = files.file(parent(home), ".env").map(|path| read(&path));
-    let scripts =
-        files.other_texts(parent(home)).map(|source| (source.path, Arc::from(source.text)));
-
-    for (path, text) in sources.chain(scripts).chain(environment_file) {
+    for (path, text) in files_that_may_use(rename, home, files) {
+        // `check_unit` and the rename itself take care of these files.
         if unit_members.contains(&path) || rename.uses.occurrences_by_path.contains_key(&path) {
             continue;
         }
@@ -207,6 +215,21 @@ pub(super) fn check_scripts(
         }
     }
     Ok(())
+}
+
+/// Returns the paths and texts of the searched sources, of the other texts around `home`, and of its `.env` file.
+fn files_that_may_use(
+    rename: &SymbolRename<'_>,
+    home: &Path,
+    files: Files<'_>,
+) -> impl Iterator<Item = (PathBuf, Arc<str>)> {
+    let read = move |path: &Path| (path.to_owned(), files.text(path).unwrap_or_default());
+
+    let sources = rename.searched.iter().map(move |path| read(path));
+    let environment_file = files.file(parent(home), ".env").map(|path| read(&path));
+    let scripts =
+        files.other_texts(parent(home)).map(|source| (source.path, Arc::from(source.text)));
+    sources.chain(scripts).chain(environment_file)
 }
 
 /// Checks whether a file in another language may pass names to `tool`.

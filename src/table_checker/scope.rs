@@ -46,7 +46,7 @@ impl InferenceScope for CheckerScope<'_, '_> {
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {
-        Some(Rc::clone(&self.checker.step_budget))
+        Some(Rc::clone(&self.checker.inference.step_budget))
     }
 
     fn functions(&self) -> Option<&'static FunctionTable> {
@@ -87,7 +87,7 @@ impl InferenceScope for CheckerScope<'_, '_> {
     }
 
     fn observe(&mut self, span: Span, value: &Type) {
-        self.checker.expression_types.record(self.attribute.file, span, value);
+        self.checker.inference.expression_types.record(self.attribute.file, span, value);
     }
 }
 

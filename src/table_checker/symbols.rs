@@ -1,7 +1,7 @@
 //! Symbols for editors.
 
 use super::checker::UnitAnalysis;
-use super::rename::{check_scripts, check_unit};
+use super::rename::{check_other_files, check_unit};
 use super::units::{members, tool_of};
 use super::{NameMention, ReferenceForm, TableAnalyzer};
 use crate::analysis::symbols::{SymbolRename, SymbolResolver};
@@ -93,7 +93,7 @@ impl SymbolResolver for TableAnalyzer {
 
             let kinds = tool_of(home, files).kinds;
             if kinds.iter().any(|kind| kind.is_public && kind.is_kind_of(rename.symbol)) {
-                check_scripts(rename, home, files)?;
+                check_other_files(rename, home, files)?;
             }
         }
         Ok(())

@@ -61,7 +61,7 @@ impl<'a> TableChecker<'a> {
             name,
             value,
             functions: &self.tool.functions,
-            budget: &self.step_budget,
+            budget: &self.inference.step_budget,
         };
 
         let result = infer_attribute(&mut scope, condition.node);

@@ -2,6 +2,9 @@
 //!
 //! If a user asks for a value, each unknown part carries the place at which it first became unknown. A cause travels
 //! with its part through objects, conversions and modules, so no search has to guess it afterwards.
+//!
+//! In `"${timestamp()}-a"`, the call is unknown by itself and gets a cause. The template is unknown because of an
+//! operand, and takes over the cause of that operand.
 
 use super::infer::Inference;
 use super::{Certainty, FunctionProperty, STANDARD_FUNCTIONS, Type, TypeProblem};
@@ -19,7 +22,7 @@ pub(crate) enum UnknownCause {
     Failure(String),
 }
 
-/// The position of a [`UnknownCause`] in its [`CauseTable`], starting at 1, or `None` for a value without a cause.
+/// The position of an [`UnknownCause`] in its [`CauseTable`], starting at 1, or `None` for a value without a cause.
 ///
 /// A cause is not a part of the value, so all IDs compare as equal.
 #[derive(Clone, Copy, Debug)]
@@ -159,20 +162,16 @@ impl Inference<'_> {
         start: TraceStart,
         call: Option<&FuncCall>,
     ) -> Type {
-        let Some(AnswerSettings { causes, place, is_secret }) = &self.answering else {
+        if self.answering.is_none() {
             return value;
-        };
+        }
 
         let operands = self.operand_causes.drain(start.operand_count..);
         let main_operand = operands.min_by_key(|operand| operand.role);
 
         // A failure is not recorded as the cause of an operand. The enclosing expression finds the problem
         // itself, unless it catches the failure.
-        let problems = &self.problems[start.problem_count..];
-        let failure = problems.iter().find(|problem| problem.certainty >= Certainty::Evaluated);
-        if let Some(TypeProblem { diagnostic, .. }) = failure {
-            let message = if *is_secret { diagnostic.lint } else { &diagnostic.message };
-            let cause = causes.add(UnknownCause::Failure(format!("{message}, in {place}")));
+        if let Some(cause) = self.add_cause_for_failure(start) {
             return Type::UNKNOWN.due_to(cause);
         }
 
@@ -192,6 +191,18 @@ impl Inference<'_> {
             self.operand_causes.push(OperandCause { cause: value.first_cause(), role });
         }
         value
+    }
+
+    /// Adds a cause for the first problem since `start` that makes the tool fail, if there is such a problem.
+    fn add_cause_for_failure(&self, start: TraceStart) -> Option<CauseId> {
+        let AnswerSettings { causes, place, is_secret } = self.answering.as_ref()?;
+
+        let problems = &self.problems[start.problem_count..];
+        let TypeProblem { diagnostic, .. } =
+            problems.iter().find(|problem| problem.certainty >= Certainty::Evaluated)?;
+
+        let message = if *is_secret { diagnostic.lint } else { &diagnostic.message };
+        Some(causes.add(UnknownCause::Failure(format!("{message}, in {place}"))))
     }
 
     /// Like [`CauseTable::explain`], with the place of the code, and only if a user asks for the value.

@@ -1,10 +1,22 @@
 //! Inference of conditionals: `condition ? a : b`.
+//!
+//! HCL converts both branches to one *unified* type, so a branch that is not taken still affects the result:
+//!
+//! ```hcl
+//! a = true ? 1 : "b"   # "1"
+//! b = var.on ? 1 : "b" # an unknown string
+//! c = true ? 1 : ["b"] # fails, since no type fits both branches
+//! ```
+//!
+//! The result also gets [`Marks`] from both branches. A value is *late* if it is only known after the apply, like
+//! the `id` of a new resource. It is *deferred* if the tool needs all inputs to know its type.
 
 use super::alternatives::{MergedObjects, any_of};
 use super::assertion::is_assertion;
 use super::convert::convert;
-use super::infer::{Inference, Reachability};
+use super::infer::Inference;
 use super::marks::Marks;
+use super::problems::Reachability;
 use super::scope::Certainty;
 use super::unify::{is_same, unify};
 use super::value::{CollectionKind, Type, TypeShape};
@@ -29,6 +41,11 @@ impl<'t> BranchValues<'t> {
     fn taken(self, condition: &Type) -> Option<&'t Type> {
         let holds = condition.as_bool()?;
         Some(if holds { self.if_true } else { self.if_false })
+    }
+
+    /// Returns [`Marks::DEFERRED`] if any part of a branch is deferred.
+    fn deferred_mark(self) -> Marks {
+        (self.if_true.all_marks() | self.if_false.all_marks()) & Marks::DEFERRED
     }
 
     /// Returns the type to which HCL converts both branches, whichever is taken.
@@ -75,8 +92,9 @@ impl<'a> Inference<'a> {
         self.infer_and_convert(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
     }
 
-    /// Like [`Self::infer_condition`], but lets the scope [assume](super::InferenceScope::witness) or
-    /// [choose](super::InferenceScope::choose) an unknown value.
+    /// Like [`Self::infer_condition`], but lets the scope decide an unknown condition. A scope can
+    /// [assume](super::InferenceScope::witness) that `var.on` is true in order to check the code behind it, or
+    /// [choose](super::InferenceScope::choose) each branch in turn.
     pub(super) fn infer_or_choose_condition(&mut self, expr: &'a Expression) -> Type {
         let condition = self.infer_condition(expr);
 
@@ -88,12 +106,13 @@ impl<'a> Inference<'a> {
         if condition.as_bool().is_none()
             && let Some(choice) = self.scope.choose(2)
         {
+            // The first of the two branches is the one for `true`.
             return Type::bool(choice == 0);
         }
         condition
     }
 
-    /// Returns the value that the current witness assumes for a condition.
+    /// Returns the value that the scope assumes for a condition.
     fn assumed_value(&self, condition: &Expression) -> Option<bool> {
         let assumptions = self.scope.witness()?;
         let (_, holds) =
@@ -118,6 +137,7 @@ impl<'a> Inference<'a> {
             && value.is_unknown()
             && problems.iter().any(|problem| problem.certainty == Certainty::Always);
 
+        // A branch that is written to fail serves as an assertion about the inputs.
         let fails_on_purpose =
             reach == Reachability::Sometimes && !problems.is_empty() && is_assertion(expr);
         self.downgrade_problems(
@@ -130,6 +150,7 @@ impl<'a> Inference<'a> {
 
     /// Returns the result of a conditional whose other branch has `failed` and is ignored.
     fn result_of_only_branch(&self, condition: &Type, taken: Type, failed: &Expression) -> Type {
+        // `taken` keeps its own marks, so only the marks of the condition are added.
         let unmarked = BranchValues { if_true: &Type::UNKNOWN, if_false: &Type::UNKNOWN };
         let marks = self.marks_in_release(condition.marks(), condition, unmarked);
         convert_beside_failed_branch(taken, failed).marked(marks)
@@ -153,41 +174,59 @@ impl<'a> Inference<'a> {
         branches: BranchValues<'_>,
         unified: Type,
     ) -> Type {
-        let BranchValues { if_true, if_false } = branches;
         let taken = branches.taken(condition);
 
         // The result has the marks of both branches, except for `LATE`, which has its own rule.
+        let inherited = (branches.if_true.marks() | branches.if_false.marks() | unified.marks())
+            .without(Marks::LATE);
         let late = late_mark(branches, taken, Type::marks);
-        let deferred = (if_true.all_marks() | if_false.all_marks()) & Marks::DEFERRED;
-        let inherited = (if_true.marks() | if_false.marks() | unified.marks()).without(Marks::LATE);
-        let marks = condition.marks() | inherited | deferred | late;
+        let marks = condition.marks() | inherited | branches.deferred_mark() | late;
         let marks = self.marks_in_release(marks, condition, branches);
 
         let late_elements = late_mark(branches, taken, Type::all_marks);
         let unified = reset_late_marks(unified.unmarked(Marks::SENSITIVE), late_elements);
 
-        if let Some(taken) = taken {
-            // A literal `null` has no type, so `true ? [1] : null` does not convert `[1]`.
-            if !taken.is_null() && (is_untyped_null(if_true) || is_untyped_null(if_false)) {
-                return taken.clone().marked(marks);
-            }
-            // A string stays a string, whatever type the other branch has after an apply.
-            if self.scope.is_after_apply() && taken.text().is_some() {
-                return taken.clone().marked(marks);
-            }
-            return convert_taken_branch(taken, unified).with_guarantee_of(&[taken]).marked(marks);
+        match taken {
+            Some(taken) => self.result_of_taken_branch(taken, branches, unified).marked(marks),
+            None => self.result_of_either_branch(branches, unified, marks),
         }
+    }
 
+    /// Returns the value of a conditional whose condition is known.
+    fn result_of_taken_branch(
+        &self,
+        taken: &Type,
+        branches: BranchValues<'_>,
+        unified: Type,
+    ) -> Type {
+        // A literal `null` has no type, so `true ? [1] : null` does not convert `[1]`.
+        if !taken.is_null() && branches.both().into_iter().any(is_untyped_null) {
+            return taken.clone();
+        }
+        // A string stays a string, whatever type the other branch has after an apply.
+        if self.scope.is_after_apply() && taken.text().is_some() {
+            return taken.clone();
+        }
+        convert_taken_branch(taken, unified).with_guarantee_of(&[taken])
+    }
+
+    /// Returns the value of a conditional whose condition is not known, with those of the `marks` that apply.
+    fn result_of_either_branch(
+        &self,
+        branches: BranchValues<'_>,
+        unified: Type,
+        marks: Marks,
+    ) -> Type {
         // In a plan, two objects of the same type keep the values on which they agree.
         if self.is_planning
-            && matches!(if_true.shape(), TypeShape::Object(_))
-            && is_same(if_true, if_false)
+            && matches!(branches.if_true.shape(), TypeShape::Object(_))
+            && is_same(branches.if_true, branches.if_false)
         {
             return any_of(&branches.both(), MergedObjects::Alike).marked(marks);
         }
 
         // The unified type does not depend on the condition, so a deferred condition does not defer it.
-        let marks = marks.without(Marks::DEFERRED) | deferred;
+        let marks = marks.without(Marks::DEFERRED) | branches.deferred_mark();
         unified.with_guarantee_of(&branches.both()).marked(marks)
     }
 

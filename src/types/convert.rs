@@ -1,4 +1,14 @@
 //! Conversion of values to type constraints, by the rules of HCL.
+//!
+//! ```hcl
+//! # to list(number)
+//! ["1", 2]  # [1, 2]
+//! ["1", []] # a mismatch at `[1]`: expected a number, found a list
+//! ```
+//!
+//! A value that is not known is converted by its type alone. The parameter `marks` of the methods has the marks of
+//! the current part and of all values around it. They decide whether a mismatch is certain, and whether its reason
+//! may quote the value.
 
 use super::marks::Marks;
 use super::partial::may_equal;
@@ -54,8 +64,8 @@ pub(crate) struct TypeMismatch {
 
 /// Converts `value` to `target`, or returns at least one mismatch.
 pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<TypeMismatch>> {
-    let mut conversion = ValueConversion { mismatches: Vec::new(), marks: Marks::NONE };
-    let converted = conversion.convert_value(value, target);
+    let mut conversion = ValueConversion { mismatches: Vec::new() };
+    let converted = conversion.convert_value(value, target, Marks::NONE);
     if conversion.mismatches.is_empty() { Ok(converted) } else { Err(conversion.mismatches) }
 }
 
@@ -64,24 +74,19 @@ pub(crate) fn is_known_to_fit(value: &Type, target: &Type) -> bool {
     !value.is_unknown() && !target.is_unknown() && convert(value, target).is_ok()
 }
 
-/// State of the conversion of one value.
+/// Collects the mismatches in the conversion of one value.
 struct ValueConversion {
     mismatches: Vec<TypeMismatch>,
-    /// Marks of the current part and of the values around it.
-    marks: Marks,
 }
 
 impl ValueConversion {
     /// Converts `value` to `target`, and records the mismatches. The result keeps the marks of `value`.
-    fn convert_value(&mut self, value: &Type, target: &Type) -> Type {
+    fn convert_value(&mut self, value: &Type, target: &Type, outer_marks: Marks) -> Type {
         if target.is_unknown() || (target.is_primitive() && is_same(value, target)) {
             return value.clone();
         }
 
-        let outer_marks = self.marks;
-        self.marks = outer_marks | value.marks();
-        let converted = self.convert_shape(value, target);
-        self.marks = outer_marks;
+        let converted = self.convert_shape(value, target, outer_marks | value.marks());
 
         // A `null` stays `null`, and an unknown value stays unknown.
         let converted = if value.is_null() {
@@ -95,37 +100,38 @@ impl ValueConversion {
     }
 
     /// Selects the conversion by the shapes of `value` and `target`.
-    fn convert_shape(&mut self, value: &Type, target: &Type) -> Type {
+    fn convert_shape(&mut self, value: &Type, target: &Type, marks: Marks) -> Type {
         if value.is_unknown() {
             return target.erased();
         }
         if value.is_primitive() && target.is_primitive() {
-            return self.convert_primitive(value, target);
+            return self.convert_primitive(value, target, marks);
         }
 
         match target.shape() {
             TypeShape::Collection(kind, elements)
                 if !value.is_primitive() && kind.is_keyed() == value.is_keyed() =>
             {
-                self.convert_collection(value, *kind, &elements.element_type)
+                self.convert_collection(value, *kind, &elements.element_type, marks)
             }
-            TypeShape::Tuple(item_types) => self.convert_tuple(value, item_types),
-            TypeShape::Object(fields) if value.is_keyed() => self.convert_object(value, fields),
-            _ => self.fail_with_types(value, target),
+            TypeShape::Tuple(item_types) => self.convert_tuple(value, item_types, marks),
+            TypeShape::Object(fields) if value.is_keyed() => {
+                self.convert_object(value, fields, marks)
+            }
+            _ => self.fail_with_types(value, target, marks),
         }
     }
 
     /// Converts a primitive value to another primitive type.
-    fn convert_primitive(&mut self, value: &Type, target: &Type) -> Type {
+    fn convert_primitive(&mut self, value: &Type, target: &Type, marks: Marks) -> Type {
         // Numbers and booleans only convert to and from strings.
         if !is_same(value, &Type::STRING) && !is_same(target, &Type::STRING) {
-            return self.fail_with_types(value, target);
+            return self.fail_with_types(value, target, marks);
         }
 
         if !value.is_constant() && !may_parse_as(value, target) {
             // The tool only finds out when it knows the whole string.
-            self.marks = self.marks | Marks::DEFERRED;
-            return self.fail_with_types(value, target);
+            return self.fail_with_types(value, target, marks | Marks::DEFERRED);
         }
 
         let constant = match value.to_value() {
@@ -141,8 +147,8 @@ impl ValueConversion {
         match converted {
             Ok(converted) => Type::from(&converted),
             // The reason can quote the value, which must not be shown if it is secret.
-            Err(_) if self.marks.has(Marks::SECRET) => self.fail_with_types(value, target),
-            Err(reason) => self.fail(reason),
+            Err(_) if marks.has(Marks::SECRET) => self.fail_with_types(value, target, marks),
+            Err(reason) => self.fail(reason, marks),
         }
     }
 
@@ -152,36 +158,40 @@ impl ValueConversion {
         value: &Type,
         kind: CollectionKind,
         element_type: &Type,
+        marks: Marks,
     ) -> Type {
         // A collection without known elements still has an element type to convert.
         if value.kind().is_some() && matches!(value.length(), None | Some(0)) {
             let element =
-                self.convert_part(|| PathKey::All, &value.element(), element_type).erased();
+                self.convert_part(|| PathKey::All, &value.element(), element_type, marks).erased();
             return match value.length() {
-                Some(_) => Type::filled(kind, element, self.convert_elements(value, element_type)),
+                Some(_) => {
+                    Type::filled(kind, element, self.convert_elements(value, element_type, marks))
+                }
                 None => Type::collection(kind, element),
             };
         }
 
         let start = self.mismatches.len();
-        let content = self.convert_elements(value, element_type);
+        let content = self.convert_elements(value, element_type, marks);
         if self.mismatches.len() > start {
             return Type::UNKNOWN;
         }
 
         if element_type.is_open() && content.length() != Some(0) {
-            return self.unify_elements(kind, content);
+            return self.unify_elements(kind, content, marks);
         }
         collection_of(kind, element_type.erased(), content)
     }
 
     /// Builds a collection for a target such as `list(any)`, in which the elements decide their common type.
-    fn unify_elements(&mut self, kind: CollectionKind, content: Type) -> Type {
-        self.marks = self.marks | (content.all_marks() & Marks::DEFERRED);
+    fn unify_elements(&mut self, kind: CollectionKind, content: Type, marks: Marks) -> Type {
+        // The common type of deferred elements can still change.
+        let marks = marks | (content.all_marks() & Marks::DEFERRED);
 
         let elements: Vec<&Type> = content.parts().collect();
         let Some(unified) = unify(&elements) else {
-            return self.fail("expected elements of the same type".to_owned());
+            return self.fail("expected elements of the same type".to_owned(), marks);
         };
         if elements.iter().all(|element| is_same(element, &unified)) {
             return collection_of(kind, unified, content);
@@ -192,64 +202,68 @@ impl ValueConversion {
             return Type::collection(kind, unified);
         }
 
-        let content = self.convert_elements(&content, &unified);
+        let content = self.convert_elements(&content, &unified, marks);
         collection_of(kind, unified, content)
     }
 
     /// Converts each known element of `value` to `element_type`, and returns a tuple or an object of them.
-    fn convert_elements(&mut self, value: &Type, element_type: &Type) -> Type {
+    fn convert_elements(&mut self, value: &Type, element_type: &Type, marks: Marks) -> Type {
         if let Some(fields) = value.fields() {
             let converted = fields.iter().map(|field| {
                 let key = || PathKey::Name(field.name.clone());
-                field.with_value(self.convert_part(key, &field.value, element_type))
+                field.with_value(self.convert_part(key, &field.value, element_type, marks))
             });
             return Type::object(converted);
         }
 
-        let converted = value
-            .parts()
-            .enumerate()
-            .map(|(index, item)| self.convert_part(|| PathKey::Index(index), item, element_type));
+        let converted = value.parts().enumerate().map(|(index, item)| {
+            self.convert_part(|| PathKey::Index(index), item, element_type, marks)
+        });
         Type::tuple(converted)
     }
 
     /// Converts `value` to a tuple whose elements have the types `item_types`.
-    fn convert_tuple(&mut self, value: &Type, item_types: &[Type]) -> Type {
+    fn convert_tuple(&mut self, value: &Type, item_types: &[Type], marks: Marks) -> Type {
         let Some(items) = value.items() else {
             // A sequence can turn out to be a tuple of the right length.
             if value.kind() == Some(CollectionKind::Sequence) {
                 return Type::tuple(item_types.to_vec());
             }
-            return self.fail(value.instead_of("a tuple"));
+            return self.fail(value.instead_of("a tuple"), marks);
         };
 
         if items.len() != item_types.len() {
             let expected = counted(item_types.len(), "element");
-            return self.fail(format!("expected {expected}, found {}", items.len()));
+            return self.fail(format!("expected {expected}, found {}", items.len()), marks);
         }
 
         let converted = items.iter().enumerate().map(|(index, item)| {
-            self.convert_part(|| PathKey::Index(index), item, &item_types[index])
+            self.convert_part(|| PathKey::Index(index), item, &item_types[index], marks)
         });
         Type::tuple(converted)
     }
 
     /// Converts an object or a map. Attributes that the type does not declare are dropped.
-    fn convert_object(&mut self, value: &Type, fields: &[ObjectField]) -> Type {
+    fn convert_object(&mut self, value: &Type, fields: &[ObjectField], marks: Marks) -> Type {
         // If the keys of a map are unknown, any attribute can be one of its elements.
         let any_element = if value.fields().is_none() { Some(value.element()) } else { None };
 
         let converted = fields.iter().map(|field| match &any_element {
             // The map may not have the key of an optional attribute, so its elements do not have to fit.
             Some(_) if field.default.is_some() => field.with_value(field.value.erased()),
-            Some(element) => self.convert_attribute(Some(element), field),
-            None => self.convert_attribute(value.field(&field.name), field),
+            Some(element) => self.convert_attribute(Some(element), field, marks),
+            None => self.convert_attribute(value.field(&field.name), field, marks),
         });
         Type::object(converted)
     }
 
     /// Converts the `given` value of a declared attribute. The default replaces a value that is missing or `null`.
-    fn convert_attribute(&mut self, given: Option<&Type>, declared: &ObjectField) -> ObjectField {
+    fn convert_attribute(
+        &mut self,
+        given: Option<&Type>,
+        declared: &ObjectField,
+        marks: Marks,
+    ) -> ObjectField {
         if let Some(default) = declared.default.as_deref()
             && given.is_none_or(Type::is_null)
         {
@@ -258,20 +272,23 @@ impl ValueConversion {
 
         let name = &declared.name;
         let Some(given) = given else {
-            self.record(format!("missing attribute `{name}`"), Some(name.clone()));
+            self.record(format!("missing attribute `{name}`"), Some(name.clone()), marks);
             return declared.with_value(Type::UNKNOWN);
         };
-        declared.with_value(self.convert_part(
-            || PathKey::Name(name.clone()),
-            given,
-            &declared.value,
-        ))
+        let key = || PathKey::Name(name.clone());
+        declared.with_value(self.convert_part(key, given, &declared.value, marks))
     }
 
     /// Converts an element or attribute, and puts its `key` in front of the paths of its mismatches.
-    fn convert_part(&mut self, key: impl Fn() -> PathKey, value: &Type, target: &Type) -> Type {
+    fn convert_part(
+        &mut self,
+        key: impl Fn() -> PathKey,
+        value: &Type,
+        target: &Type,
+        marks: Marks,
+    ) -> Type {
         let start = self.mismatches.len();
-        let converted = self.convert_value(value, target);
+        let converted = self.convert_value(value, target, marks);
         for mismatch in &mut self.mismatches[start..] {
             mismatch.path.insert(0, key());
         }
@@ -279,19 +296,19 @@ impl ValueConversion {
     }
 
     /// Records a mismatch that names only the two types, and not the value.
-    fn fail_with_types(&mut self, value: &Type, target: &Type) -> Type {
-        self.fail(format!("expected {}, found {}", target.noun(), value.noun()))
+    fn fail_with_types(&mut self, value: &Type, target: &Type, marks: Marks) -> Type {
+        self.fail(format!("expected {}, found {}", target.noun(), value.noun()), marks)
     }
 
     /// Records a mismatch of the current part, and returns the unknown type as its result.
-    fn fail(&mut self, reason: String) -> Type {
-        self.record(reason, None);
+    fn fail(&mut self, reason: String, marks: Marks) -> Type {
+        self.record(reason, None, marks);
         Type::UNKNOWN
     }
 
-    fn record(&mut self, reason: String, missing: Option<SmolStr>) {
+    fn record(&mut self, reason: String, missing: Option<SmolStr>, marks: Marks) {
         if self.mismatches.len() < MAX_MISMATCHES {
-            let is_certain = !self.marks.has(Marks::DEFERRED);
+            let is_certain = !marks.has(Marks::DEFERRED);
             self.mismatches.push(TypeMismatch { path: Vec::new(), reason, missing, is_certain });
         }
     }

@@ -1,9 +1,15 @@
 //! Runs the body of a `for` expression or directive for the elements of its collection.
 //!
 //! If the elements are known, the body runs for each of them. Otherwise it runs once, for an arbitrary element.
+//!
+//! ```hcl
+//! [for port in [80, 443] : port + 1] # runs with 80 and with 443
+//! [for port in var.ports : port + 1] # runs with an unknown element of `var.ports`
+//! ```
 
-use super::infer::{Inference, Reachability};
+use super::infer::Inference;
 use super::marks::Marks;
+use super::problems::Reachability;
 use super::scope::Certainty;
 use super::unify::is_same;
 use super::value::{CollectionKind, Type};
@@ -49,12 +55,12 @@ impl<'a> Inference<'a> {
             let diagnostic = wrong_type::mismatch_in_expression(self.span(expr), &"`for`", &reason);
             self.fail(Certainty::of(&collection), diagnostic);
 
-            // The body can have mistakes of its own.
+            // The body is only visited for the problems that it has of its own.
             self.iterate_arbitrary_element(variables, &collection, body);
             return None;
         }
 
-        if self.fuel > 0 && matches!(visible_length(&collection), Some(1..)) {
+        if self.work.has_fuel() && matches!(visible_length(&collection), Some(1..)) {
             return self.iterate_known_elements(variables, &collection, body);
         }
         Some(self.iterate_arbitrary_element(variables, &collection, body))
@@ -78,7 +84,7 @@ impl<'a> Inference<'a> {
             results.push(self.run_iteration(variables, collection, key, item.clone(), &mut body));
 
             // Stopping at the first problem avoids reporting it again for each element.
-            if self.problems.len() > start || self.fuel == 0 {
+            if self.problems.len() > start || !self.work.has_fuel() {
                 return None;
             }
         }
@@ -95,14 +101,7 @@ impl<'a> Inference<'a> {
         let marks = collection.marks();
         let is_empty = visible_length(collection) == Some(0);
 
-        // The tool never runs the body for an empty collection, and a guard may exist to make the collection empty.
-        let reach = if is_empty {
-            Reachability::Guarded
-        } else if marks.has(Marks::GUARD) {
-            Reachability::AfterTest
-        } else {
-            Reachability::Sometimes
-        };
+        let reach = reach_of_body(collection);
 
         let start = self.problems.len();
         let result = self.with_reach(reach, |this| {
@@ -114,10 +113,13 @@ impl<'a> Inference<'a> {
                 &mut body,
             )
         });
+
+        // The attributes of a resource have no common type, so an arbitrary element cannot make the body fail.
         if self.problems.len() == start && is_single_resource(collection) {
-            self.with_reach(reach, |this| this.run_iteration_for_id(variables, collection, body));
+            self.with_reach(reach, |this| this.check_body_with_id(variables, collection, body));
         }
 
+        // The results for an empty collection are known exactly: there are none.
         let results = if is_empty { Vec::new() } else { vec![result] };
         Iterations { results, is_exact: is_empty, marks }
     }
@@ -128,7 +130,7 @@ impl<'a> Inference<'a> {
     /// ```hcl
     /// ids = [for instance in aws_instance.web : instance.id] # `web` has neither `count` nor `for_each`
     /// ```
-    fn run_iteration_for_id<T>(
+    fn check_body_with_id<T>(
         &mut self,
         variables: IterationVariables<'a>,
         resource: &Type,
@@ -165,6 +167,19 @@ impl<'a> Inference<'a> {
         self.loop_variables.truncate(outer_count);
         result
     }
+}
+
+/// Returns whether the tool runs the body of a loop whose elements are not visited one by one.
+fn reach_of_body(collection: &Type) -> Reachability {
+    if visible_length(collection) == Some(0) {
+        return Reachability::Guarded;
+    }
+
+    // A test may exist to make the collection empty, as in `can(var.a.b) ? [1] : []`.
+    if collection.marks().has(Marks::GUARD) {
+        return Reachability::AfterTest;
+    }
+    Reachability::Sometimes
 }
 
 /// Returns the length of a collection whose elements a loop can visit one by one.

@@ -1,9 +1,18 @@
 //! Inference of `for` expressions.
+//!
+//! Each iteration results in one [`LoopEntry`]. If all filters and keys are known, the entries become a tuple or an
+//! object. Otherwise only the type of the elements is known:
+//!
+//! ```hcl
+//! [for port in [80, 443] : port if port > 80] # [443]
+//! [for port in [80, 443] : port if var.on]    # a sequence of numbers
+//! ```
 
-use super::infer::{Inference, Reachability};
+use super::infer::Inference;
 use super::iteration::{IterationVariables, Iterations};
 use super::marks::Marks;
 use super::partial::UNKNOWN_TEXT;
+use super::problems::Reachability;
 use super::scope::Certainty;
 use super::unify::common;
 use super::value::{CollectionKind, ObjectField, Type};
@@ -58,14 +67,17 @@ impl<'a> Inference<'a> {
         }
     }
 
-    /// Checks whether the only entry of a loop keeps its value although its key is unknown. A
-    /// [witness](super::InferenceScope::witness) has one element, whose key does not matter. This only applies while the
-    /// witness assumes no conditions.
+    /// Checks whether the only entry of a loop keeps its value although its key is unknown.
+    ///
+    /// A [witness](super::InferenceScope::witness) is a set of inputs that is made up to reach some code. It gives a
+    /// collection one element, whose key does not matter in `{ for disk in var.disks : disk.name => disk }`.
     fn is_only_entry_of_witness(&self, expr: &ForExpr, entry: &LoopEntry) -> bool {
         let has_only_unknown_key = entry.filter.is_constant() && !entry.key.is_constant();
         if !has_only_unknown_key || expr.grouping {
             return false;
         }
+
+        // A witness that also assumes the values of conditions gets no such exception.
         self.scope.witness().is_some_and(<[_]>::is_empty)
     }
 

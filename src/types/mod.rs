@@ -4,7 +4,7 @@
 //! type, or parts of the value itself. An unknown type is accepted everywhere, and an expression
 //! with a mistake is unknown, so that the mistake is reported once.
 //!
-//! This module knows no language. Names, functions and files come from a [`InferenceScope`]. "The tool" is
+//! This module knows no language. Names, functions and files come from an [`InferenceScope`]. "The tool" is
 //! the program that evaluates the configuration, such as Terraform.
 
 mod alternatives;
@@ -17,15 +17,18 @@ mod constraint;
 mod convert;
 mod display;
 mod functions;
+mod index;
 mod infer;
 mod iteration;
 mod json;
+mod literals;
 mod loops;
 mod marks;
 mod misspellings;
 mod operators;
 pub(crate) mod partial;
 mod passed;
+mod problems;
 mod scope;
 mod set_order;
 mod source;
@@ -37,6 +40,7 @@ mod traversal;
 mod unify;
 mod validation;
 mod value;
+mod work;
 
 pub(crate) use assertion::is_assertion;
 pub(crate) use budget::StepBudget;

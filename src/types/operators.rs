@@ -1,9 +1,16 @@
 //! Inference of unary and binary operators.
+//!
+//! An operation on constants is computed: `1 + 2` is `3`. Otherwise its type is still known, and sometimes its value:
+//! `var.on || true` is `true`.
+//!
+//! The result gets the [`Marks`] of the operands. It is *late* if it is only known after the apply, *deferred* if the
+//! tool needs all inputs to know it, and a *guard* if it depends on a test such as `can(…)`.
 
 use super::constant::equals;
 use super::convert::convert;
-use super::infer::{Inference, Reachability};
+use super::infer::Inference;
 use super::marks::Marks;
+use super::problems::Reachability;
 use super::scope::Certainty;
 use super::value::Type;
 use crate::eval::Number;
@@ -18,7 +25,7 @@ impl<'a> Inference<'a> {
                 Some(value) => Type::bool(!value),
                 None => Type::BOOL.not_null(),
             };
-            return derived(result, operand.marks());
+            return with_operand_marks(result, operand.marks());
         }
 
         let operand = self.infer_operand(&operation.expr, &Type::NUMBER, "-");
@@ -26,7 +33,7 @@ impl<'a> Inference<'a> {
             Some(number) => Type::number(number.clone().negated()),
             None => Type::NUMBER.not_null(),
         };
-        derived(result, operand.marks())
+        with_operand_marks(result, operand.marks())
     }
 
     pub(super) fn infer_binary(&mut self, operation: &'a BinaryOp) -> Type {
@@ -56,13 +63,14 @@ impl<'a> Inference<'a> {
             operand.as_partial().is_some() || (operand.is_never_null() && !operand.is_present())
         };
         let deferred = Marks::DEFERRED.when(is_partly_known(&left) || is_partly_known(&right));
-        derived(result, marks | late | deferred)
+        with_operand_marks(result, marks | late | deferred)
     }
 
     /// Infers `&&` or `||`. An operand that decides the result hides failures inside of the other.
     fn infer_logical(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
         // The value with which one operand decides the result: `true` for `||`, `false` for `&&`.
         let decisive = operator == Op::Or;
+        // An operand that does not convert is reported below.
         let to_bool = |value: &Type| convert(value, &Type::BOOL).unwrap_or(Type::BOOL);
 
         let start = self.problems.len();
@@ -84,22 +92,22 @@ impl<'a> Inference<'a> {
         }
 
         // The types of the operands are checked last, so that these problems are not downgraded.
-        for (value, expr) in [(&left, &operation.lhs_expr), (&right, &operation.rhs_expr)] {
-            if !value.is_null() {
-                let operator = operator.as_str();
-                let subject = format_args!("the operand of `{operator}`");
-                self.require(value, self.span(expr), &Type::BOOL, &subject, Certainty::Always);
-            }
+        self.check_logical_operand(&left, &operation.lhs_expr, operator);
+        self.check_logical_operand(&right, &operation.rhs_expr, operator);
+
+        let result = logical_result(left_bool.as_bool(), right_bool.as_bool(), decisive);
+        with_operand_marks(result, left_bool.marks() | right_bool.marks())
+    }
+
+    /// Reports an operand of `&&` or `||` that is neither a boolean nor `null`.
+    fn check_logical_operand(&mut self, value: &Type, expr: &Expression, operator: Op) {
+        if value.is_null() {
+            return;
         }
 
-        let result = if is_right_decisive || left_bool.as_bool() == Some(decisive) {
-            Type::bool(decisive)
-        } else if left_bool.as_bool().is_some() && right_bool.as_bool().is_some() {
-            Type::bool(!decisive)
-        } else {
-            Type::BOOL.not_null()
-        };
-        derived(result, left_bool.marks() | right_bool.marks())
+        let operator = operator.as_str();
+        let subject = format_args!("the operand of `{operator}`");
+        self.require(value, self.span(expr), &Type::BOOL, &subject, Certainty::Always);
     }
 
     /// Infers an arithmetic operator or a comparison of numbers.
@@ -113,7 +121,7 @@ impl<'a> Inference<'a> {
         };
 
         match result {
-            Ok(result) => derived(result.not_null(), left.marks() | right.marks()),
+            Ok(result) => with_operand_marks(result.not_null(), left.marks() | right.marks()),
             Err(reason) => {
                 let span = self.span(&operation.lhs_expr).to(self.span(&operation.rhs_expr));
                 let certainty = Certainty::of(&left).min(Certainty::of(&right));
@@ -131,9 +139,20 @@ impl<'a> Inference<'a> {
 
 /// Returns `result` with the `marks` of its operands, for an operation whose result has a fixed
 /// type. Since that type does not depend on the operands, an unknown result is not deferred.
-pub(super) fn derived(result: Type, marks: Marks) -> Type {
+pub(super) fn with_operand_marks(result: Type, marks: Marks) -> Type {
     let dropped = Marks::DEFERRED.when(!result.is_present());
     result.marked(marks.without(dropped))
+}
+
+/// Returns the result of `&&` or `||`, which one operand with the value `decisive` decides alone.
+fn logical_result(left: Option<bool>, right: Option<bool>, decisive: bool) -> Type {
+    if left == Some(decisive) || right == Some(decisive) {
+        Type::bool(decisive)
+    } else if left.is_some() && right.is_some() {
+        Type::bool(!decisive)
+    } else {
+        Type::BOOL.not_null()
+    }
 }
 
 /// Applies an arithmetic operator or a comparison to known numbers. The error says why the result is undefined.

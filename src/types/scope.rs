@@ -1,5 +1,9 @@
 //! The interface between inference and a language: the [`InferenceScope`] that resolves names, functions and
 //! files, and the [`TypeProblem`]s that inference reports.
+//!
+//! For `lower(var.zones[0])`, inference asks the scope for its [functions](InferenceScope::functions), and lets it
+//! [resolve](InferenceScope::resolve) `var.zones`. Inference applies `[0]` and `lower` itself. A scope only has to
+//! resolve names: all other methods have defaults.
 
 use super::AnswerSettings;
 use super::StepBudget;
@@ -97,7 +101,8 @@ pub(crate) trait InferenceScope {
     }
 
     /// Returns the values that are assumed for unknown conditions, if the scope evaluates a witness. A witness
-    /// sets just enough inputs for some code to run, and leaves all other inputs unknown.
+    /// sets just enough inputs for some code to run, and leaves all other inputs unknown. To reach `a` in
+    /// `var.on ? a : b`, it sets `var.on`, or assumes that the condition is true.
     fn witness(&self) -> Option<&[(Fingerprint, bool)]> {
         None
     }
@@ -257,7 +262,8 @@ impl Certainty {
     }
 }
 
-/// Mistake in an expression.
+/// Something that is wrong in an expression: a [failure](Self::failure) such as `[][0]`, which only shows when the
+/// code is evaluated, or a [mistake](Self::mistake) such as `lenght([])`.
 #[derive(Clone, Debug)]
 pub(crate) struct TypeProblem {
     pub(crate) diagnostic: FullDiagnostic,

@@ -2,10 +2,11 @@
 
 use super::causes::TraceStart;
 use super::convert::convert;
-use super::infer::{Inference, SpanMapper, ValueCost};
+use super::infer::{Inference, SpanMapper};
 use super::json::infer_json;
 use super::scope::{InferenceScope, NoScope, StepAccess, TraversalStep, TypeProblem};
 use super::value::Type;
+use super::work::ValueCost;
 use crate::eval::Number;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::literal::{quoted, span_of, trimmed};
@@ -130,6 +131,7 @@ fn infer_dotted_name(
     let steps: SmallVec<[TraversalStep<'_>; 4]> =
         rest.iter().skip(1).step_by(2).map(step).collect();
 
+    // This repeats the steps of `infer_expression`, which needs a tree.
     let mut inference = Inference::new(scope, text, &|span| span);
     let value = inference.infer_reference(root.text(text), root.span, &steps);
     let value = inference.charge(inference.drop_outdated_marks(value), ValueCost::Shared);

@@ -56,10 +56,10 @@ impl<'a> Inference<'a> {
         let mut parts = Vec::with_capacity(items.len());
         for item in items {
             parts.push(self.apply_steps(item.clone().marked(inherited), span, chain));
-            self.fuel = self.fuel.saturating_sub(1 + chain.steps.len());
+            self.work.burn_fuel(1 + chain.steps.len());
 
             // Stopping at the first problem avoids reporting it again for each element.
-            if self.problems.len() > start || self.fuel == 0 {
+            if self.problems.len() > start || !self.work.has_fuel() {
                 return Type::UNKNOWN;
             }
         }

@@ -4,11 +4,12 @@
 //! interpolation or directive. For `"logs-${var.name}"`, it is `logs-` followed by a gap.
 
 use super::conditional::BranchValues;
-use super::infer::{Inference, Reachability};
+use super::infer::Inference;
 use super::iteration::IterationVariables;
 use super::marks::Marks;
-use super::operators::derived;
+use super::operators::with_operand_marks;
 use super::partial::Concatenation;
+use super::problems::Reachability;
 use super::scope::Certainty;
 use super::value::Type;
 use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
@@ -29,7 +30,7 @@ impl RenderedText {
     }
 
     fn finish(self) -> Type {
-        derived(self.text.finish(), self.marks)
+        with_operand_marks(self.text.finish(), self.marks)
     }
 }
 

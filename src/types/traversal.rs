@@ -1,13 +1,21 @@
-//! Inference of names, attributes and indexes.
+//! Inference of references and other traversals.
+//!
+//! A traversal applies *steps* to a value. The scope resolves the name at its start, and each further step selects
+//! a part of the value before it:
+//!
+//! ```hcl
+//! var.servers[0].disks[*].size # the name `var.servers`, and the steps `[0]`, `.disks` and `[*]`
+//! ```
+//!
+//! The step `.size` is *inside* the splat `[*]`: it is applied to each disk.
 
-use super::infer::{Inference, Reachability};
+use super::infer::Inference;
 use super::marks::Marks;
-use super::partial::may_equal;
 use super::scope::{Certainty, ResolvedSymbol, StepAccess, TraversalStep, ValueReference};
 use super::splat::steps_inside_splat;
-use super::value::{CollectionKind, ObjectField, Type};
+use super::value::{ObjectField, Type};
 use crate::diagnostic::Diagnostic;
-use crate::messages::{invalid_index, unknown_attribute};
+use crate::messages::unknown_attribute;
 use crate::span::Span;
 use crate::syntax::parse::unwrapped;
 use hcl_edit::Decorated;
@@ -30,6 +38,39 @@ pub(super) struct StepChain<'s, 'a> {
 impl<'s, 'a> StepChain<'s, 'a> {
     const fn new(steps: &'s [TraversalStep<'a>]) -> Self {
         Self { steps, splat_depth: 0, is_never_empty: false }
+    }
+
+    /// Removes the first step from the chain, together with the steps inside it if it is a splat.
+    fn pop_first(&mut self) -> Option<NestedStep<'s, 'a>> {
+        let (step, later) = self.steps.split_first()?;
+
+        let is_splat = matches!(step.access, StepAccess::Splat | StepAccess::LegacySplat);
+        let inside_count = if is_splat && self.can_infer_splat() {
+            steps_inside_splat(step.access, later)
+        } else {
+            0
+        };
+
+        let (inside, outside) = later.split_at(inside_count);
+        self.steps = outside;
+        Some(NestedStep { step, inside })
+    }
+
+    const fn can_infer_splat(&self) -> bool {
+        self.splat_depth < MAX_SPLAT_DEPTH
+    }
+}
+
+/// A step with the steps inside it, such as `[*].size`. Only a splat has steps inside it.
+#[derive(Clone, Copy)]
+struct NestedStep<'s, 'a> {
+    step: &'s TraversalStep<'a>,
+    inside: &'s [TraversalStep<'a>],
+}
+
+impl NestedStep<'_, '_> {
+    fn last_span(self) -> Span {
+        self.inside.last().unwrap_or(self.step).span
     }
 }
 
@@ -90,13 +131,9 @@ impl<'a> Inference<'a> {
         &mut self,
         mut value: Type,
         mut span: Span,
-        chain: StepChain<'_, 'a>,
+        mut chain: StepChain<'_, 'a>,
     ) -> Type {
-        let StepChain { steps, splat_depth, is_never_empty } = chain;
-
-        let mut rest = steps;
-        while let Some((step, after)) = rest.split_first() {
-            rest = after;
+        while let Some(step) = chain.pop_first() {
             value = self.drop_outdated_marks(value);
 
             // A step on an unknown value can fail, even if its result is known.
@@ -104,42 +141,48 @@ impl<'a> Inference<'a> {
                 self.non_constant_count += 1;
             }
 
-            // Inside a splat, the value is an element, which has no span of its own in the source.
-            let value_span = if splat_depth == 0 { Some(span) } else { None };
-
-            let part = match step.access {
-                StepAccess::Attribute(name) => self.infer_attribute(&value, name, step.span),
-                StepAccess::Index(key) => {
-                    let key = self.infer_expression(key);
-                    value = keep_selected_attribute(value, &key, rest);
-                    self.infer_index(&value, value_span, &key, step.span)
-                }
-                StepAccess::LegacyIndex(index) => {
-                    self.infer_index(&value, value_span, &Type::number(index.into()), step.span)
-                }
-                StepAccess::Splat | StepAccess::LegacySplat if splat_depth >= MAX_SPLAT_DEPTH => {
-                    Type::UNKNOWN
-                }
-                StepAccess::Splat | StepAccess::LegacySplat => {
-                    let (inside, outside) = rest.split_at(steps_inside_splat(step.access, rest));
-                    rest = outside;
-                    let inside =
-                        StepChain { splat_depth: splat_depth + 1, ..StepChain::new(inside) };
-                    self.infer_splat(&value, span.to(step.span), inside)
-                }
-            };
-
-            // A part has the marks of the whole, but is not itself an object that the plan creates.
-            value = part.marked(value.marks().without(Marks::CREATED)).due_to(value.cause);
-            if is_never_empty && rest.is_empty() {
+            value = self.apply_step(value, span, step, chain);
+            if chain.is_never_empty && chain.steps.is_empty() {
                 value = value.not_empty();
             }
 
-            let last_applied = &steps[steps.len() - rest.len() - 1];
-            span = span.to(last_applied.span);
+            span = span.to(step.last_span());
             self.scope.observe(span, &value);
         }
         value
+    }
+
+    /// Returns the part that one step selects from the value at `span`. `later` has the steps that follow.
+    fn apply_step(
+        &mut self,
+        mut value: Type,
+        span: Span,
+        NestedStep { step, inside }: NestedStep<'_, 'a>,
+        later: StepChain<'_, 'a>,
+    ) -> Type {
+        // Inside a splat, the value is an element, which has no span of its own in the source.
+        let value_span = if later.splat_depth == 0 { Some(span) } else { None };
+
+        let part = match step.access {
+            StepAccess::Attribute(name) => self.infer_attribute(&value, name, step.span),
+            StepAccess::Index(key) => {
+                let key = self.infer_expression(key);
+                value = keep_selected_attribute(value, &key, later.steps);
+                self.infer_index(&value, value_span, &key, step.span)
+            }
+            StepAccess::LegacyIndex(index) => {
+                self.infer_index(&value, value_span, &Type::number(index.into()), step.span)
+            }
+            StepAccess::Splat | StepAccess::LegacySplat if later.can_infer_splat() => {
+                let inside =
+                    StepChain { splat_depth: later.splat_depth + 1, ..StepChain::new(inside) };
+                self.infer_splat(&value, span.to(step.span), inside)
+            }
+            StepAccess::Splat | StepAccess::LegacySplat => Type::UNKNOWN,
+        };
+
+        // A part has the marks of the whole, but is not itself an object that the plan creates.
+        part.marked(value.marks().without(Marks::CREATED)).due_to(value.cause)
     }
 
     /// Infers `value.name`, where `span` covers the name.
@@ -165,95 +208,6 @@ impl<'a> Inference<'a> {
 
         self.fail(Certainty::of(value), missing_attribute(value, name, span))
     }
-
-    /// Infers `value[key]`, where `span` covers the index.
-    fn infer_index(
-        &mut self,
-        value: &Type,
-        value_span: Option<Span>,
-        key: &Type,
-        span: Span,
-    ) -> Type {
-        let mut certainty = Certainty::of(value).min(Certainty::of(key));
-        // With a key of unknown type, a failure is only certain once the tool has all inputs.
-        if key.is_unknown() && !key.is_null() {
-            certainty = certainty.min(Certainty::Evaluated);
-        }
-
-        if value.is_null() || value.is_primitive() {
-            let noun = if value.is_null() { "`null`" } else { value.noun() };
-            return self.fail(certainty, invalid_index::not_indexable(span, noun));
-        }
-        if value.kind() == Some(CollectionKind::Set) {
-            return self.fail(certainty, invalid_index::index_on_set(span, value_span));
-        }
-        if value.is_unknown() && !key.is_null() {
-            return Type::UNKNOWN;
-        }
-
-        // A key of the wrong type is only a warning unless a failure of this index is certain.
-        let key_type = if value.is_sequence() { Type::NUMBER } else { Type::STRING };
-        let reach = if certainty == Certainty::Always {
-            Reachability::Always
-        } else {
-            Reachability::Sometimes
-        };
-        let key = self.with_reach(reach, |this| {
-            this.require(key, span, &key_type, &"the index", Certainty::Always)
-        });
-        if key.is_unknown() {
-            return Type::UNKNOWN;
-        }
-
-        self.look_up_element(value, &key, span, certainty)
-    }
-
-    /// Returns the element of `value` for a key of the right type, or reports that there is none.
-    fn look_up_element(
-        &mut self,
-        value: &Type,
-        key: &Type,
-        span: Span,
-        certainty: Certainty,
-    ) -> Type {
-        // The tool only notices this once it knows the whole key, so it is a warning.
-        if matches_no_key(value, key) {
-            return self.fail(Certainty::Possible, invalid_index::unknown_key(span, None, &[]));
-        }
-
-        let deferred = Marks::DEFERRED.when(certainty != Certainty::Always);
-        let length = value.length();
-        if let Some(name) = key.as_str()
-            && length.is_some()
-        {
-            return match value.field(name) {
-                Some(element) => element.clone().marked(deferred),
-                None => self.fail(certainty, missing_key(value, key, span)),
-            };
-        }
-
-        if let Some(number) = key.as_number() {
-            let index = number.as_index();
-            if length.is_some() {
-                return match index.and_then(|index| value.items()?.get(index)) {
-                    Some(element) => element.clone().marked(deferred),
-                    None => self.fail(certainty, invalid_index::out_of_range(span, length)),
-                };
-            }
-            // A negative or fractional index is wrong for any length.
-            if index.is_none() {
-                let certainty = certainty.min(Certainty::Evaluated);
-                return self.fail(certainty, invalid_index::out_of_range(span, None));
-            }
-        }
-
-        // It is unknown which element is selected. Outside of a plan, a list or a map gives its element
-        // type, since the tool knows that type without any input.
-        if value.has_alternatives() && (self.is_planning || value.kind().is_none()) {
-            return value.any_element();
-        }
-        value.element().marked(deferred)
-    }
 }
 
 /// Reduces the elements of a data file to the attribute that the `next` steps select, if `key` is
@@ -278,13 +232,6 @@ fn keep_selected_attribute(value: Type, key: &Type, next: &[TraversalStep<'_>]) 
     Type::object(fields.iter().map(keep_attribute)).marked(value.marks())
 }
 
-/// Checks whether `key` is a partly known string that cannot be any of the known keys of `value`.
-fn matches_no_key(value: &Type, key: &Type) -> bool {
-    let Some(partial) = key.as_partial() else { return false };
-    let Some(fields) = value.fields() else { return false };
-    fields.iter().all(|field| !may_equal(partial, &field.name))
-}
-
 /// Returns the diagnostic for the attribute `name`, which `value` does not have.
 fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
     if value.is_null() {
@@ -303,12 +250,4 @@ fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
         marks.has(Marks::HIDDEN) || (marks.has(Marks::CONFIDENTIAL) && value.is_present());
     let names = if is_secret { Vec::new() } else { value.names() };
     unknown_attribute::missing_in_object(span, name, &names)
-}
-
-/// Returns the diagnostic for the string `key`, which `value` does not have. It shows no secret names.
-fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
-    let is_key_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
-    let visible_name = if is_key_secret { None } else { key.as_str() };
-    let visible_keys = if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
-    invalid_index::unknown_key(span, visible_name, &visible_keys)
 }

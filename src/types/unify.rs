@@ -1,5 +1,13 @@
 //! The common type of several values, either as they are ([`common`]) or after the conversion that
 //! HCL applies to the branches of a conditional ([`unify`]).
+//!
+//! | Values             | [`common`]             | [`unify`]            |
+//! |--------------------|------------------------|----------------------|
+//! | `1`, `"a"`         | unknown                | a string             |
+//! | `["a"]`, `[]`      | a sequence of strings  | a list of strings    |
+//! | `["a"]`, `"a"`     | unknown                | none: the tool fails |
+//!
+//! A type is *open* if a part of it is unknown. It is *keyed* if it is an object or a map.
 
 use super::convert::convert;
 use super::marks::Marks;
@@ -40,6 +48,7 @@ pub(crate) fn common<'t>(types: impl IntoIterator<Item = &'t Type>) -> Type {
     let mut types = types.into_iter();
     let first = types.next().map_or(Type::UNKNOWN, Type::erased);
 
+    // Types that are the same as the first add nothing, so skipping them saves work.
     let others = types.skip_while(|next| is_same(&first, next));
     others.fold(first.clone(), |combined, next| either(&combined, next)).marked(Marks::DEFERRED)
 }
@@ -196,6 +205,7 @@ fn element_types<'t>(types: &[&'t Type]) -> Vec<&'t Type> {
 
 /// Unifies types of different kinds, for which HCL tries to convert all of them to one of the types.
 fn unify_by_conversion(types: &[&Type]) -> Option<Type> {
+    // Types of one kind only get here if their elements do not unify.
     if types.iter().all(|value| value.kind() == types[0].kind()) {
         return None;
     }

@@ -1,4 +1,11 @@
 //! Inference of calls: the name of the function, and the number and types of the arguments.
+//!
+//! A call passes these stages, and the first one that fails makes its result unknown:
+//!
+//! 1. The name is looked up in the table of functions, unless the scope checks the call itself.
+//! 2. The arguments are inferred, and `...` is expanded.
+//! 3. The arguments are counted, and converted to the types of the parameters.
+//! 4. The [rule](super::rule) of the function computes the result, such as `"a"` for `lower("A")`.
 
 use super::{FunctionSignature, FunctionTable};
 use crate::diagnostic::Diagnostic;
@@ -6,8 +13,9 @@ use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::types::constraint::read_constraint;
-use crate::types::infer::{Inference, Reachability};
+use crate::types::infer::Inference;
 use crate::types::marks::Marks;
+use crate::types::problems::Reachability;
 use crate::types::scope::Certainty;
 use crate::types::value::{CollectionKind, Type};
 use hcl_edit::expr::{Expression, FuncCall};
@@ -15,6 +23,7 @@ use hcl_edit::expr::{Expression, FuncCall};
 impl<'a> Inference<'a> {
     pub(in crate::types) fn infer_call(&mut self, call: &'a FuncCall, span: Span) -> Type {
         if self.scope.intercept_call(call, span, &mut self.problems) {
+            // The arguments can still use names, and have problems of their own.
             for argument in &call.args {
                 self.infer_expression(argument);
             }
@@ -64,49 +73,57 @@ impl<'a> Inference<'a> {
         span: Span,
     ) -> Type {
         let start = self.problems.len();
-        let mut arguments: Vec<Type> = call
+        let arguments: Vec<Type> = call
             .args
             .iter()
             .map(|argument| self.infer_expression(argument).without_alternatives())
             .collect();
 
-        // The call is not checked if an argument already fails, so that the mistake is reported once.
+        // The call is not checked if an argument already fails, so that the problem is reported once.
         let argument_fails =
             self.problems[start..].iter().any(|problem| problem.certainty != Certainty::Possible);
         if argument_fails {
             return Type::UNKNOWN;
         }
 
-        // `max(0, var.sizes...)` has one argument for each element of its last argument.
-        let mut deferred = Marks::NONE;
-        if call.args.expand_final()
-            && let Some(last) = arguments.pop()
-        {
-            if last.is_null() || last.is_primitive() || last.is_keyed() {
-                let span = self.argument_span(call, arguments.len());
-                let reason = last.instead_of("a list");
-                let diagnostic = wrong_type::mismatch_in_expression(span, &"`...`", &reason);
-                return self.fail(Certainty::of(&last), diagnostic);
-            }
-
-            let items = match last.items() {
-                Some(items) if last.is_present() => items,
-                _ => return result_for_unknown_arguments(signature),
-            };
-            deferred = last.marks() & Marks::DEFERRED;
-            arguments.extend(items.iter().map(|item| item.clone().marked(last.marks())));
+        if call.args.expand_final() {
+            return self.expand_and_evaluate(signature, call, span, arguments);
         }
-
         if let Some(diagnostic) = check_argument_count(signature, arguments.len(), span) {
-            // With `...`, the number depends on a value, so the failure can be intended, as in `try`.
-            if call.args.expand_final() {
-                return self.fail(Certainty::of_marks(deferred), diagnostic);
-            }
-            self.report(Certainty::Always, diagnostic);
+            self.report_mistake(Certainty::Always, diagnostic);
             return Type::UNKNOWN;
         }
+        self.convert_and_evaluate(signature, call, arguments)
+    }
 
-        self.convert_and_evaluate(signature, call, arguments).marked(deferred)
+    /// Evaluates a call such as `max(0, var.sizes...)`, which has one argument for each element of its last argument.
+    fn expand_and_evaluate(
+        &mut self,
+        signature: &FunctionSignature,
+        call: &FuncCall,
+        span: Span,
+        mut arguments: Vec<Type>,
+    ) -> Type {
+        // The parser only accepts `...` after an argument.
+        let Some(list) = arguments.pop() else { return Type::UNKNOWN };
+        if list.is_null() || list.is_primitive() || list.is_keyed() {
+            let span = self.argument_span(call, arguments.len());
+            let reason = list.instead_of("a list");
+            let diagnostic = wrong_type::mismatch_in_expression(span, &"`...`", &reason);
+            return self.fail(Certainty::of(&list), diagnostic);
+        }
+
+        let items = match list.items() {
+            Some(items) if list.is_present() => items,
+            _ => return result_for_unknown_arguments(signature),
+        };
+        arguments.extend(items.iter().map(|item| item.clone().marked(list.marks())));
+
+        // The number of arguments depends on a value, so a wrong number is a failure that `try` can catch.
+        if let Some(diagnostic) = check_argument_count(signature, arguments.len(), span) {
+            return self.fail(Certainty::of(&list), diagnostic);
+        }
+        self.convert_and_evaluate(signature, call, arguments).marked(list.marks() & Marks::DEFERRED)
     }
 
     /// Returns the signature of the called function, and reports an unknown name.
@@ -142,7 +159,7 @@ impl<'a> Inference<'a> {
         span: Span,
     ) {
         if let Some(example) = functions.removed.get(name) {
-            self.report(Certainty::Always, unknown_function::removed(span, name, example));
+            self.report_mistake(Certainty::Always, unknown_function::removed(span, name, example));
             return;
         }
 
@@ -155,7 +172,7 @@ impl<'a> Inference<'a> {
         let is_typo = suggestion.is_some()
             || names.iter().any(|candidate| similar_name(name, &[candidate]).is_some());
         let certainty = if is_typo { Certainty::Always } else { Certainty::Possible };
-        self.report(certainty, unknown_function::unknown(span, name, suggestion));
+        self.report_mistake(certainty, unknown_function::unknown(span, name, suggestion));
     }
 
     /// Returns the span of an argument. The arguments that `...` expands share the span of the expanded list.
@@ -177,22 +194,17 @@ impl<'a> Inference<'a> {
         let start = self.problems.len();
         for (index, value) in arguments.iter_mut().enumerate() {
             let Some(parameter) = signature.parameter(index) else { continue };
-            let is_accepted = if value.is_null() {
+            let needs_no_conversion = if value.is_null() {
                 parameter.is_nullable
             } else {
                 parameter.value_type.is_unknown()
             };
-            if is_accepted {
+            if needs_no_conversion {
                 continue;
             }
 
-            // A build can replace a data file, and a test may allow for another structure in it.
             let span = self.argument_span(call, index);
-            let is_collection = value.is_sequence() || value.is_keyed();
-            if is_collection
-                && parameter.value_type.is_primitive()
-                && !value.marks().has(Marks::FROM_FILE)
-            {
+            if is_misplaced_collection(value, &parameter.value_type) {
                 self.misplaced_collections.push(span);
             }
 
@@ -211,7 +223,7 @@ impl<'a> Inference<'a> {
         let mut diagnostics = Vec::new();
         let target = read_constraint(constraint, self.text, self.span_in_file, &mut diagnostics);
         for diagnostic in diagnostics {
-            self.report(Certainty::Always, diagnostic);
+            self.report_mistake(Certainty::Always, diagnostic);
         }
 
         let value = self.infer_expression(expr);
@@ -220,6 +232,15 @@ impl<'a> Inference<'a> {
         }
         self.require(&value, self.span(expr), &target, &"`convert`", Certainty::Always)
     }
+}
+
+/// Checks whether a collection is passed for a primitive type, as in `lower(["a"])`, which no input can repair.
+fn is_misplaced_collection(argument: &Type, parameter_type: &Type) -> bool {
+    // A build can replace a data file, and a test may allow for another structure in it.
+    if argument.marks().has(Marks::FROM_FILE) {
+        return false;
+    }
+    (argument.is_sequence() || argument.is_keyed()) && parameter_type.is_primitive()
 }
 
 /// Returns a diagnostic if the function does not take `count` arguments.

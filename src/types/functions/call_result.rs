@@ -1,4 +1,14 @@
 //! The result of a call whose arguments match the signature: its value, its marks, or its failure.
+//!
+//! The [rule](super::rule) of the function computes the value, and the [`Marks`] come from the arguments:
+//!
+//! ```hcl
+//! lower(var.password)        # sensitive, like its argument
+//! upper(aws_instance.web.id) # late: only known after the apply
+//! ```
+//!
+//! An argument is *deferred* if the tool needs all inputs to know its type, as for `[for zone in var.zones : zone]`.
+//! A failure that such an argument may cause is not certain.
 
 use super::patterns::CachedPattern;
 use super::regexes::pattern_to_match;
@@ -9,7 +19,7 @@ use crate::messages::{invalid_call, wrong_type};
 use crate::types::convert::convert;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
-use crate::types::operators::derived;
+use crate::types::operators::with_operand_marks;
 use crate::types::scope::Certainty;
 use crate::types::value::{CollectionKind, Type};
 use hcl_edit::expr::FuncCall;
@@ -49,7 +59,7 @@ impl Inference<'_> {
     /// Spends steps for compiling a pattern or decoding a text, which takes more work than the size
     /// of the arguments suggests.
     fn charge_for_call(&self, rule: &str, arguments: &[Type]) {
-        let Some(budget) = &self.budget else { return };
+        let Some(budget) = &self.work.budget else { return };
 
         if let Some((source, text)) = pattern_to_match(rule, arguments) {
             budget.spend_once(source, || CachedPattern::get(source).steps());
@@ -69,6 +79,7 @@ impl Inference<'_> {
             _ => return,
         };
 
+        // Both functions have exactly one parameter.
         let text = &arguments[0];
         if text.as_str().is_some() && text.marks().has(Marks::FROM_FILE) {
             self.scope.record_omission(reason);
@@ -191,44 +202,66 @@ fn mark_result(result: Type, signature: &FunctionSignature, arguments: &[Type]) 
 
     // If no parameter has `any` in its type, the type of the result does not depend on the arguments.
     let is_generic = signature.parameters.iter().any(|parameter| parameter.value_type.is_open());
-    if is_generic { result.marked(marks) } else { derived(result, marks) }
+    if is_generic { result.marked(marks) } else { with_operand_marks(result, marks) }
 }
 
 /// Returns the marks that the result of a call certainly gets from its arguments.
 fn marks_from_arguments(signature: &FunctionSignature, arguments: &[Type]) -> Marks {
-    // The deep marks include the marks of the parts of the arguments.
-    let mut shallow_marks = Marks::NONE;
-    let mut deep_marks = Marks::NONE;
-    for argument in arguments {
-        shallow_marks = shallow_marks | argument.marks();
-        deep_marks = deep_marks | argument.all_marks();
+    let marks = ArgumentMarks::new(arguments);
+    let passed_by_all_functions = marks.deep & (Marks::INHERITED | Marks::GUARD);
+    marks.confidential(signature) | marks.late(signature, arguments) | passed_by_all_functions
+}
+
+/// The marks in the arguments of a call.
+#[derive(Clone, Copy, Default)]
+struct ArgumentMarks {
+    /// The marks of the first argument as a whole.
+    first: Marks,
+    /// The marks of each argument as a whole.
+    shallow: Marks,
+    /// The marks of each argument and of its parts, such as the secret in `[var.password]`.
+    deep: Marks,
+}
+
+impl ArgumentMarks {
+    fn new(arguments: &[Type]) -> Self {
+        let first = arguments.first().map_or(Marks::NONE, Type::marks);
+
+        let mut marks = Self { first, ..Self::default() };
+        for argument in arguments {
+            marks.shallow = marks.shallow | argument.marks();
+            marks.deep = marks.deep | argument.all_marks();
+        }
+        marks
     }
-    let first_marks = || arguments.first().map_or(Marks::NONE, Type::marks);
 
-    // The marks that can make the result sensitive or ephemeral.
-    let secret_sources = match signature.rule {
-        "nonsensitive" => shallow_marks.without(Marks::SENSITIVE),
-        "ephemeralasnull" => shallow_marks.without(Marks::EPHEMERAL),
-        _ if signature.is(FunctionProperty::NotSecret) => Marks::NONE,
-        "lookup" => first_marks(),
-        _ if signature.is(FunctionProperty::Shallow) => shallow_marks,
-        _ => deep_marks,
-    };
+    /// Returns the marks that make the result sensitive or ephemeral.
+    fn confidential(self, signature: &FunctionSignature) -> Marks {
+        let sources = match signature.rule {
+            "nonsensitive" => self.shallow.without(Marks::SENSITIVE),
+            "ephemeralasnull" => self.shallow.without(Marks::EPHEMERAL),
+            _ if signature.is(FunctionProperty::NotSecret) => Marks::NONE,
+            "lookup" => self.first,
+            _ if signature.is(FunctionProperty::Shallow) => self.shallow,
+            _ => self.deep,
+        };
+        sources & Marks::CONFIDENTIAL
+    }
 
-    // The marks that can make the result unknown until the apply.
-    let has_set = || arguments.iter().any(|value| value.kind() == Some(CollectionKind::Set));
-    let late_sources = if signature.is(FunctionProperty::Lazy) {
-        first_marks()
-    } else if signature.rule == "length" && has_set() {
-        // The tool knows that a set with an unknown element is not empty.
-        Marks::NONE
-    } else if signature.is(FunctionProperty::Deep) {
-        deep_marks
-    } else {
-        shallow_marks
-    };
+    /// Returns [`Marks::LATE`] if the result is unknown until the apply.
+    fn late(self, signature: &FunctionSignature, arguments: &[Type]) -> Marks {
+        let is_set = |value: &Type| value.kind() == Some(CollectionKind::Set);
 
-    (secret_sources & Marks::CONFIDENTIAL)
-        | (late_sources & Marks::LATE)
-        | (deep_marks & (Marks::INHERITED | Marks::GUARD))
+        let sources = if signature.is(FunctionProperty::Lazy) {
+            self.first
+        } else if signature.rule == "length" && arguments.iter().any(is_set) {
+            // The tool knows that a set with an unknown element is not empty.
+            Marks::NONE
+        } else if signature.is(FunctionProperty::Deep) {
+            self.deep
+        } else {
+            self.shallow
+        };
+        sources & Marks::LATE
+    }
 }

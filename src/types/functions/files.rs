@@ -1,6 +1,9 @@
 //! Rules of the functions that read files: `file`, `fileexists` and `templatefile`.
 //!
 //! The content of a file never appears in a message.
+//!
+//! Lints read as little as they can: the text of a data file such as `file("users.json")`, and the template of
+//! `templatefile`. Any other file only has to exist. If a user asks for a value, as with `rf eval`, all files are read.
 
 use super::FunctionSignature;
 use super::hashes::digest;
@@ -12,12 +15,50 @@ use crate::types::scope::{Certainty, FileLookup, FileRequest};
 use crate::types::template_file::TemplateFile;
 use crate::types::value::Type;
 use hcl_edit::expr::FuncCall;
+use std::sync::Arc;
 
 /// Suffixes of the files whose text is read as a known value.
 const DATA_SUFFIXES: [&str; 4] = [".csv", ".json", ".yaml", ".yml"];
 
 /// Extensions of keys and certificates. Each user has their own, so they are not expected in the repository.
 const KEY_EXTENSIONS: [&str; 4] = ["pub", "pem", "key", "crt"];
+
+/// A function that reads a file.
+#[derive(Clone, Copy)]
+enum FileReader<'a> {
+    /// `file`
+    Text,
+    /// A function such as `filemd5` or `filebase64`, which returns the content in another form.
+    Encoded { function: &'a str },
+    /// `templatefile`
+    Template { variables: &'a Type },
+}
+
+impl<'a> FileReader<'a> {
+    /// Tells apart the functions that share the rule of `file`.
+    fn named(function: &'a str) -> Self {
+        if function == "file" { Self::Text } else { Self::Encoded { function } }
+    }
+
+    /// Returns the result of the function for a file with this text, if the text alone decides it.
+    fn result_for(self, text: Arc<str>) -> Option<Type> {
+        match self {
+            Self::Text => Some(Type::string(text)),
+            // `filemd5(path)` is `md5(file(path))`.
+            Self::Encoded { function } => digest(function.strip_prefix("file")?, &text),
+            Self::Template { .. } => None,
+        }
+    }
+
+    /// Checks whether the file `name` should be part of the repository.
+    fn expects_in_repository(self, name: &str) -> bool {
+        // Such a file is often an archive that a build creates.
+        if matches!(self, Self::Encoded { .. }) {
+            return false;
+        }
+        name.rsplit_once('.').is_some_and(|(_, extension)| !KEY_EXTENSIONS.contains(&extension))
+    }
+}
 
 impl Inference<'_> {
     /// Checks the file that a call reads. Returns the result if more than its type is known.
@@ -29,9 +70,9 @@ impl Inference<'_> {
     ) -> Option<Type> {
         match (signature.rule, arguments) {
             ("fileexists", [path]) => Some(self.infer_file_exists(path)),
-            ("file", [path]) => self.infer_content(signature.name, call, path, None),
+            ("file", [path]) => self.infer_content(FileReader::named(signature.name), call, path),
             ("templatefile", [path, variables]) => {
-                self.infer_content(signature.name, call, path, Some(variables))
+                self.infer_content(FileReader::Template { variables }, call, path)
             }
             ("templatestring", [text, variables]) => {
                 let template = TemplateFile::new(Some(text.as_str()?.into()));
@@ -60,50 +101,34 @@ impl Inference<'_> {
         }
     }
 
-    /// Returns the result of a `function` that reads the file at `path`. Only a template has `variables`.
+    /// Returns the result of a function that reads the file at `path`, and reports a missing file.
     fn infer_content(
         &mut self,
-        function: &str,
+        reader: FileReader<'_>,
         call: &FuncCall,
         path: &Type,
-        variables: Option<&Type>,
     ) -> Option<Type> {
         let name = file_name(path)?;
-
-        // Functions such as `filemd5` share the rule of `file` but return a hash, so the name of the function decides.
-        let request = if function == "file" && is_data_file(name) {
-            FileRequest::Text
-        } else if variables.is_some() && self.fuel > 0 {
-            FileRequest::Template
-        } else if self.answering.is_some() {
-            FileRequest::Text
-        } else {
-            FileRequest::Existence
-        };
+        let request = self.request_for(reader, name);
 
         match self.scope.file(path, request) {
             FileLookup::Unknown => None,
             FileLookup::Missing => {
-                let certainty = self.certainty_of_missing_file(function, name);
+                let certainty = self.certainty_of_missing_file(reader, name);
                 let span = self.argument_span(call, 0);
                 self.fail(certainty, missing_file::missing(span, display_name(path)));
                 None
             }
             FileLookup::Text(text, marks) => {
-                if let Some(budget) = &self.budget {
+                if let Some(budget) = &self.work.budget {
                     budget.allow_for_file(path.text().unwrap_or(name), text.len());
                 }
-
-                // `filemd5(path)` is `md5(file(path))`.
-                let result = match function.strip_prefix("file")? {
-                    "" => Type::string(text),
-                    hash_function => digest(hash_function, &text)?,
-                };
-                Some(result.marked(marks))
+                Some(reader.result_for(text)?.marked(marks))
             }
             FileLookup::Template(template, marks) => {
+                let FileReader::Template { variables } = reader else { return None };
                 let spans = self.template_spans(call);
-                let result = self.check_template(path, &template, variables?, spans)?;
+                let result = self.check_template(path, &template, variables, spans)?;
 
                 // Known text is content of the file, and its marks keep it out of messages.
                 let marks = marks.when(result.is_present());
@@ -112,12 +137,22 @@ impl Inference<'_> {
         }
     }
 
-    /// Returns how certainly a `function` fails for the missing file `name`.
+    /// Returns the form in which the file `name` is needed.
+    fn request_for(&self, reader: FileReader<'_>, name: &str) -> FileRequest {
+        match reader {
+            FileReader::Text if is_data_file(name) => FileRequest::Text,
+            FileReader::Template { .. } if self.work.has_fuel() => FileRequest::Template,
+            _ if self.answering.is_some() => FileRequest::Text,
+            _ => FileRequest::Existence,
+        }
+    }
+
+    /// Returns how certainly a function fails for the missing file `name`.
     ///
     /// A build step can still create the file. So for lints, it is only an error in a plan, and only if the file
     /// belongs in the repository.
-    fn certainty_of_missing_file(&self, function: &str, name: &str) -> Certainty {
-        let is_needed_by_plan = self.is_planning && is_expected_in_repository(function, name);
+    fn certainty_of_missing_file(&self, reader: FileReader<'_>, name: &str) -> Certainty {
+        let is_needed_by_plan = self.is_planning && reader.expects_in_repository(name);
         if is_needed_by_plan || self.answering.is_some() {
             Certainty::Evaluated
         } else {
@@ -148,11 +183,4 @@ pub(super) fn display_name(path: &Type) -> &str {
 
 fn is_data_file(path: &str) -> bool {
     DATA_SUFFIXES.iter().any(|suffix| path.ends_with(suffix))
-}
-
-/// Checks whether the file `name` that a function reads should be part of the repository. Keys are not, and
-/// neither are the files of functions such as `filemd5`, which are often archives that a build creates.
-fn is_expected_in_repository(function: &str, name: &str) -> bool {
-    matches!(function, "file" | "templatefile")
-        && name.rsplit_once('.').is_some_and(|(_, extension)| !KEY_EXTENSIONS.contains(&extension))
 }

@@ -1,4 +1,8 @@
 //! Rules of the functions on maps and objects.
+//!
+//! A [rule](super::rule) checks the arguments of a call, and computes what is known of its result. The elements of a
+//! map share one type, whereas each attribute of an object has its own. So `values` returns a list for a map, and a
+//! tuple for an object.
 
 use super::rule::{CallFailure, RuleResult, expect_type, invalid_argument, invalid_value, list_of};
 use super::sequences::lengths_differ;
@@ -53,15 +57,9 @@ fn list_entries(
 fn apply_lookup(map: &Type, key: &Type, default: Option<&Type>) -> RuleResult {
     expect_type(0, map, Type::is_keyed, EXPECTED_MAP)?;
 
-    // For a map, but not for an object, the default is converted to the type of the elements.
     let is_map = map.kind() == Some(CollectionKind::Map);
     let default = match default {
-        Some(default) if is_map => {
-            let element = map.element();
-            let converted = convert(default, &element)
-                .map_err(|mismatches| CallFailure::mismatch(2, mismatches))?;
-            Some(if element.is_open() { element } else { converted })
-        }
+        Some(default) if is_map => Some(convert_default(default, map)?),
         default => default.cloned(),
     };
 
@@ -70,10 +68,7 @@ fn apply_lookup(map: &Type, key: &Type, default: Option<&Type>) -> RuleResult {
     {
         return match map.field(name).cloned().or(default) {
             Some(value) if map.is_constant() => Ok(Some(value)),
-            // While a part of the map is unknown, the tool only computes the type of the result. It learns
-            // the constant later, so as a condition, the result may be a guard.
-            Some(value) if value.is_constant() => Ok(Some(value.erased().marked(Marks::GUARD))),
-            Some(value) => Ok(Some(value.erased().marked(value.marks()))),
+            Some(value) => Ok(Some(element_of_partial_map(&value))),
             None if is_map => invalid_value(1, "the map has no such key"),
             None => invalid_argument(1, "the object has no such attribute"),
         };
@@ -85,6 +80,22 @@ fn apply_lookup(map: &Type, key: &Type, default: Option<&Type>) -> RuleResult {
         Some(default) if !is_map && !is_same(&element, &default) => Ok(None),
         _ => Ok(Some(element)),
     }
+}
+
+/// Converts the default of `lookup` to the type of the elements, as the tool does for a map but not for an object.
+fn convert_default(default: &Type, map: &Type) -> Result<Type, CallFailure> {
+    let element = map.element();
+    let converted =
+        convert(default, &element).map_err(|mismatches| CallFailure::mismatch(2, mismatches))?;
+    Ok(if element.is_open() { element } else { converted })
+}
+
+/// Returns the result of a call such as `lookup({ a = true, b = var.on }, "a")`. While a part of the map is
+/// unknown, the tool only computes the type of the `element`.
+fn element_of_partial_map(element: &Type) -> Type {
+    // The tool learns a constant later, so as a condition, the result may prevent a failure.
+    let marks = if element.is_constant() { Marks::GUARD } else { element.marks() };
+    element.erased().marked(marks)
 }
 
 fn apply_merge(arguments: &[Type]) -> RuleResult {

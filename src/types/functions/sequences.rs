@@ -1,4 +1,12 @@
 //! Rules of the functions on lists, tuples and sets.
+//!
+//! A [rule](super::rule) checks the arguments of a call, and computes what is known of its result:
+//!
+//! ```hcl
+//! reverse(["a", var.name]) # [var.name, "a"]: the argument is present, which means that its length is known
+//! reverse(var.names)       # only the type of the elements is known
+//! element([], 0)           # fails; the number in `invalid_value(0, …)` is the index of the argument
+//! ```
 
 use super::rule::{
     CallFailure, RuleResult, expect_integer, expect_type, invalid_argument, invalid_value, list_of,
@@ -226,24 +234,37 @@ fn apply_concat(lists: &[Type]) -> RuleResult {
         expect_type(index, items, Type::is_list_or_tuple, "a list")?;
     }
 
-    // The result is a list if all arguments are lists with a common type, and otherwise a tuple.
-    let joined = join_items(lists);
-    let are_lists = lists.iter().all(|items| items.kind() == Some(CollectionKind::List));
-    let list_type = if are_lists { unify(&lists.iter().collect::<Vec<_>>()) } else { None };
-    match list_type {
-        Some(list_type) if !list_type.is_open() => {
-            let converted = joined.and_then(|joined| convert(&joined, &list_type).ok());
-            return Ok(Some(converted.unwrap_or(list_type)));
-        }
-        None if joined.is_some() => return Ok(joined),
-        // The common type or the number of elements is unknown.
-        _ => {}
+    Ok(Some(concatenated(lists)))
+}
+
+/// Returns the result of `concat`: a list if all arguments are lists with a common type, and otherwise a tuple.
+fn concatenated(lists: &[Type]) -> Type {
+    let tuple = join_items(lists);
+    let Some(list_type) = common_list_type(lists) else {
+        return tuple.unwrap_or_else(|| sequence_of_any_element(lists));
+    };
+    if list_type.is_open() {
+        return sequence_of_any_element(lists);
     }
 
+    let list = tuple.and_then(|tuple| convert(&tuple, &list_type).ok());
+    list.unwrap_or(list_type)
+}
+
+/// Returns the type to which all `values` convert, if they are lists and not tuples.
+fn common_list_type(values: &[Type]) -> Option<Type> {
+    if !values.iter().all(|value| value.kind() == Some(CollectionKind::List)) {
+        return None;
+    }
+    unify(&values.iter().collect::<Vec<_>>())
+}
+
+/// Returns a sequence of unknown length whose elements come from any of the `lists`.
+fn sequence_of_any_element(lists: &[Type]) -> Type {
     // An empty tuple has no element type.
     let is_typed = |items: &&Type| items.length() != Some(0) || items.kind().is_some();
     let elements: Vec<Type> = lists.iter().filter(is_typed).map(Type::element).collect();
-    Ok(Some(Type::collection(CollectionKind::Sequence, common(&elements))))
+    Type::collection(CollectionKind::Sequence, common(&elements))
 }
 
 /// Returns a tuple of the elements of all `lists`, if their number is known.
@@ -308,9 +329,11 @@ fn apply_flatten(items: &Type) -> RuleResult {
 fn collect_leaves(value: &Type, outer_marks: Marks, leaves: &mut Vec<Type>) -> bool {
     if !value.is_sequence() {
         leaves.push(value.clone().marked(outer_marks));
+        // The attributes of an object may be unknown, since `flatten` does not look into them.
         return value.is_constant() || (value.is_keyed() && value.is_present());
     }
     if !value.is_present() {
+        // An arbitrary element still contributes its type.
         collect_leaves(&value.element(), outer_marks, leaves);
         return false;
     }

@@ -1,6 +1,6 @@
 //! Checks a template with the variables that a call such as `templatefile` gives it.
 //!
-//! The mistakes in a template are reported at the call, with their position but without the text of the template.
+//! The problems in a template are reported at the call, with their position but without the text of the template.
 
 use super::FunctionTable;
 use super::files::{display_name, file_name};
@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// Maximum number of problems of each kind that are reported for a template.
 const MAX_PROBLEMS: usize = 10;
 
-/// The places at which the mistakes in a template are reported.
+/// The places at which the problems in a template are reported.
 #[derive(Clone, Copy)]
 pub(crate) struct TemplateSpans {
     /// The expression that names the file.
@@ -55,7 +55,7 @@ impl Inference<'_> {
         variables: &Type,
         spans: TemplateSpans,
     ) -> Option<Type> {
-        self.fuel = self.fuel.saturating_sub(template.source().len());
+        self.work.burn_fuel(template.source().len());
         let variables = &variables.clone().marked(path.marks());
         let call =
             TemplateCall { path, template, spans, certainty: certainty_of_rendering(variables) };
@@ -68,17 +68,7 @@ impl Inference<'_> {
             }
         };
 
-        let mut scope = TemplateScope {
-            variables,
-            functions: self.scope.functions(),
-            budget: self.budget.clone(),
-            is_planning: self.is_planning,
-            answering: self
-                .answering
-                .clone()
-                .map(|outer| AnswerSettings { is_secret: true, ..outer }),
-            missing: Vec::new(),
-        };
+        let mut scope = self.scope_for_template(variables);
         let inferred = template.render(tree, &mut scope);
         self.report_missing_variables(&call, &scope.missing);
         self.report_template_failures(&call, &inferred.problems);
@@ -90,6 +80,22 @@ impl Inference<'_> {
 
         let is_secret = (variables.all_marks() | path.marks()).has(Marks::SECRET);
         Some(if is_secret { inferred.value.hidden() } else { inferred.value })
+    }
+
+    /// Returns the scope in which a template only sees its `variables`.
+    fn scope_for_template<'v>(&self, variables: &'v Type) -> TemplateScope<'v> {
+        // A message about the code of a template could quote the file.
+        let answering =
+            self.answering.clone().map(|outer| AnswerSettings { is_secret: true, ..outer });
+
+        TemplateScope {
+            variables,
+            functions: self.scope.functions(),
+            budget: self.work.budget.clone(),
+            is_planning: self.is_planning,
+            answering,
+            missing: Vec::new(),
+        }
     }
 
     fn report_missing_variables(&mut self, call: &TemplateCall<'_>, missing: &[(String, Span)]) {
@@ -115,12 +121,12 @@ impl Inference<'_> {
     }
 }
 
-/// One use of a template, at which its mistakes are reported.
+/// One use of a template, at which its problems are reported.
 struct TemplateCall<'a> {
     path: &'a Type,
     template: &'a TemplateFile,
     spans: TemplateSpans,
-    /// The highest certainty that a mistake in the template can have.
+    /// The highest certainty that a problem in the template can have.
     certainty: Certainty,
 }
 

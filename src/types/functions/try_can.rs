@@ -2,9 +2,10 @@
 
 use crate::messages::invalid_call;
 use crate::span::Span;
-use crate::types::infer::{Inference, Reachability};
+use crate::types::infer::Inference;
 use crate::types::marks::Marks;
-use crate::types::operators::derived;
+use crate::types::operators::with_operand_marks;
+use crate::types::problems::Reachability;
 use crate::types::scope::Certainty;
 use crate::types::unify::common;
 use crate::types::value::Type;
@@ -62,7 +63,7 @@ impl<'a> Inference<'a> {
             GuardedOutcome::Fails => Type::bool(false),
             GuardedOutcome::Unknown => Type::BOOL,
         };
-        derived(result, Marks::GUARD | (value.marks() & Marks::DEFERRED))
+        with_operand_marks(result, Marks::GUARD | (value.marks() & Marks::DEFERRED))
     }
 
     /// Infers an argument of `try` or `can`, and drops the failures that these functions catch.

@@ -1,4 +1,15 @@
 //! Read access to a [`Type`]: its kind, its known value, and its elements or attributes.
+//!
+//! Four questions sound alike. The first two are about the type, and the last two about the value:
+//!
+//! | Expression                   | `is_unknown` | `is_open` | `is_present` | `is_constant` |
+//! |------------------------------|--------------|-----------|--------------|---------------|
+//! | `var.untyped`                | yes          | yes       |              |               |
+//! | `null`                       | yes          | yes       |              | yes           |
+//! | `[var.untyped]`              |              | yes       | yes          |               |
+//! | `var.name` of type `string`  |              |           |              |               |
+//! | `"logs-${var.name}"`         |              |           | yes          |               |
+//! | `"logs"`                     |              |           | yes          | yes           |
 
 use super::{CollectionKind, Knowledge, ObjectField, Type, TypeShape};
 use crate::eval::Number;

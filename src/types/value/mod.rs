@@ -1,4 +1,15 @@
 //! The representation of types, which also holds the known parts of a value, and its constructors.
+//!
+//! A [`Type`] says what kind of value an expression has, and how much of that value is known:
+//!
+//! | Expression             | Shape                     | Known                         |
+//! |------------------------|---------------------------|-------------------------------|
+//! | `"web"`                | a string                  | everything: it is *constant*  |
+//! | `["web", var.name]`    | a tuple                   | its outermost level           |
+//! | `split(",", var.text)` | a collection of strings   | none of its elements          |
+//! | `var.untyped`          | unknown                   | nothing                       |
+//!
+//! The *parts* of a value are its elements or attributes. Its [`Marks`] are flags such as "sensitive".
 
 mod accessors;
 mod knowledge;
@@ -142,6 +153,7 @@ impl Type {
     /// The result of a function that does not build its value, since that would exceed the limits.
     pub(super) const TOO_LARGE: Self = {
         let mut unknown = Self::UNKNOWN;
+        // This depth makes `exceeds_limits` true.
         unknown.depth = u8::MAX;
         unknown
     };
@@ -196,7 +208,8 @@ impl Type {
             value = value.nfc().collect::<String>().into();
         }
 
-        // In a witness, a loop can build an object whose only key is a gap. That key is not a constant.
+        // `{ for x in [var.a] : x => 1 }` can result in an object whose key is a placeholder for any text.
+        // That key is not a constant when it is read back.
         let knowledge = if value == super::partial::UNKNOWN_TEXT {
             Knowledge::Partial
         } else {
@@ -323,6 +336,7 @@ impl Type {
 /// Checks whether NFC may change a text. Even a long text has few characters beyond ASCII, and only those
 /// characters are looked up.
 fn may_not_be_normalized(text: &str) -> bool {
+    // Whole blocks of ASCII are skipped, which is faster than testing each byte.
     let blocks = text.as_bytes().chunks(128).filter(|block| !block.is_ascii());
     let beyond_ascii: Vec<u8> = blocks.flatten().copied().filter(|byte| !byte.is_ascii()).collect();
     is_nfc_quick(String::from_utf8_lossy(&beyond_ascii).chars()) != IsNormalized::Yes

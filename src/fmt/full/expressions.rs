@@ -1,5 +1,13 @@
 //! Where the expressions in a long line can be split, according to their trees. Expressions are identified by the
 //! range of their tokens.
+//!
+//! ```hcl
+//! size = max(var.a && var.b ? 1 : 2, 0)
+//! ```
+//!
+//! The *shape* of an expression says where it is split: the call at its parentheses, the conditional at `?` and `:`,
+//! and the condition at `&&`. Its *context* says what its surroundings allow: the conditional has another argument
+//! beside it, so it needs new parentheses before it is split.
 
 use super::tree;
 use crate::fmt::document::TokenDocument;
@@ -15,7 +23,9 @@ use std::ops::Range;
 /// The expressions that can be split. All others are missing: strings, references, arithmetic, most
 /// comparisons, and brackets that are empty or contain only one such expression.
 #[derive(Default)]
-pub(super) struct SplitPoints(HashMap<Range<usize>, Splittable>);
+pub(super) struct SplitPoints {
+    by_tokens: HashMap<Range<usize>, Splittable>,
+}
 
 /// An expression that can be split.
 pub(super) struct Splittable {
@@ -69,17 +79,22 @@ impl SplitPoints {
     /// Parses the expression with these tokens, and adds it with all that it contains.
     pub(super) fn add(&mut self, doc: &TokenDocument, tokens: Range<usize>, context: SplitContext) {
         let span = span_of(&doc.tokens[tokens]);
-        if let Some(tree) = tree::parse(&doc.text[span.range()]) {
-            SplitFinder { doc, offset: span.start as usize, points: self }.visit(&tree, context);
-        }
+        let Some(tree) = tree::parse(&doc.text[span.range()]) else { return };
+
+        // If the walk ends early, the expressions that it has not reached are not split.
+        let mut finder = SplitFinder { doc, offset: span.start as usize, points: self };
+        let _ = finder.visit(&tree, context);
     }
 
     pub(super) fn get(&self, tokens: &Range<usize>) -> Option<&Splittable> {
-        self.0.get(tokens)
+        self.by_tokens.get(tokens)
     }
 }
 
-/// A walk over one tree. Its methods return `None` if a node has no span.
+/// The tokens of a node could not be found, which ends the walk.
+struct MissingTokens;
+
+/// A walk over one tree.
 struct SplitFinder<'a> {
     doc: &'a TokenDocument<'a>,
     /// The byte of the document at which the spans of the tree start.
@@ -89,19 +104,33 @@ struct SplitFinder<'a> {
 
 impl SplitFinder<'_> {
     /// Adds `expr` and the expressions in it, as far as they can be split. Returns its tokens.
-    fn visit(&mut self, expr: &Expression, context: SplitContext) -> Option<Range<usize>> {
+    fn visit(
+        &mut self,
+        expr: &Expression,
+        context: SplitContext,
+    ) -> Result<Range<usize>, MissingTokens> {
         // hcl-edit has no reliable spans for operations, so they return the range of their operands.
         match expr {
-            Expression::BinaryOp(operation) => {
-                return self.visit_operation(operation, context);
+            Expression::BinaryOp(operation) => match operation.operator.value() {
+                BinaryOperator::And | BinaryOperator::Or => self.visit_logic(operation, context),
+                _ => self.visit_comparison_or_arithmetic(operation, context),
+            },
+            Expression::Conditional(conditional) => self.visit_conditional(conditional, context),
+            _ => {
+                let shape = self.visit_parts(expr, context)?;
+                let tokens = self.tokens_of(expr.span().ok_or(MissingTokens)?);
+                Ok(self.record(tokens, shape, context))
             }
-            Expression::Conditional(conditional) => {
-                return self.visit_conditional(conditional, context);
-            }
-            _ => {}
         }
+    }
 
-        let shape = match expr {
+    /// Visits the expressions inside of `expr`. Returns the shape of `expr`, or `None` if it cannot be split.
+    fn visit_parts(
+        &mut self,
+        expr: &Expression,
+        context: SplitContext,
+    ) -> Result<Option<SplitShape>, MissingTokens> {
+        Ok(match expr {
             Expression::Array(list) => {
                 let elements = self.visit_all(list.iter(), SplitContext::Open)?;
                 self.is_worth_splitting(&elements).then_some(SplitShape::Collection)
@@ -134,21 +163,18 @@ impl SplitFinder<'_> {
                 None
             }
             _ => None,
-        };
-
-        let tokens = self.tokens_of(expr.span()?);
-        Some(self.record(tokens, shape, context))
+        })
     }
 
     fn visit_all<'e>(
         &mut self,
         items: impl Iterator<Item = &'e Expression>,
         context: SplitContext,
-    ) -> Option<Vec<Range<usize>>> {
+    ) -> Result<Vec<Range<usize>>, MissingTokens> {
         items.map(|item| self.visit(item, context)).collect()
     }
 
-    fn visit_for(&mut self, for_expr: &ForExpr) -> Option<()> {
+    fn visit_for(&mut self, for_expr: &ForExpr) -> Result<(), MissingTokens> {
         self.visit(&for_expr.intro.collection_expr, SplitContext::Fixed)?;
 
         let value_context =
@@ -159,11 +185,11 @@ impl SplitFinder<'_> {
         if let Some(filter) = &for_expr.cond {
             self.visit(&filter.expr, SplitContext::Fixed)?;
         }
-        Some(())
+        Ok(())
     }
 
     /// Visits the parts of `a[b].c`, which is never split itself. Its author may have split them.
-    fn visit_traversal(&mut self, traversal: &Traversal) -> Option<()> {
+    fn visit_traversal(&mut self, traversal: &Traversal) -> Result<(), MissingTokens> {
         self.visit(&traversal.expr, SplitContext::Fixed)?;
 
         for operator in &traversal.operators {
@@ -171,14 +197,14 @@ impl SplitFinder<'_> {
                 self.visit(index, SplitContext::Enclosed)?;
             }
         }
-        Some(())
+        Ok(())
     }
 
     fn visit_conditional(
         &mut self,
         conditional: &Conditional,
         context: SplitContext,
-    ) -> Option<Range<usize>> {
+    ) -> Result<Range<usize>, MissingTokens> {
         let condition =
             self.visit(&conditional.cond_expr, context.of_operand(SplitContext::Enclosed))?;
         let true_branch =
@@ -188,37 +214,42 @@ impl SplitFinder<'_> {
 
         let tokens = condition.start..false_branch.end;
         let shape = SplitShape::Conditional {
-            question: self.doc.next_code(condition.end - 1)?,
-            colon: self.doc.next_code(true_branch.end - 1)?,
+            question: self.doc.next_code(condition.end - 1).ok_or(MissingTokens)?,
+            colon: self.doc.next_code(true_branch.end - 1).ok_or(MissingTokens)?,
             false_branch,
         };
-        Some(self.record(tokens, Some(shape), context))
+        Ok(self.record(tokens, Some(shape), context))
     }
 
-    fn visit_operation(
+    /// Visits `a && b && c` or `a || b || c` as one expression.
+    fn visit_logic(
         &mut self,
         operation: &BinaryOp,
         context: SplitContext,
-    ) -> Option<Range<usize>> {
-        let operator = *operation.operator.value();
-        if matches!(operator, BinaryOperator::And | BinaryOperator::Or) {
-            let mut operands = Vec::new();
-            add_operands(operation, &mut operands);
-            let operands =
-                self.visit_all(operands.into_iter(), context.of_operand(SplitContext::Open))?;
+    ) -> Result<Range<usize>, MissingTokens> {
+        let mut operands = Vec::new();
+        add_operands(operation, &mut operands);
+        let operands =
+            self.visit_all(operands.into_iter(), context.of_operand(SplitContext::Open))?;
+        let [first, .., last] = &operands[..] else { return Err(MissingTokens) };
 
-            let tokens = operands.first()?.start..operands.last()?.end;
-            let later_starts = operands[1..].iter().map(|operand| operand.start).collect();
-            return Some(self.record(tokens, Some(SplitShape::Logic(later_starts)), context));
-        }
+        let later_starts = operands[1..].iter().map(|operand| operand.start).collect();
+        Ok(self.record(first.start..last.end, Some(SplitShape::Logic(later_starts)), context))
+    }
 
+    /// Visits an operation that is only split if it compares a `for` with a word: `length([for …]) == 0`.
+    fn visit_comparison_or_arithmetic(
+        &mut self,
+        operation: &BinaryOp,
+        context: SplitContext,
+    ) -> Result<Range<usize>, MissingTokens> {
         let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
         let left_tokens = self.visit(left, SplitContext::Fixed)?;
         let right_tokens = self.visit(right, SplitContext::Fixed)?;
         let tokens = left_tokens.start..right_tokens.end;
 
         // Any other operand would hide the operator after a closing bracket.
-        let shape = if !is_comparison(operator) {
+        let shape = if !is_comparison(*operation.operator.value()) {
             None
         } else if is_wrapped_for(left) && is_word(right) {
             Some(SplitShape::Operation(left_tokens))
@@ -227,7 +258,7 @@ impl SplitFinder<'_> {
         } else {
             None
         };
-        Some(self.record(tokens, shape, context))
+        Ok(self.record(tokens, shape, context))
     }
 
     fn shape_of_call(&self, call: &FuncCall, arguments: &[Range<usize>]) -> Option<SplitShape> {
@@ -254,7 +285,7 @@ impl SplitFinder<'_> {
     }
 
     fn can_split(&self, tokens: &Range<usize>) -> bool {
-        self.points.0.contains_key(tokens)
+        self.points.by_tokens.contains_key(tokens)
     }
 
     /// Adds the expression with these `tokens` if it has a shape, and returns them.
@@ -265,7 +296,7 @@ impl SplitFinder<'_> {
         context: SplitContext,
     ) -> Range<usize> {
         if let Some(shape) = shape {
-            self.points.0.insert(tokens.clone(), Splittable { shape, context });
+            self.points.by_tokens.insert(tokens.clone(), Splittable { shape, context });
         }
         tokens
     }

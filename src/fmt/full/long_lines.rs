@@ -2,6 +2,19 @@
 //!
 //! A long line is split once, according to what it holds. The resulting [`SplitRow`]s are split in turn while they are
 //! long. The line only changes if that has made it clearly narrower.
+//!
+//! ```hcl
+//! # Before
+//! zones = concat(var.primary_zones, var.secondary_zones)
+//!
+//! # After: one line has become four rows. The layout indents them later.
+//! zones = concat(
+//!   var.primary_zones,
+//!   var.secondary_zones
+//! )
+//! ```
+//!
+//! A [pinned](CodeLine::is_pinned) line is never split.
 
 use super::StyledAttribute;
 use super::brackets::BracketKind;
@@ -17,6 +30,7 @@ use foldhash::HashSet;
 use std::cmp::Reverse;
 use std::ops::Range;
 
+/// Returns the edits that split the long lines of an attribute.
 pub(super) fn edits(attribute: &StyledAttribute, line_width: usize) -> Vec<Edit> {
     let long_lines: Vec<LongLine> = attribute
         .lines
@@ -26,20 +40,13 @@ pub(super) fn edits(attribute: &StyledAttribute, line_width: usize) -> Vec<Edit>
     if long_lines.is_empty() {
         return Vec::new();
     }
-    let points = find_split_points(attribute, &long_lines);
 
+    let points = find_split_points(attribute, &long_lines);
     let mut splits = Vec::new();
     let mut unsplit_conditions = HashSet::default();
     for line in &long_lines {
-        let splitter =
-            LineSplitter { attribute, points: &points, columns: &line.columns, line_width };
-        let mut rows = Vec::new();
-        if line.is_balanced {
-            splitter.split_fully(line.row.clone(), &mut rows);
-        }
-
         let condition = line.condition_start(attribute.doc.tokens);
-        if line.is_improved_by(&rows, line_width) {
+        if let Some(rows) = line.split(attribute, &points, line_width) {
             splits.push(LineSplit { rows, condition });
         } else if let Some(condition) = condition {
             unsplit_conditions.insert(condition);
@@ -105,13 +112,25 @@ impl<'a> LongLine<'a> {
         Some(Self { row, columns, is_balanced: is_balanced(&doc.tokens[tokens]) })
     }
 
-    /// Checks whether `rows` fit, or are at least a third narrower than the line. If most of the line is one string,
-    /// the new lines would cost more than they gain.
-    fn is_improved_by(&self, rows: &[SplitRow], line_width: usize) -> bool {
-        let Some(widest) = rows.iter().map(|row| self.columns.width(row)).max() else {
-            return false;
-        };
-        widest <= line_width || 3 * widest <= 2 * self.columns.width(&self.row)
+    /// Returns the rows that replace the line, or `None` if it cannot be split or would gain too little.
+    fn split<'s>(
+        &'s self,
+        attribute: &'s StyledAttribute,
+        points: &'s SplitPoints,
+        line_width: usize,
+    ) -> Option<Vec<SplitRow<'s>>> {
+        if !self.is_balanced {
+            return None;
+        }
+
+        let splitter = LineSplitter { attribute, points, columns: &self.columns, line_width };
+        let mut rows = Vec::new();
+        splitter.split_fully(self.row.clone(), &mut rows);
+
+        // If most of the line is one string, the new lines would cost more than they gain.
+        let widest = rows.iter().map(|row| self.columns.width(row)).max()?;
+        let is_a_third_narrower = || 3 * widest <= 2 * self.columns.width(&self.row);
+        if widest <= line_width || is_a_third_narrower() { Some(rows) } else { None }
     }
 
     /// If `&&` or `||` joins the line with the line above or below, returns the first token of the item that has both
@@ -125,6 +144,7 @@ impl<'a> LongLine<'a> {
 
         match bracket.items_in(line) {
             [first, ..] => Some(first.tokens.start),
+            // A `for` has no items.
             [] => Some(bracket.open),
         }
     }

@@ -13,7 +13,7 @@ const INDENT: usize = 2;
 pub(super) struct SplitRow<'a> {
     pub(super) tokens: Range<usize>,
     pub(super) parent: RowParent<'a>,
-    /// Whether step 1 will add a comma to it, as to the last row in a list.
+    /// Whether the step for punctuation will add a comma to it, as to the last row in a list.
     pub(super) gets_comma: bool,
     /// The number of spaces before it.
     indent: usize,

@@ -1,4 +1,18 @@
 //! Splits one long line into rows, according to the expressions in it.
+//!
+//! A *row* is a range of tokens that would become a line. The whole line is the first row. Each row that is too wide
+//! is split once, at the outermost place that it has, and its parts are then split in the same way:
+//!
+//! ```hcl
+//! ids = concat( # the line is split at the parentheses of the call
+//!   [           # this argument is still too wide, so it is split at its brackets
+//!     for server in var.servers : server.id
+//!   ],
+//!   var.ids     # this argument fits into its row
+//! )
+//! ```
+//!
+//! The [`SplitPoints`] say where each expression can be split. All numbers are indexes of tokens, except for widths.
 
 use super::StyledAttribute;
 use super::brackets::{BracketItem, BracketKind, BracketPair, ForClauses};
@@ -71,18 +85,22 @@ impl<'a> LineSplitter<'a> {
 
     /// Splits a row that holds one expression, with at most an operator or a comma on each side.
     fn split_operand(&self, row: &SplitRow<'a>) -> Option<Vec<SplitRow<'a>>> {
-        let Range { start, end } = row.tokens;
-        let inner_start = start + usize::from(self.is_operator(start));
-        let inner_end = end - usize::from(self.is_operator(end - 1));
-
-        // `-a` starts with an operator, and `a.*` ends with one.
-        let candidates = [start..end, start..inner_end, inner_start..end, inner_start..inner_end];
-        let tokens = candidates.into_iter().find(|tokens| self.points.get(tokens).is_some())?;
-
+        let tokens = self.find_operand(row)?;
         if self.points.get(&tokens)?.context == SplitContext::Fixed {
             return None;
         }
         self.split_expression(row, &tokens)
+    }
+
+    /// Returns the tokens of the expression in a row such as `? f(a)` or `f(a),`, if that expression can be split.
+    fn find_operand(&self, row: &SplitRow) -> Option<Range<usize>> {
+        let Range { start, end } = row.tokens;
+        let inner_start = start + usize::from(self.is_operator(start));
+        let inner_end = end - usize::from(self.is_operator(end - 1));
+
+        // An operator at an edge may be a part of the expression, as in `-a` and `a.*`.
+        let candidates = [start..end, start..inner_end, inner_start..end, inner_start..inner_end];
+        candidates.into_iter().find(|tokens| self.points.get(tokens).is_some())
     }
 
     /// Splits a row that has some of the clauses in `{ for k, v in map : key => value if filter }`.
@@ -95,7 +113,7 @@ impl<'a> LineSplitter<'a> {
         let doc = self.attribute.doc;
         let header = doc.next_code(bracket.open)?..clauses.colon + 1;
         let value_start = clauses.arrow.unwrap_or(clauses.colon) + 1;
-        let value = self.code_in(value_start..clauses.filter.unwrap_or(bracket.close));
+        let value = self.trim_to_code(value_start..clauses.filter.unwrap_or(bracket.close));
 
         if let Some(if_keyword) = clauses.filter {
             // value if filter
@@ -104,13 +122,13 @@ impl<'a> LineSplitter<'a> {
             }
             // if filter
             if row.tokens.start == if_keyword {
-                return self.split_filter(row, &self.code_in(if_keyword + 1..bracket.close));
+                return self.split_filter(row, &self.trim_to_code(if_keyword + 1..bracket.close));
             }
         }
 
         // for k, v in map : key => value
         if row.holds(&(header.start..value.end)) {
-            if self.can_open(row, &value) {
+            if self.is_collection_that_opens_in(row, &value) {
                 return self.split_expression(row, &value);
             }
             return Some(row.cut([header.end], row.parent));
@@ -152,7 +170,7 @@ impl<'a> LineSplitter<'a> {
                 self.split_brackets(row, tokens.start)
             }
             SplitShape::Call { open, trailing_argument } => match trailing_argument {
-                Some(argument) if self.stays_in_line(row, argument, *open) => {
+                Some(argument) if self.starts_in_line_of_call(row, argument, *open) => {
                     self.split_expression(row, argument)
                 }
                 _ => self.split_brackets(row, *open),
@@ -167,17 +185,17 @@ impl<'a> LineSplitter<'a> {
 
     /// Checks whether the trailing `argument` of the call that opens with the token `open` starts in the line of
     /// the call. A call only does so as the only argument: `toset(concat(`.
-    fn stays_in_line(&self, row: &SplitRow, argument: &Range<usize>, open: usize) -> bool {
+    fn starts_in_line_of_call(&self, row: &SplitRow, argument: &Range<usize>, open: usize) -> bool {
         match self.shape_of(argument) {
             Some(SplitShape::Call { open: inner, .. }) => {
                 argument.start == open + 1 && self.fits_up_to(row, *inner)
             }
-            _ => self.can_open(row, argument),
+            _ => self.is_collection_that_opens_in(row, argument),
         }
     }
 
     /// Checks whether these `tokens` are a collection that can be split, and whose first bracket fits into `row`.
-    fn can_open(&self, row: &SplitRow, tokens: &Range<usize>) -> bool {
+    fn is_collection_that_opens_in(&self, row: &SplitRow, tokens: &Range<usize>) -> bool {
         matches!(self.shape_of(tokens), Some(SplitShape::Collection))
             && self.fits_up_to(row, tokens.start)
     }
@@ -211,12 +229,12 @@ impl<'a> LineSplitter<'a> {
             item.tokens.len() == 1 && tokens[item.tokens.start].kind == TokenKind::Number
         };
         if bracket.kind == BracketKind::List && bracket.items.iter().all(is_number) {
-            return self.fill(row, &starts);
+            return self.fill_rows(row, &starts);
         }
 
         let mut rows = row.cut(starts[1..].iter().copied(), row.parent);
         if bracket.kind == BracketKind::Object && !bracket.is_json {
-            // Step 1 will remove the commas, so they do not count.
+            // The step for punctuation will remove the commas, so they do not count.
             for (row, item) in rows.iter_mut().zip(&bracket.items) {
                 row.tokens.end = item.tokens.end;
             }
@@ -225,7 +243,7 @@ impl<'a> LineSplitter<'a> {
     }
 
     /// Splits `row` before some of the tokens `starts`, so that each part has as many items as fit.
-    fn fill(&self, row: &SplitRow<'a>, starts: &[usize]) -> Vec<SplitRow<'a>> {
+    fn fill_rows(&self, row: &SplitRow<'a>, starts: &[usize]) -> Vec<SplitRow<'a>> {
         let ends = starts[1..].iter().chain([&row.tokens.end]);
 
         let mut cuts = Vec::new();
@@ -290,7 +308,7 @@ impl<'a> LineSplitter<'a> {
     }
 
     /// Returns `tokens` without the comments, line breaks and `...` around an expression.
-    fn code_in(&self, mut tokens: Range<usize>) -> Range<usize> {
+    fn trim_to_code(&self, mut tokens: Range<usize>) -> Range<usize> {
         let is_code = |token: &usize| {
             let kind = self.attribute.doc.tokens[*token].kind;
             !is_trivia(kind) && kind != TokenKind::Ellipsis

@@ -1,5 +1,13 @@
 //! Checks in one pass, without storing anything, whether a text already has its layout.
 //!
+//! ```hcl
+//! name    = "web" # shown in the console
+//! enabled = true  # for now
+//! ```
+//!
+//! Each of these lines has three *cells*: the *lead* (`name`), the assignment (`= "web"`) and the comment. Consecutive
+//! lines with the same kind of cell are a *run*.
+//!
 //! If the spaces inside of the cells are right, the cells have the widths that the layout would compute. The cells of
 //! consecutive lines are then aligned if they all start one column after the widest text before them. If any check
 //! fails, `layout` computes everything from the start.
@@ -86,14 +94,16 @@ impl<'a, const BYTE_IS_COLUMN: bool> LineChecker<'a, BYTE_IS_COLUMN> {
             if line.indentation != indentation {
                 return false;
             }
-            if !assigns.accepts(line.assign) || !comments.accepts(line.comment) {
+            if !assigns.push_and_check(line.assign) || !comments.push_and_check(line.comment) {
                 return false;
             }
         }
-        assigns.is_tight() && comments.is_tight()
+        assigns.has_minimal_padding() && comments.has_minimal_padding()
     }
 
     /// Measures the next line. Returns `None` if the spaces inside of its cells are wrong.
+    ///
+    /// This runs for each token of each file, so most pairs of tokens only take a lookup in [`SIMPLE_SPACES`].
     fn next_line(&mut self) -> Option<MeasuredLine> {
         let first = self.advance()?;
         let indentation = first.span.start - self.line_start;
@@ -196,11 +206,11 @@ struct CellRun {
 
 impl CellRun {
     /// Adds the `cell` of the next line, or ends the run if that line has none. Returns whether the cells are aligned.
-    fn accepts(&mut self, cell: Option<CellColumns>) -> bool {
+    fn push_and_check(&mut self, cell: Option<CellColumns>) -> bool {
         let Some(cell) = cell else {
-            let is_tight = self.is_tight();
+            let has_minimal_padding = self.has_minimal_padding();
             self.widest = None;
-            return is_tight;
+            return has_minimal_padding;
         };
 
         let widest = self.widest.get_or_insert(cell);
@@ -209,7 +219,7 @@ impl CellRun {
     }
 
     /// Checks whether the cells start one column after the widest text before them.
-    fn is_tight(&self) -> bool {
+    fn has_minimal_padding(&self) -> bool {
         self.widest.is_none_or(|widest| widest.start == widest.previous_end + 1)
     }
 }

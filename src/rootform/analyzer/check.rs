@@ -1,4 +1,11 @@
 //! Checks the files of a source root together.
+//!
+//! A source root is a directory with a *manifest*: a `dialect` or `policy_pack` block. It is the *unit* of this
+//! analyzer.
+//!
+//! Each file has been checked alone before, which needs *assumptions* about its root: the diagnostics for a `rule`
+//! block assume that the file is in a dialect, for example. This check records which assumptions are *refuted*, so that
+//! the diagnostics that depend on them are dropped.
 
 use super::dialects::DialectSet;
 use super::link::link_pack;
@@ -34,19 +41,26 @@ pub(super) fn check_unit(unit: &Path, files: Files<'_>) -> UnitReport {
     }
 
     if let Some(path) = presentation_path(unit, &source, files) {
-        let text = files.text(&path).unwrap_or_default();
-        let passes = files.engine().passes(&mut std::iter::once(path.as_path()), files);
-        for diagnostic in check_presentation(&text, &source.root, &passes) {
-            report.add(&path, diagnostic);
-        }
-        report.attachments.push(path);
+        report_presentation(path, &source.root, files, &mut report);
     }
     report
 }
 
-/// Reports only that the manifest is missing.
+/// Adds the `presentation.json` at `path` to `report`, with its diagnostics.
+fn report_presentation(path: PathBuf, dialect: &Root, files: Files<'_>, report: &mut UnitReport) {
+    let text = files.text(&path).unwrap_or_default();
+    let passes = files.engine().passes(&mut std::iter::once(path.as_path()), files);
+    for diagnostic in check_presentation(&text, dialect, &passes) {
+        report.add(&path, diagnostic);
+    }
+    report.attachments.push(path);
+}
+
+/// Returns only the diagnostic for the missing manifest.
 fn check_without_manifest(source: &SourceRoot, files: Files<'_>) -> Vec<FileDiagnostic> {
-    let mut diagnostics = source.root.check(true, &|file| files.get(&source.paths[file]));
+    let is_manifest_expected = true;
+    let mut diagnostics =
+        source.root.check(is_manifest_expected, &|file| files.get(&source.paths[file]));
     diagnostics
         .retain(|FileDiagnostic { diagnostic, .. }| diagnostic.lint == missing_manifest::NAME);
     diagnostics
@@ -65,6 +79,7 @@ fn check_with_manifest(
     }
 
     let mut diagnostics = run_passes(unit, source, files);
+    diagnostics.extend(check_manifest_extension(source));
     diagnostics.extend(check_nesting(unit, &source.root, files));
 
     let refuted_by_dialects = match source.root.kind {
@@ -81,7 +96,11 @@ fn check_with_manifest(
 /// Runs the lints that see a whole root, with the configuration of its manifest first.
 fn run_passes(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Vec<FileDiagnostic> {
     let SourceRoot { root, paths, .. } = source;
-    let manifest_path = &paths[root.manifest().map_or(0, |(file, _)| file)];
+    let manifest_path = match root.manifest() {
+        Some((file, _)) => &paths[file],
+        // The manifest could not be read.
+        None => &paths[0],
+    };
 
     let readable_paths = paths.iter().filter(|path| !source.unread.contains(path));
     let mut configured_paths =
@@ -98,15 +117,18 @@ fn run_passes(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Vec<FileDia
             references.may_include(owner, kind, name, files)
         },
     };
-    let mut diagnostics = check_root(root, &context, &passes);
+    check_root(root, &context, &passes)
+}
 
-    if let Some((file, header)) = root.manifest()
-        && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
-    {
-        let diagnostic = missing_manifest::unread(header, root.kind.block_type());
-        diagnostics.push(FileDiagnostic { file, diagnostic });
+/// Reports a manifest in a file with the legacy extension `.rf`, which Rootform does not read.
+fn check_manifest_extension(source: &SourceRoot) -> Option<FileDiagnostic> {
+    let (file, header) = source.root.manifest()?;
+    if FileType::of(&source.paths[file]) != FileType::LEGACY_ROOTFORM {
+        return None;
     }
-    diagnostics
+
+    let diagnostic = missing_manifest::unread(header, source.root.kind.block_type());
+    Some(FileDiagnostic { file, diagnostic })
 }
 
 /// Visits the other dialects that share a provider with the source root in `unit`.

@@ -1,8 +1,18 @@
-//! The dialects that policies refer to.
+//! Finds the dialects that policies refer to, such as `cloud` in `cloud.rule.bucket`.
+//!
+//! The *linked* dialects of a file are those that the user has pointed to:
+//!
+//! - the dialects with files that were requested for this run,
+//! - the dialects that the configuration lists under `[link]`,
+//! - the dialects that the project has vendored in `.rootform/dialects`.
+//!
+//! The rest of the repository is only searched for names that no linked dialect has. The *peers* of a dialect are the
+//! dialects that share a provider with it, so that their rules may match the same resources.
 
 use super::roots::{EnclosingRoot, RootManifest, file_index, is_rootform_path};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, RepositoryTree, parent};
+use crate::messages::legacy_syntax;
 use crate::providers::is_misspelled;
 use crate::rootform::root::{Root, RootKind};
 use crate::source::absolute;
@@ -23,8 +33,9 @@ const MAX_PEERS: usize = 50;
 /// configuration of this directory lists under `[link]`.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct DialectSet {
-    /// The names of the dialects, by the directories of their source roots.
+    /// The names of the dialects, by the directories of their source roots. `None` stands for an invalid name.
     pub(super) roots: BTreeMap<PathBuf, Option<String>>,
+    /// The valid names in `roots`.
     names: BTreeSet<String>,
     /// The directories of the source roots, by the addresses of their providers.
     by_provider: BTreeMap<String, BTreeSet<PathBuf>>,
@@ -32,6 +43,22 @@ pub(super) struct DialectSet {
     is_partial: bool,
     /// Directories in the configuration that contain nothing.
     pub(super) missing_directories: Vec<PathBuf>,
+}
+
+/// The dialects that the check of a policy pack reads.
+enum NeededDialects<'a> {
+    All,
+    Named(BTreeSet<&'a str>),
+}
+
+impl NeededDialects<'_> {
+    /// Checks whether a dialect is needed. A dialect without a valid name may be meant as any dialect.
+    fn includes(&self, name: Option<&str>) -> bool {
+        match self {
+            Self::All => true,
+            Self::Named(names) => name.is_none_or(|name| names.contains(name)),
+        }
+    }
 }
 
 impl DialectSet {
@@ -47,7 +74,7 @@ impl DialectSet {
     /// Returns the [linked](Self::linked) dialects of the file at `path`, and the dialects in the repository that
     /// have other names.
     pub(super) fn available(path: &Path, files: Files<'_>) -> Arc<Self> {
-        let in_repository = &files.get::<RepositoryDialects>(&files.repository(parent(path))).0;
+        let in_repository = &RepositoryDialects::around_file(path, files).dialects;
         Self::including(path, in_repository.names.iter().map(String::as_str), files)
     }
 
@@ -66,7 +93,8 @@ impl DialectSet {
             return dialects;
         }
 
-        let in_repository = &files.get::<RepositoryDialects>(&files.repository(parent(path))).0;
+        let in_repository = &RepositoryDialects::around_file(path, files).dialects;
+        // A linked dialect takes precedence over a dialect with the same name in the repository.
         let mut wanted_names = in_repository.names_similar_to_unknown(&missing_names);
         wanted_names.retain(|name| !dialects.contains(name));
         wanted_names.extend(missing_names);
@@ -87,7 +115,7 @@ impl DialectSet {
         let config_directory = if config.path.is_some() { &config.directory } else { &repository };
         let mut dialects = files.get::<Self>(config_directory);
 
-        if let Some(vendored) = &files.get::<VendoredDialects>(project).0 {
+        if let Some(vendored) = &files.get::<VendoredDialects>(project).dialects {
             for directory in vendored.roots.keys() {
                 Arc::make_mut(&mut dialects).insert(directory, files);
             }
@@ -103,7 +131,7 @@ impl DialectSet {
         let project = if directory == repository { directory } else { parent(directory) };
 
         let linked = Self::linked(path, project, files);
-        let in_repository = &files.get::<RepositoryDialects>(&repository).0;
+        let in_repository = &files.get::<RepositoryDialects>(&repository).dialects;
 
         // Two dialects in the repository are compared only once, in the check of the later directory.
         let is_peer = |other: &&PathBuf| {
@@ -145,20 +173,32 @@ impl DialectSet {
         path: &Path,
         files: Files<'_>,
     ) -> impl Iterator<Item = &'a PathBuf> + use<'a> {
-        let mut needed_names = pack.needed_dialects(self.is_complete(path, files));
-        if let Some(names) = &mut needed_names {
-            names.extend(self.names_similar_to_unknown(names));
-        }
-
-        // Without a list of names, all dialects are needed. A dialect without a valid name is always needed.
-        let is_needed = move |name: Option<&str>| {
-            let Some(needed_names) = &needed_names else { return true };
-            name.is_none_or(|name| needed_names.contains(name))
-        };
+        let needed = self.needed_dialects(pack, path, files);
         self.roots
             .iter()
-            .filter(move |(_, name)| is_needed(name.as_deref()))
+            .filter(move |(_, name)| needed.includes(name.as_deref()))
             .map(|(directory, _)| directory)
+    }
+
+    fn needed_dialects<'a>(
+        &'a self,
+        pack: &'a Root,
+        path: &Path,
+        files: Files<'_>,
+    ) -> NeededDialects<'a> {
+        if self.is_complete(path, files) || pack.targets_any_dialect() {
+            return NeededDialects::All;
+        }
+
+        // A symbol of the former built-in dialect may have moved to any dialect.
+        let mut names = pack.used_dialects();
+        if names.contains(legacy_syntax::FORMER_OWNER) {
+            return NeededDialects::All;
+        }
+
+        let similar_names = self.names_similar_to_unknown(&names);
+        names.extend(similar_names);
+        NeededDialects::Named(names)
     }
 
     /// Returns the directories of the dialects that have the provider at `address`.
@@ -243,7 +283,16 @@ impl Derived for DialectSet {
 
 /// The dialects that a run on a whole repository finds.
 #[derive(PartialEq, Eq)]
-struct RepositoryDialects(DialectSet);
+struct RepositoryDialects {
+    dialects: DialectSet,
+}
+
+impl RepositoryDialects {
+    /// Returns the dialects in the repository that has the file at `path`.
+    fn around_file(path: &Path, files: Files<'_>) -> Arc<Self> {
+        files.get(&files.repository(parent(path)))
+    }
+}
 
 impl Derived for RepositoryDialects {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -256,13 +305,16 @@ impl Derived for RepositoryDialects {
         for directories in dialects.by_provider.values_mut() {
             directories.retain(|directory| dialects.roots.contains_key(directory));
         }
-        Self(dialects)
+        Self { dialects }
     }
 }
 
 /// The dialects in the nearest [`VENDORED`] directory at or above a directory.
 #[derive(PartialEq, Eq)]
-struct VendoredDialects(Option<Arc<DialectSet>>);
+struct VendoredDialects {
+    /// `None` if there is no such directory.
+    dialects: Option<Arc<DialectSet>>,
+}
 
 impl Derived for VendoredDialects {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -271,15 +323,15 @@ impl Derived for VendoredDialects {
         if let Some(vendored) = files.directory(directory, VENDORED) {
             let mut dialects = DialectSet::default();
             dialects.insert_tree(&files.get(&vendored), files);
-            return Self(Some(Arc::new(dialects)));
+            return Self { dialects: Some(Arc::new(dialects)) };
         }
 
         // The search ends at the top of the repository.
         match directory.parent() {
             Some(parent) if files.repository(directory) != directory => {
-                Self(files.get::<Self>(parent).0.clone())
+                Self { dialects: files.get::<Self>(parent).dialects.clone() }
             }
-            _ => Self(None),
+            _ => Self { dialects: None },
         }
     }
 }

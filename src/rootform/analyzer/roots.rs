@@ -1,4 +1,12 @@
 //! Source roots: a directory with a manifest, and the sources below it that are in no other root.
+//!
+//! A *manifest* is a `dialect` or `policy_pack` block, and a *source* is a file with an extension of Rootform.
+//!
+//! ```text
+//! cloud/dialect.rf.hcl        # has the manifest, so `cloud` is a source root
+//! cloud/storage/s3.rf.hcl     # belongs to `cloud`
+//! cloud/checks/pack.rf.hcl    # has a manifest too, so `cloud/checks` is another root
+//! ```
 
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, parent};
 use crate::diagnostic::Location;
@@ -40,14 +48,10 @@ impl Derived for SourceRoot {
         walker.visit_directory(directory);
         let SourceWalker { mut paths, mut unread, .. } = walker;
 
-        // Legacy files are left out next to a manifest with a current extension. Without such a manifest,
-        // they are checked as if they had a current extension.
-        let is_current_manifest =
-            |path: &PathBuf| !has_legacy_extension(path) && file_index(path, files).has_manifest();
-        if !has_manifest {
+        if has_manifest {
+            remove_superseded_sources(&mut paths, files);
+        } else {
             paths.retain(|path| files.named_directory(path) == Some(directory));
-        } else if paths.iter().any(is_current_manifest) {
-            paths.retain(|path| !has_legacy_extension(path));
         }
 
         let mut indexes = Vec::with_capacity(paths.len());
@@ -68,6 +72,16 @@ impl Derived for SourceRoot {
         unread.append(&mut sources_without_text);
 
         Self { root: Arc::new(Root::new(indexes)), paths, has_manifest, unread }
+    }
+}
+
+/// Removes the sources with the legacy extension, if a manifest has a current extension. Without such a manifest,
+/// they are checked as if they had a current extension.
+fn remove_superseded_sources(paths: &mut Vec<PathBuf>, files: Files<'_>) {
+    let is_current_manifest =
+        |path: &PathBuf| !has_legacy_extension(path) && file_index(path, files).has_manifest();
+    if paths.iter().any(is_current_manifest) {
+        paths.retain(|path| !has_legacy_extension(path));
     }
 }
 
@@ -102,22 +116,28 @@ impl SourceWalker<'_> {
     }
 
     fn visit_entry(&mut self, entry: &ListingEntry) {
-        let ListingEntry { path, kind, target, .. } = entry;
-
-        let Some(target) = target else {
-            match kind {
-                EntryKind::Directory => self.visit_directory(path),
-                EntryKind::File => self.paths.push(path.clone()),
-                EntryKind::Unreadable => self.unread.push(path.clone()),
-            }
+        if let Some(target) = &entry.target {
+            self.visit_symlink(entry, target);
             return;
-        };
+        }
 
-        // The entry is a symlink. A target in the root is found by itself, unless it lacks the name of a source.
-        if *kind == EntryKind::Unreadable || !target.starts_with(self.root) {
-            self.unread.push(path.clone());
-        } else if *kind == EntryKind::File && !is_rootform_path(target) {
-            self.paths.push(path.clone());
+        match entry.kind {
+            EntryKind::Directory => self.visit_directory(&entry.path),
+            EntryKind::File => self.paths.push(entry.path.clone()),
+            EntryKind::Unreadable => self.unread.push(entry.path.clone()),
+        }
+    }
+
+    fn visit_symlink(&mut self, link: &ListingEntry, target: &Path) {
+        let leaves_root = !target.starts_with(self.root);
+        if link.kind == EntryKind::Unreadable || leaves_root {
+            self.unread.push(link.path.clone());
+            return;
+        }
+
+        // A target in the root is found by itself, unless it lacks the name of a source.
+        if link.kind == EntryKind::File && !is_rootform_path(target) {
+            self.paths.push(link.path.clone());
         }
     }
 }
@@ -214,10 +234,11 @@ fn manifest_paths<'a>(listing: &'a Listing, files: Files<'a>) -> impl Iterator<I
         .iter()
         .filter(|entry| is_source(entry))
         .map(|entry| &*entry.path)
-        .filter(move |path| has_manifest(path, files))
+        .filter(move |path| declares_manifest(path, files))
 }
 
-fn has_manifest(path: &Path, files: Files<'_>) -> bool {
+/// Checks whether the source at `path` has a `dialect` or `policy_pack` block.
+fn declares_manifest(path: &Path, files: Files<'_>) -> bool {
     let has_keyword =
         || files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack");
 

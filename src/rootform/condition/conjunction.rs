@@ -1,9 +1,17 @@
 //! Compares the operands of a chain of `&&` or `||` with each other, and with the terms around the chain.
 //!
+//! ```hcl
+//! where = source.a >= 1 && (source.b == 1 || source.a == 0)
+//! ```
+//!
+//! Each comparison is a *term*. Its *subject* is the value that it tests, such as `source.a`, and its *verdict* says
+//! for which values it is true and false. The *scope* of the inner chain has the terms around it: `source.a >= 1`.
+//! Only terms with the same subject are compared, which shows here that `source.a == 0` is never true.
+//!
 //! `a || b` is `!(!a && !b)`. The operands and the scope of `||` are therefore negated, so that one set of
 //! rules is enough for both operators.
 
-use super::junction::{ChainOperand, Part};
+use super::junction::{ChainOperand, Part, Polarity};
 use super::observation::{Observation, Term};
 use super::scope::{ConditionScope, TermVerdict};
 use super::verdict::{Subject, Verdict};
@@ -13,16 +21,50 @@ use crate::rootform::expression::{Expr, Operator};
 pub(super) struct Conjunction<'e, 't> {
     /// The whole chain.
     expr: &'e Expr<'t>,
-    /// The operator of the chain in the source.
-    operator: Operator,
+    kind: ChainKind,
     conjuncts: Vec<Conjunct<'e, 't>>,
+    /// The scope of the conjunction. For `||`, this is the negated scope of the chain.
     scope: ConditionScope<'e, 't>,
+}
+
+/// The operator of a chain in the source.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ChainKind {
+    /// `a && b`, which is its own conjunction.
+    And,
+    /// `a || b`, whose conjunction is `!a && !b`.
+    Or,
+}
+
+impl ChainKind {
+    fn operator(self) -> Operator {
+        match self {
+            Self::And => Operator::And,
+            Self::Or => Operator::Or,
+        }
+    }
+
+    fn other_operator(self) -> Operator {
+        match self {
+            Self::And => Operator::Or,
+            Self::Or => Operator::And,
+        }
+    }
+
+    /// Converts a polarity in the chain to the polarity in its conjunction.
+    fn to_conjunction(self, polarity: Polarity) -> Polarity {
+        match self {
+            Self::And => polarity,
+            Self::Or => polarity.flipped(),
+        }
+    }
 }
 
 /// An operand of a [`Conjunction`].
 struct Conjunct<'e, 't> {
     operand: ChainOperand<'e, 't>,
-    meaning: TermVerdict<'e, 't>,
+    /// The operand as a term, with the verdict that it has in the conjunction.
+    condition: TermVerdict<'e, 't>,
     /// Whether the operand has been reported. It is ignored from then on.
     is_reported: bool,
 }
@@ -34,38 +76,42 @@ impl<'e, 't> Conjunction<'e, 't> {
         operator: Operator,
         scope: &ConditionScope<'e, 't>,
     ) -> Self {
-        let scope = if operator == Operator::Or { scope.negated() } else { scope.clone() };
-        Self { expr, operator, conjuncts: Vec::new(), scope }
+        let (kind, scope) = match operator {
+            Operator::Or => (ChainKind::Or, scope.negated()),
+            _ => (ChainKind::And, scope.clone()),
+        };
+        Self { expr, kind, conjuncts: Vec::new(), scope }
     }
 
-    /// Adds an operand, with the subject and the verdict of its core.
+    /// Adds an operand, with the subject and the verdict of its [core](ChainOperand::core).
     pub(super) fn push(
         &mut self,
         operand: ChainOperand<'e, 't>,
         subject: Subject<'e, 't>,
         verdict: Verdict<'e>,
     ) {
-        let meaning = TermVerdict {
-            term: Term { expr: operand.core, negated: operand.is_negated },
-            subject,
-            verdict: if self.negates(&operand) { verdict.negated() } else { verdict },
-            is_negated: self.is_or(),
+        let term = Term { expr: operand.core, negated: operand.polarity == Polarity::Negative };
+        let verdict = match self.kind.to_conjunction(operand.polarity) {
+            Polarity::Positive => verdict,
+            Polarity::Negative => verdict.negated(),
         };
-        self.conjuncts.push(Conjunct { operand, meaning, is_reported: false });
+
+        // The term includes the `!` of the operand, so only `||` makes the verdict that of its negation.
+        let polarity = self.kind.to_conjunction(Polarity::Positive);
+        let condition = TermVerdict { term, subject, verdict, polarity };
+        self.conjuncts.push(Conjunct { operand, condition, is_reported: false });
     }
 
     /// Returns an observation if a term in the scope makes the whole chain unnecessary. `part` is the
     /// chain as an operand, such as the parentheses in `source.a == 1 || (source.b == 1 && source.a == 1)`.
     pub(super) fn find_absorption(&self, part: Part<'e, 't>) -> Option<Observation<'e, 't>> {
-        let outer_operator = if self.is_or() { Operator::And } else { Operator::Or };
-
-        for Conjunct { meaning, .. } in &self.conjuncts {
-            let mut outer_terms = self.scope.failing_about(meaning.subject);
-            if let Some(outer) = outer_terms.find(|outer| outer.absorbs(meaning)) {
+        for Conjunct { condition, .. } in &self.conjuncts {
+            let mut outer_terms = self.scope.failing_about(condition.subject);
+            if let Some(outer) = outer_terms.find(|outer| outer.absorbs(condition)) {
                 return Some(Observation::Implied {
                     part,
                     by: outer.term,
-                    operator: outer_operator,
+                    operator: self.kind.other_operator(),
                 });
             }
         }
@@ -83,9 +129,9 @@ impl<'e, 't> Conjunction<'e, 't> {
             }
 
             // A subject with an unsupported form is not equal to itself, so `first` is added explicitly.
-            let subject = self.meaning(first).subject;
+            let subject = self.condition(first).subject;
             let later = (first + 1..count)
-                .filter(|&index| !is_grouped[index] && self.meaning(index).subject.is(&subject));
+                .filter(|&index| !is_grouped[index] && self.condition(index).subject.is(&subject));
             let group: Vec<usize> = std::iter::once(first).chain(later).collect();
             for &index in &group {
                 is_grouped[index] = true;
@@ -110,42 +156,62 @@ impl<'e, 't> Conjunction<'e, 't> {
         let mut scope = self.scope.clone();
         for conjunct in &self.conjuncts {
             if !conjunct.is_reported && !is_operand(conjunct) {
-                scope.holding.push(conjunct.meaning.clone());
+                scope.holding.push(conjunct.condition.clone());
             }
         }
-        Some(if self.negates(operand) { scope.negated() } else { scope })
+
+        match self.kind.to_conjunction(operand.polarity) {
+            Polarity::Positive => Some(scope),
+            Polarity::Negative => Some(scope.negated()),
+        }
     }
 
     /// Compares a group of conjuncts with the same subject, which are given by their indexes.
     fn compare_group(&mut self, group: &[usize], observations: &mut Vec<Observation<'e, 't>>) {
-        if self.is_or() {
+        if self.kind == ChainKind::Or {
             self.report_impossible_alternatives(group, observations);
             if group.iter().any(|&index| self.conjuncts[index].is_reported) {
                 return;
             }
         }
 
-        if let Some(terms) = self.find_contradiction(group) {
-            // If the negations of the operands of `||` contradict each other, one operand is always true.
-            observations.push(if self.is_or() {
-                Observation::Always { whole: self.expr, of: terms }
-            } else {
-                Observation::Never { of: terms }
-            });
-            for &index in group {
-                self.conjuncts[index].is_reported = true;
-            }
-            return;
+        match self.find_contradiction(group) {
+            Some(terms) => self.report_contradiction(group, terms, observations),
+            None => self.report_implied_operands(group, observations),
         }
+    }
 
+    /// Reports `terms` that contradict each other. This one observation stands for the whole group.
+    fn report_contradiction(
+        &mut self,
+        group: &[usize],
+        terms: Vec<Term<'e, 't>>,
+        observations: &mut Vec<Observation<'e, 't>>,
+    ) {
+        observations.push(match self.kind {
+            ChainKind::And => Observation::Never { of: terms },
+            // If the negations of the operands contradict each other, one operand is always true.
+            ChainKind::Or => Observation::Always { whole: self.expr, of: terms },
+        });
         for &index in group {
-            if let Some(by) = self.find_implying_term(index, group) {
-                let conjunct = &mut self.conjuncts[index];
-                conjunct.is_reported = true;
+            self.conjuncts[index].is_reported = true;
+        }
+    }
 
-                let part = conjunct.operand.part;
-                observations.push(Observation::Implied { part, by, operator: self.operator });
-            }
+    /// Reports unnecessary operands, such as the first comparison in `source.a >= 1 && source.a >= 2`.
+    fn report_implied_operands(
+        &mut self,
+        group: &[usize],
+        observations: &mut Vec<Observation<'e, 't>>,
+    ) {
+        for &index in group {
+            let Some(by) = self.find_implying_term(index, group) else { continue };
+
+            let conjunct = &mut self.conjuncts[index];
+            conjunct.is_reported = true;
+
+            let part = conjunct.operand.part;
+            observations.push(Observation::Implied { part, by, operator: self.kind.operator() });
         }
     }
 
@@ -157,29 +223,48 @@ impl<'e, 't> Conjunction<'e, 't> {
         observations: &mut Vec<Observation<'e, 't>>,
     ) {
         for &index in group {
-            let Conjunct { meaning, is_reported, .. } = &mut self.conjuncts[index];
-
-            // Both verdicts are negated, so `fails` has the values for which the terms are true.
-            let excluding_term = self.scope.failing_about(meaning.subject).find(|outer| {
-                outer.is_negated
-                    && outer.verdict.fails.intersection(&meaning.verdict.fails).is_empty()
-            });
-            if let Some(outer) = excluding_term {
-                observations.push(Observation::Never { of: vec![outer.term, meaning.term] });
-                *is_reported = true;
+            if let Some(outer) = self.find_excluding_term(index) {
+                observations
+                    .push(Observation::Never { of: vec![outer, self.condition(index).term] });
+                self.conjuncts[index].is_reported = true;
             }
         }
+    }
+
+    /// Returns a term that `&&` joins with this chain of `||`, and that is never true together with the operand at
+    /// `index`.
+    fn find_excluding_term(&self, index: usize) -> Option<Term<'e, 't>> {
+        // The operands and the scope of `||` are negated. So `failing` has the terms that `&&` joins with the chain,
+        // and `fails` has the values for which a term of negative polarity is true.
+        let operand = self.condition(index);
+        let operand_is_true_for = &operand.verdict.fails;
+
+        for outer in self.scope.failing_about(operand.subject) {
+            // This term has to be false, and an observation can only list terms that have to be true.
+            if outer.polarity == Polarity::Positive {
+                continue;
+            }
+
+            let outer_is_true_for = &outer.verdict.fails;
+            if outer_is_true_for.intersection(operand_is_true_for).is_empty() {
+                return Some(outer.term);
+            }
+        }
+        None
     }
 
     /// Returns terms of a group and of the scope that contradict each other.
     fn find_contradiction(&self, group: &[usize]) -> Option<Vec<Term<'e, 't>>> {
         let mut terms = Vec::with_capacity(group.len());
-        if !self.is_or() {
-            let outer_terms = self.scope.holding_about(self.meaning(group[0]).subject);
-            terms.extend(outer_terms.filter(|outer| !outer.is_negated));
+
+        // A chain of `||` is only reported if it is always true by itself, so its scope is left out.
+        if self.kind == ChainKind::And {
+            // A term of negative polarity has to be false, and an observation can only list terms that have to be true.
+            let outer_terms = self.scope.holding_about(self.condition(group[0]).subject);
+            terms.extend(outer_terms.filter(|outer| outer.polarity == Polarity::Positive));
         }
         let outer_count = terms.len();
-        terms.extend(group.iter().map(|&index| self.meaning(index)));
+        terms.extend(group.iter().map(|&index| self.condition(index)));
 
         if terms.len() < 2 || !self.is_contradiction(&terms) {
             return None;
@@ -193,7 +278,7 @@ impl<'e, 't> Conjunction<'e, 't> {
                 }
             }
         }
-        Some(terms.iter().map(|meaning| meaning.term).collect())
+        Some(terms.iter().map(|condition| condition.term).collect())
     }
 
     /// Checks whether terms with the same subject are never all true.
@@ -210,7 +295,7 @@ impl<'e, 't> Conjunction<'e, 't> {
         if !combined.never_holds() {
             return false;
         }
-        if !self.is_or() {
+        if self.kind == ChainKind::And {
             return true;
         }
 
@@ -222,7 +307,7 @@ impl<'e, 't> Conjunction<'e, 't> {
 
     /// Returns a term of the group or of the scope that makes the conjunct at `index` unnecessary.
     fn find_implying_term(&self, index: usize, group: &[usize]) -> Option<Term<'e, 't>> {
-        let TermVerdict { subject, verdict, .. } = self.meaning(index);
+        let TermVerdict { subject, verdict, .. } = self.condition(index);
 
         for &other_index in group {
             if other_index == index || self.conjuncts[other_index].is_reported {
@@ -230,7 +315,7 @@ impl<'e, 't> Conjunction<'e, 't> {
             }
 
             // Of two equivalent operands, the later operand is reported.
-            let other = self.meaning(other_index);
+            let other = self.condition(other_index);
             if other.verdict.implies(verdict)
                 && (other_index < index || !verdict.implies(&other.verdict))
             {
@@ -243,16 +328,7 @@ impl<'e, 't> Conjunction<'e, 't> {
         Some(outer.term)
     }
 
-    fn meaning(&self, index: usize) -> &TermVerdict<'e, 't> {
-        &self.conjuncts[index].meaning
-    }
-
-    fn is_or(&self) -> bool {
-        self.operator == Operator::Or
-    }
-
-    /// Checks whether the conjunction contains the negation of the core of an operand.
-    fn negates(&self, operand: &ChainOperand) -> bool {
-        operand.is_negated != self.is_or()
+    fn condition(&self, index: usize) -> &TermVerdict<'e, 't> {
+        &self.conjuncts[index].condition
     }
 }

@@ -18,8 +18,32 @@ pub(super) struct ChainOperand<'e, 't> {
     pub(super) part: Part<'e, 't>,
     /// Operand without surrounding parentheses and negations.
     pub(super) core: &'e Expr<'t>,
-    /// Whether the chain contains the negation of `core`.
-    pub(super) is_negated: bool,
+    /// Whether the chain contains `core` or its negation.
+    pub(super) polarity: Polarity,
+}
+
+/// Whether a condition `a` stands for itself or for `!a`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Polarity {
+    Positive,
+    Negative,
+}
+
+impl Polarity {
+    /// Returns the polarity after one more `!`.
+    pub(super) fn flipped(self) -> Self {
+        match self {
+            Self::Positive => Self::Negative,
+            Self::Negative => Self::Positive,
+        }
+    }
+
+    /// Returns the polarity with which an operation with `operator` continues a chain of `chain_operator`.
+    ///
+    /// `!(a || b)` is `!a && !b`, so the other operator continues a chain if it is negated.
+    fn in_chain(operator: Operator, chain_operator: Operator) -> Self {
+        if operator == chain_operator { Self::Positive } else { Self::Negative }
+    }
 }
 
 impl ChainOperand<'_, '_> {
@@ -54,8 +78,6 @@ pub(super) fn direct_operands<'e, 't>(binary: &'e Binary<'t>) -> Vec<&'e Expr<'t
 }
 
 /// Adds the operands of `binary`, which is a part of a chain of `chain_operator`.
-///
-/// `!(a || b)` is `!a && !b`, so the other operator continues a chain if it is negated.
 fn collect_operands<'e, 't>(
     binary: &'e Binary<'t>,
     chain_operator: Operator,
@@ -69,19 +91,19 @@ fn collect_operands<'e, 't>(
 
     for part in parts {
         let mut core = part.expr.bare();
-        let mut is_negated = binary.operator != chain_operator;
+        let mut polarity = Polarity::in_chain(binary.operator, chain_operator);
         while let Kind::Not(inner) = &core.kind {
             core = inner.bare();
-            is_negated = !is_negated;
+            polarity = polarity.flipped();
         }
 
         if let Kind::Binary(inner) = &core.kind
             && inner.operator.is_logical()
-            && is_negated == (inner.operator != chain_operator)
+            && polarity == Polarity::in_chain(inner.operator, chain_operator)
         {
             collect_operands(inner, chain_operator, operands);
         } else {
-            operands.push(ChainOperand { part, core, is_negated });
+            operands.push(ChainOperand { part, core, polarity });
         }
     }
 }
@@ -105,7 +127,7 @@ mod tests {
             let shown: Vec<String> = chain_operands(binary)
                 .iter()
                 .map(|operand| {
-                    let sign = if operand.is_negated { "!" } else { "" };
+                    let sign = if operand.polarity == Polarity::Negative { "!" } else { "" };
                     format!("{sign}{}", &text[operand.core.span.range()])
                 })
                 .collect();

@@ -1,5 +1,13 @@
 //! Detection of suspicious conditions: parts that are constant, repeated, implied by other parts,
-//! or in contradiction to them. The lints create the diagnostics.
+//! or in contradiction to them. Each is returned as an [`Observation`], from which a lint creates the diagnostic.
+//!
+//! ```hcl
+//! where = source.a == 1 && (source.b == 1 || source.a == 2)
+//! ```
+//!
+//! This condition is a *chain* of `&&`, whose second operand is a nested chain of `||`. The *scope* of the nested chain
+//! is what the condition around it requires: `source.a == 1`. The *subject* of a comparison is the value that it
+//! tests, such as `source.a`, and its *verdict* says for which values of the subject it is true and false.
 
 use super::conjunction::Conjunction;
 use super::junction::{ChainOperand, Part, chain_operands};
@@ -9,13 +17,13 @@ use super::verdict::{Verdict, known_values, verdict};
 use super::{constant, same};
 use crate::rootform::expression::{Binary, Expr, Kind, Operator};
 
-/// Returns the problems in the condition `expr`.
+/// Returns the suspicious parts of the condition `expr`.
 ///
 /// Implied and repeated operands can be removed without changing the result for any evidence, known
 /// or unknown.
 pub fn review<'e, 't>(expr: &'e Expr<'t>) -> Vec<Observation<'e, 't>> {
     let mut checker = ConditionChecker { observations: Vec::new() };
-    checker.check_condition(expr, None, &ConditionScope::default());
+    checker.check_without_scope(expr, None);
     checker.observations
 }
 
@@ -24,6 +32,11 @@ struct ConditionChecker<'e, 't> {
 }
 
 impl<'e, 't> ConditionChecker<'e, 't> {
+    /// Checks a condition by itself, whatever is around it.
+    fn check_without_scope(&mut self, expr: &'e Expr<'t>, part: Option<Part<'e, 't>>) {
+        self.check_condition(expr, part, &ConditionScope::default());
+    }
+
     /// Checks a condition in its scope. `part` is set if the condition is an operand that can be
     /// removed.
     fn check_condition(
@@ -39,6 +52,7 @@ impl<'e, 't> ConditionChecker<'e, 't> {
 
         let bare = expr.bare();
         match &bare.kind {
+            // An empty scope is its own negation.
             Kind::Not(inner) if scope.is_empty() => self.check_condition(inner, part, scope),
             Kind::Not(inner) => self.check_condition(inner, part, &scope.negated()),
             Kind::Binary(binary) if binary.operator.is_logical() => {
@@ -59,7 +73,7 @@ impl<'e, 't> ConditionChecker<'e, 't> {
         if is_operation(&binary.left) || is_operation(&binary.right) {
             for operand in [&binary.left, &binary.right] {
                 if is_operation(operand) {
-                    self.check_condition(operand, None, &ConditionScope::default());
+                    self.check_without_scope(operand, None);
                 }
             }
             return;
@@ -89,23 +103,25 @@ impl<'e, 't> ConditionChecker<'e, 't> {
         let mut conjunction = Conjunction::new(expr, binary.operator, scope);
         let mut nested_chains = Vec::new();
         for operand in unreported {
-            if let Some((subject, verdict)) = verdict(operand.core) {
+            match verdict(operand.core) {
                 // In `x || (source.a == 1 && source.a == 2)`, the nested chain is wrong in any scope.
-                if operand.is_chain() && is_trivial(operand.core, &verdict) {
-                    self.check_condition(
-                        operand.core,
-                        Some(operand.part),
-                        &ConditionScope::default(),
-                    );
+                Some((_, verdict))
+                    if operand.is_chain() && is_never_or_always_true(operand.core, &verdict) =>
+                {
+                    self.check_without_scope(operand.core, Some(operand.part));
                     continue;
                 }
-                conjunction.push(*operand, subject, verdict);
+                Some((subject, verdict)) => conjunction.push(*operand, subject, verdict),
+                // An operand without a single subject cannot be compared with the others.
+                None => {}
             }
+
             if operand.is_chain() {
                 nested_chains.push(operand);
             }
         }
 
+        // If the whole chain is unnecessary, nothing in it is reported.
         if let Some(part) = part
             && let Some(observation) = conjunction.find_absorption(part)
         {
@@ -121,7 +137,7 @@ impl<'e, 't> ConditionChecker<'e, 't> {
         }
     }
 
-    /// Checks each operand of a chain alone, and returns the operands that have no problem.
+    /// Checks each operand of a chain alone, and returns the operands without an observation.
     fn check_operands<'o>(
         &mut self,
         operands: &'o [ChainOperand<'e, 't>],
@@ -129,50 +145,43 @@ impl<'e, 't> ConditionChecker<'e, 't> {
     ) -> Vec<&'o ChainOperand<'e, 't>> {
         let mut unreported = Vec::with_capacity(operands.len());
         for operand in operands {
+            if let Some(observation) = find_constant_or_repetition(operand, &unreported, operator) {
+                self.observations.push(observation);
+                continue;
+            }
+
+            // A comparison can have several observations, for the conditions that it compares.
             let count_before = self.observations.len();
-            self.check_operand(operand, &unreported, operator);
-            if self.observations.len() == count_before {
+            if let Kind::Binary(binary) = &operand.core.kind
+                && !operand.is_chain()
+            {
+                self.check_comparison(operand.core, binary);
+            }
+
+            let is_reported = self.observations.len() > count_before;
+            if !is_reported {
                 unreported.push(operand);
             }
         }
         unreported
     }
+}
 
-    /// Reports an operand that is constant, repeats an earlier operand, or is a suspicious comparison.
-    fn check_operand(
-        &mut self,
-        operand: &ChainOperand<'e, 't>,
-        earlier_operands: &[&ChainOperand<'e, 't>],
-        operator: Operator,
-    ) {
-        let part = operand.part;
-        if let Some(value) = constant(part.expr) {
-            self.observations.push(Observation::Constant {
-                expr: part.expr,
-                value,
-                part: Some(part),
-            });
-            return;
-        }
-
-        let original = earlier_operands.iter().find(|earlier| {
-            earlier.is_negated == operand.is_negated && same(earlier.core, operand.core)
-        });
-        if let Some(original) = original {
-            self.observations.push(Observation::Repeated {
-                first: original.part.expr,
-                part,
-                operator,
-            });
-            return;
-        }
-
-        if let Kind::Binary(binary) = &operand.core.kind
-            && !operand.is_chain()
-        {
-            self.check_comparison(operand.core, binary);
-        }
+/// Returns the observation for an operand that is constant, or that repeats one of the `earlier_operands`.
+fn find_constant_or_repetition<'e, 't>(
+    operand: &ChainOperand<'e, 't>,
+    earlier_operands: &[&ChainOperand<'e, 't>],
+    operator: Operator,
+) -> Option<Observation<'e, 't>> {
+    let part = operand.part;
+    if let Some(value) = constant(part.expr) {
+        return Some(Observation::Constant { expr: part.expr, value, part: Some(part) });
     }
+
+    let original = earlier_operands
+        .iter()
+        .find(|earlier| earlier.polarity == operand.polarity && same(earlier.core, operand.core))?;
+    Some(Observation::Repeated { first: original.part.expr, part, operator })
 }
 
 /// Checks whether `expr` is a negation or a binary operation.
@@ -181,7 +190,7 @@ fn is_operation(expr: &Expr) -> bool {
 }
 
 /// Checks whether a chain with a single subject is never true, or is true whenever its subject is known.
-fn is_trivial(chain: &Expr, verdict: &Verdict) -> bool {
+fn is_never_or_always_true(chain: &Expr, verdict: &Verdict) -> bool {
     // `never_fails` comes first because it is cheaper than `known_values`.
     verdict.never_holds() || (verdict.never_fails() && verdict.always_holds(&known_values(chain)))
 }

@@ -1,5 +1,6 @@
 //! Conditions around a nested part that determine whether its value has an effect.
 
+use super::junction::Polarity;
 use super::observation::Term;
 use super::verdict::{Subject, Verdict};
 
@@ -9,8 +10,8 @@ pub(super) struct TermVerdict<'e, 't> {
     pub(super) term: Term<'e, 't>,
     pub(super) subject: Subject<'e, 't>,
     pub(super) verdict: Verdict<'e>,
-    /// Whether `verdict` describes the negation of `term`.
-    pub(super) is_negated: bool,
+    /// Whether `verdict` describes `term` or its negation.
+    pub(super) polarity: Polarity,
 }
 
 impl TermVerdict<'_, '_> {
@@ -20,7 +21,7 @@ impl TermVerdict<'_, '_> {
     }
 
     fn negated(&self) -> Self {
-        Self { verdict: self.verdict.clone().negated(), is_negated: !self.is_negated, ..*self }
+        Self { verdict: self.verdict.clone().negated(), polarity: self.polarity.flipped(), ..*self }
     }
 }
 

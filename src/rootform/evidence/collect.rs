@@ -1,7 +1,19 @@
 //! Collects the types and paths in the rules of a file.
+//!
+//! ```hcl
+//! rule "bucket" {
+//!   match { type = "aws_s3_bucket" }   # a matched type
+//!   identity { attributes = ["arn"] }  # a read of the path `arn` in this type
+//! }
+//! ```
+//!
+//! A read refers to its type by an index into [`Evidence::matched_types`]. Paths in an unknown type are left out.
 
 use super::comparison::LiteralComparison;
-use super::{Evidence, MatchedType, PathRead, PathUsage, ScalarType, StoredText, type_kind};
+use super::{
+    CompositionMember, Evidence, MatchedType, PathRead, PathUsage, ScalarType, StoredText,
+    type_kind,
+};
 use crate::rootform::condition_syntax::{Parent, walk};
 use crate::rootform::expression::{Binary, Expr, Kind, Operator, Step};
 use crate::rootform::model::{Composition, Field, File, Identity, Match, Rule, Traversal};
@@ -38,21 +50,21 @@ impl Evidence {
         if let Some(source_type) = source_type {
             self.add_attributes(source_type, rule.identity.as_ref(), PathUsage::Identity);
             self.add_attributes(source_type, rule.endpoint.as_ref(), PathUsage::Reference);
-
-            for via in
-                rule.emissions.iter().filter_map(|emission| valid_path(emission.via.as_ref()))
-            {
-                let usage = if via.root.text == "provider" {
-                    PathUsage::ProviderVia
-                } else {
-                    PathUsage::Via
-                };
-                self.add_read(source_type, &via.steps, via.span, usage);
-            }
+            self.add_emissions(source_type, rule);
         }
 
         if let Some(composition) = &rule.composition {
             self.add_members(rule, composition, source_type);
+        }
+    }
+
+    /// Adds the path in the `via` of each emission of a rule.
+    fn add_emissions(&mut self, source_type: usize, rule: &Rule) {
+        for emission in &rule.emissions {
+            let Some(via) = valid_path(emission.via.as_ref()) else { continue };
+            let usage =
+                if via.root.text == "provider" { PathUsage::ProviderVia } else { PathUsage::Via };
+            self.add_read(source_type, &via.steps, via.span, usage);
         }
     }
 
@@ -82,8 +94,11 @@ impl Evidence {
                 }
             }
 
-            let member_type =
-                member.matching.as_ref().and_then(|matching| self.add_match(matching));
+            let member_type = match &member.matching {
+                Some(matching) => self.add_match(matching),
+                None => None,
+            };
+
             let (Some(rule_name), Some(name)) = (&rule.name, &member.name) else { continue };
             member_types
                 .entry(&name.text)
@@ -91,8 +106,11 @@ impl Evidence {
                 .or_insert(member_type);
 
             if let Some(Match { of_type: Some(type_name), .. }) = &member.matching {
-                self.members
-                    .push([&*rule_name.text, &*name.text, &*type_name.value.value].map(Box::from));
+                self.members.push(CompositionMember {
+                    rule_name: Box::from(&*rule_name.text),
+                    name: Box::from(&*name.text),
+                    type_name: Box::from(&*type_name.value.value),
+                });
             }
         }
     }
@@ -124,6 +142,7 @@ impl Evidence {
         let right = binary.right.bare();
         let sides = [(left, binary.operator, right), (right, binary.operator.mirrored(), left)];
 
+        // In `source.a == source.b`, only the second read records the comparison of the two paths.
         let mut previous_path = None;
         for (operand, operator, other) in sides {
             let Kind::Traversal(traversal) = &operand.kind else { continue };

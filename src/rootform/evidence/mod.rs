@@ -38,8 +38,16 @@ pub(crate) struct Evidence {
     buffer: String,
     matched_types: Vec<MatchedType>,
     reads: Vec<PathRead>,
-    /// Rule, name and type of each member of a composition.
-    pub(super) members: Vec<[Box<str>; 3]>,
+    pub(super) members: Vec<CompositionMember>,
+}
+
+/// A `member` block in the composition of a rule.
+#[derive(Clone, Debug)]
+pub(super) struct CompositionMember {
+    pub(super) rule_name: Box<str>,
+    pub(super) name: Box<str>,
+    /// The `type` in its `match` block.
+    pub(super) type_name: Box<str>,
 }
 
 impl Evidence {

@@ -1,8 +1,19 @@
-//! Checks a path in a rule against the definitions of its type.
+//! Checks a path in a rule against the schemas of the type that the rule matches.
+//!
+//! ```hcl
+//! match {
+//!   type  = "aws_s3_bucket"
+//!   where = source.buckt == "logs" # `aws_s3_bucket` has no attribute `buckt`
+//! }
+//! ```
+//!
+//! A schema that rejects a path raises an *objection*. The objection is only *certain* if the schema can speak for the
+//! version of the provider that the dialect uses. A schema of an older major version is *outdated*, and is only
+//! trusted to find misspellings.
 
 use super::check::EvidenceContext;
 use super::providers::TypeDefinition;
-use super::steps::{InvalidStep, ValueAtPath, follow};
+use super::steps::{InvalidStep, StepFault, ValueAtPath, follow};
 use super::usage_check::check_usage;
 use super::{PathRead, PathUsage};
 use crate::diagnostic::Diagnostic;
@@ -10,11 +21,13 @@ use crate::diagnostic::edit::Edit;
 use crate::messages::{unknown_path, wrong_path_type};
 use crate::providers::{ChangeableRule, DefinitionKind, ProviderSchema, SchemaMember, VersionFit};
 use crate::rootform::value::attribute_path_fault;
+use crate::span::Span;
 use crate::suggest::similar_name;
 use std::mem::discriminant;
 
 /// The result for a path that a schema rejects.
 pub(super) enum PathObjection {
+    /// The path is wrong in the version of the provider in use.
     Certain(Box<Diagnostic>),
     /// The version of the provider in use may accept the path, although our schema does not.
     Doubtful,
@@ -33,6 +46,7 @@ pub(super) fn check_path(
     let path = context.evidence.text(read.path);
     let mut combined = None;
     for TypeDefinition { provider, schema } in definitions {
+        // Without an objection, this provider accepts the path.
         let objection = PathChecker { context, read, path, provider }.check(schema)?;
 
         // The first diagnostic is reported, unless any provider is in doubt.
@@ -61,6 +75,7 @@ fn check_needless_root(
     if definitions.iter().any(|definition| definition.schema.get(root).is_some()) {
         return None;
     }
+    // The syntax of a path in a string is reported by another lint.
     if attribute_path_fault(path).is_some() {
         return None;
     }
@@ -102,6 +117,8 @@ impl PathChecker<'_> {
     fn check(&self, type_schema: &SchemaMember) -> Option<PathObjection> {
         let configuration;
         let start = if matches!(self.read.usage, PathUsage::ProviderVia) {
+            // via = provider.region
+            // The configuration of a provider is its only definition without a name.
             configuration = self.provider.get(DefinitionKind::Configuration, "")?;
             &configuration
         } else {
@@ -131,13 +148,7 @@ impl PathChecker<'_> {
         let comparison = self.read.comparison.as_ref()?;
         let conflict = comparison.conflict_with(value.member)?;
 
-        let may_be_allowed_now = conflict.may_be_new_value
-            && self.provider.fit_of_rules() == VersionFit::Uncertain
-            && !self.provider.is_stable(
-                ChangeableRule::Values,
-                self.kind(),
-                &self.schema_path(self.path),
-            );
+        let may_be_allowed_now = conflict.may_be_new_value && self.may_allow_more_values();
         if may_be_allowed_now || self.is_outdated() {
             return Some(PathObjection::Doubtful);
         }
@@ -146,47 +157,76 @@ impl PathChecker<'_> {
         self.certain_objection(diagnostic, wrong_path_type::CODE)
     }
 
+    /// Checks whether the version in use may allow values at the path that the schema does not list.
+    fn may_allow_more_values(&self) -> bool {
+        if self.provider.fit_of_rules() != VersionFit::Uncertain {
+            return false;
+        }
+        !self.provider.is_stable(ChangeableRule::Values, self.kind(), &self.schema_path(self.path))
+    }
+
     /// Checks a step that the value before it does not have.
     fn check_invalid_step(&self, step: &InvalidStep<'_>) -> Option<PathObjection> {
-        if self.is_outdated() && !step.is_misspelling(self.path) {
+        if self.may_be_valid_in_used_version(step) {
             return Some(PathObjection::Doubtful);
         }
+        self.certain_objection(self.describe_invalid_step(step)?, unknown_path::CODE)
+    }
 
+    /// Checks whether the version of the provider in use may have a step that the schema lacks.
+    fn may_be_valid_in_used_version(&self, step: &InvalidStep<'_>) -> bool {
+        if step.is_misspelling(self.path) {
+            return false;
+        }
+        if self.is_outdated() {
+            return true;
+        }
+
+        // Within a major version, the provider may add attributes.
+        matches!(step.fault(), StepFault::UnknownAttribute)
+            && self
+                .path
+                .get(..step.range.end)
+                .is_some_and(|path| self.may_be_newer_than_schema(path))
+    }
+
+    /// Returns the diagnostic for an invalid step.
+    fn describe_invalid_step(&self, step: &InvalidStep<'_>) -> Option<Diagnostic> {
         let InvalidStep { before, range, .. } = step;
         let name = self.path.get(range.clone())?;
         let parent = self.parent_name(step);
-        let exact_span = self.context.span_of_part(self.read.path, range.clone());
-        let span = exact_span.unwrap_or(self.read.path.span);
-        let is_list_or_set = before.element().is_some();
 
-        let diagnostic = if step.is_index && is_list_or_set {
-            // `metadata[1]`, for a list with at most one element
-            unknown_path::index_beyond_max(span, parent, before.member.max?, name)
-        } else if step.is_index {
-            // `id[0]`. At the end of a path to a map or an object, a name may be missing instead.
-            let is_removable = range.end < self.path.len() || before.scalar_type().is_some();
-            let index = if is_removable { exact_span } else { None };
-            unknown_path::needless_index(span, parent, &before.noun(), index)
-        } else if is_list_or_set {
-            // `metadata.name`, which needs `[0]` before the dot
-            let dot = match exact_span {
-                Some(span) if before.member.get(name).is_some() => Some(span.start as usize - 1),
-                _ => None,
-            };
-            unknown_path::missing_index(span, parent, &before.noun(), dot)
-        } else if !before.is_object() {
-            // `id.name`
-            unknown_path::no_attributes(span, parent, &before.noun())
-        } else {
-            let candidates: Vec<&str> = before.attributes_similar_to(name).collect();
-            if candidates.is_empty() && self.may_be_newer_than_schema(&self.path[..range.end]) {
-                return Some(PathObjection::Doubtful);
+        // A fix needs the span of the step itself.
+        let step_span = self.context.span_of_part(self.read.path, range.clone());
+        let span = step_span.unwrap_or(self.read.path.span);
+
+        Some(match step.fault() {
+            StepFault::IndexBeyondMax => {
+                unknown_path::index_beyond_max(span, parent, before.member.max?, name)
             }
-
-            let diagnostic = unknown_path::unknown(span, parent, name);
-            unknown_path::suggest(diagnostic, similar_name(name, &candidates), exact_span)
-        };
-        self.certain_objection(diagnostic, unknown_path::CODE)
+            StepFault::NeedlessIndex => {
+                // At the end of a path to a map or an object, a name may be missing instead.
+                let is_removable = range.end < self.path.len() || before.scalar_type().is_some();
+                let removal = if is_removable { step_span } else { None };
+                unknown_path::needless_index(span, parent, &before.noun(), removal)
+            }
+            StepFault::MissingIndex => {
+                // An index only corrects the path if the elements have this attribute.
+                let dot = match step_span {
+                    Some(Span { start, .. }) if before.member.get(name).is_some() => {
+                        Some(start as usize - 1)
+                    }
+                    _ => None,
+                };
+                unknown_path::missing_index(span, parent, &before.noun(), dot)
+            }
+            StepFault::NoAttributes => unknown_path::no_attributes(span, parent, &before.noun()),
+            StepFault::UnknownAttribute => {
+                let candidates: Vec<&str> = before.attributes_similar_to(name).collect();
+                let diagnostic = unknown_path::unknown(span, parent, name);
+                unknown_path::suggest(diagnostic, similar_name(name, &candidates), step_span)
+            }
+        })
     }
 
     /// Returns how a message refers to the value before a step.

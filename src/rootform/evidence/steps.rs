@@ -26,10 +26,14 @@ pub(super) fn follow<'m>(
             value.at_index(index).ok_or(InvalidStep {
                 before: value,
                 range: with_bracket,
-                is_index: true,
+                kind: PathStepKind::Index,
             })?
         } else {
-            value.at_name(part).ok_or(InvalidStep { before: value, range, is_index: false })?
+            value.at_name(part).ok_or(InvalidStep {
+                before: value,
+                range,
+                kind: PathStepKind::Name,
+            })?
         };
     }
     Ok(value)
@@ -143,13 +147,47 @@ pub(super) struct InvalidStep<'m> {
     pub(super) before: ValueAtPath<'m>,
     /// The range in the path of the name, or of the index with its brackets.
     pub(super) range: Range<usize>,
-    pub(super) is_index: bool,
+    pub(super) kind: PathStepKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum PathStepKind {
+    /// `.name`
+    Name,
+    /// `[0]`
+    Index,
+}
+
+/// The reason why a step is invalid.
+#[derive(Clone, Copy)]
+pub(super) enum StepFault {
+    /// `metadata[1]`, for a list with at most one element.
+    IndexBeyondMax,
+    /// `id[0]`, for a value that is neither a list nor a set.
+    NeedlessIndex,
+    /// `metadata.name`, for a list or a set, which needs `[0]` before the dot.
+    MissingIndex,
+    /// `id.name`, for a value that is not an object.
+    NoAttributes,
+    /// `metadata[0].nmae`, for an object without this attribute.
+    UnknownAttribute,
 }
 
 impl InvalidStep<'_> {
+    pub(super) fn fault(&self) -> StepFault {
+        let follows_list_or_set = self.before.element().is_some();
+        match self.kind {
+            PathStepKind::Index if follows_list_or_set => StepFault::IndexBeyondMax,
+            PathStepKind::Index => StepFault::NeedlessIndex,
+            PathStepKind::Name if follows_list_or_set => StepFault::MissingIndex,
+            PathStepKind::Name if self.before.is_object() => StepFault::UnknownAttribute,
+            PathStepKind::Name => StepFault::NoAttributes,
+        }
+    }
+
     /// Checks whether the step in `path` is a name that is close to an attribute of the object before it.
     pub(super) fn is_misspelling(&self, path: &str) -> bool {
-        if self.is_index || !self.before.layers.is_empty() {
+        if self.kind == PathStepKind::Index || !self.before.layers.is_empty() {
             return false;
         }
 

@@ -1,7 +1,17 @@
 //! Builds the graph of a dialect from its source root.
+//!
+//! ```hcl
+//! rule "subscription" {
+//!   as = concept.subscription                # puts the rule into the node of this concept
+//!   relation "reads" { to = concept.topic }  # a link, which is an edge to the node of its target
+//! }
+//! ```
+//!
+//! A graph can be limited to one rule, its *center*, with the links that start or end at this rule.
 
 use super::{Graph, GraphEdge, GraphNode, GraphNodeKind};
 use crate::rootform::builtins;
+use crate::rootform::evidence::CompositionMember;
 use crate::rootform::model::EmissionKind;
 use crate::rootform::root::{Emitted, Key, Link, LinkTarget, Root, RuleIndex};
 use crate::rootform::typing::SymbolKind;
@@ -47,6 +57,7 @@ enum NodeKey<'a> {
 struct EdgeKey<'a> {
     from: NodeKey<'a>,
     to: NodeKey<'a>,
+    /// `None` for the edge from a rule to a member of its composition.
     kind: Option<EmissionKind>,
     is_unreachable: bool,
 }
@@ -85,7 +96,9 @@ impl<'a> GraphBuilder<'a> {
 
     /// Adds the members of the composition of a rule, each with an edge from `rule_node`.
     fn add_members(&mut self, file: usize, rule: &RuleIndex, rule_node: NodeKey<'a>) {
-        for [rule_name, name, type_name] in &self.root.files[file].evidence.members {
+        for CompositionMember { rule_name, name, type_name } in
+            &self.root.files[file].evidence.members
+        {
             if name_of(rule) != Some(rule_name) {
                 continue;
             }
@@ -100,10 +113,7 @@ impl<'a> GraphBuilder<'a> {
 
     /// Adds the emissions to one target, if they start or end at a rule in focus.
     fn add_links(&mut self, target: &LinkTarget<'a>) {
-        let targeted_center = self
-            .center
-            .filter(|&center| target.rules.iter().any(|(_, rule)| name_of(rule) == Some(center)));
-
+        let targeted_center = self.center_among_rules_of(target);
         let links: Vec<_> = target
             .links
             .iter()
@@ -127,6 +137,13 @@ impl<'a> GraphBuilder<'a> {
             let edge = EdgeKey { from, to, kind: Some(link.kind), is_unreachable };
             self.edges.entry(edge).or_default().extend(label_of(link));
         }
+    }
+
+    /// Returns the name of the center, if `target` resolves to this rule.
+    fn center_among_rules_of(&self, target: &LinkTarget<'_>) -> Option<&'a str> {
+        let center = self.center?;
+        let is_targeted = target.rules.iter().any(|(_, rule)| name_of(rule) == Some(center));
+        if is_targeted { Some(center) } else { None }
     }
 
     /// Adds the rules that a target resolves to, and returns the node at which its edges end.

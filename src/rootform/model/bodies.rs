@@ -1,4 +1,14 @@
 //! Checks the items of a body against the grammar, and reports its faults in the terms of Rootform.
+//!
+//! A *fault* is a difference between a body and the grammar, such as a missing attribute. Each fault has a general
+//! diagnostic, which the decoder of the block can *adapt*. An *excess* block repeats a block that may only occur once:
+//!
+//! ```hcl
+//! rule "queue" {
+//!   match { type = "aws_sqs_queue" }
+//!   match { tpye = "aws_sns_topic" } # only the repetition is reported, and not `tpye`
+//! }
+//! ```
 
 use super::decoder::{CheckedBody, FileDecoder};
 use super::misplaced_items::IntendedName;
@@ -64,10 +74,15 @@ impl<'t> FileDecoder<'_, 't> {
         mut adapt: impl FnMut(&Fault<'t, 'static>, Diagnostic) -> Option<Diagnostic>,
     ) -> CheckedBody<'t> {
         let mut body = check(self.document, source, &self.structure.schema, id);
-        let intended_names = self.explain_missing_items(&mut body, owner.extent);
-        if !body.faults.is_empty() {
-            self.report_faults(&body, &intended_names, owner, &mut adapt);
+        self.leave_bodies_outside(owner.extent);
+        if body.faults.is_empty() {
+            return body;
         }
+
+        // The items of this body are recorded afterwards, since they only explain what its blocks lack.
+        let intended_names = self.remove_explained_faults(&mut body);
+        self.record_misplaced_items(&body, owner.extent);
+        self.report_faults(&body, &intended_names, owner, &mut adapt);
         body
     }
 

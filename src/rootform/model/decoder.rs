@@ -50,10 +50,27 @@ impl<'a, 't> FileDecoder<'a, 't> {
         Report { text: self.document.text(), diagnostics: self.diagnostics }
     }
 
+    /// Runs `decode`, and tells whether it has reported anything.
+    pub(super) fn track_validity<T>(
+        &mut self,
+        decode: impl FnOnce(&mut Self) -> T,
+    ) -> DecodedPart<T> {
+        let count_before = self.diagnostics.len();
+        let value = decode(self);
+        DecodedPart { value, is_invalid: self.diagnostics.len() > count_before }
+    }
+
     #[cold]
     pub(super) fn push(&mut self, diagnostic: Diagnostic) {
         self.diagnostics.push(diagnostic);
     }
+}
+
+/// The result of [`FileDecoder::track_validity`].
+pub(super) struct DecodedPart<T> {
+    pub(super) value: T,
+    /// Whether the source of `value` has a diagnostic, so that `value` may lack parts of it.
+    pub(super) is_invalid: bool,
 }
 
 /// A lint with the error code that Rootform uses for it.

@@ -1,6 +1,10 @@
 //! Identity of emissions, used to detect duplicates.
+//!
+//! An emission is a `context`, `relation` or `contribution` block. A rule must not have two emissions that agree in
+//! all their attributes, with `external = "deny"` as the default. The *keywords* of an emission are the values of
+//! `on_null`, `on_empty` and `strategy`, which are stored beside the model.
 
-use super::{Emission, EmissionKind, Field};
+use super::{Emission, EmissionKind, FactMatch, Field};
 use crate::diagnostic::Diagnostic;
 use crate::messages::duplicate_definition;
 use crate::rootform::typing::{Static, Symbol, SymbolKind};
@@ -19,9 +23,13 @@ pub struct EmissionIdentity<'e> {
     to: SymbolName<'e>,
     via_root: Cow<'e, str>,
     via_steps: Cow<'e, str>,
-    /// The values of `external`, `disclose` and `prefix`, the paths in `by`, and the
-    /// [`KeywordValues`].
-    settings: Vec<Option<Cow<'e, str>>>,
+    external: Cow<'e, str>,
+    disclose: Option<Cow<'e, str>>,
+    prefix: Option<Cow<'e, str>>,
+    /// The steps of the paths in `by`.
+    by: Vec<Cow<'e, str>>,
+    /// Only [`Self::with_keywords`] knows the keywords.
+    keywords: Option<KeywordValues<'e>>,
 }
 
 impl<'e> EmissionIdentity<'e> {
@@ -35,6 +43,7 @@ impl<'e> EmissionIdentity<'e> {
         };
         let to = emission.to.as_ref()?.value.symbol.as_ref()?;
         let via = emission.via.as_ref()?.value.path.as_ref()?;
+        let text_of = |field: &'e Field<Static<'_>>| Cow::Borrowed(&*field.value.value);
 
         Some(Self {
             kind: emission.kind,
@@ -43,7 +52,11 @@ impl<'e> EmissionIdentity<'e> {
             to: SymbolName::of(to),
             via_root: Cow::Borrowed(&via.root.text),
             via_steps: Cow::Borrowed(&via.steps),
-            settings: settings(emission)?,
+            external: emission.external.as_ref().map_or(Cow::Borrowed("deny"), text_of),
+            disclose: emission.disclose.as_ref().map(text_of),
+            prefix: emission.prefix.as_ref().map(text_of),
+            by: by_paths(emission)?,
+            keywords: None,
         })
     }
 
@@ -52,13 +65,9 @@ impl<'e> EmissionIdentity<'e> {
         emission: &'e Emission<'_>,
         keywords: &'e EmissionKeywords<'_>,
     ) -> Option<Self> {
-        let mut identity = Self::of(emission)?;
-
-        if let Some(values) = keywords.by_block.get(&emission.span) {
-            let values = [&values.on_null, &values.on_empty, &values.strategy];
-            identity.settings.extend(values.map(|value| value.as_deref().map(Cow::Borrowed)));
-        }
-        Some(identity)
+        let identity = Self::of(emission)?;
+        let keywords = keywords.by_block.get(&emission.span).map(KeywordValues::borrowed);
+        Some(Self { keywords, ..identity })
     }
 
     /// Removes `owner` from the names, because the owner is optional inside its own dialect.
@@ -80,7 +89,11 @@ impl<'e> EmissionIdentity<'e> {
             to: self.to.into_owned(),
             via_root: owned(self.via_root),
             via_steps: owned(self.via_steps),
-            settings: self.settings.into_iter().map(|setting| setting.map(owned)).collect(),
+            external: owned(self.external),
+            disclose: self.disclose.map(owned),
+            prefix: self.prefix.map(owned),
+            by: self.by.into_iter().map(owned).collect(),
+            keywords: self.keywords.map(KeywordValues::into_owned),
         }
     }
 
@@ -90,25 +103,10 @@ impl<'e> EmissionIdentity<'e> {
     }
 }
 
-/// Returns the values of `external`, `disclose` and `prefix`, followed by the paths in `by`.
-/// Returns `None` if a path is invalid.
-fn settings<'e>(emission: &'e Emission<'_>) -> Option<Vec<Option<Cow<'e, str>>>> {
-    let text_of = |field: &'e Field<Static<'_>>| Cow::Borrowed(&*field.value.value);
-
-    let external = emission.external.as_ref().map_or(Cow::Borrowed("deny"), text_of);
-    let disclose = emission.disclose.as_ref().map(text_of);
-    let prefix = emission.prefix.as_ref().map(text_of);
-    let mut settings = vec![Some(external), disclose, prefix];
-
-    if let Some(matching) = &emission.matching
-        && let Some(by) = &matching.by
-    {
-        for traversal in &by.value {
-            let path = traversal.path.as_ref()?;
-            settings.push(Some(Cow::Borrowed(&path.steps)));
-        }
-    }
-    Some(settings)
+/// Returns the steps of the paths in `by`, or `None` if a path is invalid.
+fn by_paths<'e>(emission: &'e Emission<'_>) -> Option<Vec<Cow<'e, str>>> {
+    let Some(FactMatch { by: Some(by) }) = &emission.matching else { return Some(Vec::new()) };
+    by.value.iter().map(|traversal| Some(Cow::Borrowed(&*traversal.path.as_ref()?.steps))).collect()
 }
 
 /// The keywords of all emissions in a file.
@@ -125,10 +123,29 @@ impl<'t> EmissionKeywords<'t> {
 }
 
 /// The attributes of an emission that [`Emission`] does not contain.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct KeywordValues<'t> {
     pub(super) on_null: Option<Cow<'t, str>>,
     pub(super) on_empty: Option<Cow<'t, str>>,
     pub(super) strategy: Option<Cow<'t, str>>,
+}
+
+impl KeywordValues<'_> {
+    fn borrowed(&self) -> KeywordValues<'_> {
+        KeywordValues {
+            on_null: self.on_null.as_deref().map(Cow::Borrowed),
+            on_empty: self.on_empty.as_deref().map(Cow::Borrowed),
+            strategy: self.strategy.as_deref().map(Cow::Borrowed),
+        }
+    }
+
+    fn into_owned(self) -> KeywordValues<'static> {
+        KeywordValues {
+            on_null: self.on_null.map(owned),
+            on_empty: self.on_empty.map(owned),
+            strategy: self.strategy.map(owned),
+        }
+    }
 }
 
 /// The name of a symbol, with its owner if the owner is specified.

@@ -38,6 +38,11 @@ impl<'t> FileDecoder<'_, 't> {
         self.keyword_field(body, name, INVALID_VALUE)
     }
 
+    /// Reports the mistakes in a string attribute that the model does not contain.
+    pub(super) fn check_string_field(&mut self, body: &CheckedBody<'t>, name: &'static str) {
+        self.string_field(body, name);
+    }
+
     /// Like [`Self::string_field`]. If the grammar lists the valid strings, any other string is
     /// reported as `lint`.
     #[inline]

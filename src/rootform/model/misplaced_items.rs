@@ -8,6 +8,9 @@
 //! ```
 //!
 //! This is one mistake, so only the misplaced or unknown item is reported, and not the missing item.
+//!
+//! A *fault* is a difference between a body and the grammar. A name is *foreign* if it is neither declared nor similar
+//! to a declared name. It may still be meant as a missing item, as `resource = "queue"` may be meant as `type`.
 
 use super::decoder::{CheckedBody, FileDecoder};
 use crate::schema::Body;
@@ -51,23 +54,25 @@ impl<'a> ItemName<'a> {
 }
 
 impl<'t> FileDecoder<'_, 't> {
-    /// Removes the faults for missing items that are probably misplaced or have an unknown name, and
-    /// returns what these unknown names mean.
-    ///
-    /// Also records the misplaced items of `body` for the blocks inside its `extent`.
-    pub(super) fn explain_missing_items(
-        &mut self,
-        body: &mut CheckedBody<'t>,
-        extent: Span,
-    ) -> Vec<IntendedName> {
-        // Forget the bodies that the decoder has left.
+    /// Forgets the enclosing bodies that the decoder has left when it reaches the body at `extent`.
+    pub(super) fn leave_bodies_outside(&mut self, extent: Span) {
         while self.enclosing_bodies.last().is_some_and(|outer| !outer.extent.covers(extent)) {
             self.enclosing_bodies.pop();
         }
-        if body.faults.is_empty() {
-            return Vec::new();
-        }
+    }
 
+    /// Records the misplaced items of `body`, for the blocks inside its `extent`.
+    pub(super) fn record_misplaced_items(&mut self, body: &CheckedBody<'t>, extent: Span) {
+        let misplaced_names: Vec<String> =
+            body.faults.iter().filter_map(misplaced_name).map(str::to_owned).collect();
+        if !misplaced_names.is_empty() {
+            self.enclosing_bodies.push(EnclosingBody { extent, misplaced_names });
+        }
+    }
+
+    /// Removes the faults for missing items that are probably misplaced or have an unknown name, and
+    /// returns what these unknown names mean.
+    pub(super) fn remove_explained_faults(&self, body: &mut CheckedBody<'t>) -> Vec<IntendedName> {
         let mut intended_names: Vec<IntendedName> = Vec::new();
         let mut explained_names = Vec::new();
         for missing in body.faults.iter().filter_map(missing_item) {
@@ -84,15 +89,10 @@ impl<'t> FileDecoder<'_, 't> {
                 explained_names.push(name);
             }
         }
+
         body.faults.retain(|fault| {
             missing_item(fault).is_none_or(|missing| !explained_names.contains(&missing.text()))
         });
-
-        let misplaced_names: Vec<String> =
-            body.faults.iter().filter_map(misplaced_name).map(str::to_owned).collect();
-        if !misplaced_names.is_empty() {
-            self.enclosing_bodies.push(EnclosingBody { extent, misplaced_names });
-        }
         intended_names
     }
 

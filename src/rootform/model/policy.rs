@@ -13,7 +13,7 @@
 //! ```
 
 use super::bodies::{is_wrong_count_of, unchanged};
-use super::decoder::{CheckedBody, FileDecoder, LintCode};
+use super::decoder::{CheckedBody, DecodedPart, FileDecoder, LintCode};
 use super::legacy::Conversion;
 use super::{Field, Policy, Reference, Target};
 use crate::diagnostic::Diagnostic;
@@ -22,14 +22,15 @@ use crate::messages::limit_exceeded::{self, RootformLimit};
 use crate::messages::{invalid_policy, invalid_value};
 use crate::rootform::builtins;
 use crate::rootform::expression::ParsedExpr;
-use crate::rootform::typing::{Assertion, Position, Static, Written, assertion};
+use crate::rootform::typing::{Assertion, Position, Static, Symbol, Written, assertion};
 use crate::rootform::value::{MAX_ITEMS, MAX_NAME, MAX_TEXT, identifier_fault};
 use crate::schema;
 use crate::schema::match_body::Fault;
 use crate::schema::removal::element_removal;
-use crate::syntax::document::{Attribute, Block};
+use crate::span::Span;
+use crate::syntax::document::{Attribute, Block, ValueRef};
 use crate::text::to_identifier;
-use std::collections::HashMap;
+use std::collections::hash_map::{Entry, HashMap};
 
 const INVALID_POLICY: LintCode = LintCode::new(invalid_policy::NAME, invalid_policy::CODE);
 
@@ -42,6 +43,7 @@ impl<'t> FileDecoder<'_, 't> {
         let name = self.decode_label(block);
         let body = self.check_policy_body(declared, block);
 
+        // All `target` blocks are checked, and the first is kept.
         let mut first_target = None;
         for (declared, block) in &body.blocks {
             let target = self.decode_target(declared, block);
@@ -118,9 +120,8 @@ impl<'t> FileDecoder<'_, 't> {
         let rules = self.decode_rules(&body);
         let has_invalid_rules = rules.is_none() && body.mentions("rules");
 
-        let diagnostics_before = self.diagnostics.len();
-        let dialects = self.decode_dialects(&body);
-        let has_invalid_dialects = self.diagnostics.len() > diagnostics_before;
+        let DecodedPart { value: dialects, is_invalid: has_invalid_dialects } =
+            self.track_validity(|decoder| decoder.decode_dialects(&body));
 
         if !self.may_have_attribute(&body, "concept") && !self.may_have_attribute(&body, "rules") {
             self.push(invalid_policy::empty_target(block.header));
@@ -143,23 +144,25 @@ impl<'t> FileDecoder<'_, 't> {
 
             if let Some(symbol) = &rule.symbol {
                 let owner = symbol.owner.as_ref().map(|owner| owner.text.clone());
-                let key = (owner, symbol.name.text.clone());
-                if let Some(&first) = first_spans.get(&key) {
-                    let removal = element_removal(&elements, symbol.span);
-                    let diagnostic = invalid_value::duplicate_item(
-                        symbol.span,
-                        &symbol.written(),
-                        first,
-                        removal,
-                    );
-                    self.report().push(INVALID_POLICY.assign(diagnostic));
-                } else {
-                    first_spans.insert(key, symbol.span);
+                match first_spans.entry((owner, symbol.name.text.clone())) {
+                    Entry::Occupied(first) => {
+                        self.report_duplicate_rule(symbol, *first.get(), &elements)
+                    }
+                    Entry::Vacant(entry) => {
+                        entry.insert(symbol.span);
+                    }
                 }
             }
             rules.push(rule);
         }
         Some(Field::new(attribute, rules))
+    }
+
+    /// Reports a `rule` that repeats the item at `first`, in a list with these `elements`.
+    fn report_duplicate_rule(&mut self, rule: &Symbol<'t>, first: Span, elements: &[ValueRef<'t>]) {
+        let removal = element_removal(elements, rule.span);
+        let diagnostic = invalid_value::duplicate_item(rule.span, &rule.written(), first, removal);
+        self.report().push(INVALID_POLICY.assign(diagnostic));
     }
 
     /// Decodes `dialects = ["aws"]`. Invalid names are reported and left out.

@@ -8,9 +8,12 @@
 //!   identity { attributes = ["arn"] }
 //! }
 //! ```
+//!
+//! A part of a rule is *unread* if a mistake hides what it is meant to be, as with `ass = concept.queue`. Later checks
+//! draw no conclusions from an unread part, so that the mistake is only reported once.
 
 use super::bodies::{has_foreign_attribute, has_foreign_block, unchanged};
-use super::decoder::{CheckedBody, FileDecoder, LintCode};
+use super::decoder::{CheckedBody, DecodedPart, FileDecoder, LintCode};
 use super::fields::INVALID_VALUE;
 use super::{EmissionKind, Identity, Rule, Unread};
 use crate::messages::{invalid_rule, invalid_value, rule_without_architecture};
@@ -34,11 +37,11 @@ impl<'t> FileDecoder<'_, 't> {
         let name = self.decode_label(block);
         let body = self.check_block_with_match(declared, block, INVALID_RULE);
 
-        let diagnostics_before = self.diagnostics.len();
-        let matching = self.decode_match(&body, INVALID_RULE);
-        let is_match_invalid = self.diagnostics.len() > diagnostics_before;
-
+        let DecodedPart { value: matching, is_invalid: is_match_invalid } =
+            self.track_validity(|decoder| decoder.decode_match(&body, INVALID_RULE));
         let concept = self.reference_field(&body, "as", Position::RuleAs);
+
+        // A misspelled `context` or `relation` block may still define a name with its label.
         if !body.faults.is_empty() {
             self.recover_blocks(&body, &["context", "relation"]);
         }
@@ -97,9 +100,8 @@ impl<'t> FileDecoder<'_, 't> {
         for (declared, block) in &body.blocks {
             match declared.block_type.as_ref() {
                 "identity" => {
-                    let diagnostics_before = self.diagnostics.len();
-                    let identity = self.decode_identity(declared, block);
-                    let is_invalid = self.diagnostics.len() > diagnostics_before;
+                    let DecodedPart { value: identity, is_invalid } =
+                        self.track_validity(|decoder| decoder.decode_identity(declared, block));
 
                     // The intended attributes are unknown if the block is invalid or repeated.
                     rule.unread.identity |= is_invalid || rule.identity.is_some();
@@ -138,9 +140,7 @@ impl<'t> FileDecoder<'_, 't> {
             }
         }
 
-        // `scope` is only checked: the model does not contain it.
-        self.string_field(&body, "scope");
-
+        self.check_string_field(&body, "scope");
         Identity { header: block.header, attributes }
     }
 }

@@ -12,6 +12,9 @@
 //!   }
 //! }
 //! ```
+//!
+//! A *link* is such an emission in the index of a rule. If its `to` is a built-in concept, the rules of other dialects
+//! can be its targets too, which [`Root::check_built_in_identities`] takes into account.
 
 use super::{Emitted, FileSpan, Key, Root, RootChecker, RuleIndex, SpannedName};
 use crate::diagnostic::edit::Edit;
@@ -61,7 +64,7 @@ impl<'a> RootChecker<'a> {
 
             for path in paths {
                 if targets.attributes.binary_search(&&*path.name).is_err() {
-                    self.push(file, self.report_undeclared(file, to, path, targets));
+                    self.push(file, self.undeclared_identity(file, to, path, targets));
                 }
             }
         }
@@ -84,7 +87,8 @@ impl<'a> RootChecker<'a> {
         Some(TargetRules { rules, attributes: root.identity_attributes(to)? })
     }
 
-    fn report_undeclared(
+    /// Returns the diagnostic for a `path` in `file` that none of the `targets` declares.
+    fn undeclared_identity(
         &self,
         file: usize,
         to: &Key,
@@ -102,6 +106,7 @@ impl<'a> RootChecker<'a> {
             &targets.attributes,
         );
 
+        // The fix needs a single target, in the same file, that has no `identity` block yet.
         if let [(target_file, rule)] = targets.rules[..]
             && target_file == file
             && rule.identity.is_none()
@@ -153,27 +158,29 @@ impl Root {
                 continue;
             }
             let Some(paths @ [first_path, ..]) = link.by.as_deref() else { continue };
-            let compares_any =
-                |attributes: &[&str]| paths.iter().any(|path| attributes.contains(&&*path.name));
 
             let own_attributes = attributes_by_concept
                 .entry(&to.name.name)
                 .or_insert_with(|| self.identity_attributes(to));
+            // An identity that could not be read may have any attribute.
             let Some(own_attributes) = own_attributes else { continue };
 
             // Without an identity of its own, the link is meant for a dialect that may not be known.
-            if own_attributes.is_empty() || compares_any(own_attributes) {
+            if own_attributes.is_empty() {
                 continue;
             }
-            if !self.is_resolved() || compares_any(&self.official_identities(to)) {
+            if compares_any(paths, own_attributes) {
                 continue;
             }
-
-            let may_match_in_other_dialect =
-                others.iter().filter(|other| other.names.owner != self.names.owner).any(|other| {
-                    other.identity_attributes(to).is_none_or(|attributes| compares_any(&attributes))
-                });
-            if may_match_in_other_dialect {
+            // A mistake in the dialect may hide the rule that the link is meant for.
+            if !self.is_resolved() {
+                continue;
+            }
+            if compares_any(paths, &self.official_identities(to)) {
+                continue;
+            }
+            // This comes last, because it reads the other dialects.
+            if self.may_match_in_other_dialect(&others, to, paths) {
                 continue;
             }
 
@@ -185,6 +192,21 @@ impl Root {
             );
             out.push(FileDiagnostic { file, diagnostic });
         }
+    }
+
+    /// Checks whether one of the `others` may have a rule for `concept` whose identity has one of the `paths`.
+    fn may_match_in_other_dialect(
+        &self,
+        others: &[Arc<Self>],
+        concept: &Key,
+        paths: &[SpannedName],
+    ) -> bool {
+        // `others` can have this dialect itself, and copies of it.
+        let mut dialects = others.iter().filter(|other| other.names.owner != self.names.owner);
+        dialects.any(|other| match other.identity_attributes(concept) {
+            Some(attributes) => compares_any(paths, &attributes),
+            None => true,
+        })
     }
 
     /// Returns the sorted identity attributes of the rules for `to`, unless some could not be read.
@@ -215,4 +237,9 @@ impl Root {
         }
         attributes
     }
+}
+
+/// Checks whether one of the `paths` in `by` is among the identity `attributes`.
+fn compares_any(paths: &[SpannedName], attributes: &[&str]) -> bool {
+    paths.iter().any(|path| attributes.contains(&&*path.name))
 }

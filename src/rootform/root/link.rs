@@ -1,4 +1,11 @@
 //! Checks of the references from policy packs to dialects.
+//!
+//! ```hcl
+//! target { rules = [cloud.rule.bucket] }
+//! ```
+//!
+//! This reference is stored as a [`Key`], whose *owner* is the dialect `cloud`. A pack is *linked* with the available
+//! dialects: those that `rf` has found for it. An *official* dialect, such as `aws`, is built into Rootform.
 
 use super::policy_index::PolicyIndex;
 use super::{Key, Root, RootKind, SpannedName};
@@ -133,13 +140,23 @@ impl<'a> Linked<'a> {
             return None;
         }
 
+        Some(self.undefined_in_all_copies(key, &owner.name, dialects))
+    }
+
+    /// Returns the diagnostic for a symbol that none of the `dialects` with the name `owner` defines.
+    fn undefined_in_all_copies(
+        &self,
+        key: &Key,
+        owner: &str,
+        dialects: &[LinkedDialect<'_>],
+    ) -> Diagnostic {
         let defined_names: BTreeSet<&str> =
             dialects.iter().flat_map(|dialect| dialect.root.names.of_kind(key.kind)).collect();
-        let diagnostic = unknown_symbol(key, &owner.name, &Vec::from_iter(defined_names))
+        let diagnostic = unknown_symbol(key, owner, &Vec::from_iter(defined_names))
             .fix_if_any(key.to_built_in());
 
         let manifests = dialects.iter().filter_map(|dialect| self.manifest_location(dialect));
-        Some(manifests.take(MAX_SHOWN).fold(diagnostic, unlinked_reference::with_dialect))
+        manifests.take(MAX_SHOWN).fold(diagnostic, unlinked_reference::with_dialect)
     }
 
     /// Checks a reference whose `owner` is not among the available dialects.
@@ -194,16 +211,6 @@ impl Root {
 
         names.remove(builtins::OWNER);
         names
-    }
-
-    /// Returns the names of the dialects that [`Linked::check`] needs for this pack, or `None` if it
-    /// needs all. Dialects without a valid name are always needed.
-    pub(crate) fn needed_dialects(&self, complete: bool) -> Option<BTreeSet<&str>> {
-        let names = self.used_dialects();
-        if complete || self.targets_any_dialect() || names.contains(legacy_syntax::FORMER_OWNER) {
-            return None;
-        }
-        Some(names)
     }
 
     /// Checks whether a policy applies to dialects that the pack does not name.

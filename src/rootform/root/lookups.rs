@@ -140,10 +140,7 @@ impl Root {
 
     /// Returns the types that the members of compositions match.
     pub(crate) fn member_types(&self) -> impl Iterator<Item = &str> {
-        self.files
-            .iter()
-            .flat_map(|file| &file.evidence.members)
-            .map(|[_rule, _name, type_name]| &**type_name)
+        self.files.iter().flat_map(|file| &file.evidence.members).map(|member| &*member.type_name)
     }
 
     /// Returns the emissions that have a valid target.

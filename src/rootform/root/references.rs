@@ -1,6 +1,18 @@
 //! Checks of the references in a dialect.
+//!
+//! A reference is stored as a [`Key`]. Its *owner* is the dialect that it names, if any. In the dialect `cloud`:
+//!
+//! ```hcl
+//! to = concept.queue        # an own symbol, which must be defined
+//! to = cloud.concept.queue  # the same symbol
+//! to = rf.concept.subnet    # a built-in symbol
+//! to = aws.concept.queue    # an error: a dialect cannot refer to another dialect
+//! as = core.context.zone    # a symbol of the former built-in dialect
+//! ```
+//!
+//! The fix for the last reference lets the dialect *adopt* the symbol: it adds `context "zone" {}` to the dialect.
 
-use super::{Key, Root, RootChecker};
+use super::{Key, Root, RootChecker, SpannedName};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::unknown_symbol::UndefinedSymbol;
@@ -13,23 +25,65 @@ use crate::suggest::similar_name;
 use crate::syntax::duplicates::for_each_twice;
 use foldhash::{HashSet, HashSetExt};
 
-impl RootChecker<'_> {
+/// What a reference in a dialect refers to.
+enum ReferenceTarget<'a> {
+    /// `concept.queue` or `cloud.concept.queue`, in the dialect `cloud`.
+    Own,
+    /// `concept.cloud.queue`: an own symbol, in the former order.
+    OwnKindFirst { owner: &'a SpannedName },
+    /// `rf.concept.subnet`, which is checked when the file is decoded.
+    BuiltIn,
+    /// `core.concept.subnet`: a built-in symbol with its former owner.
+    BuiltInWithFormerOwner { owner: &'a SpannedName },
+    /// `core.context.zone`: a symbol that is no longer built in, and that this dialect can adopt.
+    Adoptable,
+    /// `aws.concept.queue`, in a `dialect` with another name.
+    Foreign { owner: &'a SpannedName, dialect: &'a str },
+    /// Without the name of this dialect, its symbols cannot be told from the symbols of others.
+    Unknown,
+}
+
+/// The symbols that the fixes for earlier references already define.
+type AdoptedSymbols<'a> = HashSet<(SymbolKind, &'a str)>;
+
+impl<'a> RootChecker<'a> {
     /// Reports references to symbols that the dialect does not have, and references in a former syntax.
     pub(super) fn check_references(&mut self) {
         let root = self.root;
-        let mut defined_by_fixes = HashSet::new();
+        let mut adopted = AdoptedSymbols::new();
 
         for (file, index) in root.files.iter().enumerate() {
-            let mut undefined = index.references().filter(|key| {
-                root.can_adopt(key)
-                    && !root.names.may_define(key.kind, &key.name.name)
-                    && defined_by_fixes.insert((key.kind, &key.name.name))
-            });
-            // The first fix of a file takes all definitions, so that no edits overlap.
-            let mut take_undefined = || undefined.by_ref().collect();
+            // The first fix in a file adds the definitions for the whole file, so that no edits overlap.
+            let mut has_definitions = false;
 
             for key in index.references() {
-                if let Some(diagnostic) = self.check_reference(file, key, &mut take_undefined) {
+                let diagnostic = match root.classify_reference(key) {
+                    ReferenceTarget::BuiltIn | ReferenceTarget::Unknown => None,
+                    ReferenceTarget::Own => self.check_defined(key),
+                    ReferenceTarget::OwnKindFirst { owner } => Some(own_kind_first(key, owner)),
+                    ReferenceTarget::BuiltInWithFormerOwner { owner } => {
+                        Some(legacy_syntax::former_owner(owner.span, invalid_reference::CODE))
+                    }
+                    ReferenceTarget::Adoptable => {
+                        let definitions = if has_definitions {
+                            None
+                        } else {
+                            self.adopt_symbols(file, &mut adopted)
+                        };
+                        has_definitions = true;
+                        Some(legacy_syntax::formerly_shared(
+                            key.span,
+                            key.kind.word(),
+                            &key.name.name,
+                            definitions,
+                        ))
+                    }
+                    ReferenceTarget::Foreign { owner, dialect } => {
+                        Some(self.foreign_symbol(key, owner, dialect))
+                    }
+                };
+
+                if let Some(diagnostic) = diagnostic {
                     self.push(file, diagnostic);
                 }
             }
@@ -63,51 +117,16 @@ impl RootChecker<'_> {
         }
     }
 
-    /// Checks one reference. `take_undefined` returns the symbols that a fix has to define in `file`.
-    fn check_reference<'k>(
-        &self,
-        file: usize,
-        key: &Key,
-        take_undefined: impl FnOnce() -> Vec<&'k Key>,
-    ) -> Option<Diagnostic> {
-        let Some(owner) = &key.owner else { return self.check_defined(key) };
-        if &*owner.name == builtins::OWNER {
-            return None;
-        }
+    /// Returns the diagnostic for a reference from `dialect` to a symbol of the other dialect `owner`.
+    fn foreign_symbol(&self, key: &Key, owner: &SpannedName, dialect: &str) -> Diagnostic {
+        let diagnostic =
+            invalid_reference::other_dialect(&owner.as_name(), dialect, key.kind.word());
 
-        // Without the name of this dialect, its symbols cannot be told from the symbols of others.
-        let dialect = self.root.names.owner.as_ref()?;
-        let kind = key.kind.word();
-        let name = &key.name.name;
-
-        if owner.name == *dialect {
-            if !key.is_kind_first() {
-                return self.check_defined(key);
-            }
-
-            // concept.cloud.queue
-            let removal = Span { start: owner.span.start, end: key.name.span.start };
-            return Some(legacy_syntax::own_kind_first(
-                key.span,
-                &format!("{kind}.{name}"),
-                removal,
-            ));
+        // If the dialect has a symbol with this name, the built-in symbol may not be the intended one.
+        if self.root.names.may_define(key.kind, &key.name.name) {
+            return diagnostic;
         }
-
-        if key.is_formerly_built_in() {
-            return Some(legacy_syntax::former_owner(owner.span, invalid_reference::CODE));
-        }
-        if self.root.can_adopt(key) {
-            let definitions = self.insert_definitions(file, &take_undefined());
-            return Some(legacy_syntax::formerly_shared(key.span, kind, name, definitions));
-        }
-
-        // The symbol of another dialect, which a dialect cannot refer to.
-        let diagnostic = invalid_reference::other_dialect(&owner.as_name(), dialect, kind);
-        if self.root.names.may_define(key.kind, name) {
-            return Some(diagnostic);
-        }
-        Some(diagnostic.fix_if_any(key.to_built_in()))
+        diagnostic.fix_if_any(key.to_built_in())
     }
 
     /// Checks that a symbol of this dialect is defined.
@@ -123,6 +142,22 @@ impl RootChecker<'_> {
             code: key.kind.unknown_code(),
         };
         Some(unknown.in_dialect(&self.root.names.of_kind(key.kind), key.to_built_in()))
+    }
+
+    /// Returns the edit that defines the adoptable symbols in `file` that have no definition yet, and adds them to
+    /// `adopted`.
+    fn adopt_symbols(&self, file: usize, adopted: &mut AdoptedSymbols<'a>) -> Option<Edit> {
+        let root = self.root;
+
+        let mut undefined = Vec::new();
+        for key in root.files[file].references() {
+            let name = &*key.name.name;
+            let needs_definition = root.can_adopt(key) && !root.names.may_define(key.kind, name);
+            if needs_definition && adopted.insert((key.kind, name)) {
+                undefined.push(key);
+            }
+        }
+        self.insert_definitions(file, &undefined)
     }
 
     /// Returns the edit that adds a definition such as `context "network" {}` for each of the `keys`.
@@ -153,6 +188,13 @@ impl RootChecker<'_> {
     }
 }
 
+/// Returns the diagnostic for `concept.cloud.queue` in the dialect `cloud`. The fix removes the `owner`.
+fn own_kind_first(key: &Key, owner: &SpannedName) -> Diagnostic {
+    let corrected = format!("{}.{}", key.kind.word(), key.name.name);
+    let removal = Span { start: owner.span.start, end: key.name.span.start };
+    legacy_syntax::own_kind_first(key.span, &corrected, removal)
+}
+
 impl Key {
     /// Returns the fix that refers to the built-in symbol with this name, if there is one.
     pub(super) fn to_built_in(&self) -> Option<Fix> {
@@ -172,6 +214,28 @@ impl Key {
 }
 
 impl Root {
+    fn classify_reference<'a>(&'a self, key: &'a Key) -> ReferenceTarget<'a> {
+        let Some(owner) = &key.owner else { return ReferenceTarget::Own };
+        if &*owner.name == builtins::OWNER {
+            return ReferenceTarget::BuiltIn;
+        }
+        let Some(dialect) = self.names.owner.as_deref() else { return ReferenceTarget::Unknown };
+
+        if &*owner.name == dialect {
+            if key.is_kind_first() {
+                ReferenceTarget::OwnKindFirst { owner }
+            } else {
+                ReferenceTarget::Own
+            }
+        } else if key.is_formerly_built_in() {
+            ReferenceTarget::BuiltInWithFormerOwner { owner }
+        } else if self.can_adopt(key) {
+            ReferenceTarget::Adoptable
+        } else {
+            ReferenceTarget::Foreign { owner, dialect }
+        }
+    }
+
     /// Checks whether all rules and links of the dialect were read, and all references resolve.
     pub(super) fn is_resolved(&self) -> bool {
         *self.is_resolved.get_or_init(|| {

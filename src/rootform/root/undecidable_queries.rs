@@ -4,6 +4,10 @@
 //! target { rules = [cloud.rule.bucket] }
 //! assert = exists(contexts(rf.context.network)) # the rule `bucket` has no such `context` block
 //! ```
+//!
+//! A *link* is a `context`, `relation` or `contribution` block of a rule, and its *destination* is its `to`. A query is
+//! *undecided* for a rule without a link that the query could find. The *owner* of a rule is the name of its dialect.
+//! Several dialects with the same name are *copies*, and only what holds for all copies is reported.
 
 use super::policy_index::PolicyIndex;
 use super::{Key, Link, Linked, Root, RuleIndex};
@@ -23,12 +27,8 @@ impl Linked<'_> {
 
         for call in &policy.queries {
             let arguments = &policy.query_arguments[call.arguments.clone()];
-            let Some(subject) = arguments.first() else { continue };
-            if !arguments.iter().filter_map(Key::owner).all(|owner| self.knows(owner)) {
-                continue;
-            }
+            let Some(query) = self.read_query(arguments) else { continue };
 
-            let query = LinkQuery { subject, to: arguments.get(1).map(QualifiedName::in_policy) };
             let rules = self.undecided_rules(policy, &owners, query);
             if rules.is_empty() {
                 continue;
@@ -58,8 +58,16 @@ impl Linked<'_> {
         owners
     }
 
-    fn knows(&self, owner: &str) -> bool {
-        owner == builtins::OWNER || self.dialects.contains_key(owner)
+    /// Returns the query with these `arguments`, unless they refer to a dialect that is not available.
+    fn read_query<'k>(&self, arguments: &'k [Key]) -> Option<LinkQuery<'k>> {
+        let subject = arguments.first()?;
+
+        let is_available =
+            |owner: &str| owner == builtins::OWNER || self.dialects.contains_key(owner);
+        if !arguments.iter().filter_map(Key::owner).all(is_available) {
+            return None;
+        }
+        Some(LinkQuery { subject, to: arguments.get(1).map(QualifiedName::in_policy) })
     }
 
     /// Returns the rules of the dialects `owners` that a policy selects, and for which `query` is always unknown.
@@ -90,9 +98,14 @@ impl Linked<'_> {
             }
             rules.retain(|rule| !self.may_decide(*rule, query));
 
-            if rules.is_empty() || !root.is_resolved() {
+            if rules.is_empty() {
                 return Vec::new();
             }
+            // A mistake in the dialect may hide the link.
+            if !root.is_resolved() {
+                return Vec::new();
+            }
+
             sort::by_key(&mut rules, |rule| rule.label);
             common_rules = Some(rules);
         }
@@ -103,23 +116,31 @@ impl Linked<'_> {
     /// Checks whether a query may have a result for `rule`.
     fn may_decide(&self, rule: TargetedRule<'_>, query: LinkQuery<'_>) -> bool {
         let subject = QualifiedName::in_policy(query.subject);
-        if subject.names_link() {
-            return rule.destinations(subject).any(|to| query.to.is_none_or(|wanted| wanted == to));
+        if subject.is_context_or_relation() {
+            rule.destinations(subject).any(|to| query.to.is_none_or(|wanted| wanted == to))
+        } else {
+            self.may_have_contribution(rule, query.subject)
         }
+    }
 
-        // The query is for contributions. Other dialects can only contribute to a built-in concept.
-        let receives_from = |root: &Root| rule.may_receive(query.subject, root);
+    /// Checks whether `contributions(contributor)` may find a contribution to `rule`.
+    fn may_have_contribution(&self, rule: TargetedRule<'_>, contributor: &Key) -> bool {
+        let contributor_owner = QualifiedName::in_policy(contributor).owner;
+        let receives_from = |root: &Root| rule.may_receive(contributor, root);
         let has_built_in_concept =
             rule.concept().is_some_and(|concept| concept.owner == builtins::OWNER);
 
-        if subject.owner == rule.owner || !has_built_in_concept {
-            receives_from(rule.root)
-        } else if subject.owner == builtins::OWNER {
-            !self.complete
-                || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
-        } else {
-            self.copies(subject.owner).any(receives_from)
+        // Other dialects can only contribute to a built-in concept.
+        if contributor_owner == rule.owner || !has_built_in_concept {
+            return receives_from(rule.root);
         }
+        if contributor_owner != builtins::OWNER {
+            return self.copies(contributor_owner).any(receives_from);
+        }
+
+        // Any dialect can have rules for a built-in contributor, even a dialect that is not available.
+        !self.complete
+            || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
     }
 
     /// Returns the help for a `query` that is always unknown for the `rules`.
@@ -131,7 +152,7 @@ impl Linked<'_> {
         rules: &[TargetedRule<'_>],
     ) -> String {
         let subject = QualifiedName::in_policy(query.subject);
-        if !subject.names_link() {
+        if !subject.is_context_or_relation() {
             return undecidable_query::no_contribution(&subject.to_string());
         }
 
@@ -142,20 +163,8 @@ impl Linked<'_> {
             return undecidable_query::no_link(&subject.to_string());
         };
 
-        let queries_for_link = policy
-            .query_arguments
-            .iter()
-            .filter(|key| QualifiedName::in_policy(key) == subject)
-            .count();
-        let corrected_query = LinkQuery { to: Some(destination), ..query };
-        let remedy = if queries_for_link > 1 {
-            QueryRemedy::Merge
-        } else if self.undecided_rules(policy, owners, corrected_query).is_empty() {
-            QueryRemedy::Replace
-        } else {
-            QueryRemedy::Omit
-        };
-
+        let remedy =
+            self.choose_remedy(policy, owners, LinkQuery { to: Some(destination), ..query });
         let rule_without_link =
             rules.iter().find(|rule| rule.destinations(subject).next().is_none());
         undecidable_query::other_target(
@@ -164,6 +173,29 @@ impl Linked<'_> {
             remedy,
             rule_without_link.map(|rule| rule.name().to_string()).as_deref(),
         )
+    }
+
+    /// Returns what to do about a wrong destination. `corrected` is the query with a destination that a rule has.
+    fn choose_remedy(
+        &self,
+        policy: &PolicyIndex,
+        owners: &[&str],
+        corrected: LinkQuery<'_>,
+    ) -> QueryRemedy {
+        let subject = QualifiedName::in_policy(corrected.subject);
+        let queries_for_link = policy
+            .query_arguments
+            .iter()
+            .filter(|key| QualifiedName::in_policy(key) == subject)
+            .count();
+
+        if queries_for_link > 1 {
+            QueryRemedy::Merge
+        } else if self.undecided_rules(policy, owners, corrected).is_empty() {
+            QueryRemedy::Replace
+        } else {
+            QueryRemedy::Omit
+        }
     }
 }
 
@@ -195,7 +227,7 @@ impl<'a> QualifiedName<'a> {
         Self::in_dialect(key, "")
     }
 
-    fn names_link(self) -> bool {
+    fn is_context_or_relation(self) -> bool {
         matches!(self.kind, SymbolKind::Context | SymbolKind::Relation)
     }
 }

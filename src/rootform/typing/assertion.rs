@@ -1,7 +1,11 @@
 //! Assertions: the conditions in `assert` of policies.
 //!
-//! Every subexpression is a Boolean or a number. Queries are only allowed as arguments of `exists`
-//! and `length`.
+//! ```hcl
+//! assert = exists(contexts(rf.context.network)) && length(relations(aws.relation.reads)) < 3
+//! ```
+//!
+//! Every subexpression is a Boolean or a number. A *query* is a call of `contexts`, `relations` or `contributions`.
+//! Queries are only allowed as arguments of `exists` and `length`.
 
 use super::chain::{as_comparison, unchained};
 use super::operand::noun;
@@ -14,7 +18,7 @@ use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::unresolved_predicate;
 use crate::rootform::condition_syntax::{parentheses, without_parentheses};
 use crate::rootform::expression::{
-    Binary, Call, Expr, Kind, ParsedExpr, Size, StepKind, Traversal,
+    Binary, Call, Expr, Kind, Operator, ParsedExpr, Size, StepKind, Traversal,
 };
 use crate::span::Span;
 
@@ -45,6 +49,15 @@ enum AssertionType {
     Number,
 }
 
+/// How the result of a part of an assertion is used, according to the nearest binary operator around it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ResultUse {
+    /// There is no such operator, or it is `&&` or `||`.
+    Condition,
+    /// The operator is a comparison, such as `==` or `<`.
+    Comparison,
+}
+
 /// Functions that assertions can call.
 pub(super) const FUNCTIONS: [&str; 5] =
     ["exists", "length", "contexts", "relations", "contributions"];
@@ -53,7 +66,9 @@ const QUERIES: [&str; 3] = ["contexts", "relations", "contributions"];
 /// Reports errors in an assertion and returns what it contains.
 pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<'t> {
     let first_diagnostic = report.diagnostics.len();
-    let Some(size) = limits::within(parsed, CODE, report) else { return Assertion::default() };
+    let Some(size) = limits::check_condition_size(parsed, CODE, report) else {
+        return Assertion::default();
+    };
 
     if let Some(error) = form::syntax_error(parsed, "assert") {
         report.push(error);
@@ -61,8 +76,8 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
     }
 
     let expr = parsed.expr.unwrapped();
-    let mut checker = AssertionChecker { report, queries: Vec::new(), is_in_comparison: false };
-    if checker.infer(expr) == Some(AssertionType::Number) {
+    let mut checker = AssertionChecker { report, queries: Vec::new() };
+    if checker.infer(expr, ResultUse::Condition) == Some(AssertionType::Number) {
         checker.report.push(invalid_policy::non_boolean_operand(expr.span, "assert"));
     }
 
@@ -73,28 +88,20 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
 struct AssertionChecker<'a, 'r, 't> {
     report: &'a mut Report<'r>,
     queries: Vec<Query<'t>>,
-    /// Whether the nearest binary operator around the current expression is a comparison.
-    is_in_comparison: bool,
 }
 
 impl<'t> AssertionChecker<'_, '_, 't> {
     /// Returns the type of `expr`, or reports why it is invalid.
-    fn infer(&mut self, expr: &Expr<'t>) -> Option<AssertionType> {
+    fn infer(&mut self, expr: &Expr<'t>, usage: ResultUse) -> Option<AssertionType> {
         let expr = expr.inside_parentheses();
 
         match &expr.kind {
             Kind::Bool(_) => Some(AssertionType::Boolean),
             Kind::Integer(_) => Some(AssertionType::Number),
-            Kind::Paren(inner) => self.infer(inner),
-            Kind::Not(inner) => self.expect(inner, AssertionType::Boolean, "!"),
-            Kind::Binary(binary) => {
-                let was_in_comparison = self.is_in_comparison;
-                self.is_in_comparison = !binary.operator.is_logical();
-                let result = self.infer_binary(expr.span, binary);
-                self.is_in_comparison = was_in_comparison;
-                result
-            }
-            Kind::Call(call) => self.infer_call(expr.span, call),
+            Kind::Paren(inner) => self.infer(inner, usage),
+            Kind::Not(inner) => self.expect(inner, AssertionType::Boolean, "!", usage),
+            Kind::Binary(binary) => self.infer_binary(expr.span, binary),
+            Kind::Call(call) => self.infer_call(expr.span, call, usage),
             Kind::Rejected(_) | Kind::Wrapper(_) => {
                 self.report.push_unsupported(expr, "assert");
                 None
@@ -121,8 +128,9 @@ impl<'t> AssertionChecker<'_, '_, 't> {
         operand: &Expr<'t>,
         expected: AssertionType,
         operator: &str,
+        usage: ResultUse,
     ) -> Option<AssertionType> {
-        let actual = self.infer(operand)?;
+        let actual = self.infer(operand, usage)?;
         if actual == expected {
             return Some(actual);
         }
@@ -137,26 +145,17 @@ impl<'t> AssertionChecker<'_, '_, 't> {
     /// Checks both operands of the operation at `span`, even if the first is invalid.
     fn infer_binary(&mut self, span: Span, binary: &Binary<'t>) -> Option<AssertionType> {
         let Binary { left, operator, right, .. } = binary;
-        let symbol = operator.as_str();
 
-        let left_type = if operator.is_logical() {
-            self.expect(left, AssertionType::Boolean, symbol)
-        } else if !operator.is_ordering() {
-            self.infer(left)
-        } else if let Some(inner) = as_comparison(left) {
+        // 1 < length(facts) < 3
+        let left_type = if operator.is_ordering()
+            && let Some(inner) = as_comparison(left)
+        {
             self.report_chain(span, binary, inner);
             None
         } else {
-            self.expect(left, AssertionType::Number, symbol)
+            self.infer_operand(left, *operator)
         };
-
-        let right_type = if operator.is_logical() {
-            self.expect(right, AssertionType::Boolean, symbol)
-        } else if operator.is_ordering() {
-            self.expect(right, AssertionType::Number, symbol)
-        } else {
-            self.infer(right)
-        };
+        let right_type = self.infer_operand(right, *operator);
 
         // exists(facts) == 1
         if left_type? != right_type? {
@@ -166,10 +165,23 @@ impl<'t> AssertionChecker<'_, '_, 't> {
         Some(AssertionType::Boolean)
     }
 
+    /// Returns the type of an `operand`, or reports why `operator` does not accept it.
+    fn infer_operand(&mut self, operand: &Expr<'t>, operator: Operator) -> Option<AssertionType> {
+        let symbol = operator.as_str();
+        if operator.is_logical() {
+            self.expect(operand, AssertionType::Boolean, symbol, ResultUse::Condition)
+        } else if operator.is_ordering() {
+            self.expect(operand, AssertionType::Number, symbol, ResultUse::Comparison)
+        } else {
+            // `==` and `!=` accept both types.
+            self.infer(operand, ResultUse::Comparison)
+        }
+    }
+
     /// Reports `a < x < b` at `span`, where `inner` is the left side of `outer`.
     fn report_chain(&mut self, span: Span, outer: &Binary<'t>, inner: &Binary<'t>) {
         // A mistake in `a < x` is reported first.
-        if self.infer(&outer.left).is_none() {
+        if self.infer(&outer.left, ResultUse::Comparison).is_none() {
             return;
         }
 
@@ -178,13 +190,18 @@ impl<'t> AssertionChecker<'_, '_, 't> {
         self.report.push(diagnostic.under(invalid_policy::NAME, CODE));
     }
 
-    fn infer_call(&mut self, span: Span, call: &Call<'t>) -> Option<AssertionType> {
+    fn infer_call(
+        &mut self,
+        span: Span,
+        call: &Call<'t>,
+        usage: ResultUse,
+    ) -> Option<AssertionType> {
         let function = &*call.name.text;
         let result = match function {
             "exists" => AssertionType::Boolean,
             "length" => AssertionType::Number,
             _ if is_query(call) => {
-                self.report_bare_query(span, function);
+                self.report_bare_query(span, function, usage);
                 return None;
             }
             _ => {
@@ -205,11 +222,11 @@ impl<'t> AssertionChecker<'_, '_, 't> {
     }
 
     /// Reports a query that is not inside of `exists` or `length`.
-    fn report_bare_query(&mut self, span: Span, query: &str) {
+    fn report_bare_query(&mut self, span: Span, query: &str, usage: ResultUse) {
         let mut diagnostic = invalid_policy::bare_query(span, query, &self.report.quote(span));
 
         // A query that is compared with a number needs `length()` instead.
-        if !self.is_in_comparison {
+        if usage == ResultUse::Condition {
             diagnostic = diagnostic.fix_from_help(Some(Edit::around(span, "exists(", ")")));
         }
         self.report.push(diagnostic);

@@ -91,7 +91,7 @@ pub fn path<'t>(
     position: PathPosition,
     report: &mut Report,
 ) -> Option<Path<'t>> {
-    limits::within(parsed, CODE, report)?;
+    limits::check_traversal_size(parsed, report)?;
     if let Some(error) = form::syntax_error(parsed, position.attribute()) {
         report.push(error.under(invalid_reference::NAME, CODE));
         return None;
@@ -241,7 +241,7 @@ fn check_steps(steps: &[Step]) -> Option<Diagnostic> {
 }
 
 fn check_attribute_name(name: &Name) -> Option<Diagnostic> {
-    if let Some(diagnostic) = limits::check_name_length(name) {
+    if let Some(diagnostic) = limits::name_length_error(name) {
         return Some(diagnostic);
     }
     let reason = attribute_fault(&name.text)?;

@@ -19,7 +19,9 @@ use crate::span::Span;
 /// Reports errors in a condition. Returns its size if it is within the limits, and whether Rootform
 /// accepts it.
 pub fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Size>, bool) {
-    let Some(size) = limits::within(parsed, CODE, report) else { return (None, false) };
+    let Some(size) = limits::check_condition_size(parsed, CODE, report) else {
+        return (None, false);
+    };
     if let Some(error) = form::syntax_error(parsed, "where") {
         report.push(error);
         return (Some(size), false);

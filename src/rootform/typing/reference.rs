@@ -87,7 +87,7 @@ pub fn reference<'t>(
     position: Position,
     report: &mut Report,
 ) -> Option<Symbol<'t>> {
-    limits::within(parsed, CODE, report)?;
+    limits::check_traversal_size(parsed, report)?;
     if let Some(error) = form::syntax_error(parsed, position.attribute()) {
         report.push(error.under(invalid_reference::NAME, CODE));
         return None;

@@ -106,7 +106,7 @@ impl ReferenceNames<'_, '_> {
 
 /// Reports an invalid name of a dialect or a symbol.
 pub(super) fn check_name(name: &Name) -> Option<Diagnostic> {
-    if let Some(diagnostic) = limits::check_name_length(name) {
+    if let Some(diagnostic) = limits::name_length_error(name) {
         return Some(diagnostic);
     }
 

@@ -1,4 +1,7 @@
 //! The level of each lint in a run. Settings are applied in order, so a later setting takes precedence.
+//!
+//! With `warnings = "deny"` and then `style = "warn"`, all lints that were warnings become errors, except for the
+//! lints of the group `style`. The lints with a *fixed level*, such as `syntax-error`, always stay errors.
 
 use super::{Group, LintDeclaration};
 use crate::diagnostic::{Diagnostic, Level, Severity};
@@ -58,26 +61,47 @@ impl std::error::Error for LevelError {}
 /// The level of every lint.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Levels {
-    /// The levels, in the order of [`lints::ALL`].
-    built_in: Vec<Level>,
-    /// The levels of diagnostics that are only warnings by default, in the same order.
-    built_in_warnings: Vec<Level>,
-    /// The names and levels of the custom lints.
-    custom: Vec<(&'static str, Level)>,
+    /// The levels of the built-in lints, in the order of [`lints::ALL`].
+    built_in: Vec<BuiltInLevels>,
+    custom: Vec<CustomLevel>,
+}
+
+/// The levels of the diagnostics of a built-in lint, by their [`Severity`].
+///
+/// By default, a lint at deny reports its uncertain diagnostics as warnings. A level that is set for the lint or
+/// its group applies to both kinds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct BuiltInLevels {
+    /// The level of the lint itself.
+    errors: Level,
+    warnings: Level,
+}
+
+impl BuiltInLevels {
+    fn default_for(lint: &LintDeclaration) -> Self {
+        let level = lint.group.default_level();
+        Self { errors: level, warnings: level.min(Level::Warn) }
+    }
+}
+
+/// The level of a custom lint.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct CustomLevel {
+    lint: &'static str,
+    level: Level,
 }
 
 impl Default for Levels {
     fn default() -> Self {
-        let levels: Vec<Level> =
-            lints::CATALOGUE.iter().map(|lint| lint.group.default_level()).collect();
-        let built_in_warnings = levels.iter().map(|level| (*level).min(Level::Warn)).collect();
-        Self { built_in: levels, built_in_warnings, custom: Vec::new() }
+        let built_in = lints::CATALOGUE.iter().map(|lint| BuiltInLevels::default_for(lint));
+        Self { built_in: built_in.collect(), custom: Vec::new() }
     }
 }
 
 impl Levels {
     /// Returns the default levels, including the levels that the `custom` lints declare.
     pub(super) fn with_custom(custom: Vec<(&'static str, Level)>) -> Self {
+        let custom = custom.into_iter().map(|(lint, level)| CustomLevel { lint, level }).collect();
         Self { custom, ..Self::default() }
     }
 
@@ -103,12 +127,7 @@ impl Levels {
             return if level == Level::Deny { Ok(()) } else { Err(LevelError::Fixed(lint.name)) };
         }
 
-        let is_known = LintDeclaration::named(name).is_some()
-            || self.custom_level(name).is_some()
-            || Group::from_name(name).is_some()
-            || SPECIAL_GROUPS.contains(&name)
-            || name == CustomLint::GROUP;
-        if !is_known {
+        if !self.is_known(name) {
             return Err(LevelError::Unknown(name.to_owned()));
         }
 
@@ -117,11 +136,20 @@ impl Levels {
         Ok(())
     }
 
+    /// Checks whether `name` is a lint, or refers to several lints.
+    fn is_known(&self, name: &str) -> bool {
+        LintDeclaration::named(name).is_some()
+            || self.custom_level(name).is_some()
+            || Group::from_name(name).is_some()
+            || SPECIAL_GROUPS.contains(&name)
+            || name == CustomLint::GROUP
+    }
+
     /// Sets the level of the built-in lints that `name` refers to.
     fn set_built_in(&mut self, name: &str, level: Level) {
         let group = Group::from_name(name);
-        for levels in [&mut self.built_in, &mut self.built_in_warnings] {
-            for (lint, current) in lints::CATALOGUE.iter().zip(levels) {
+        for (lint, levels) in lints::CATALOGUE.iter().zip(&mut self.built_in) {
+            for current in [&mut levels.errors, &mut levels.warnings] {
                 let is_named = match name {
                     ALL_LINTS => true,
                     WARNINGS => *current == Level::Warn,
@@ -136,7 +164,7 @@ impl Levels {
 
     /// Sets the level of the custom lints that `name` refers to.
     fn set_custom(&mut self, name: &str, level: Level) {
-        for (lint, current) in &mut self.custom {
+        for CustomLevel { lint, level: current } in &mut self.custom {
             let is_named = [*lint, CustomLint::GROUP, ALL_LINTS].contains(&name)
                 || (name == WARNINGS && *current == Level::Warn);
             if is_named {
@@ -146,14 +174,14 @@ impl Levels {
     }
 
     fn custom_level(&self, name: &str) -> Option<Level> {
-        self.custom.iter().find(|(lint, _)| *lint == name).map(|(_, level)| *level)
+        self.custom.iter().find(|custom| custom.lint == name).map(|custom| custom.level)
     }
 
     /// Returns the level of the lint `name`. An unknown lint has the level deny, so that no
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
         match LintDeclaration::position(name) {
-            Some(position) => self.built_in[position],
+            Some(position) => self.built_in[position].errors,
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }
     }
@@ -172,8 +200,8 @@ impl Levels {
         };
 
         match diagnostic.severity() {
-            Severity::Warning => self.built_in_warnings[position],
-            Severity::Error => self.built_in[position],
+            Severity::Warning => self.built_in[position].warnings,
+            Severity::Error => self.built_in[position].errors,
         }
     }
 }

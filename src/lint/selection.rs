@@ -1,4 +1,7 @@
 //! The lints that `--select` and `--ignore` choose.
+//!
+//! `--select style --ignore byte-order-mark` runs the lints of the group `style`, except for that lint. The lints
+//! with a *fixed level*, such as `syntax-error`, always run. All other lints are *optional*.
 
 use super::level::ALL_LINTS;
 use super::{Group, Level, LevelError, Levels, LintDeclaration, LintSet};

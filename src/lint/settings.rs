@@ -1,5 +1,8 @@
 //! The lints that run on each file, with their levels: a combination of the command line and the
 //! configuration.
+//!
+//! More lints can *run* than are *reported*. With `--select unused-allow`, the other lints are *unselected*: they
+//! run to find out which suppressions are used, and their own diagnostics are dropped.
 
 use super::custom::CustomLints;
 use super::level::{WARNINGS, refers_to};
@@ -14,6 +17,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 pub use super::overrides::LintOverrides;
+
+/// The path under which the settings of all files without a configuration are cached. No file has this path.
+const WITHOUT_CONFIG: &str = "";
 
 /// The lint settings of a file.
 pub(crate) struct FileLintSettings {
@@ -42,7 +48,7 @@ impl FileLintSettings {
     /// overrides, all files of a configuration share them.
     pub(crate) fn of(path: &Path, config: &Config, files: Files<'_>) -> Arc<Self> {
         if config.path.is_none() {
-            files.get(Path::new(""))
+            files.get(Path::new(WITHOUT_CONFIG))
         } else if config.settings.overrides.is_empty() {
             files.get(&config.directory.join(FILE_NAME))
         } else {
@@ -72,8 +78,8 @@ impl FileLintSettings {
 
 impl Derived for FileLintSettings {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        // The empty path is the key for all files without a configuration; see `Settings::of`.
-        let config = if path.as_os_str().is_empty() { Arc::default() } else { files.config(path) };
+        let config =
+            if path.as_os_str() == WITHOUT_CONFIG { Arc::default() } else { files.config(path) };
         let custom = CustomLints::of(&config, files);
         let no_overrides = LintOverrides::default();
         let command_line = files.option().unwrap_or(&no_overrides);
@@ -90,21 +96,31 @@ impl Derived for FileLintSettings {
         let mut passes = running.passes(Options::of(&config, &path));
         passes.migrations.clone_from(&custom.migrations);
         passes.custom_names = suppressible_names(&custom.lints);
-
-        // With `[[overrides]]`, a custom lint runs even if it is off for this file, because it may be on for
-        // a different file of the same unit.
-        let has_overrides = !config.settings.overrides.is_empty();
-        for lint in &custom.lints {
-            let is_selected = command_line.selects_custom(lint.name)
-                && (levels.is_enabled(lint.name) || has_overrides);
-            if is_selected || unselected.contains(&lint.name) {
-                passes.custom.push(Arc::clone(lint));
-            }
-        }
+        passes.custom = custom
+            .lints
+            .iter()
+            .filter(|lint| {
+                is_custom_selected(lint, command_line, &levels, &config)
+                    || unselected.contains(&lint.name)
+            })
+            .cloned()
+            .collect();
 
         let fix_entries = fix_entries(&config, &path);
         Self { levels, fix_entries, reported, unselected, running, passes: Arc::new(passes) }
     }
+}
+
+/// Checks whether a custom lint has to run for the sake of its own diagnostics.
+fn is_custom_selected(
+    lint: &CustomLint,
+    command_line: &LintOverrides,
+    levels: &Levels,
+    config: &Config,
+) -> bool {
+    // With `[[overrides]]`, a lint that is off for this file may be on for a different file of the same unit.
+    let may_be_enabled = levels.is_enabled(lint.name) || !config.settings.overrides.is_empty();
+    may_be_enabled && command_line.selects_custom(lint.name)
 }
 
 /// Returns the names by which an `allow` comment can refer to the `custom` lints.

@@ -1,4 +1,13 @@
 //! Converts the value of an old attribute to the form that its replacement expects.
+//!
+//! The `value` of a migration is called its *conversion*. With `value = !old`, the simplest correct form is chosen:
+//!
+//! | Old value | New value |
+//! | --- | --- |
+//! | `true` | `false` |
+//! | `!var.on` | `var.on` |
+//! | `var.on`, which is never `null` | `!var.on` |
+//! | `var.on`, which may be `null` | `var.on == null ? null : !var.on` |
 
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
 use super::item::has_comments_in_value;
@@ -125,7 +134,8 @@ impl ItemRewriter<'_> {
             return Err(MigrationError::unusual_form(attribute));
         }
 
-        if rule.is_required || old_values.iter().all(Type::is_never_null) {
+        let is_never_null = rule.is_required || old_values.iter().all(Type::is_never_null);
+        if is_never_null {
             return conversion
                 .substitute(old, &old_source, self.line_break)
                 .or_unusual_form(attribute);

@@ -1,12 +1,22 @@
 //! Reports the settings that custom migrations replace. A team writes these migrations in `*.lint.hcl`.
+//!
+//! An *item* is an attribute or a block, and a *setting* is all items with one name in a block. With a migration from
+//! `cpu_count` to `cpus`, each item of the old setting is reported as deprecated:
+//!
+//! ```hcl
+//! module "web" {
+//!   cpu_count = 2 # the fix renames it to `cpus`
+//! }
+//! ```
 
 use super::MAX_FIX_COPIES;
 use super::error::{MigrationError, MigrationResult};
 use super::in_place::fix_title;
 use super::item::name_span;
-use super::matching::{MatchFinder, MigrationMatch};
+use super::matching::{MatchFinder, MatchedSettings, MigrationMatch};
 use super::rewriter::{ItemRewriter, ItemRule};
 use crate::analysis::{FileReport, RefusedFix};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, are_disjoint};
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
@@ -41,7 +51,7 @@ pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<MigrationMa
         return Vec::new();
     }
 
-    let finder = MatchFinder::new(&migrations, Some(context)).written_only();
+    let finder = MatchFinder::new(&migrations, Some(context), MatchedSettings::Written);
     first_for_each_setting(finder.search_module(context.sources()))
 }
 
@@ -54,7 +64,7 @@ pub(crate) fn check_file(
     report: &mut FileReport,
 ) {
     let migrations = for_language(migrations, language);
-    let finder = MatchFinder::new(&migrations, None).written_only();
+    let finder = MatchFinder::new(&migrations, None, MatchedSettings::Written);
     let matches = first_for_each_setting(finder.search_document(document, schema));
 
     let can_rewrite = is_written_by_hand(document);
@@ -66,21 +76,7 @@ pub(crate) fn check_file(
             Err(MigrationError::new(Refusal::NotWrittenByHand))
         };
 
-        for (index, diagnostic) in matched.deprecations().enumerate() {
-            let mut diagnostic = diagnostic.into_public();
-            match &fix {
-                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),
-                Ok(_) => {
-                    let refusal = MigrationRefusal::FixedByEarlierDiagnostic.into();
-                    report.refusals.push(RefusedFix::new(&diagnostic, refusal));
-                }
-                Err(error) => {
-                    error.add_place(&mut diagnostic, matched.block.file, |_, span| span.into());
-                    report.refusals.push(RefusedFix::new(&diagnostic, error.refusal()));
-                }
-            }
-            deprecations.push(diagnostic);
-        }
+        deprecations.extend(matched.deprecations_with_fix(&fix, &mut report.refusals));
     }
 
     // If a schema deprecates the same name, the diagnostic of the migration replaces its diagnostic.
@@ -126,6 +122,33 @@ impl MigrationMatch<'_> {
             };
             self.attach_subject(diagnostic.label(&label))
         })
+    }
+
+    /// Returns the diagnostics of the setting with their common `fix`. Adds the reason to `refusals` for each
+    /// diagnostic that gets no fix.
+    fn deprecations_with_fix(
+        &self,
+        fix: &MigrationResult<Fix>,
+        refusals: &mut Vec<RefusedFix>,
+    ) -> Vec<Diagnostic> {
+        let mut diagnostics: Vec<_> =
+            self.deprecations().map(FullDiagnostic::into_public).collect();
+
+        for (index, diagnostic) in diagnostics.iter_mut().enumerate() {
+            match fix {
+                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),
+                Ok(_) => {
+                    let refusal = MigrationRefusal::FixedByEarlierDiagnostic.into();
+                    refusals.push(RefusedFix::new(diagnostic, refusal));
+                }
+                Err(error) => {
+                    // Only one file is checked, so the obstacle is in the file of the diagnostic.
+                    error.add_place(diagnostic, self.block.file, |_file, span| span.into());
+                    refusals.push(RefusedFix::new(diagnostic, error.refusal()));
+                }
+            }
+        }
+        diagnostics
     }
 
     /// Returns the fix for all items of the setting, without regard to references to it.

@@ -1,4 +1,13 @@
 //! The edits that rename, convert, move, copy or remove a setting inside of its block.
+//!
+//! An *item* is an attribute or a block, and a *setting* is all items with one name in a block. A setting that only
+//! gets a new name or value is edited where it stands. Any other setting is rewritten to *fragments*, the texts of
+//! new items with the paths of their blocks. The fragment `filter.prefix` joins an existing block:
+//!
+//! ```hcl
+//! prefix = "logs/" # moves into `filter`
+//! filter {}
+//! ```
 
 use super::body_edits::{ItemSpacing, append_to_block, remove_items, replace_item};
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
@@ -116,6 +125,7 @@ impl ItemRewriter<'_> {
                 .extend(fragments.extract_if(.., |fragment| fragment.parent().is_some()));
 
             for fragment in &fragments {
+                // A fragment with the old name takes the place of the old item.
                 if fragment.path != [&*setting.name] {
                     check_room_for(setting.parent, fragment)?;
                 }
@@ -149,6 +159,7 @@ impl ItemRewriter<'_> {
         let mut edits = Vec::new();
         for parent_type in parent_types {
             match BlockSetting::new(block, &parent_type).items[..] {
+                // The block is created below, when the remaining fragments are joined.
                 [] => {}
                 [parent] if parent.is_block() && !parent.is("dynamic") => {
                     let children = BodyFragment::take_children(&mut fragments, &parent_type);
@@ -161,19 +172,29 @@ impl ItemRewriter<'_> {
             }
         }
 
+        edits.extend(self.append_fragments(block, fragments, item_count)?);
+        Ok(edits)
+    }
+
+    /// Returns the edit that adds fragments after the `item_count` items of a block, unless there are no fragments.
+    fn append_fragments(
+        &self,
+        block: Node<'_>,
+        fragments: Vec<BodyFragment>,
+        item_count: usize,
+    ) -> MigrationResult<Option<Edit>> {
+        let Some(first) = fragments.first() else { return Ok(None) };
         for fragment in &fragments {
             check_room_for(block, fragment)?;
         }
 
-        let Some(first) = fragments.first() else { return Ok(edits) };
         let spacing = if first.becomes_block() && item_count > 0 {
             ItemSpacing::BlankLine
         } else {
             ItemSpacing::None
         };
         let code = BodyFragment::join(fragments, self.line_break);
-        edits.push(append_to_block(block, &code, spacing).or_unusual_form(block)?);
-        Ok(edits)
+        Ok(Some(append_to_block(block, &code, spacing).or_unusual_form(block)?))
     }
 }
 

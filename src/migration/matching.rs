@@ -1,4 +1,13 @@
 //! Finds the blocks that migrations apply to.
+//!
+//! An *item* is an attribute or a block, and a *setting* is all items with one name in a block. A *match* is a
+//! migration with one of its old names in a block that it selects. For `blocks = ["module.*"]` and
+//! `from = "cpu_count"`, both of these blocks have a match:
+//!
+//! ```hcl
+//! module "web" { cpu_count = 2 } # the setting is written
+//! module "queue" {}              # the setting is not written, and only matches in `MatchedSettings::All`
+//! ```
 
 use super::setting::BlockSetting;
 use crate::diagnostic::Diagnostic;
@@ -30,7 +39,8 @@ pub(crate) fn migration_matches<'a>(
         return Vec::new();
     }
 
-    MatchFinder::new(migrations, Some(context)).search_module(context.sources())
+    MatchFinder::new(migrations, Some(context), MatchedSettings::All)
+        .search_module(context.sources())
 }
 
 /// Like [`migration_matches`], in any module. Only literals are known in the conditions.
@@ -38,7 +48,7 @@ pub(crate) fn matches_in_sources<'a>(
     sources: &'a ModuleSources<'a>,
     migrations: &[&'a Migration],
 ) -> Vec<MigrationMatch<'a>> {
-    MatchFinder::new(migrations, None).search_module(sources)
+    MatchFinder::new(migrations, None, MatchedSettings::All).search_module(sources)
 }
 
 /// A setting in a block that a migration applies to. The setting need not be written.
@@ -60,6 +70,29 @@ impl MigrationMatch<'_> {
     }
 }
 
+/// The settings that a search returns.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum MatchedSettings {
+    /// The settings that a block has.
+    Written,
+    /// The settings that a block does not have too, since their defaults may change.
+    All,
+}
+
+/// The way from the top level to a block.
+struct BlockPath<'a> {
+    top_level_header: Span,
+    /// The headers of the blocks around the block, and then its own header.
+    headers: Vec<BlockHeader<'a>>,
+}
+
+impl BlockPath<'_> {
+    /// Returns the types of the blocks below the top level.
+    fn nested_types(&self) -> Vec<String> {
+        self.headers[1..].iter().map(|header| header.block_type().to_owned()).collect()
+    }
+}
+
 /// Walks the blocks of a module or a file, and collects the matches of some migrations.
 pub(super) struct MatchFinder<'s, 'a> {
     migrations: &'s [&'a Migration],
@@ -67,11 +100,7 @@ pub(super) struct MatchFinder<'s, 'a> {
     by_block_type: HashMap<Cow<'a, str>, Rc<[&'a Migration]>>,
     /// The source of values and schemas in Terraform.
     module: Option<&'s ModuleContext<'a>>,
-    /// Whether a setting only matches if it is written.
-    is_written_only: bool,
-    /// The headers of the current block and of the blocks around it.
-    headers: Vec<BlockHeader<'a>>,
-    top_level_header: Span,
+    settings: MatchedSettings,
     matches: Vec<MigrationMatch<'a>>,
 }
 
@@ -79,21 +108,15 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
     pub(super) fn new(
         migrations: &'s [&'a Migration],
         module: Option<&'s ModuleContext<'a>>,
+        settings: MatchedSettings,
     ) -> Self {
         Self {
             migrations,
             by_block_type: HashMap::default(),
             module,
-            is_written_only: false,
-            headers: Vec::new(),
-            top_level_header: Span::default(),
+            settings,
             matches: Vec::new(),
         }
-    }
-
-    /// Leaves out the settings that a block does not have.
-    pub(super) fn written_only(self) -> Self {
-        Self { is_written_only: true, ..self }
     }
 
     pub(super) fn search_module(
@@ -124,9 +147,7 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
         items: &mut dyn Iterator<Item = Node<'a>>,
         schema: BlockSchema<'a>,
     ) {
-        for BlockWithSchema { node: block, mut schema, .. } in
-            blocks_of_types(items, schema, &|_| true)
-        {
+        for BlockWithSchema { node: block, mut schema, .. } in all_blocks(items, schema) {
             let candidates = self.candidates(block.name());
             if candidates.is_empty() {
                 continue;
@@ -137,8 +158,9 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
             {
                 schema.member = module.schema(declaration);
             }
-            self.top_level_header = block.header();
-            self.visit_block(block, schema, &candidates);
+
+            let mut path = BlockPath { top_level_header: block.header(), headers: Vec::new() };
+            self.visit_block(block, schema, &candidates, &mut path);
         }
     }
 
@@ -151,50 +173,58 @@ impl<'s, 'a> MatchFinder<'s, 'a> {
         Rc::clone(candidates)
     }
 
+    /// Adds the matches in a block and in its nested blocks. `path` leads to its parent, and is restored at the end.
     fn visit_block(
         &mut self,
         block: Node<'a>,
         schema: BlockSchema<'a>,
         candidates: &[&'a Migration],
+        path: &mut BlockPath<'a>,
     ) {
-        self.headers.push(BlockHeader::of(block));
-        let migrations = migrations_at_or_below(&self.headers, candidates);
+        path.headers.push(BlockHeader::of(block));
+        let migrations = migrations_at_or_below(&path.headers, candidates);
 
         for &migration in &migrations {
-            if migration.is_for(&self.headers)
+            if migration.is_for(&path.headers)
                 && condition_holds(migration.condition.as_ref(), block, schema.member, self.module)
             {
-                self.add_matches(block, migration);
+                self.add_matches(block, migration, path);
             }
         }
 
         if !migrations.is_empty() {
-            for child in blocks_of_types(&mut block.items().iter(), schema, &|_| true) {
-                self.visit_block(child.node, child.schema, &migrations);
+            for child in all_blocks(&mut block.items().iter(), schema) {
+                self.visit_block(child.node, child.schema, &migrations, path);
             }
         }
-        self.headers.pop();
+        path.headers.pop();
     }
 
-    /// Adds a match for each old name of a migration that applies to the current `block`.
-    fn add_matches(&mut self, block: Node<'a>, migration: &'a Migration) {
+    /// Adds a match for each old name of a migration that applies to `block`.
+    fn add_matches(&mut self, block: Node<'a>, migration: &'a Migration, path: &BlockPath<'a>) {
         for name in &migration.from {
             let setting = BlockSetting::new(block, name);
-            if self.is_written_only && !setting.is_written() {
+            if self.settings == MatchedSettings::Written && !setting.is_written() {
                 continue;
             }
 
-            let nested_types =
-                self.headers[1..].iter().map(|header| header.block_type().to_owned()).collect();
             self.matches.push(MigrationMatch {
                 migration,
                 setting,
                 block,
-                top_level_header: self.top_level_header,
-                nested_types,
+                top_level_header: path.top_level_header,
+                nested_types: path.nested_types(),
             });
         }
     }
+}
+
+/// Returns the blocks of any type among `items`.
+fn all_blocks<'a>(
+    items: &mut dyn Iterator<Item = Node<'a>>,
+    schema: BlockSchema<'a>,
+) -> Vec<BlockWithSchema<'a>> {
+    blocks_of_types(items, schema, &|_block_type| true)
 }
 
 fn may_apply_in(migration: &Migration, top_level_type: &str) -> bool {

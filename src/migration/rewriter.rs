@@ -1,4 +1,16 @@
 //! Turns old items into the fragments of new items, as a migration describes. All comments are kept.
+//!
+//! An *item* is an attribute or a block. A [*fragment*](BodyFragment) is the text of one new item, with the path
+//! of blocks that it belongs in. With `to = "cpu_options.core_count"`, the attribute `cpu_core_count = 2` becomes
+//! a fragment that is later joined with others:
+//!
+//! ```hcl
+//! cpu_options {
+//!   core_count = 2
+//! }
+//! ```
+//!
+//! A *variant* is one of several alternatives that a migration lists for the items in an old block.
 
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
 use super::fragment::BodyFragment;
@@ -89,23 +101,10 @@ impl<'a> ItemRewriter<'a> {
         let mut fragments = self.rewrite_code(item, rule)?;
         fragments.extend(rule.change.adds.iter().map(|source| BodyFragment::parse(source)));
 
-        // The comments around a removed item need a fragment too.
-        if fragments.is_empty() {
-            fragments.push(BodyFragment::default());
-        }
-
-        // The comments and a blank line before the item go to its first fragment.
         let before = item.text(Span { start, end: item.extent().start });
-        let leading_comments = before.trim_start();
-        let whitespace = &before[..before.len() - leading_comments.len()];
-        fragments[0].text.insert_str(0, leading_comments);
-        fragments[0].follows_blank_line = whitespace.matches('\n').count() > 1;
-
-        let after = Span { start: item.extent().end, end: extent_with_comments(item).end };
-        fragments.last_mut().or_unusual_form(item)?.text += item.text(after);
-
-        fragments.retain(|fragment| !fragment.text.is_empty());
-        Ok(fragments)
+        let after =
+            item.text(Span { start: item.extent().end, end: extent_with_comments(item).end });
+        Ok(with_surrounding_comments(before, fragments, after))
     }
 
     /// Rewrites an item without the comments around it.
@@ -166,17 +165,8 @@ impl<'a> ItemRewriter<'a> {
             });
         }
 
-        // A `dynamic` block is only copied under its old name, which its iterator may have too.
         if block.is("dynamic") {
-            if !matches!(change.to, ItemDestination::SameName | ItemDestination::Nowhere) {
-                return Err(MigrationError::unusual_form(block));
-            }
-            let text = self.source(block.extent())?;
-            return Ok(vec![BodyFragment {
-                text,
-                is_block: true,
-                ..BodyFragment::item(&name, "")
-            }]);
+            return Ok(vec![self.copy_dynamic_block(block, &name, change)?]);
         }
 
         let after_name = self.source(span_after_name(block))?;
@@ -184,6 +174,21 @@ impl<'a> ItemRewriter<'a> {
             .iter()
             .map(|path| BodyFragment { is_block: true, ..BodyFragment::item(path, &after_name) });
         Ok(copies.collect())
+    }
+
+    /// Copies a `dynamic` block. Refuses to give it a new name, since its iterator may have the old `name` too.
+    fn copy_dynamic_block(
+        &self,
+        block: Node<'_>,
+        name: &str,
+        change: &ItemChange,
+    ) -> MigrationResult<BodyFragment> {
+        if !matches!(change.to, ItemDestination::SameName | ItemDestination::Nowhere) {
+            return Err(MigrationError::unusual_form(block));
+        }
+
+        let text = self.source(block.extent())?;
+        Ok(BodyFragment { text, is_block: true, ..BodyFragment::item(name, "") })
     }
 
     /// Rewrites the contents of a block.
@@ -200,7 +205,8 @@ impl<'a> ItemRewriter<'a> {
         }
 
         let mut fragments = if change.variants.is_empty() {
-            self.rewrite_items(block, &change.items, &[])?
+            let variant_items = &[];
+            self.rewrite_items(block, &change.items, variant_items)?
         } else {
             self.rewrite_with_variant(block, change)?
         };
@@ -225,6 +231,11 @@ impl<'a> ItemRewriter<'a> {
             }
         }
 
+        Err(self.why_no_variant_fits(block, change))
+    }
+
+    /// Returns the error for a block that no variant covers.
+    fn why_no_variant_fits(&self, block: Node<'_>, change: &BodyChange) -> MigrationError {
         // An obstacle that no variant avoids tells the author what to change. To find such an obstacle, try
         // again with a variant that accepts the items of all variants as they are.
         let lenient_items: Vec<_> = change
@@ -237,9 +248,11 @@ impl<'a> ItemRewriter<'a> {
                 change: ItemChange::default(),
             })
             .collect();
-        self.rewrite_items(block, &change.items, &lenient_items)?;
 
-        Err(MigrationError::for_item(block, ItemProblem::UnknownContents))
+        match self.rewrite_items(block, &change.items, &lenient_items) {
+            Err(obstacle) => obstacle,
+            Ok(_) => MigrationError::for_item(block, ItemProblem::UnknownContents),
+        }
     }
 
     /// Rewrites the items in a block. Refuses if the block has an item that is in neither list.
@@ -277,6 +290,32 @@ impl<'a> ItemRewriter<'a> {
         }
         Ok(fragments)
     }
+}
+
+/// Adds the text `before` an old item to the first of its `fragments`, and the text `after` it to the last.
+fn with_surrounding_comments(
+    before: &str,
+    mut fragments: Vec<BodyFragment>,
+    after: &str,
+) -> Vec<BodyFragment> {
+    // The comments around a removed item need a fragment too.
+    if fragments.is_empty() {
+        fragments.push(BodyFragment::default());
+    }
+
+    let leading_comments = before.trim_start();
+    let whitespace = &before[..before.len() - leading_comments.len()];
+    let first = &mut fragments[0];
+    first.text.insert_str(0, leading_comments);
+    first.follows_blank_line = whitespace.matches('\n').count() > 1;
+
+    if let Some(last) = fragments.last_mut() {
+        last.text += after;
+    }
+
+    // A removed item without comments leaves nothing.
+    fragments.retain(|fragment| !fragment.text.is_empty());
+    fragments
 }
 
 /// Adds a `default` before the first block, unless a fragment sets it already.

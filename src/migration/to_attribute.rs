@@ -7,6 +7,9 @@
 //! ```
 //!
 //! These blocks become `set = [{ name = "a" }, { name = "b" }]`.
+//!
+//! A *setting* is all blocks with one name in a body. The `member` is the attribute in the provider's schema. The
+//! *heading* of a block is the comments above it that a blank line separates from it.
 
 use super::body_edits::{remove_items_with_headings, replace_item};
 use super::error::{MigrationError, MigrationResult, OrUnusualForm};
@@ -38,6 +41,29 @@ pub(super) fn takes_objects(member: &SchemaMember) -> bool {
     member.body().is_some() && !member.is(flag::BLOCK | flag::READ_ONLY)
 }
 
+/// Returns the form that the blocks of a setting have as the attribute `member`. Refuses if they cannot become
+/// that attribute.
+fn value_form(setting: &BlockSetting<'_>, member: &SchemaMember) -> MigrationResult<ValueForm> {
+    let items = &setting.items;
+    if !takes_objects(member) || !items.iter().any(|item| item.is_block()) {
+        return Err(MigrationError::NoMigration);
+    }
+
+    let old_attribute = items.iter().copied().find(|item| !item.is_block());
+    if let Some(attribute) = old_attribute.or(setting.parent.attribute(&member.name)) {
+        return Err(MigrationError::for_item(attribute, ItemProblem::AlsoSetAsAttribute));
+    }
+
+    match *member.layers {
+        [] => match items.get(1) {
+            Some(&second) => Err(MigrationError::for_item(second, ItemProblem::RepeatedBlock)),
+            None => Ok(ValueForm::Object),
+        },
+        [CollectionKind::List | CollectionKind::Set] => Ok(ValueForm::List),
+        _ => Err(MigrationError::for_item(items[0], ItemProblem::NotObjects)),
+    }
+}
+
 impl ItemRewriter<'_> {
     /// Returns the edits that replace the blocks of a setting with the attribute `member`.
     pub(super) fn to_attribute(
@@ -48,26 +74,8 @@ impl ItemRewriter<'_> {
         let Some((&first, later_blocks)) = setting.items.split_first() else {
             return Err(MigrationError::NoMigration);
         };
-        if !takes_objects(member) || !setting.items.iter().any(|item| item.is_block()) {
-            return Err(MigrationError::NoMigration);
-        }
-
+        let form = value_form(setting, member)?;
         let name = &member.name;
-        let old_attribute = setting.items.iter().copied().find(|item| !item.is_block());
-        if let Some(attribute) = old_attribute.or(setting.parent.attribute(name)) {
-            return Err(MigrationError::for_item(attribute, ItemProblem::AlsoSetAsAttribute));
-        }
-
-        let form = match *member.layers {
-            [] => ValueForm::Object,
-            [CollectionKind::List | CollectionKind::Set] => ValueForm::List,
-            _ => return Err(MigrationError::for_item(first, ItemProblem::NotObjects)),
-        };
-        if form == ValueForm::Object
-            && let Some(&second) = later_blocks.first()
-        {
-            return Err(MigrationError::for_item(second, ItemProblem::RepeatedBlock));
-        }
 
         // The expression for a single `dynamic` block is a list already.
         let needs_list =
@@ -92,35 +100,48 @@ impl ItemRewriter<'_> {
         member: &SchemaMember,
     ) -> MigrationResult<String> {
         let line_break = self.line_break;
-        let has_dynamic = blocks.iter().any(|block| block.is("dynamic"));
+        let first = blocks[0];
+
+        if !blocks.iter().any(|block| block.is("dynamic")) {
+            let elements = self.blocks_to_lines(blocks, first, member)?;
+            return Ok(format!("[{line_break}{elements}]"));
+        }
 
         let mut arguments = Vec::new();
         for group in blocks.chunk_by(|left, right| left.is("dynamic") == right.is("dynamic")) {
-            let mut elements = String::new();
-            for &block in group {
-                // The heading of the first block stays above the list.
-                let heading = heading_of(block);
-                if block.extent() != blocks[0].extent() && !heading.is_empty() {
-                    elements += line_break;
-                    elements += heading;
-                }
+            let lines = self.blocks_to_lines(group, first, member)?;
 
-                let element = self.block_to_expression(block, member, ValueForm::List)? + ",";
-                elements += &self.with_block_comments(block, &element);
-                elements += line_break;
-            }
-
-            if !has_dynamic {
-                return Ok(format!("[{line_break}{elements}]"));
-            }
-
+            // Each `dynamic` block is a list already. Adjacent other blocks share one list.
             if group[0].is("dynamic") {
-                arguments.push(elements);
+                arguments.push(lines);
             } else {
-                arguments.push(format!("[{line_break}{elements}],{line_break}"));
+                arguments.push(format!("[{line_break}{lines}],{line_break}"));
             }
         }
         Ok(format!("concat({line_break}{})", arguments.concat()))
+    }
+
+    /// Returns the expression for each block, with its comments, a comma and a line break. The heading of the
+    /// `first` block of the setting is left out, since it stays above the attribute.
+    fn blocks_to_lines(
+        &self,
+        blocks: &[Node<'_>],
+        first: Node<'_>,
+        member: &SchemaMember,
+    ) -> MigrationResult<String> {
+        let mut lines = String::new();
+        for &block in blocks {
+            let heading = heading_of(block);
+            if block.extent() != first.extent() && !heading.is_empty() {
+                lines += self.line_break;
+                lines += heading;
+            }
+
+            let element = self.block_to_expression(block, member, ValueForm::List)? + ",";
+            lines += &self.with_block_comments(block, &element);
+            lines += self.line_break;
+        }
+        Ok(lines)
     }
 
     /// Surrounds the new `code` for a block with those comments of the block that the code does not contain.

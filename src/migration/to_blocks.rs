@@ -20,6 +20,36 @@ use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::types::Type;
 
+/// The body of each new block, with placeholders. Only built-in migrations have one, so its text is not user code.
+struct BlockTemplate {
+    text: String,
+}
+
+impl BlockTemplate {
+    /// Checks whether there is a block for each element, and not one for the whole value.
+    fn is_for_each_element(&self) -> bool {
+        self.text.contains("each.")
+    }
+
+    /// Checks whether it reads an attribute of the element, as in `each.value.name`.
+    fn selects_from_element(&self) -> bool {
+        self.text.contains("each.value.")
+    }
+
+    fn with_whole_value(&self, value: &str) -> String {
+        self.text.replace("old", value)
+    }
+
+    fn with_element(&self, index: usize, element: &str) -> String {
+        self.text.replace("each.key", &index.to_string()).replace("each.value", element)
+    }
+
+    /// Returns the `content` of a `dynamic` block whose iterator has this name.
+    fn with_iterator(&self, name: &str) -> String {
+        self.text.replace("each.", &format!("{name}."))
+    }
+}
+
 impl ItemRewriter<'_> {
     /// Returns the edits that replace the attribute of a setting with blocks.
     pub(super) fn to_blocks(
@@ -37,9 +67,8 @@ impl ItemRewriter<'_> {
             self.check_need(attribute, need)?;
         }
 
-        let template = change.content.join(self.line_break);
-        let is_for_each_element = template.contains("each.");
-        let blocks = if is_for_each_element {
+        let template = BlockTemplate { text: change.content.join(self.line_break) };
+        let blocks = if template.is_for_each_element() {
             check_not_set(setting.parent, block_type)?;
 
             if let Some(elements) = self.literal_elements(attribute, &tree, &template) {
@@ -50,7 +79,7 @@ impl ItemRewriter<'_> {
             }
         } else {
             let old_value = self.source(attribute.value_span())?;
-            self.block_text(block_type, &template.replace("old", &old_value))
+            self.block_text(block_type, &template.with_whole_value(&old_value))
         };
 
         // An empty list becomes no block at all.
@@ -66,23 +95,25 @@ impl ItemRewriter<'_> {
         &self,
         attribute: Node<'_>,
         tree: &ValueTree<'_>,
-        template: &str,
+        template: &BlockTemplate,
     ) -> Option<Vec<String>> {
         let elements = unwrapped(tree.expression()).as_array()?;
 
-        let selects_from_element = template.contains("each.value.");
-        if selects_from_element || has_comments_in_value(attribute) {
+        if template.selects_from_element() || has_comments_in_value(attribute) {
             return None;
         }
         elements.iter().map(|element| self.source(tree.span_of(element)).ok()).collect()
     }
 
-    fn blocks_for_elements(&self, block_type: &str, template: &str, elements: &[String]) -> String {
+    fn blocks_for_elements(
+        &self,
+        block_type: &str,
+        template: &BlockTemplate,
+        elements: &[String],
+    ) -> String {
         let mut blocks = Vec::new();
         for (index, element) in elements.iter().enumerate() {
-            let body =
-                template.replace("each.key", &index.to_string()).replace("each.value", element);
-            blocks.push(self.block_text(block_type, &body));
+            blocks.push(self.block_text(block_type, &template.with_element(index, element)));
         }
         blocks.join(&self.line_break.repeat(2))
     }
@@ -105,10 +136,9 @@ impl ItemRewriter<'_> {
             .or_unusual_form(attribute)
     }
 
-    fn dynamic_block(&self, block_type: &str, template: &str, for_each: &str) -> String {
+    fn dynamic_block(&self, block_type: &str, template: &BlockTemplate, for_each: &str) -> String {
         // The iterator has the name of the block.
-        let content_body = template.replace("each.", &format!("{block_type}."));
-        let content = self.block_text("content", &content_body);
+        let content = self.block_text("content", &template.with_iterator(block_type));
 
         let blank_line = self.line_break.repeat(2);
         let body = format!("for_each = {for_each}{blank_line}{content}");

@@ -1,4 +1,8 @@
 //! The schemas that the command line and the configuration make available.
+//!
+//! A schema has one of three sources. An *export* is a file with the output of `terraform providers schema -json`
+//! that the user names, and takes precedence. Otherwise the version in use [chooses](super::choice) among the
+//! *built-in* releases and the releases that `rf providers --save` has *saved* in the repository.
 
 use super::choice::{ReleaseCandidate, choose};
 use super::export::InvalidExport;
@@ -41,10 +45,17 @@ pub(crate) struct ProviderCatalog {
     exported: Vec<Arc<ProviderSchema>>,
     upgrades: Vec<ProviderUpgrade>,
     has_builtin: bool,
-    /// Why an export cannot be read. Nothing is checked then.
+    /// The message for the last export that cannot be read. No provider has a schema then.
     pub(crate) error: Option<String>,
     /// The choices among built-in schemas. Most modules of a repository have the same constraints.
-    choices: Mutex<HashMap<(String, Vec<VersionConstraint>), SchemaChoice>>,
+    choices: Mutex<HashMap<SchemaRequest, SchemaChoice>>,
+}
+
+/// All that a choice among built-in schemas depends on.
+#[derive(PartialEq, Eq, Hash)]
+struct SchemaRequest {
+    address: String,
+    constraints: Vec<VersionConstraint>,
 }
 
 impl ProviderCatalog {
@@ -124,8 +135,8 @@ impl ProviderCatalog {
 
         let mut choices = self.choices.lock().unwrap_or_else(PoisonError::into_inner);
         choices
-            .entry((address.to_owned(), constraints))
-            .or_insert_with_key(|(_, constraints)| choose(address, &candidates, constraints))
+            .entry(SchemaRequest { address: address.to_owned(), constraints })
+            .or_insert_with_key(|request| choose(address, &candidates, &request.constraints))
             .clone()
     }
 }
@@ -147,13 +158,14 @@ impl Derived for ProviderCatalog {
         for path in settings.provider_schemas.iter().chain(&options.exports) {
             match &files.get::<ExportFile>(path).providers {
                 Ok(providers) => exported.extend_from_slice(providers),
-                Err(ExportError { message, details }) => {
+                Err(export_error) => {
                     // A configuration must not make `rf` quote a file from outside of its repository.
                     let may_quote = options.exports.contains(path)
                         || !is_outside(path, &files.repository(directory));
-                    error = Some(match details {
-                        Some(details) if may_quote => format!("{message}: {details}"),
-                        _ => message.clone(),
+                    error = Some(if may_quote {
+                        export_error.message_with_details()
+                    } else {
+                        export_error.message.clone()
                     });
                 }
             }
@@ -179,6 +191,15 @@ struct ExportError {
     message: String,
     /// What is wrong with the content. The details can quote the content.
     details: Option<InvalidExport>,
+}
+
+impl ExportError {
+    fn message_with_details(&self) -> String {
+        match &self.details {
+            Some(details) => format!("{}: {details}", self.message),
+            None => self.message.clone(),
+        }
+    }
 }
 
 impl Derived for ExportFile {

@@ -2,6 +2,17 @@
 //!
 //! Providers also make incompatible changes within a major version. A version without a schema of its own
 //! therefore gets the union of an earlier and a later release.
+//!
+//! A *release* is a version whose schema is known. It is *built in*, or *saved* in the repository by
+//! `rf providers --save`. A built-in release comes from an *export* of Terraform, or from the less complete
+//! *bindings* of the CDK. A *variant*, such as `google-beta`, uses the built-in releases of another provider.
+//!
+//! With the releases 5.0.0 and 5.100.0, [`choose`] takes these steps for `version = "5.30.0"`:
+//!
+//! 1. It finds the major versions that are likely in use, here only 5.
+//! 2. It finds the [bounds](ReleaseBounds) in each of them, here both releases.
+//! 3. It rates how well the bounds describe the version, here as [`VersionFit::Between`].
+//! 4. It loads the releases, and returns the schema that all equal choices share.
 
 use super::release::SchemaRelease;
 use super::saved::SavedFile;
@@ -15,11 +26,11 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 /// How many of the major versions that a constraint allows, from the newest on, are likely in use.
 const LIKELY_MAJORS: usize = 2;
 
-/// The providers that were chosen so far. Each caches its definitions.
+/// The schemas that were chosen so far. Each caches its definitions.
 static CHOSEN: LazyLock<Mutex<HashMap<ChoiceKey, Arc<ProviderSchema>>>> =
     LazyLock::new(Mutex::default);
 
-/// What identifies a chosen provider. Releases are identified by their addresses in memory, which the provider
+/// What identifies a [`ReleaseChoice`]. Releases are identified by their addresses in memory, which the schema
 /// keeps alive.
 #[derive(PartialEq, Eq, Hash)]
 struct ChoiceKey {
@@ -43,48 +54,65 @@ pub(super) fn choose(
     let used = used_majors(address, &majors, constraints)?;
 
     let is_of_variant =
-        builtin::is_variant(address) && used.iter().any(|bounds| !bounds.newest.is_saved());
+        builtin::is_variant(address) && used.iter().any(|bounds| !bounds.upper.is_saved());
     let fit = match &used[..] {
-        [bounds] if !is_of_variant => constraints
-            .iter()
-            .map(|constraint| bounds.fit(address, constraint))
-            .fold(VersionFit::Exact, VersionFit::max),
+        [bounds] if !is_of_variant => bounds.worst_fit(address, constraints),
         _ => VersionFit::Uncertain,
     };
 
+    // A version before the upper bound can still have the names that were removed since the lower bound.
     let mut releases = Vec::new();
     if fit.is_older() {
-        releases.push(used[0].early.load()?);
+        releases.push(used[0].lower.load()?);
     }
     for bounds in &used {
-        releases.push(bounds.newest.load()?);
+        releases.push(bounds.upper.load()?);
     }
 
     let first_used = majors.partition_point(|major| major.number() < used[0].major.number());
-    let previous_major = majors[..first_used]
-        .last()
-        .and_then(|major| major.last_built_in().unwrap_or(major.last()).load().ok());
-    let next_major =
-        majors.get(first_used + used.len()).and_then(|major| major.last_built_in()?.load().ok());
+    let previous_major = majors[..first_used].last().and_then(|major| major.load_as_previous());
+    let next_major = majors.get(first_used + used.len()).and_then(|major| major.load_as_next());
 
-    let identity = |release: &Arc<SchemaRelease>| Arc::as_ptr(release).addr();
-    let key = ChoiceKey {
-        previous_major: previous_major.as_ref().map(identity),
-        releases: releases.iter().map(identity).collect(),
-        fit,
-        is_of_variant,
-    };
+    let choice = ReleaseChoice { releases, previous_major, next_major, fit, is_of_variant };
+    Ok(choice.into_shared_schema())
+}
 
-    let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
-    let provider = chosen.entry(key).or_insert_with(|| {
-        let versions = releases.iter().map(|release| release.version.clone()).collect();
-        let mut provider = ProviderSchema::new(releases, fit, SchemaSource::Releases { versions });
-        provider.is_of_variant = is_of_variant;
-        provider.previous_major = previous_major;
-        provider.next_major = next_major;
-        Arc::new(provider)
-    });
-    Ok(Arc::clone(provider))
+/// The result of a choice. The fields become those of a [`ProviderSchema`].
+struct ReleaseChoice {
+    releases: Vec<Arc<SchemaRelease>>,
+    previous_major: Option<Arc<SchemaRelease>>,
+    next_major: Option<Arc<SchemaRelease>>,
+    fit: VersionFit,
+    is_of_variant: bool,
+}
+
+impl ReleaseChoice {
+    /// Returns the schema of an equal earlier choice, or else creates the schema and remembers it.
+    fn into_shared_schema(self) -> Arc<ProviderSchema> {
+        let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
+        Arc::clone(chosen.entry(self.key()).or_insert_with(|| Arc::new(self.into_schema())))
+    }
+
+    fn key(&self) -> ChoiceKey {
+        let identity = |release: &Arc<SchemaRelease>| Arc::as_ptr(release).addr();
+        ChoiceKey {
+            previous_major: self.previous_major.as_ref().map(identity),
+            releases: self.releases.iter().map(identity).collect(),
+            fit: self.fit,
+            is_of_variant: self.is_of_variant,
+        }
+    }
+
+    fn into_schema(self) -> ProviderSchema {
+        let versions = self.releases.iter().map(|release| release.version.clone()).collect();
+        let source = SchemaSource::Releases { versions };
+
+        let mut schema = ProviderSchema::new(self.releases, self.fit, source);
+        schema.is_of_variant = self.is_of_variant;
+        schema.previous_major = self.previous_major;
+        schema.next_major = self.next_major;
+        schema
+    }
 }
 
 /// Like [`choose`], among the built-in releases.
@@ -193,6 +221,17 @@ impl<'a> MajorVersion<'a> {
         self.releases.iter().rfind(|release| !release.is_saved()).copied()
     }
 
+    /// Loads the release that shows which names the following major version has removed. A broken file is
+    /// ignored, since it does not describe a version in use.
+    fn load_as_previous(self) -> Option<Arc<SchemaRelease>> {
+        self.last_built_in().unwrap_or(self.last()).load().ok()
+    }
+
+    /// Loads the release that shows which names this major version adds. Loading a built-in release cannot fail.
+    fn load_as_next(self) -> Option<Arc<SchemaRelease>> {
+        self.last_built_in()?.load().ok()
+    }
+
     /// Returns the first version with this major number that a constraint allows.
     fn lowest_in(self, constraint: &VersionConstraint) -> Option<Version> {
         constraint
@@ -225,8 +264,8 @@ impl<'a> MajorVersion<'a> {
     fn bounds(self, constraints: &[VersionConstraint]) -> ReleaseBounds<'a> {
         ReleaseBounds {
             major: self,
-            early: self.lower_bound(constraints).unwrap_or(self.releases[0]),
-            newest: self.upper_bound(constraints).unwrap_or(self.last()),
+            lower: self.lower_bound(constraints).unwrap_or(self.releases[0]),
+            upper: self.upper_bound(constraints).unwrap_or(self.last()),
         }
     }
 
@@ -264,20 +303,28 @@ impl<'a> MajorVersion<'a> {
 /// The two releases of a major version that enclose the versions in use. They can be the same release.
 struct ReleaseBounds<'a> {
     major: MajorVersion<'a>,
-    early: ReleaseCandidate<'a>,
-    newest: ReleaseCandidate<'a>,
+    lower: ReleaseCandidate<'a>,
+    upper: ReleaseCandidate<'a>,
 }
 
 impl ReleaseBounds<'_> {
+    /// Returns the worst [fit](Self::fit) for any of the `constraints`.
+    fn worst_fit(&self, address: &str, constraints: &[VersionConstraint]) -> VersionFit {
+        constraints
+            .iter()
+            .map(|constraint| self.fit(address, constraint))
+            .fold(VersionFit::Exact, VersionFit::max)
+    }
+
     /// Returns how well the two releases describe the versions that a constraint allows.
     fn fit(&self, address: &str, constraint: &VersionConstraint) -> VersionFit {
-        let early = self.early.version();
-        let newest = self.newest.version();
+        let lower = self.lower.version();
+        let upper = self.upper.version();
 
-        let first_unknown = if builtin::is_last_release(address, newest) {
-            Version::start_of(newest.major + 1)
+        let first_unknown = if builtin::is_last_release(address, upper) {
+            Version::start_of(upper.major + 1)
         } else {
-            newest.next()
+            upper.next()
         };
         if constraint.lowest_from(&first_unknown).is_some() {
             return VersionFit::Uncertain;
@@ -286,11 +333,11 @@ impl ReleaseBounds<'_> {
         let Some(oldest_allowed) = self.major.lowest_in(constraint) else {
             return VersionFit::Uncertain;
         };
-        if constraint.allows(newest) {
+        if constraint.allows(upper) {
             VersionFit::Exact
-        } else if oldest_allowed >= *early {
+        } else if oldest_allowed >= *lower {
             VersionFit::Between
-        } else if early == newest {
+        } else if lower == upper {
             // A single release does not show what earlier releases had.
             VersionFit::Uncertain
         } else {

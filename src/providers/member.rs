@@ -1,4 +1,11 @@
 //! Attributes and blocks of providers, as types and as schema bodies.
+//!
+//! The type of a member is a *leaf* inside of any number of *layers*, which are collections. In
+//! `list(map(object({ port = number })))`, the layers are a list and a map, and the leaf is an object. The *body* of
+//! that leaf has the member `port`.
+//!
+//! A member has two types. Its *value* is the type of a reference to it, and its *constraint* is the type that an
+//! assigned value is converted to.
 
 use super::flag;
 use super::rules::{LazyRules, MemberRules};

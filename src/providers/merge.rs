@@ -1,4 +1,7 @@
 //! Union of two versions of a definition, which accepts what either of them accepts.
+//!
+//! A *definition* is a top-level type such as `aws_instance`, and its *members* are its attributes and blocks. If
+//! one version requires `name` and the other has `title` in its place, the union has both as optional members.
 
 use super::flag;
 use super::member::{MemberBody, MemberLeaf, SchemaMember};
@@ -67,6 +70,7 @@ impl MemberMerger {
             (Box::default(), MemberLeaf::Value(Type::UNKNOWN))
         };
 
+        // A maximum or rules that only one version has do not hold for the union.
         let max = match (old.max, new.max) {
             (Some(old), Some(new)) => Some(old.max(new)),
             _ => None,

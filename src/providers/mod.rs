@@ -13,6 +13,7 @@ mod kind;
 mod member;
 mod merge;
 mod provider;
+mod registry;
 mod release;
 mod replacements;
 mod rules;

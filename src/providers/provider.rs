@@ -1,16 +1,25 @@
 //! The schema of a provider, for all of its versions that can be in use.
+//!
+//! A *release* is a version of the provider whose schema is known. It comes from an *export*, the output of
+//! `terraform providers schema -json`, or from the less complete *bindings* of the CDK.
+//!
+//! A *definition* is a top-level type, such as the resource type `aws_instance`. Its *members* are its attributes
+//! and nested blocks. *Rules* are what the provider demands of a member besides its type, such as a maximum length.
 
 use super::choice::choose_built_in;
 use super::merge::{VersionGap, merge};
 use super::release::SchemaRelease;
-use super::{DefinitionKind, SchemaMember, builtin, flag, is_misspelled, replacements};
+use super::{DefinitionKind, SchemaMember, builtin, flag, is_misspelled, registry, replacements};
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 
-/// How well a schema describes the version in use.
+/// The number of variants of [`DefinitionKind`].
+const KIND_COUNT: usize = 8;
+
+/// How well a schema describes the version in use. The variants are ordered from the best fit to the worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(crate) enum VersionFit {
     /// The schema is an export, or belongs to exactly that version.
@@ -49,7 +58,7 @@ pub(crate) struct ProviderSchema {
     /// The built-in schema that a module without constraints gets.
     unconstrained: OnceLock<Option<Arc<Self>>>,
     /// The definitions that have been looked up so far, for each [`DefinitionKind`].
-    definitions: [RwLock<HashMap<SmolStr, Arc<SchemaMember>>>; 8],
+    definitions: [RwLock<HashMap<SmolStr, Arc<SchemaMember>>>; KIND_COUNT],
 }
 
 impl ProviderSchema {
@@ -126,10 +135,12 @@ impl ProviderSchema {
             | DefinitionKind::List
             | DefinitionKind::Identity => true,
             DefinitionKind::Ephemeral => newest.names(kind).is_empty(),
-            DefinitionKind::Resource | DefinitionKind::Data | DefinitionKind::Configuration => (1
-                ..path.len())
-                .filter_map(|end| newest.member_at(kind, &path[..end]))
-                .any(|parent| parent.is(flag::INHERITED)),
+            DefinitionKind::Resource | DefinitionKind::Data | DefinitionKind::Configuration => {
+                // The bindings lack the parts of an inherited block.
+                let mut parents =
+                    (1..path.len()).filter_map(|end| newest.member_at(kind, &path[..end]));
+                parents.any(|parent| parent.is(flag::INHERITED))
+            }
         }
     }
 
@@ -275,33 +286,7 @@ impl ProviderSchema {
 
     /// Returns the URL of the documentation of a definition, if the provider is in the public registry.
     pub(crate) fn documentation(&self, kind: DefinitionKind, name: &str) -> Option<String> {
-        let address = self.address();
-        let is_public = address.matches('/').count() == 1;
-        if !is_public || !is_plain_url_path(address) || !is_plain_url_path(name) {
-            return None;
-        }
-
-        // The page of `aws_vpc` is called `vpc`.
-        let page = name.split_once('_').map_or(name, |(_, page)| page);
-        let path = match kind {
-            DefinitionKind::Resource | DefinitionKind::Identity => format!("/resources/{page}"),
-            DefinitionKind::Data => format!("/data-sources/{page}"),
-            DefinitionKind::Ephemeral => format!("/ephemeral-resources/{page}"),
-            DefinitionKind::Function => format!("/functions/{name}"),
-            DefinitionKind::Action => format!("/actions/{page}"),
-            DefinitionKind::List => format!("/list-resources/{page}"),
-            DefinitionKind::Configuration => String::new(),
-        };
-
-        let version = if self.is_user_export() {
-            "latest".to_owned()
-        } else {
-            self.newest().version.to_string()
-        };
-        Some(format!("https://registry.terraform.io/providers/{address}/{version}/docs{path}"))
+        let version = if self.is_user_export() { None } else { Some(&self.newest().version) };
+        registry::documentation_url(self.address(), version, kind, name)
     }
-}
-
-fn is_plain_url_path(text: &str) -> bool {
-    text.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '/' | '-' | '_'))
 }

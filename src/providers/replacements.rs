@@ -17,11 +17,11 @@ pub(super) fn add_missing(
         return definition;
     }
 
-    let successor = successor();
+    let Some(successor) = successor() else { return definition };
+
     let mut members = definition.members().to_vec();
     for member in &mut members {
         if lacks_replacement(member)
-            && let Some(successor) = &successor
             && let Some(later_member) = successor.get(&member.name)
         {
             Arc::make_mut(member).replacement.clone_from(&later_member.replacement);
@@ -30,9 +30,7 @@ pub(super) fn add_missing(
 
     let completed = Arc::make_mut(&mut definition);
     completed.leaf = MemberLeaf::Object(Arc::new(MemberBody::new(members)));
-    if lacks_replacement(completed)
-        && let Some(successor) = &successor
-    {
+    if lacks_replacement(completed) {
         completed.replacement.clone_from(&successor.replacement);
     }
     definition

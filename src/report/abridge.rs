@@ -1,4 +1,8 @@
 //! Shortens the output on a terminal, so that the probable mistakes of a first run fit on few screens.
+//!
+//! *Advice* is a warning about code that works, such as an unused variable. A *repeat* is a diagnostic with the
+//! same lint and message as an earlier diagnostic. The user has *asked for* a lint by using `--select`, or by
+//! raising it to `deny`.
 
 use super::{FileReport, unformatted};
 use crate::diagnostic::full::FullDiagnostic;
@@ -66,7 +70,7 @@ fn take_advice<'a>(
     is_asked_for: &dyn Fn(&str) -> bool,
 ) -> Vec<FileReport<'a>> {
     let is_removed = |(level, diagnostic): &mut (Level, FullDiagnostic)| {
-        may_fold(*level, diagnostic.lint, is_asked_for) && is_advice(*level, diagnostic.lint)
+        may_leave_out(*level, diagnostic.lint, is_asked_for) && is_advice(*level, diagnostic.lint)
     };
 
     let mut advice = Vec::new();
@@ -79,11 +83,12 @@ fn take_advice<'a>(
 
 /// Checks whether a diagnostic may be left out as advice or as a repeat. A user who raises a lint to `deny` has
 /// asked for it too.
-fn may_fold(level: Level, name: &str, is_asked_for: &dyn Fn(&str) -> bool) -> bool {
+fn may_leave_out(level: Level, name: &str, is_asked_for: &dyn Fn(&str) -> bool) -> bool {
     let is_raised = level == Level::Deny
         && LintDeclaration::named(name)
             .is_some_and(|lint| lint.group.default_level() != Level::Deny);
-    !is_raised && name != unformatted::NAME && !is_asked_for(name)
+    let must_be_shown = is_raised || name == unformatted::NAME || is_asked_for(name);
+    !must_be_shown
 }
 
 fn is_advice(level: Level, name: &str) -> bool {
@@ -124,7 +129,7 @@ fn merge_repeats(reports: &mut [FileReport<'_>], is_asked_for: &dyn Fn(&str) -> 
 
     for report in reports {
         report.diagnostics.retain_mut(|(level, diagnostic)| {
-            if !may_fold(*level, diagnostic.lint, is_asked_for) {
+            if !may_leave_out(*level, diagnostic.lint, is_asked_for) {
                 return true;
             }
 

@@ -6,11 +6,12 @@ use super::snippet::{
     HELP_PREFIX, LabeledSnippet, ShownFile, SnippetLabel, SnippetRenderer, last_line_of, severity,
 };
 use super::{FileReport, NotedLints, Style, escape, suggestion, unformatted};
+use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
-use annotate_snippets::{AnnotationKind, Group, Level as Severity};
+use annotate_snippets::{AnnotationKind, Group, Level as Severity, Message};
 
 /// Appends the diagnostics of `report`, each followed by an empty line.
 pub(super) fn render(
@@ -44,8 +45,6 @@ struct FileRenderer<'a> {
 impl FileRenderer<'_> {
     fn render(&mut self, level: Level, diagnostic: &FullDiagnostic, out: &mut String) {
         let (renderer, snippets) = self.snippets(diagnostic);
-        let help =
-            |text: &str| Severity::HELP.message(escape::wrapped(text, renderer.prose_width()));
 
         let title = severity(level).primary_title(title(diagnostic)).id(diagnostic.lint);
         let mut group = Group::with_title(title).elements(snippets);
@@ -58,23 +57,19 @@ impl FileRenderer<'_> {
         if let Some(text) = &diagnostic.help
             && preview.is_none()
         {
-            group = group.element(help(text));
+            group = group.element(help_line(text, &renderer));
         }
 
-        // A fix that can be shown as a patch gets a group of its own, below the notes.
         let mut patch_group = None;
         if let Some(fix) = &diagnostic.fix {
-            let title = suggestion::title(fix);
-            if let Some(patch) = suggestion::patch(fix, self.file, renderer.source_width()) {
-                let title =
-                    escape::wrapped(&title, self.style.width.saturating_sub(HELP_PREFIX.len()));
-                patch_group = Some(Severity::HELP.secondary_title(title).element(patch));
-            } else {
-                group = group.element(help(&title));
+            match self.show_fix(fix, &renderer) {
+                ShownFix::Title(help) => group = group.element(help),
+                ShownFix::Patch(patch) => patch_group = Some(patch),
             }
         }
 
-        if self.noted_lints.insert(diagnostic.lint) {
+        let is_first_of_lint = self.noted_lints.insert(diagnostic.lint);
+        if is_first_of_lint {
             let note = format!("run `rf explain {}` for details", diagnostic.lint);
             group = group.element(Severity::NOTE.message(note));
         }
@@ -90,6 +85,16 @@ impl FileRenderer<'_> {
             renderer.render(&[Group::with_title(Severity::HELP.secondary_title(text))], out);
             unformatted::render_preview(preview, self.style, out);
         }
+    }
+
+    fn show_fix(&self, fix: &Fix, renderer: &SnippetRenderer) -> ShownFix {
+        let title = suggestion::title(fix);
+        let Some(patch) = suggestion::patch(fix, self.file, renderer.source_width()) else {
+            return ShownFix::Title(help_line(&title, renderer));
+        };
+
+        let title = escape::wrapped(&title, self.style.width.saturating_sub(HELP_PREFIX.len()));
+        ShownFix::Patch(Severity::HELP.secondary_title(title).element(patch))
     }
 
     /// Returns the source at a diagnostic and at its related places, with the renderer that knows their origins.
@@ -117,6 +122,19 @@ impl FileRenderer<'_> {
         }
         (renderer, snippets)
     }
+}
+
+/// The form in which a fix is shown.
+enum ShownFix {
+    /// Only its title, as a help below the source.
+    Title(Message<'static>),
+    /// Its title and the changed lines, in a group of their own below the notes.
+    Patch(Group<'static>),
+}
+
+/// Returns a help that is wrapped to fit below the snippets of `renderer`.
+fn help_line(text: &str, renderer: &SnippetRenderer) -> Message<'static> {
+    Severity::HELP.message(escape::wrapped(text, renderer.prose_width()))
 }
 
 /// Returns the first line of the message, with its code.

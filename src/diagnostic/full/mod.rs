@@ -1,4 +1,8 @@
 //! The engine's own type for a diagnostic: the text that users see, and what the engine knows besides.
+//!
+//! A mistake can depend on the values of variables. An *environment* is one set of inputs for a root module, such
+//! as `env/prod.tfvars`. A *run* is an environment with the calls that lead to a module, such as
+//! `envs/prod: module.disk`.
 
 mod precedence;
 mod remedy;
@@ -25,19 +29,26 @@ pub(crate) struct FullDiagnostic {
     /// What users see. Its `fix` only has the edits in the file of the diagnostic.
     text: Diagnostic,
     subject: Option<Arc<DiagnosticSubject>>,
-    /// The environments whose inputs cause it, such as `prod` or `env/prod.tfvars`.
-    environments: Vec<String>,
-    /// The files with the inputs of the scenarios in which it shows.
-    input_files: BTreeSet<PathBuf>,
-    /// The runs in which it shows. There are none if it does not depend on the inputs of a run.
-    failing_runs: Vec<RunNames>,
+    inputs: FailingInputs,
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
     precedence: DiagnosticPrecedence,
+    /// How it is resolved, or why it has no fix.
     remedy: Remedy,
     /// The first release of a provider that accepts the result of its fix.
     fix_needs: Option<Arc<ProviderRelease>>,
+    /// The lines to show, if it is about a file that is not formatted.
     format_preview: Option<Arc<FormatPreview>>,
+}
+
+/// The inputs with which a diagnostic shows. All fields are empty if it does not depend on inputs.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+struct FailingInputs {
+    /// The names of the environments, such as `prod` or `env/prod.tfvars`.
+    environments: Vec<String>,
+    /// The files that set the inputs.
+    files: BTreeSet<PathBuf>,
+    runs: Vec<RunNames>,
 }
 
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
@@ -72,41 +83,41 @@ impl FullDiagnostic {
     }
 
     pub(crate) fn environments(&self) -> &[String] {
-        &self.environments
+        &self.inputs.environments
     }
 
     pub(crate) const fn input_files(&self) -> &BTreeSet<PathBuf> {
-        &self.input_files
+        &self.inputs.files
     }
 
     /// Adds the environments and the files with whose inputs it shows.
     pub(crate) fn add_inputs(&mut self, environments: &[String], files: &BTreeSet<PathBuf>) {
         for environment in environments {
-            if !self.environments.contains(environment) {
-                self.environments.push(environment.clone());
+            if !self.inputs.environments.contains(environment) {
+                self.inputs.environments.push(environment.clone());
             }
         }
-        self.input_files.extend(files.iter().cloned());
+        self.inputs.files.extend(files.iter().cloned());
     }
 
     /// Returns the names of all runs in which it shows. Returns `None` if it does not depend on the inputs of a
     /// run, or if there are too many runs.
     pub(crate) fn failing_runs(&self) -> Option<BTreeSet<String>> {
-        let names = RunNames::list(&self.failing_runs)?;
+        let names = RunNames::list(&self.inputs.runs)?;
         if names.is_empty() { None } else { Some(names) }
     }
 
     pub(crate) fn set_failing_runs(&mut self, runs: RunNames) {
-        self.failing_runs = vec![runs];
+        self.inputs.runs = vec![runs];
     }
 
     /// Adds the runs of `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
         // If either diagnostic shows with any inputs, the mistake does not depend on a run.
-        if self.failing_runs.is_empty() || repeat.failing_runs.is_empty() {
-            self.failing_runs.clear();
-        } else if self.failing_runs.last() != repeat.failing_runs.last() {
-            self.failing_runs.extend_from_slice(&repeat.failing_runs);
+        if self.inputs.runs.is_empty() || repeat.inputs.runs.is_empty() {
+            self.inputs.runs.clear();
+        } else if self.inputs.runs.last() != repeat.inputs.runs.last() {
+            self.inputs.runs.extend_from_slice(&repeat.inputs.runs);
         }
     }
 
@@ -121,10 +132,10 @@ impl FullDiagnostic {
 
     /// Returns the message for a format that has no room for related places.
     pub(crate) fn message_with_environments(&self) -> String {
-        if self.environments.is_empty() {
+        if self.inputs.environments.is_empty() {
             return self.message.clone();
         }
-        format!("{} (fails with {})", self.message, listed(&self.environments, "and"))
+        format!("{} (fails with {})", self.message, listed(&self.inputs.environments, "and"))
     }
 
     /// Changes the text with one of the methods of [`Diagnostic`].
@@ -177,9 +188,7 @@ impl From<Diagnostic> for FullDiagnostic {
         Self {
             text,
             subject: None,
-            environments: Vec::new(),
-            input_files: BTreeSet::new(),
-            failing_runs: Vec::new(),
+            inputs: FailingInputs::default(),
             provider: None,
             precedence: DiagnosticPrecedence::Only,
             remedy: Remedy::InText,

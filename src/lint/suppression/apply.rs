@@ -1,11 +1,19 @@
 //! Applying suppressions to the diagnostics of a file, and finding the unused suppressions.
 //!
-//! The cover of a suppression is the span in which it applies, such as the block below the comment. The
-//! target of a name in `allow(…)` is the lint or set of lints that the name refers to.
+//! The *cover* of a suppression is the span in which it applies. The *target* of a name in `allow(…)` is the lint or
+//! set of lints that the name refers to. A name is *used* if it suppresses a diagnostic.
+//!
+//! ```hcl
+//! # rf-lint: allow(untyped-variable, legacy-lookup)
+//! variable "region" {}
+//! ```
+//!
+//! Here, the cover is the comment and the block. The first name is used, and `unused-allow` reports the second.
+//! Such a diagnostic can be suppressed in turn, so [`UsageTracker::into_unused`] works in two rounds.
 
 use super::spans::{InnerSpans, OuterSpans, first_byte};
 use super::target::AllowTarget;
-use super::tflint::TflintCovers;
+use super::tflint::CoversByLint;
 use super::{Directives, Suppression, UnusedSuppression};
 use crate::diagnostic::Diagnostic;
 use crate::lint::is_syntax_error;
@@ -28,8 +36,8 @@ impl Directives {
         let (mut kept, unused) = self.apply_allows(diagnostics, has_run);
 
         if !self.tflint_covers.is_empty() {
-            let covers = TflintCovers::of(self);
-            kept.retain(|diagnostic| !covers.suppress(diagnostic.borrow()));
+            let covers = CoversByLint::new(&self.tflint_covers);
+            kept.retain(|diagnostic| !covers.is_suppressed(diagnostic.borrow()));
         }
         (kept, unused)
     }
@@ -48,7 +56,7 @@ impl Directives {
         let mut tracker = UsageTracker::new(&self.allows);
         tracker.remove_suppressed(&mut diagnostics);
 
-        let unused = if has_syntax_errors { Vec::new() } else { tracker.report_unused(&has_run) };
+        let unused = if has_syntax_errors { Vec::new() } else { tracker.into_unused(&has_run) };
         (diagnostics, unused)
     }
 }
@@ -82,49 +90,65 @@ impl<'a> UsageTracker<'a> {
 
         diagnostics.retain(|diagnostic| {
             let Diagnostic { lint, span, .. } = diagnostic.borrow();
-            !covers_by_lint[lint].any_around(first_byte(*span), None)
+            !covers_by_lint[lint].any_around(first_byte(*span))
         });
     }
 
     /// Returns the diagnostics of `unused-allow` that are not suppressed themselves.
-    fn report_unused(&mut self, has_run: &dyn Fn(&str) -> bool) -> Vec<UnusedSuppression> {
+    fn into_unused(mut self, has_run: &dyn Fn(&str) -> bool) -> Vec<UnusedSuppression> {
         // `allow(unused-allow)` is used if it suppresses the diagnostic about a different unused name. So
         // the names that do not include `unused-allow` are checked first.
         let mut unused: Vec<_> = self
             .allows
             .iter()
-            .filter_map(|allow| allow.check_unused(excludes_unused_allow, has_run))
+            .filter_map(|allow| allow.unused_diagnostic(excludes_unused_allow, has_run))
             .collect();
         self.remove_suppressed(&mut unused);
 
-        // `reported` collects the suppressions with unused names. Whole suppressions are precise enough,
-        // because a cover never begins or ends within a suppression.
-        let starts = self.allows.iter().map(|allow| allow.suppression.span.start);
-        let mut reported = InnerSpans::with_starts(starts);
+        unused.extend(self.into_unused_in_second_round(has_run));
+        unused
+    }
 
-        // A name whose lint has not run may be unused, and then needs the `allow(unused-allow)` around it.
-        for allow in &self.allows {
-            if allow.unused_names(excludes_unused_allow).next().is_some() {
-                reported.insert(allow.suppression.span);
-            }
-        }
-
-        // The names that include `unused-allow` remain. They are checked from last to first, because a
-        // suppression comes before the suppressions that it covers.
+    /// Returns the diagnostics about the names that include `unused-allow`. Such a name is used if its cover has a
+    /// suppression that may be reported.
+    fn into_unused_in_second_round(
+        mut self,
+        has_run: &dyn Fn(&str) -> bool,
+    ) -> Vec<UnusedSuppression> {
+        let mut reported = self.spans_with_other_unused_names();
         let covers = self.covers(includes_unused_allow);
+
+        // The order is from last to first, because a suppression comes before the suppressions that it covers.
+        let mut unused = Vec::new();
         for (index, allow) in self.allows.iter_mut().enumerate().rev() {
             allow.mark_used(includes_unused_allow, &reported);
+            let Some(diagnostic) = allow.unused_diagnostic(includes_unused_allow, has_run) else {
+                continue;
+            };
+            reported.insert(allow.suppression.span);
 
-            if let Some(diagnostic) = allow.check_unused(includes_unused_allow, has_run) {
-                reported.insert(allow.suppression.span);
-
-                // A suppression does not suppress the diagnostic about itself.
-                if !covers.any_around(allow.suppression.span, Some(index)) {
-                    unused.push(diagnostic);
-                }
+            // A suppression does not suppress the diagnostic about itself.
+            if !covers.any_other_around(allow.suppression.span, index) {
+                unused.push(diagnostic);
             }
         }
         unused
+    }
+
+    /// Returns the spans of the suppressions with an unused name that does not include `unused-allow`. Whole
+    /// suppressions are precise enough, because a cover never begins or ends within a suppression.
+    fn spans_with_other_unused_names(&self) -> InnerSpans {
+        let starts = self.allows.iter().map(|allow| allow.suppression.span.start);
+        let mut spans = InnerSpans::with_starts(starts);
+
+        // This includes a name whose lint has not run. It may be unused, and then needs the
+        // `allow(unused-allow)` around it.
+        for allow in &self.allows {
+            if allow.unused_names(excludes_unused_allow).next().is_some() {
+                spans.insert(allow.suppression.span);
+            }
+        }
+        spans
     }
 
     /// Returns the covers of the suppressions with a matching target. Each cover is stored with the index of
@@ -138,7 +162,7 @@ impl<'a> UsageTracker<'a> {
                 covers.push((cover, index));
             }
         }
-        OuterSpans::of(covers)
+        OuterSpans::with_owners(covers)
     }
 }
 
@@ -170,7 +194,7 @@ impl<'a> TrackedAllow<'a> {
     }
 
     /// Returns a diagnostic if some names with a matching target are unused, although all of their lints have run.
-    fn check_unused(
+    fn unused_diagnostic(
         &self,
         is_match: fn(AllowTarget) -> bool,
         has_run: &dyn Fn(&str) -> bool,

@@ -2,6 +2,9 @@
 //!
 //! It caches the results of its searches, so that the time stays linear however many suppressions
 //! there are.
+//!
+//! *Code* is any token but a comment or a line break. An *element* is an entry in brackets, such as `f(1, 2)` in
+//! `[f(1, 2), 3]`. Tokens are identified by their indexes.
 
 use crate::syntax::comments;
 use crate::syntax::token::{Token, TokenKind};
@@ -14,22 +17,63 @@ pub(super) struct TokenCursor<'a> {
     previous: Option<usize>,
     /// The kind of the last passed token that is neither a comment nor a line break.
     previous_code: Option<TokenKind>,
-    /// The brackets around the current token, from the outside to the inside.
-    open_brackets: Vec<OpenBracket>,
-    /// The number of `open_brackets` that were opened on earlier lines.
-    brackets_of_earlier_lines: usize,
+    brackets: BracketStack,
+    cache: SearchCache,
+}
+
+/// The brackets around the current token, and how the current line has changed them.
+///
+/// ```hcl
+/// rules = [{
+///   port = 80
+/// }, { # `[` is from an earlier line, the first `{` is closed on this line, and the second is opened on it
+/// ```
+#[derive(Default)]
+struct BracketStack {
+    /// The open brackets, from the outside to the inside.
+    open: Vec<OpenBracket>,
+    /// The number of `open` brackets that were opened on earlier lines.
+    from_earlier_lines: usize,
     /// The index of the outermost bracket that was opened on an earlier line, and closed on this line.
     closed_on_line: Option<usize>,
-    /// For each opening bracket, the index of its closing bracket. Computed on demand.
-    closing_brackets: Vec<usize>,
-    /// The token at which [`Self::next_code`] stopped last.
-    cached_next_code: usize,
-    /// The last call of [`Self::end_with_comments`].
-    cached_end: Option<CachedCall<u32>>,
-    /// The last call of [`Self::end_of_line_with_brackets`].
-    cached_line_end: Option<CachedCall<usize>>,
-    /// The last result of [`Self::comments_above`].
-    cached_comments_above: Range<usize>,
+}
+
+impl BracketStack {
+    /// Moves past the token at `index`.
+    fn advance(&mut self, index: usize, kind: TokenKind) {
+        if kind.opens() {
+            self.open.push(OpenBracket { index, element_end: 0 });
+        } else if kind.closes() {
+            let closed = self.open.pop();
+            if self.open.len() < self.from_earlier_lines {
+                self.from_earlier_lines = self.open.len();
+                self.closed_on_line = closed.map(|bracket| bracket.index);
+            }
+        } else if kind.ends_line() {
+            self.from_earlier_lines = self.open.len();
+            self.closed_on_line = None;
+        }
+    }
+
+    /// Returns the index of the outermost bracket that the current line has left open.
+    fn opened_on_line(&self) -> Option<usize> {
+        Some(self.open.get(self.from_earlier_lines)?.index)
+    }
+}
+
+/// The results of earlier searches of a [`TokenCursor`].
+#[derive(Default)]
+struct SearchCache {
+    /// The result of [`match_brackets`], which is computed on demand.
+    closing_brackets: Option<Vec<usize>>,
+    /// The token at which [`TokenCursor::next_code`] stopped last.
+    next_code: usize,
+    /// The last call of [`TokenCursor::end_with_comments`].
+    end: Option<CachedCall<u32>>,
+    /// The last call of [`TokenCursor::end_of_line_with_brackets`].
+    line_end: Option<CachedCall<usize>>,
+    /// The last result of [`TokenCursor::comments_above`].
+    comments_above: Range<usize>,
 }
 
 /// The result of a search that has started at a token.
@@ -53,14 +97,8 @@ impl<'a> TokenCursor<'a> {
             tokens,
             previous: None,
             previous_code: None,
-            open_brackets: Vec::new(),
-            brackets_of_earlier_lines: 0,
-            closed_on_line: None,
-            closing_brackets: Vec::new(),
-            cached_next_code: 0,
-            cached_end: None,
-            cached_line_end: None,
-            cached_comments_above: 0..0,
+            brackets: BracketStack::default(),
+            cache: SearchCache::default(),
         }
     }
 
@@ -73,29 +111,17 @@ impl<'a> TokenCursor<'a> {
         if !kind.is_comment() && kind != TokenKind::Newline {
             self.previous_code = Some(kind);
         }
-
-        if kind.opens() {
-            self.open_brackets.push(OpenBracket { index, element_end: 0 });
-        } else if kind.closes() {
-            let closed = self.open_brackets.pop();
-            if self.open_brackets.len() < self.brackets_of_earlier_lines {
-                self.brackets_of_earlier_lines = self.open_brackets.len();
-                self.closed_on_line = closed.map(|bracket| bracket.index);
-            }
-        } else if kind.ends_line() {
-            self.brackets_of_earlier_lines = self.open_brackets.len();
-            self.closed_on_line = None;
-        }
+        self.brackets.advance(index, kind);
     }
 
     /// Returns the index of the first bracket on an earlier line that the current line has closed.
     pub(super) const fn start_of_brackets_closed_on_line(&self) -> Option<usize> {
-        self.closed_on_line
+        self.brackets.closed_on_line
     }
 
     /// Returns the index of the token that closes all brackets which the current line has left open.
     pub(super) fn end_of_brackets_opened_on_line(&mut self) -> Option<usize> {
-        let outermost = self.open_brackets.get(self.brackets_of_earlier_lines)?.index;
+        let outermost = self.brackets.opened_on_line()?;
         let closing = self.closing_bracket(outermost);
         let is_closed = closing < self.tokens.len();
         if is_closed { Some(closing) } else { None }
@@ -103,10 +129,7 @@ impl<'a> TokenCursor<'a> {
 
     /// Returns the index of the bracket that closes the bracket at `opening`, or else the number of tokens.
     fn closing_bracket(&mut self, opening: usize) -> usize {
-        if self.closing_brackets.is_empty() {
-            self.closing_brackets = match_brackets(self.tokens);
-        }
-        self.closing_brackets[opening]
+        self.cache.closing_brackets.get_or_insert_with(|| match_brackets(self.tokens))[opening]
     }
 
     /// Returns the index of the previous token on the same line that is not a comment.
@@ -118,12 +141,12 @@ impl<'a> TokenCursor<'a> {
     /// Returns the index of the first token after `index` that is neither a comment nor a line
     /// break. `index` must not decrease between calls.
     pub(super) fn next_code(&mut self, index: usize) -> Option<usize> {
-        self.cached_next_code = self.cached_next_code.max(index + 1);
-        while let Some(token) = self.tokens.get(self.cached_next_code) {
+        self.cache.next_code = self.cache.next_code.max(index + 1);
+        while let Some(token) = self.tokens.get(self.cache.next_code) {
             if !token.kind.is_comment() && token.kind != TokenKind::Newline {
-                return Some(self.cached_next_code);
+                return Some(self.cache.next_code);
             }
-            self.cached_next_code += 1;
+            self.cache.next_code += 1;
         }
         None
     }
@@ -131,7 +154,7 @@ impl<'a> TokenCursor<'a> {
     /// Returns the end offset of the code before the token `end`, including comments after it on
     /// its line.
     pub(super) fn end_with_comments(&mut self, end: usize, text: &str) -> u32 {
-        if let Some(cached) = &self.cached_end
+        if let Some(cached) = &self.cache.end
             && cached.token == end
         {
             return cached.result;
@@ -146,17 +169,17 @@ impl<'a> TokenCursor<'a> {
         }
 
         let offset = self.tokens.get(last).map_or(text.len() as u32, |token| token.span.end);
-        self.cached_end = Some(CachedCall { token: end, result: offset });
+        self.cache.end = Some(CachedCall { token: end, result: offset });
         offset
     }
 
     /// Returns the indexes of the tokens from the comment lines directly above an item up to its name.
     /// `name` is the index of the name, and must not be 0.
     pub(super) fn comments_above(&mut self, name: usize) -> Range<usize> {
-        if self.cached_comments_above.end != name {
-            self.cached_comments_above = comments::above(self.tokens, name)..name;
+        if self.cache.comments_above.end != name {
+            self.cache.comments_above = comments::above(self.tokens, name)..name;
         }
-        self.cached_comments_above.clone()
+        self.cache.comments_above.clone()
     }
 
     /// Checks whether the next code starts an element of the innermost open bracket.
@@ -167,13 +190,13 @@ impl<'a> TokenCursor<'a> {
     }
 
     fn is_in_object(&self) -> bool {
-        let innermost = self.open_brackets.last();
+        let innermost = self.brackets.open.last();
         innermost.is_some_and(|bracket| self.tokens[bracket.index].kind == TokenKind::OpenBrace)
     }
 
     /// Returns the index of the last token in the line of `start`, where all brackets count as one line.
     pub(super) fn end_of_line_with_brackets(&mut self, start: usize) -> usize {
-        if let Some(cached) = &self.cached_line_end
+        if let Some(cached) = &self.cache.line_end
             && cached.token == start
         {
             return cached.result;
@@ -190,22 +213,20 @@ impl<'a> TokenCursor<'a> {
         }
 
         let end = index.min(self.tokens.len() - 1);
-        self.cached_line_end = Some(CachedCall { token: start, result: end });
+        self.cache.line_end = Some(CachedCall { token: start, result: end });
         end
     }
 
     /// Returns the index after the element that begins with the token `start`, and after its comma.
-    ///
-    /// An element is an entry in the innermost open bracket, such as `f(1, 2)` in `[f(1, 2), 3]`.
     pub(super) fn end_of_element(&mut self, start: usize) -> usize {
-        if let Some(bracket) = self.open_brackets.last()
+        if let Some(bracket) = self.brackets.open.last()
             && start < bracket.element_end
         {
             return bracket.element_end;
         }
 
         let end = self.find_end_of_element(start);
-        if let Some(bracket) = self.open_brackets.last_mut() {
+        if let Some(bracket) = self.brackets.open.last_mut() {
             bracket.element_end = end;
         }
         end

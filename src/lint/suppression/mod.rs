@@ -36,15 +36,16 @@ use crate::diagnostic::edit::{Edit, Safety};
 use crate::fmt::skip;
 use crate::messages::unknown_directive;
 use crate::span::Span;
-use crate::syntax::directives;
+use crate::syntax::directives::{self, CommentDirective};
 use crate::syntax::json::Document;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::Token;
 use memchr::memmem::Finder;
-use parse::{AllowScope, ParsedAllow, ParsedDirective, ToSpan};
+use parse::{AllowScope, DirectiveContent, ParsedAllow, ParsedDirective, ToSpan};
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 use target::AllowTarget;
+use tflint::LintCover;
 
 /// The suppressions in a text.
 #[derive(Clone, Default, Debug)]
@@ -52,8 +53,8 @@ pub struct Directives {
     allows: Vec<Suppression>,
     /// The diagnostics about invalid comments.
     errors: Vec<Diagnostic>,
-    /// The names of the lints that comments for `tflint` suppress, each with a cover.
-    tflint_covers: Vec<(&'static str, Span)>,
+    /// The covers of the comments for `tflint`.
+    tflint_covers: Vec<LintCover>,
     /// The first occurrence of each name for each piece of covered code, for detecting duplicates.
     first_names: HashMap<NameKey, FirstName>,
 }
@@ -179,38 +180,41 @@ impl Directives {
     ) {
         self.errors.extend(directive.errors);
 
-        // Like `allow-file`, `schema(…)` has to come before the first item.
-        if let Some(range) = directive.schema {
-            if matches!(find_cover(AllowScope::File), Cover::TooLate) {
-                self.errors.push(unknown_directive::too_late(to_span(range), "schema"));
+        match directive.content {
+            DirectiveContent::Allow(allow) => {
+                let span = to_span(allow.range.clone());
+                let cover = match find_cover(allow.scope) {
+                    Cover::Nothing => None,
+                    Cover::Span(cover) => Some(cover),
+                    Cover::TooLate => {
+                        self.report_too_late(span, "allow-file");
+                        return;
+                    }
+                };
+
+                let names = self.record_names(&allow, cover, to_span);
+                let (removal, removal_safety) =
+                    removal_of(directive.occurrence, to_span, remove_comment);
+                self.allows.push(Suppression { span, cover, names, removal, removal_safety });
             }
-            return;
-        }
-
-        let Some(allow) = directive.allow else { return };
-        let span = to_span(allow.range.clone());
-        let cover = match find_cover(allow.scope) {
-            Cover::Nothing => None,
-            Cover::Span(span) => Some(span),
-            Cover::TooLate => {
-                self.errors.push(unknown_directive::too_late(span, "allow-file"));
-                return;
+            // The parser has reported the keyword, so only the place of the comment is left to check.
+            DirectiveContent::MisspelledAllow(allow) => {
+                if matches!(find_cover(allow.scope), Cover::TooLate) {
+                    self.report_too_late(to_span(allow.range), "allow-file");
+                }
             }
-        };
-
-        // The parser has reported the misspelled keyword, and the comment suppresses nothing.
-        if allow.is_misspelled {
-            return;
+            // Like `allow-file`, `schema(…)` has to come before the first item.
+            DirectiveContent::Schema(range) => {
+                if matches!(find_cover(AllowScope::File), Cover::TooLate) {
+                    self.report_too_late(to_span(range), "schema");
+                }
+            }
+            DirectiveContent::Invalid => {}
         }
+    }
 
-        let names = self.record_names(&allow, cover, to_span);
-        let removal = match directive.occurrence.removal {
-            Some(range) => Edit::delete(to_span(range)),
-            None => remove_comment(),
-        };
-        let removal_safety =
-            if directive.occurrence.is_in_sentence { Safety::Unsafe } else { Safety::Safe };
-        self.allows.push(Suppression { span, cover, names, removal, removal_safety });
+    fn report_too_late(&mut self, span: Span, keyword: &'static str) {
+        self.errors.push(unknown_directive::too_late(span, keyword));
     }
 
     /// Records the names of an `allow`, and returns them with their spans in the file.
@@ -246,6 +250,20 @@ impl Directives {
         let is_duplicate = first.span != span && first.cover.start <= cover.start;
         if is_duplicate { Some(first.span) } else { None }
     }
+}
+
+/// Returns the edit that removes a directive, and its safety. A comment that has no other part is removed whole.
+fn removal_of(
+    directive: CommentDirective,
+    to_span: ToSpan<'_>,
+    remove_comment: impl FnOnce() -> Edit,
+) -> (Edit, Safety) {
+    let edit = match directive.removal {
+        Some(range) => Edit::delete(to_span(range)),
+        None => remove_comment(),
+    };
+    let safety = if directive.is_in_sentence { Safety::Unsafe } else { Safety::Safe };
+    (edit, safety)
 }
 
 /// Checks whether `text` contains the prefix of any directive, so that other texts can be skipped.

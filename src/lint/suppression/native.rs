@@ -87,7 +87,7 @@ pub(crate) fn comment_allows(comment: &str, lint: &str) -> bool {
 
     parse::parse_comment(content, CommentPosition::AfterCode, &Span::from, &[])
         .into_iter()
-        .filter_map(|directive| directive.allow)
+        .filter_map(|directive| directive.content.into_allow())
         .flat_map(|allow| allow.names)
         .filter_map(|name| name.target)
         .any(|target| target.includes(lint))

@@ -66,11 +66,31 @@ pub(super) struct ParsedName {
 #[derive(Debug)]
 pub(super) struct ParsedAllow {
     pub(super) scope: AllowScope,
-    /// Whether the keyword is only similar, such as `alow`. Then it suppresses nothing.
-    pub(super) is_misspelled: bool,
     /// The range from the prefix to the closing parenthesis.
     pub(super) range: Range<usize>,
     pub(super) names: Vec<ParsedName>,
+}
+
+/// What a directive says.
+#[derive(Debug)]
+pub(super) enum DirectiveContent {
+    Allow(ParsedAllow),
+    /// An `allow` whose keyword is only similar, such as `alow(style)`. It suppresses nothing.
+    MisspelledAllow(ParsedAllow),
+    /// The range of `schema(…)`, which is only valid before all items.
+    Schema(Range<usize>),
+    /// It cannot be parsed, and its errors say why.
+    Invalid,
+}
+
+impl DirectiveContent {
+    /// Returns the `allow`, even if its keyword is misspelled.
+    pub(super) fn into_allow(self) -> Option<ParsedAllow> {
+        match self {
+            Self::Allow(allow) | Self::MisspelledAllow(allow) => Some(allow),
+            Self::Schema(_) | Self::Invalid => None,
+        }
+    }
 }
 
 /// Result of parsing one directive of a comment.
@@ -78,10 +98,7 @@ pub(super) struct ParsedAllow {
 pub(super) struct ParsedDirective {
     /// Where the directive is in its comment.
     pub(super) occurrence: CommentDirective,
-    /// The `allow`, if there is one.
-    pub(super) allow: Option<ParsedAllow>,
-    /// The range of `schema(…)`, which is only valid before all items.
-    pub(super) schema: Option<Range<usize>>,
+    pub(super) content: DirectiveContent,
     pub(super) errors: Vec<Diagnostic>,
 }
 
@@ -99,17 +116,17 @@ pub(super) fn parse_comment(
             to_span,
             custom_names,
             start: occurrence.range.start,
-            parsed: ParsedDirective { occurrence, allow: None, schema: None, errors: Vec::new() },
+            errors: Vec::new(),
         };
-        parser.parse_directive();
-        let parsed = parser.parsed;
+        let content = parser.parse_directive();
+        let errors = parser.errors;
 
         // A sentence may only mention a directive, so nothing but a valid `allow` counts there:
         //
         // # Use rf-lint: allow(NAME) to suppress a lint.
-        let is_valid_allow = parsed.allow.is_some() && parsed.errors.is_empty();
-        if is_valid_allow || !parsed.occurrence.is_in_sentence {
-            parsed_directives.push(parsed);
+        let is_valid_allow = matches!(content, DirectiveContent::Allow(_)) && errors.is_empty();
+        if is_valid_allow || !occurrence.is_in_sentence {
+            parsed_directives.push(ParsedDirective { occurrence, content, errors });
         }
     }
     parsed_directives
@@ -122,18 +139,18 @@ struct DirectiveParser<'a> {
     custom_names: &'a [&'static str],
     /// The offset of the prefix.
     start: usize,
-    parsed: ParsedDirective,
+    errors: Vec<Diagnostic>,
 }
 
 impl DirectiveParser<'_> {
     /// Parses the keyword after the prefix, and its arguments.
-    fn parse_directive(&mut self) {
+    fn parse_directive(&mut self) -> DirectiveContent {
         let text = self.text;
         let mark = self.start..self.start + MARK.len();
         let word_range = word_after(text, mark.end);
         if word_range.is_empty() {
             self.report(unknown_directive::missing(self.span(mark), MARK));
-            return;
+            return DirectiveContent::Invalid;
         }
 
         let open = skip_blanks(text, word_range.end);
@@ -141,13 +158,14 @@ impl DirectiveParser<'_> {
         let span = self.span(word_range);
         if !text[open..].starts_with('(') {
             self.report(missing_arguments(word, span));
-            return;
+            return DirectiveContent::Invalid;
         }
 
         match DirectiveKeyword::parse(word) {
-            Some(DirectiveKeyword::Allow(scope)) => {
-                self.parsed.allow = self.parse_allow(scope, open);
-            }
+            Some(DirectiveKeyword::Allow(scope)) => match self.parse_allow(scope, open) {
+                Some(allow) => DirectiveContent::Allow(allow),
+                None => DirectiveContent::Invalid,
+            },
             Some(DirectiveKeyword::Schema) => self.parse_schema(open),
             None => self.parse_unknown_directive(word, span, open),
         }
@@ -155,14 +173,14 @@ impl DirectiveParser<'_> {
 
     /// Reports the unknown `word` at `span`. If it is a misspelled `allow` or `allow-file`, also
     /// checks the names after the parenthesis at `open`.
-    fn parse_unknown_directive(&mut self, word: &str, span: Span, open: usize) {
+    fn parse_unknown_directive(&mut self, word: &str, span: Span, open: usize) -> DirectiveContent {
         let suggestion = similar_name(word, &DirectiveKeyword::NAMES);
 
         match suggestion.and_then(DirectiveKeyword::parse) {
             Some(DirectiveKeyword::Allow(scope)) => {
                 self.report(unknown_directive::unknown(span, MARK, word, suggestion));
                 if let Some(allow) = self.parse_allow(scope, open) {
-                    self.parsed.allow = Some(ParsedAllow { is_misspelled: true, ..allow });
+                    return DirectiveContent::MisspelledAllow(allow);
                 }
             }
             Some(DirectiveKeyword::Schema) => {
@@ -170,16 +188,19 @@ impl DirectiveParser<'_> {
             }
             None => self.report(unknown_directive::unknown(span, MARK, word, None)),
         }
+        DirectiveContent::Invalid
     }
 
     /// Parses the `(PATH)` after `schema`, which begins at `open`.
-    fn parse_schema(&mut self, open: usize) {
-        match self.closing_parenthesis(open) {
-            Some(close) if !self.text[open + 1..close].trim().is_empty() => {
-                self.parsed.schema = Some(self.start..close + 1);
-            }
-            _ => self.report(unknown_directive::missing_path(self.span(self.start..open + 1))),
+    fn parse_schema(&mut self, open: usize) -> DirectiveContent {
+        if let Some(close) = self.closing_parenthesis(open)
+            && !self.text[open + 1..close].trim().is_empty()
+        {
+            return DirectiveContent::Schema(self.start..close + 1);
         }
+
+        self.report(unknown_directive::missing_path(self.span(self.start..open + 1)));
+        DirectiveContent::Invalid
     }
 
     /// Parses the `(NAME, …)` after `allow` or `allow-file`, which begins at `open`.
@@ -207,7 +228,7 @@ impl DirectiveParser<'_> {
             names.push(ParsedName { range, target });
         }
 
-        Some(ParsedAllow { scope, is_misspelled: false, range: self.start..close + 1, names })
+        Some(ParsedAllow { scope, range: self.start..close + 1, names })
     }
 
     /// Returns the offset of the first `)` after `open`, if it is on the same line.
@@ -245,7 +266,7 @@ impl DirectiveParser<'_> {
     }
 
     fn report(&mut self, error: Diagnostic) {
-        self.parsed.errors.push(error);
+        self.errors.push(error);
     }
 }
 
@@ -291,7 +312,7 @@ mod tests {
     fn targets(text: &str) -> Vec<String> {
         let parsed = parse_text(text).expect("a directive");
         assert!(parsed.errors.is_empty(), "{:?}", parsed.errors);
-        let allow = parsed.allow.expect("an allow");
+        let allow = parsed.content.into_allow().expect("an allow");
         allow.names.iter().map(|name| text[name.range.clone()].to_owned()).collect()
     }
 
@@ -309,7 +330,8 @@ mod tests {
     fn names_are_lints_and_groups() {
         assert_eq!(targets("rf-lint: allow(duplicate-attribute) why"), ["duplicate-attribute"]);
         assert_eq!(targets("  rf-lint:allow ( style ,suspicious )"), ["style", "suspicious"]);
-        let allow = parse_text("rf-lint: allow-file(style): (x)").unwrap().allow.unwrap();
+        let allow =
+            parse_text("rf-lint: allow-file(style): (x)").unwrap().content.into_allow().unwrap();
         assert_eq!(allow.scope, AllowScope::File);
         assert_eq!(allow.range, 0..26);
     }
@@ -324,7 +346,7 @@ mod tests {
     #[test]
     fn schema_path_is_not_checked() {
         let parsed = parse_text("rf-lint: schema(a/b.schema.hcl)").unwrap();
-        assert!(parsed.allow.is_none() && parsed.errors.is_empty());
+        assert!(matches!(parsed.content, DirectiveContent::Schema(_)) && parsed.errors.is_empty());
     }
 
     #[test]

@@ -70,7 +70,7 @@ fn lowest_set_bit(number: usize) -> usize {
     number & number.wrapping_neg()
 }
 
-/// Set of spans that can be searched for a span that encloses another span. Each span has an owner, a
+/// Set of spans that can be searched for a span that encloses another span. A span can have an owner, a
 /// number by which it can be left out of a search.
 pub(super) struct OuterSpans {
     /// The start offsets, in order.
@@ -88,8 +88,13 @@ struct SpanEnd {
 }
 
 impl OuterSpans {
+    /// Creates the set of `spans`, for searches that leave none out.
+    pub(super) fn of(spans: impl IntoIterator<Item = Span>) -> Self {
+        Self::with_owners(spans.into_iter().zip(0..).collect())
+    }
+
     /// Creates the set from spans and their owners. Each owner has at most one span.
-    pub(super) fn of(mut spans: Vec<(Span, usize)>) -> Self {
+    pub(super) fn with_owners(mut spans: Vec<(Span, usize)>) -> Self {
         spans.sort_unstable();
 
         let mut largest_ends = Vec::with_capacity(spans.len());
@@ -110,12 +115,20 @@ impl OuterSpans {
         Self { starts, largest_ends }
     }
 
-    /// Checks whether a span encloses `inner`, apart from the span of `ignored_owner`.
-    pub(super) fn any_around(&self, inner: Span, ignored_owner: Option<usize>) -> bool {
-        let candidates = self.starts.partition_point(|start| *start <= inner.start);
-        let Some(ends) = self.largest_ends[..candidates].last() else { return false };
+    /// Checks whether a span of the set encloses `inner`.
+    pub(super) fn any_around(&self, inner: Span) -> bool {
+        self.largest_ends_by(inner.start).any(|end| end.offset >= inner.end)
+    }
 
-        ends.iter().flatten().any(|end| Some(end.owner) != ignored_owner && end.offset >= inner.end)
+    /// Like [`Self::any_around`], but leaves out the span of `owner`.
+    pub(super) fn any_other_around(&self, inner: Span, owner: usize) -> bool {
+        self.largest_ends_by(inner.start).any(|end| end.owner != owner && end.offset >= inner.end)
+    }
+
+    /// Returns the two largest ends among the spans that start at `offset` or earlier.
+    fn largest_ends_by(&self, offset: u32) -> impl Iterator<Item = &SpanEnd> {
+        let count = self.starts.partition_point(|start| *start <= offset);
+        self.largest_ends[..count].last().into_iter().flatten().flatten()
     }
 }
 
@@ -133,20 +146,20 @@ mod tests {
         #[test]
         fn matches_the_quadratic_algorithm(members in spans(), queries in spans()) {
             let inner = InnerSpans::of(&members);
-            let outer = OuterSpans::of(members.iter().copied().zip(0..).collect());
+            let outer = OuterSpans::with_owners(members.iter().copied().zip(0..).collect());
 
             for query in queries {
                 let is_inside = |member: &Span| query.covers(*member);
                 prop_assert_eq!(inner.any_inside(query), members.iter().any(is_inside));
 
                 let is_around = |member: &Span| member.covers(query);
-                prop_assert_eq!(outer.any_around(query, None), members.iter().any(is_around));
+                prop_assert_eq!(outer.any_around(query), members.iter().any(is_around));
 
                 for ignored in 0..members.len() {
                     let mut others = members.clone();
                     others.remove(ignored);
                     let expected = others.iter().any(is_around);
-                    prop_assert_eq!(outer.any_around(query, Some(ignored)), expected);
+                    prop_assert_eq!(outer.any_other_around(query, ignored), expected);
                 }
             }
         }

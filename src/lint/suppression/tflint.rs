@@ -1,7 +1,17 @@
 //! Comments for `tflint`: `# tflint-ignore: RULE`. They also suppress the lints that correspond to
 //! the rule, and are never reported as unused.
 //!
-//! As in `tflint`, such a comment covers the diagnostics that start in its own line or in the next line.
+//! The *cover* of a comment is the span in which it suppresses diagnostics. As in `tflint`, that is its own line
+//! and the next line:
+//!
+//! ```hcl
+//! # tflint-ignore: terraform_typed_variables
+//! variable "region" {} # `untyped-variable` is suppressed
+//! variable "zone" {}   # `untyped-variable` is reported
+//! ```
+//!
+//! A [`TflintComment`] is one parsed comment, and [`CoversByLint`] has the covers of all comments in a file. A lint
+//! asks a [`TflintComments`] about any file of a module.
 
 use super::Directives;
 use super::parse::AllowScope;
@@ -21,14 +31,14 @@ pub(super) const MARK: &str = "tflint-ignore";
 
 /// A `tflint-ignore:` or `tflint-ignore-file:` comment.
 #[derive(PartialEq, Eq, Debug)]
-pub(super) struct TflintIgnore {
+pub(super) struct TflintComment {
     pub(super) scope: AllowScope,
     /// The names of the lints that correspond to its rules.
     pub(super) lints: Vec<&'static str>,
 }
 
 /// Parses the text of a comment, in which the prefix can be at any position.
-pub(super) fn parse(text: &str) -> Option<TflintIgnore> {
+pub(super) fn parse(text: &str) -> Option<TflintComment> {
     let (scope, rest) = split_at_prefix(text)?;
 
     // The list ends where a reason begins, as in `# tflint-ignore: RULE # reason`.
@@ -37,7 +47,7 @@ pub(super) fn parse(text: &str) -> Option<TflintIgnore> {
 
     let is_for_all = names.contains(&"all");
     let ignored = rules().filter(|(rule, _)| is_for_all || names.contains(rule));
-    Some(TflintIgnore { scope, lints: ignored.map(|(_, lint)| lint.name).collect() })
+    Some(TflintComment { scope, lints: ignored.map(|(_, lint)| lint.name).collect() })
 }
 
 /// Returns the scope of the first complete prefix in `text`, and the text after that prefix.
@@ -54,63 +64,75 @@ fn split_at_prefix(text: &str) -> Option<(AllowScope, &str)> {
     None
 }
 
+/// The span in which a comment for `tflint` suppresses one lint.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LintCover {
+    lint: &'static str,
+    span: Span,
+}
+
 impl Directives {
     /// Records that the lints of a comment for `tflint` are suppressed in `cover`.
-    pub(super) fn add_tflint_ignore(&mut self, ignore: &TflintIgnore, cover: Span) {
-        self.tflint_covers.extend(ignore.lints.iter().map(|lint| (*lint, cover)));
+    pub(super) fn add_tflint_ignore(&mut self, comment: &TflintComment, cover: Span) {
+        self.tflint_covers
+            .extend(comment.lints.iter().map(|&lint| LintCover { lint, span: cover }));
     }
 }
 
-/// The spans that the comments of a file cover, by the name of the lint.
+/// The covers of the comments in one file, in a form that can be searched.
 #[derive(Default)]
-pub(super) struct TflintCovers(HashMap<&'static str, OuterSpans>);
+pub(super) struct CoversByLint {
+    covers: HashMap<&'static str, OuterSpans>,
+}
 
-impl TflintCovers {
-    pub(super) fn of(directives: &Directives) -> Self {
-        let mut by_lint: HashMap<_, Vec<_>> = HashMap::new();
-        for (index, (lint, cover)) in directives.tflint_covers.iter().enumerate() {
-            by_lint.entry(*lint).or_default().push((*cover, index));
+impl CoversByLint {
+    pub(super) fn new(covers: &[LintCover]) -> Self {
+        let mut spans_by_lint: HashMap<_, Vec<_>> = HashMap::new();
+        for cover in covers {
+            spans_by_lint.entry(cover.lint).or_default().push(cover.span);
         }
 
-        Self(by_lint.into_iter().map(|(lint, covers)| (lint, OuterSpans::of(covers))).collect())
+        let covers = spans_by_lint.into_iter().map(|(lint, spans)| (lint, OuterSpans::of(spans)));
+        Self { covers: covers.collect() }
     }
 
-    /// Parses a file of a module, and returns its covers. Returns `None` if it has no comments for
-    /// `tflint` or cannot be parsed.
-    fn read(texts: &dyn Fn(FileId) -> Arc<RelatedFile>, file: FileId) -> Option<Self> {
-        let source = texts(file);
-
+    /// Parses a file, and returns its covers. A file that cannot be parsed has none.
+    fn read(source: &RelatedFile) -> Self {
         // The search of the text only saves the time to parse it.
         if !source.text.contains(MARK) {
-            return None;
+            return Self::default();
         }
 
         let is_json = source.path.extension().is_some_and(|extension| extension == "json");
         let file_type = FileType { is_json, ..FileType::HCL };
         let parsed = ParsedFile::new(source.text.clone().into(), file_type);
+        let Some(document) = parsed.document() else { return Self::default() };
 
-        let directives = match parsed.document()? {
+        let directives = match document {
             Document::Native { text, tokens, outline } => Directives::native(text, tokens, outline),
-            Document::Json { text, value } => super::json::collect(text, value, &[]),
+            Document::Json { text, value } => {
+                // A comment for `tflint` cannot name a custom lint.
+                let custom_names = &[];
+                super::json::collect(text, value, custom_names)
+            }
         };
-        Some(Self::of(&directives))
-    }
-
-    /// Checks whether `span` begins in a cover for `lint`.
-    fn contain(&self, lint: &str, span: Span) -> bool {
-        self.0.get(lint).is_some_and(|covers| covers.any_around(first_byte(span), None))
+        Self::new(&directives.tflint_covers)
     }
 
     /// Checks whether the underlined span of a diagnostic, or its wider [`Diagnostic::about`] span, begins in
     /// a cover for its lint.
-    pub(super) fn suppress(&self, diagnostic: &Diagnostic) -> bool {
+    pub(super) fn is_suppressed(&self, diagnostic: &Diagnostic) -> bool {
         if let Some(about) = diagnostic.about
             && !about.is_empty()
-            && self.contain(diagnostic.lint, about)
+            && self.starts_in_cover(diagnostic.lint, about)
         {
             return true;
         }
-        self.contain(diagnostic.lint, diagnostic.span)
+        self.starts_in_cover(diagnostic.lint, diagnostic.span)
+    }
+
+    fn starts_in_cover(&self, lint: &str, span: Span) -> bool {
+        self.covers.get(lint).is_some_and(|covers| covers.any_around(first_byte(span)))
     }
 }
 
@@ -120,7 +142,7 @@ pub(crate) struct TflintComments<'a> {
     /// Returns the path and the text of a file.
     texts: &'a dyn Fn(FileId) -> Arc<RelatedFile>,
     /// The covers in the files that were read so far.
-    files: HashMap<FileId, TflintCovers>,
+    files: HashMap<FileId, CoversByLint>,
 }
 
 impl<'a> TflintComments<'a> {
@@ -130,11 +152,9 @@ impl<'a> TflintComments<'a> {
 
     /// Checks whether a diagnostic of `lint` at this place would be suppressed.
     pub(crate) fn would_suppress(&mut self, lint: &str, file: FileId, span: Span) -> bool {
-        let covers = self
-            .files
-            .entry(file)
-            .or_insert_with(|| TflintCovers::read(self.texts, file).unwrap_or_default());
-        covers.contain(lint, span)
+        let covers =
+            self.files.entry(file).or_insert_with(|| CoversByLint::read(&(self.texts)(file)));
+        covers.starts_in_cover(lint, span)
     }
 }
 
@@ -147,18 +167,18 @@ mod tests {
         for (text, expected) in [
             (
                 " tflint-ignore: terraform_typed_variables",
-                Some(TflintIgnore { scope: AllowScope::Item, lints: vec!["untyped-variable"] }),
+                Some(TflintComment { scope: AllowScope::Item, lints: vec!["untyped-variable"] }),
             ),
             (
                 "tflint-ignore: aws_x, terraform_required_version # why",
-                Some(TflintIgnore {
+                Some(TflintComment {
                     scope: AllowScope::Item,
                     lints: vec!["missing-required-version"],
                 }),
             ),
             (
                 "tflint-ignore-file: terraform_deprecated_lookup",
-                Some(TflintIgnore { scope: AllowScope::File, lints: vec!["legacy-lookup"] }),
+                Some(TflintComment { scope: AllowScope::File, lints: vec!["legacy-lookup"] }),
             ),
             ("tflint-ignore", None),
             ("tflint-ignore:terraform_typed_variables", None),

@@ -17,6 +17,9 @@ use std::borrow::Cow;
 /// Maximum depth of nested blocks whose values are known.
 const MAX_DEPTH: usize = 16;
 
+/// The depth of the block that a condition reads as `self`.
+pub(super) const DEPTH_OF_SELF: usize = 0;
+
 /// The attribute in which a provider merges its `default_tags` with the `tags` of a resource.
 pub(super) const ALL_TAGS: &str = "tags_all";
 
@@ -190,8 +193,12 @@ impl<'a> BlockConverter<'_, 'a> {
     /// Returns the tags of a resource together with the `default_tags` of its provider. Returns `None` if its
     /// type has no tags, or if a key is not known.
     fn all_tags(&mut self, block: &BlockWithSchema<'a>, default_tags: &Type) -> Option<Type> {
-        block.schema.member?.get(ALL_TAGS)?;
-        let resource_tags = self.convert_item(block, "tags", 0);
+        let has_tags = block.schema.member?.get(ALL_TAGS).is_some();
+        if !has_tags {
+            return None;
+        }
+
+        let resource_tags = self.convert_item(block, "tags", DEPTH_OF_SELF);
 
         let mut fields = Vec::new();
         for tags in [default_tags, &resource_tags] {

@@ -1,7 +1,15 @@
 //! The condition of a custom lint, and its evaluation for a block.
+//!
+//! ```hcl
+//! condition = self.tags != null && labels[1] != "default"
+//! ```
+//!
+//! `self` has the *items* of the block, which are its attributes and nested blocks. A condition is inferred once
+//! without a block, to report its own errors, and then once for each block. A block is only reported if it has a
+//! [`Violation`] whatever its unknown values are.
 
 use super::AttributeValues;
-use super::block::{ALL_TAGS, BlockConverter, BlockWithSchema};
+use super::block::{ALL_TAGS, BlockConverter, BlockWithSchema, DEPTH_OF_SELF};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
@@ -37,7 +45,7 @@ enum ReadItems {
 }
 
 impl BlockCondition {
-    /// Reads a condition, and reports its mistakes that do not depend on the block.
+    /// Reads a condition, and reports its errors that do not depend on the block.
     pub(crate) fn new(
         tree: &ValueTree<'_>,
         functions: &'static FunctionTable,
@@ -87,9 +95,9 @@ impl BlockCondition {
             self.evaluate(block, labels, values, budget);
 
         // A problem that only some inputs would cause is not a violation.
-        let failure = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
-        if let Some(failure) = failure {
-            return Some(Violation::Fails(failure.diagnostic.into_public().message));
+        let mut problems = problems.into_iter();
+        if let Some(problem) = problems.find(|problem| problem.certainty > Certainty::Possible) {
+            return Some(Violation::Fails(problem.diagnostic.into_public().message));
         }
 
         let result = match convert(&result, &Type::BOOL) {
@@ -172,12 +180,16 @@ impl InferenceScope for BlockScope<'_, '_> {
         _: &mut Vec<TypeProblem>,
     ) -> ResolvedSymbol {
         match (reference.root, item_name(reference)) {
-            // Only this item is converted, so the first step counts as a part of the name.
             (SELF, Some(name)) => {
-                ResolvedSymbol::new(self.converter.convert_item(self.block, name, 0), 1)
+                // Only this item is converted, so the first step counts as a part of the name.
+                let steps_in_name = 1;
+                let item = self.converter.convert_item(self.block, name, DEPTH_OF_SELF);
+                ResolvedSymbol::new(item, steps_in_name)
             }
-            (SELF, None) => ResolvedSymbol::root(self.converter.convert_block(self.block, 0)),
-            // `labels` is the only other name that `Condition::new` accepts.
+            (SELF, None) => {
+                ResolvedSymbol::root(self.converter.convert_block(self.block, DEPTH_OF_SELF))
+            }
+            // `labels` is the only other name that `BlockCondition::new` accepts.
             _ => ResolvedSymbol::root(Type::tuple(
                 self.labels.iter().map(|label| Type::string(&*label.text)),
             )),

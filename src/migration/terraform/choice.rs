@@ -1,4 +1,12 @@
 //! Chooses the migrations for a setting: the first ones whose results the provider accepts.
+//!
+//! An *item* is an attribute or a block, and a *setting* is all items with one name in a block. The *target* is the
+//! argument or the type of blocks that a diagnostic is about. A migration is chosen in two steps:
+//!
+//! 1. It is *applicable* if it is for the lint, its `where` holds, and the provider is new enough.
+//! 2. It *covers* an item if it can rewrite the item, and the schema accepts the result.
+//!
+//! So one migration can rename `log { enabled = true }`, while another removes `log { enabled = false }`.
 
 use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
@@ -71,8 +79,7 @@ impl<'a> MigrationFixer<'a> {
         self.check_available(target, migration)
     }
 
-    /// Rewrites all items of a setting, each with the first of the `migrations` that covers it. For example, one
-    /// migration renames the blocks that are enabled, and another removes the disabled blocks.
+    /// Rewrites all items of a setting, each with the first of the `migrations` that covers it.
     pub(super) fn rewrite_with_any(
         &self,
         target: &FixTarget<'a>,
@@ -85,12 +92,14 @@ impl<'a> MigrationFixer<'a> {
         let mut rewrites = Vec::new();
         let mut remaining_items = setting.items.clone();
         for &migration in migrations {
+            // Only a migration that describes the body of a block can cover some items and not others.
             let is_covered = |item: &Node<'a>| {
                 migration.change.body.is_none() || rewrite(vec![*item], migration).is_ok()
             };
             let (covered, uncovered): (Vec<_>, Vec<_>) =
                 remaining_items.iter().copied().partition(is_covered);
 
+            // If this migration fails, the next migration gets its items.
             if !covered.is_empty()
                 && let Ok(edits) = rewrite(covered, migration)
             {
@@ -121,12 +130,7 @@ impl<'a> MigrationFixer<'a> {
         };
 
         let first_item = setting.items[0];
-        if let Some(key) = &migration.unique
-            && self.has_repeated_key(setting, key)
-        {
-            let problem = ItemProblem::RepeatedKey { key: key.clone() };
-            return Err(MigrationError::for_item(first_item, problem));
-        }
+        self.check_unique_keys(setting, migration)?;
 
         let rewriter = ItemRewriter::new(setting.parent, Some(self.context));
         for path in change.paths(&setting.name) {
@@ -166,6 +170,21 @@ impl<'a> MigrationFixer<'a> {
 
         let rewriter = ItemRewriter::new(setting.parent, Some(self.context));
         rewriter.rewrite_in_place(setting, ItemRule::optional(change))
+    }
+
+    /// Refuses if two blocks of a setting may agree in the argument that the migration needs to be `unique`.
+    fn check_unique_keys(
+        &self,
+        setting: &BlockSetting<'a>,
+        migration: &Migration,
+    ) -> MigrationResult<()> {
+        if let Some(key) = &migration.unique
+            && self.has_repeated_key(setting, key)
+        {
+            let problem = ItemProblem::RepeatedKey { key: key.clone() };
+            return Err(MigrationError::for_item(setting.items[0], problem));
+        }
+        Ok(())
     }
 
     /// Checks whether two blocks of a setting can have the same value for the argument `key`.
@@ -229,6 +248,7 @@ fn accepts_item(
     if item.is_block() || !change.content.is_empty() {
         return member.is(flag::BLOCK);
     }
+    // The new value is another attribute of a resource, so the old values say nothing about it.
     if change.reference.is_some() {
         return true;
     }

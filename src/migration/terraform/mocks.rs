@@ -6,6 +6,9 @@
 //!   defaults = { name = "shop" } # becomes `db_name = "shop"`
 //! }
 //! ```
+//!
+//! A `mock_resource` applies to a whole type, and an `override_resource` to the address in its `target`. Both count
+//! as *mocks* here. A mock is *shared* if it may also apply to a resource other than the migrated resource.
 
 use super::MigrationFixer;
 use super::mock_edits::ResourceMock;

@@ -1,4 +1,13 @@
 //! Decides whether a target can be fixed, and collects the edits in all files.
+//!
+//! The *target* is what a diagnostic is about, and a *patch* has all edits that migrate it. A *setting* is all
+//! attributes or blocks with the name of the target in one body. There are three kinds of targets:
+//!
+//! ```hcl
+//! data "aws_subnet_ids" "all" {}                     # a type: `patch_type`
+//! resource "aws_db_instance" "a" { name = "shop" }   # a target with settings: `patch_settings`
+//! output "name" { value = aws_db_instance.b.name }   # a target that is only read: `patch_references`
+//! ```
 
 use super::choice::SettingRewrite;
 use super::{FixTarget, MigrationFixer, check_only_definition};
@@ -6,6 +15,7 @@ use crate::diagnostic::edit::{Edit, are_disjoint};
 use crate::diagnostic::full::OtherFileEdits;
 use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::id::FileId;
+use crate::lint_files::migrations::Migration;
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::migration::in_place::fix_title;
 use crate::migration::rewriter::ItemRewriter;
@@ -28,6 +38,16 @@ pub(super) enum MigrationPatch {
 }
 
 pub(super) type EditsByFile = BTreeMap<PathBuf, Vec<Edit>>;
+
+/// What the migrations make of the settings of a target.
+enum SettingsOutcome<'a> {
+    /// The settings move to a new resource, as this migration describes.
+    Split(&'a Migration),
+    /// At least one setting is rewritten. If another is not, `skipped_setting` is the reason.
+    Rewritten { rewrites: Vec<SettingRewrite<'a>>, skipped_setting: Option<MigrationError> },
+    /// No setting is rewritten, for this reason.
+    Refused(MigrationError),
+}
 
 impl<'a> MigrationFixer<'a> {
     /// Returns the changes that migrate a target, or the reason why it has no fix.
@@ -64,6 +84,24 @@ impl<'a> MigrationFixer<'a> {
         target: &FixTarget<'a>,
         settings: &[BlockSetting<'a>],
     ) -> MigrationResult<MigrationPatch> {
+        match self.migrate_settings(target, settings) {
+            SettingsOutcome::Split(migration) => self.patch_split(target, migration),
+            SettingsOutcome::Rewritten { rewrites, skipped_setting } => {
+                self.patch_with_uses(target, rewrites, skipped_setting)
+            }
+            SettingsOutcome::Refused(error) if target.built_in_migrations.is_empty() => self
+                .patch_from_schema(target, settings)
+                .map_err(|schema_error| error.or(schema_error)),
+            SettingsOutcome::Refused(error) => Err(error),
+        }
+    }
+
+    /// Tries the applicable migrations on each setting.
+    fn migrate_settings(
+        &self,
+        target: &FixTarget<'a>,
+        settings: &[BlockSetting<'a>],
+    ) -> SettingsOutcome<'a> {
         let mut rewrites = Vec::new();
         let mut errors = Vec::new();
         for setting in settings {
@@ -76,7 +114,7 @@ impl<'a> MigrationFixer<'a> {
             };
 
             if let Some(split) = migrations.iter().find(|migration| migration.companion.is_some()) {
-                return self.patch_split(target, split);
+                return SettingsOutcome::Split(split);
             }
             match self.rewrite_with_any(target, setting, &migrations) {
                 Ok(setting_rewrites) => rewrites.extend(setting_rewrites),
@@ -85,16 +123,11 @@ impl<'a> MigrationFixer<'a> {
         }
 
         let first_error = errors.into_iter().reduce(MigrationError::or);
-        if !rewrites.is_empty() {
-            return self.patch_with_uses(target, rewrites, first_error);
+        if rewrites.is_empty() {
+            SettingsOutcome::Refused(first_error.unwrap_or(MigrationError::NoMigration))
+        } else {
+            SettingsOutcome::Rewritten { rewrites, skipped_setting: first_error }
         }
-
-        let error = first_error.unwrap_or(MigrationError::NoMigration);
-        if !target.built_in_migrations.is_empty() {
-            return Err(error);
-        }
-
-        self.patch_from_schema(target, settings).map_err(|schema_error| error.or(schema_error))
     }
 
     /// Adds the edits of the uses of a target to the `rewrites` of its settings. If some of the settings have no
@@ -157,12 +190,31 @@ impl<'a> MigrationFixer<'a> {
         }
         let resource = target.resource().ok_or(MigrationError::NoMigration)?;
 
+        let (migration, new_name) = self.find_equivalent_attribute(target)?;
+
+        // The references can be renamed one at a time, unless a mock has to change together with them.
+        if migration.change.keeps_value()
+            && self.rename_in_mocks(resource, &target.path, new_name)?.is_empty()
+        {
+            return Ok(MigrationPatch::EachReference { new_name: new_name.to_owned() });
+        }
+
+        let edits = self.edits_of_uses(target, migration)?;
+        self.joint_patch(fix_title(target.name(), &migration.change), edits)
+    }
+
+    /// Returns the migration that gives a target another name in the same block, and that name.
+    fn find_equivalent_attribute<'t>(
+        &self,
+        target: &'t FixTarget<'a>,
+    ) -> MigrationResult<(&'t Migration, &'t str)> {
         let old_name = target.name();
         let no_equivalent = || {
             let name = old_name.to_owned();
             MigrationError::new(MigrationRefusal::NoEquivalentAttribute { name })
         };
 
+        // Only a migration that always applies, and stays in the resource, says what a reference has to read.
         let candidates = target
             .built_in_migrations
             .iter()
@@ -177,16 +229,7 @@ impl<'a> MigrationFixer<'a> {
         if new_name == old_name || !is_in_schema {
             return Err(no_equivalent());
         }
-
-        // The references can be renamed one at a time, unless a mock has to change together with them.
-        if migration.change.keeps_value()
-            && self.rename_in_mocks(resource, &target.path, new_name)?.is_empty()
-        {
-            return Ok(MigrationPatch::EachReference { new_name: new_name.to_owned() });
-        }
-
-        let edits = self.edits_of_uses(target, migration)?;
-        self.joint_patch(fix_title(old_name, &migration.change), edits)
+        Ok((migration, new_name))
     }
 
     /// Refuses if the file of the module with the code at `span` must not be changed.

@@ -6,6 +6,9 @@
 //!   acl    = "private"
 //! }
 //! ```
+//!
+//! A *setting* is all attributes or blocks with one name in the old resource, and the *target* is the setting that a
+//! diagnostic is about. A *fragment* is the text of one attribute or block of the companion.
 
 use super::patch::{EditsByFile, MigrationPatch};
 use super::{FixTarget, MigrationFixer};
@@ -64,27 +67,47 @@ impl<'a> MigrationFixer<'a> {
             .iter()
             .filter(|other| split.has_companion_of(other) && other.blocks == migration.blocks)
             .collect();
-        let moved = self.move_items(split, &related_migrations, &rewriter)?;
+        let moved = self.rewrite_moved_items(split, &related_migrations, &rewriter)?;
 
         self.check_no_conflicts(split)?;
         self.dependents().check_order(split)?;
 
-        let mut edits = EditsByFile::new();
-
         // A setting that has its default value needs no companion, and is only removed.
         if migration.change.to == ItemDestination::Nowhere {
-            let setting = BlockSetting::new(block, target.name());
-            let removal =
-                rewriter.rewrite_in_place(&setting, ItemRule::optional(&migration.change))?;
-            self.add_edits(&mut edits, block.file, removal)?;
-            return self.joint_patch("remove it, since this is the default".to_owned(), edits);
+            return self.patch_default_setting(target, migration, &rewriter);
         }
+        self.patch_companion(split, moved, &rewriter)
+    }
 
+    /// Returns the patch that removes a target which has its default value.
+    fn patch_default_setting(
+        &self,
+        target: &FixTarget<'a>,
+        migration: &Migration,
+        rewriter: &ItemRewriter<'_>,
+    ) -> MigrationResult<MigrationPatch> {
+        let setting = BlockSetting::new(target.block, target.name());
+        let removal = rewriter.rewrite_in_place(&setting, ItemRule::optional(&migration.change))?;
+
+        let mut edits = EditsByFile::new();
+        self.add_edits(&mut edits, target.block.file, removal)?;
+        self.joint_patch("remove it, since this is the default".to_owned(), edits)
+    }
+
+    /// Returns the patch that removes the `moved` items, and writes the companion below the old resource.
+    fn patch_companion(
+        &self,
+        split: ResourceSplit<'a>,
+        moved: MovedItems<'a>,
+        rewriter: &ItemRewriter<'_>,
+    ) -> MigrationResult<MigrationPatch> {
+        let block = split.block;
         let code = split.companion_code(moved.fragments, rewriter.line_break);
         let code = format_and_indent(&code, "").or_unusual_form(block)?;
         let offset = self.end_of_companions(split).or_unusual_form(block)?;
         let insertion = Edit::insert(offset, rewriter.line_break.repeat(2) + &code);
 
+        let mut edits = EditsByFile::new();
         self.add_edits(&mut edits, block.file, remove_items(&moved.old_items))?;
         self.add_edits(&mut edits, block.file, [insertion])?;
 
@@ -93,7 +116,7 @@ impl<'a> MigrationFixer<'a> {
     }
 
     /// Rewrites the items of the old resource that any of the `migrations` moves.
-    fn move_items(
+    fn rewrite_moved_items(
         &self,
         split: ResourceSplit<'a>,
         migrations: &[&Migration],
@@ -149,8 +172,21 @@ impl<'a> MigrationFixer<'a> {
         for name in not_beside {
             check_not_set(split.block, name)?;
         }
+        self.check_address_is_free(split.companion_address())?;
 
-        let address = split.companion_address();
+        // The dependency graph is not enough here: a resource can also name its bucket as `bucket = "logs"`.
+        for linked_type in [resource_type].into_iter().chain(not_with).chain(needed_by) {
+            if self.links.may_include(linked_type, split, self.context) {
+                let resource_type = linked_type.clone();
+                let refusal = MigrationRefusal::CompanionMayExist { resource_type };
+                return Err(MigrationError::new(refusal));
+            }
+        }
+        Ok(())
+    }
+
+    /// Refuses if the module defines an address, or refers to it.
+    fn check_address_is_free(&self, address: String) -> MigrationResult<()> {
         if let Some(existing) = self.context.module.symbol(&address) {
             let refusal = MigrationRefusal::AddressDefined { address };
             return Err(MigrationError::at(existing.file, existing.header, refusal));
@@ -159,15 +195,6 @@ impl<'a> MigrationFixer<'a> {
             if *reference.symbol.address == address {
                 let refusal = MigrationRefusal::AddressInUse { address };
                 return Err(MigrationError::at(file, reference.span, refusal));
-            }
-        }
-
-        // The dependency graph is not enough here: a resource can also name its bucket as `bucket = "logs"`.
-        for linked_type in [resource_type].into_iter().chain(not_with).chain(needed_by) {
-            if self.links.may_include(linked_type, split, self.context) {
-                let resource_type = linked_type.clone();
-                let refusal = MigrationRefusal::CompanionMayExist { resource_type };
-                return Err(MigrationError::new(refusal));
             }
         }
         Ok(())

@@ -1,6 +1,16 @@
 //! Finds the expressions that name a resource or one of its attributes.
 //!
 //! A *selection* is a chain of attributes and indexes, such as `aws_vpc.main[0].tags`.
+//!
+//! A fix can only rename an attribute if it finds all places that read it. For the `path` `["name"]`:
+//!
+//! ```hcl
+//! locals {
+//!   direct   = aws_db_instance.main.name # a reference, which is found
+//!   database = aws_db_instance.main      # passes the resource on as a whole
+//!   indirect = local.database.name       # may read the attribute, so the fix is refused
+//! }
+//! ```
 
 use super::MigrationFixer;
 use super::use_index::{NameUses, attribute_names, selected_resource, steps_after_symbol};
@@ -35,25 +45,26 @@ impl MigrationFixer<'_> {
         let uses = self.uses_of_type(resource)?;
 
         let mut places = Vec::new();
-        let mut first_whole_use = None;
         for &(file, ref selection) in uses.starting_with(resource) {
-            let names = attribute_names(selection, resource);
-            if let Some(span) = end_of_path(&names, path) {
+            if let Some(span) = end_of_path(&attribute_names(selection, resource), path) {
                 places.push((file, span));
-            }
-
-            // The value of the selection is an object that contains the attribute.
-            let ends_above_attribute = names.len() < path.len() && is_on_path(&names, path);
-            if ends_above_attribute
-                && let Some(root) = &selection.root
-                && !self.is_only_address(file, root.span)
-            {
-                first_whole_use.get_or_insert((file, root.span));
             }
         }
         places.extend(self.self_references(resource, path)?);
 
-        if let Some((file, span)) = first_whole_use
+        self.check_not_read_indirectly(resource, path, &uses)?;
+        self.check_not_in_tests_of_other_modules(&places)?;
+        Ok(places)
+    }
+
+    /// Refuses if an object with the attribute at `path` is passed on, and the attribute may be selected from it.
+    fn check_not_read_indirectly(
+        &self,
+        resource: &Declaration,
+        path: &[String],
+        uses: &NameUses,
+    ) -> MigrationResult<()> {
+        if let Some((file, span)) = self.first_use_as_whole(resource, path, uses)
             && let Some(name) = path.last()
             && self.may_select_indirectly(resource, name)
         {
@@ -61,9 +72,27 @@ impl MigrationFixer<'_> {
             let refusal = MigrationRefusal::PassedAsWhole { address, name: name.clone() };
             return Err(MigrationError::at(file, span, refusal));
         }
+        Ok(())
+    }
 
-        self.check_not_in_tests_of_other_modules(&places)?;
-        Ok(places)
+    /// Returns the place of the first reference whose value is an object that contains the attribute at `path`.
+    fn first_use_as_whole(
+        &self,
+        resource: &Declaration,
+        path: &[String],
+        uses: &NameUses,
+    ) -> Option<(FileId, Span)> {
+        for &(file, ref selection) in uses.starting_with(resource) {
+            let names = attribute_names(selection, resource);
+            let ends_above_attribute = names.len() < path.len() && is_on_path(&names, path);
+            if ends_above_attribute
+                && let Some(root) = &selection.root
+                && !self.is_only_address(file, root.span)
+            {
+                return Some((file, root.span));
+            }
+        }
+        None
     }
 
     /// Returns the places at which the block of a resource selects the attribute at `path` from `self`.
@@ -202,6 +231,7 @@ impl MigrationFixer<'_> {
 
     /// Checks whether a reference only names a resource, as in `depends_on` or in a `moved` block.
     fn is_only_address(&self, file: FileId, span: Span) -> bool {
+        // A block such as `moved` declares nothing.
         let Some(owner) = self.context.declaration_at(file, span) else { return true };
 
         let enclosing = self
@@ -215,6 +245,7 @@ impl MigrationFixer<'_> {
 
     /// Checks whether anything that depends on a resource selects `name` from a value that may be the resource.
     fn may_select_indirectly(&self, resource: &Declaration, name: &str) -> bool {
+        // Code that cannot be read may select any name.
         let Ok(uses) = self.uses.search(name, self.context.sources()) else { return true };
         let dependents = self.dependents().transitive_dependents(resource);
 

@@ -1,8 +1,13 @@
 //! Conversion of the output of `terraform providers schema -json` to [stored facts](super::format).
+//!
+//! That output is called an *export*. A *definition* is a top-level type, such as `aws_instance`, and its *members*
+//! are its attributes and nested blocks. An entry refers to its parts by their offsets, so the parts are written
+//! first. The [rules that were learned](learned_rules) from the provider are added to the members on the way.
 
 mod document;
 mod entries;
 mod error;
+mod learned_rules;
 mod replacement;
 
 pub(crate) use error::InvalidExport;
@@ -10,6 +15,7 @@ pub(crate) use error::InvalidExport;
 use super::format::{LAYERS, LEAVES, MemberRecord, StoredType, WORD, address, flag};
 use document::{BlockExport, ByName, ExportDocument, FunctionExport, ItemExport, ProviderExport};
 use entries::EntryBuffer;
+use learned_rules::{LearnedRules, RuleFields, RuleScope};
 use replacement::find_replacement;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -18,38 +24,26 @@ use std::collections::BTreeMap;
 const BODY_RULES: [&str; 6] =
     ["at_least_one", "conflicts", "count", "exactly_one", "is_required", "requires"];
 
-/// The learned rules of one member, by their keys.
-type RuleFields = ByName<Value>;
-
-/// The learned rules of a provider: by the kind of a definition, by its name, and by the path of a member.
-type LearnedRules = ByName<ByName<ByName<RuleFields>>>;
+const NO_FLAGS: u32 = 0;
 
 /// Writer of stored facts. Most of its methods add an entry, and return its offset.
 pub(super) struct SchemaWriter {
     entries: EntryBuffer,
     providers: Vec<PendingProvider>,
-    /// The rules for the current export.
-    rules: LearnedRules,
-    /// The kind of the current definition, its name, and the names of the members around the current member.
-    path: Vec<String>,
 }
 
 /// A provider whose definitions are written, but whose own record is not.
 struct PendingProvider {
     address: String,
     version: String,
-    /// The numbers of its record from the first body on.
-    numbers: Vec<usize>,
+    /// The offset of the body with the definitions of each kind, in the order of the record.
+    bodies: [usize; 8],
+    is_from_bindings: bool,
 }
 
 impl SchemaWriter {
     pub(super) fn new() -> Self {
-        Self {
-            entries: EntryBuffer::new(),
-            providers: Vec::new(),
-            rules: LearnedRules::new(),
-            path: Vec::new(),
-        }
+        Self { entries: EntryBuffer::new(), providers: Vec::new() }
     }
 
     /// Adds the providers of an export. `version` is empty if it is not known. `rules` are the rules that
@@ -60,14 +54,15 @@ impl SchemaWriter {
         version: &str,
         rules: Option<&str>,
     ) -> Result<(), InvalidExport> {
-        self.rules = serde_json::from_str(rules.unwrap_or("{}"))?;
+        let rules: LearnedRules = serde_json::from_str(rules.unwrap_or("{}"))?;
 
         for (source, provider) in &ExportDocument::parse(json)?.provider_schemas {
-            let numbers = self.add_provider(provider);
+            let bodies = self.add_definitions(provider, &rules);
             self.providers.push(PendingProvider {
                 address: address(source),
                 version: version.to_owned(),
-                numbers,
+                bodies,
+                is_from_bindings: provider.is_from_bindings,
             });
         }
         Ok(())
@@ -77,9 +72,10 @@ impl SchemaWriter {
     pub(super) fn finish(mut self) -> Result<Vec<u8>, InvalidExport> {
         // Each run reads all these records. Next to each other, they only take one or two pages of memory.
         let mut offsets = Vec::new();
-        for PendingProvider { address, version, numbers } in self.providers {
+        for PendingProvider { address, version, bodies, is_from_bindings } in self.providers {
             let mut record = vec![self.entries.add_text(&address), self.entries.add_text(&version)];
-            record.extend(numbers);
+            record.extend(bodies);
+            record.push(usize::from(is_from_bindings));
             offsets.push(self.entries.add_record(&record));
         }
 
@@ -87,18 +83,18 @@ impl SchemaWriter {
         self.entries.finish(list_offset)
     }
 
-    /// Adds the definitions of a provider, and returns the numbers of its record from the first body on.
-    fn add_provider(&mut self, provider: &ProviderExport) -> Vec<usize> {
-        vec![
-            self.add_types("resource", &provider.resources, provider),
-            self.add_types("data", &provider.data, provider),
-            self.add_types("ephemeral", &provider.ephemeral, provider),
+    /// Adds the definitions of a provider, and returns the offset of the body for each kind.
+    fn add_definitions(&mut self, provider: &ProviderExport, rules: &LearnedRules) -> [usize; 8] {
+        let scope = |kind| RuleScope::of_kind(rules, kind);
+        [
+            self.add_types(&provider.resources, provider, &scope("resource")),
+            self.add_types(&provider.data, provider, &scope("data")),
+            self.add_types(&provider.ephemeral, provider, &scope("ephemeral")),
             self.add_configuration(provider),
             self.add_each(&provider.functions, Self::add_function),
-            self.add_types("action", &provider.actions, provider),
-            self.add_types("list", &provider.lists, provider),
+            self.add_types(&provider.actions, provider, &scope("action")),
+            self.add_types(&provider.lists, provider, &scope("list")),
             self.add_each(&provider.identities, Self::add_identity),
-            usize::from(provider.is_from_bindings),
         ]
     }
 
@@ -113,32 +109,34 @@ impl SchemaWriter {
         self.entries.add_record(&members)
     }
 
-    /// Adds the definitions of one `kind` of top-level blocks.
+    /// Adds the definitions of one kind of top-level blocks.
     fn add_types(
         &mut self,
-        kind: &str,
         types: &ByName<BlockExport>,
         provider: &ProviderExport,
+        scope: &RuleScope<'_>,
     ) -> usize {
-        let add_type = |writer: &mut Self, name: &str, block: &BlockExport| {
-            writer.add_block(name, block, &ItemExport::default(), provider)
-        };
-        self.within(kind, |writer| writer.add_each(types, add_type))
+        let no_parent = ItemExport::default();
+        self.add_each(types, |writer, name, block| {
+            writer.add_block(name, block, &no_parent, provider, scope)
+        })
     }
 
     /// Adds a body whose only member is the definition of the `provider` block.
     fn add_configuration(&mut self, provider: &ProviderExport) -> usize {
         let Some(block) = &provider.provider else { return self.entries.add_record(&[]) };
 
-        let definition = self.add_block("", block, &ItemExport::default(), provider);
+        // The definition has no name, no parent and no learned rules.
+        let definition =
+            self.add_block("", block, &ItemExport::default(), provider, &RuleScope::Empty);
         self.entries.add_record(&[definition])
     }
 
     /// Adds a function as a body that contains its result and then its parameters.
     fn add_function(&mut self, name: &str, function: &FunctionExport) -> usize {
-        let mut members = vec![self.add_typed_member("", 0, &function.return_type)];
+        let mut members = vec![self.add_typed_member("", NO_FLAGS, &function.return_type)];
         for parameter in &function.parameters {
-            members.push(self.add_typed_member(&parameter.name, 0, &parameter.value_type));
+            members.push(self.add_typed_member(&parameter.name, NO_FLAGS, &parameter.value_type));
         }
         if let Some(parameter) = &function.variadic_parameter {
             let flags = flag::VARIADIC;
@@ -146,7 +144,7 @@ impl SchemaWriter {
         }
 
         let body = self.entries.add_record(&members);
-        self.add_plain_member(name, 0, StoredType::of_leaf(body))
+        self.add_plain_member(name, NO_FLAGS, StoredType::of_leaf(body))
     }
 
     fn add_identity(&mut self, type_name: &str, identity: &ItemExport) -> usize {
@@ -157,7 +155,7 @@ impl SchemaWriter {
         }
 
         let body = self.entries.add_record(&members);
-        self.add_plain_member(type_name, 0, StoredType::of_leaf(body))
+        self.add_plain_member(type_name, NO_FLAGS, StoredType::of_leaf(body))
     }
 
     /// Adds a type of blocks in `parent`, or a whole definition.
@@ -167,10 +165,10 @@ impl SchemaWriter {
         block_type: &BlockExport,
         parent: &ItemExport,
         provider: &ProviderExport,
+        scope: &RuleScope<'_>,
     ) -> usize {
         let BlockExport { block, nesting_mode, min_items, max_items } = block_type;
-        let shape =
-            self.within(name, |writer| writer.add_body(block, provider)).inside(nesting_mode);
+        let shape = self.add_body(block, provider, &scope.inside(name)).inside(nesting_mode);
 
         // A very large limit is stored as 0, which stands for no limit.
         let is_single = shape.layers == 0;
@@ -185,17 +183,22 @@ impl SchemaWriter {
             replacement: self.entries.add_text(replacement.unwrap_or_default()),
             ..MemberRecord::default()
         };
-        self.add_member(name, record)
+        self.add_member(name, record, scope.rules_of(name))
     }
 
     /// Adds the attributes and the nested blocks of a block or of a nested type.
-    fn add_body(&mut self, body: &ItemExport, provider: &ProviderExport) -> StoredType {
+    fn add_body(
+        &mut self,
+        body: &ItemExport,
+        provider: &ProviderExport,
+        scope: &RuleScope<'_>,
+    ) -> StoredType {
         let mut members = BTreeMap::new();
         for (name, attribute) in &body.attributes {
-            members.insert(name, self.add_attribute(name, attribute, body, provider));
+            members.insert(name, self.add_attribute(name, attribute, body, provider, scope));
         }
         for (name, block_type) in &body.block_types {
-            members.insert(name, self.add_block(name, block_type, body, provider));
+            members.insert(name, self.add_block(name, block_type, body, provider, scope));
         }
         self.add_object(members)
     }
@@ -206,11 +209,14 @@ impl SchemaWriter {
         attribute: &ItemExport,
         parent: &ItemExport,
         provider: &ProviderExport,
+        scope: &RuleScope<'_>,
     ) -> usize {
-        let shape = self.within(name, |writer| match &attribute.nested_type {
-            Some(nested) => writer.add_body(nested, provider).inside(&nested.nesting_mode),
-            None => writer.add_type(&attribute.value_type, flag_if(attribute.is_new, flag::NEW)),
-        });
+        let inner_scope = scope.inside(name);
+        let shape = if let Some(nested) = &attribute.nested_type {
+            self.add_body(nested, provider, &inner_scope).inside(&nested.nesting_mode)
+        } else {
+            self.add_type(&attribute.value_type, flag_if(attribute.is_new, flag::NEW), &inner_scope)
+        };
 
         let replacement = find_replacement(name, attribute, parent, provider);
         let record = MemberRecord {
@@ -219,11 +225,11 @@ impl SchemaWriter {
             replacement: self.entries.add_text(replacement.unwrap_or_default()),
             ..MemberRecord::default()
         };
-        self.add_member(name, record)
+        self.add_member(name, record, scope.rules_of(name))
     }
 
     /// Adds a type in JSON. All fields of its objects get the `field_flags`.
-    fn add_type(&mut self, json: &Value, field_flags: u32) -> StoredType {
+    fn add_type(&mut self, json: &Value, field_flags: u32, scope: &RuleScope<'_>) -> StoredType {
         match (json[0].as_str(), &json[1]) {
             // ["object", {"name": "string", "port": "number"}, ["port"]]
             (Some("object"), Value::Object(fields)) => {
@@ -234,14 +240,15 @@ impl SchemaWriter {
                     let is_required = optional_names.iter().all(|optional| optional != name);
                     let flags =
                         field_flags | syntax_flags(field) | flag_if(is_required, flag::FIELD);
-                    let shape = self.within(name, |writer| writer.add_type(field, field_flags));
-                    members.insert(name, self.add_plain_member(name, flags, shape));
+                    let shape = self.add_type(field, field_flags, &scope.inside(name));
+                    let record = MemberRecord { flags, shape, ..MemberRecord::default() };
+                    members.insert(name, self.add_member(name, record, scope.rules_of(name)));
                 }
                 self.add_object(members)
             }
             // ["list", "string"]
             (Some(collection), element) if LAYERS.contains(&collection) => {
-                self.add_type(element, field_flags).inside(collection)
+                self.add_type(element, field_flags, scope).inside(collection)
             }
             // "string"
             _ => match LEAVES.iter().position(|leaf| json == leaf) {
@@ -260,18 +267,23 @@ impl SchemaWriter {
 
     /// Adds a member with a type in JSON, such as a parameter.
     fn add_typed_member(&mut self, name: &str, flags: u32, json_type: &Value) -> usize {
-        let shape = self.add_type(json_type, 0);
+        let shape = self.add_type(json_type, NO_FLAGS, &RuleScope::Empty);
         self.add_plain_member(name, flags, shape)
     }
 
     /// Adds a member that has only a name, flags and a type.
     fn add_plain_member(&mut self, name: &str, flags: u32, shape: StoredType) -> usize {
-        self.add_member(name, MemberRecord { flags, shape, ..MemberRecord::default() })
+        self.add_member(name, MemberRecord { flags, shape, ..MemberRecord::default() }, None)
     }
 
     /// Completes the record of a member with its name and its learned rules, and adds it.
-    fn add_member(&mut self, name: &str, mut record: MemberRecord) -> usize {
-        if let Some(rules) = self.rules_of(name) {
+    fn add_member(
+        &mut self,
+        name: &str,
+        mut record: MemberRecord,
+        rules: Option<&RuleFields>,
+    ) -> usize {
+        if let Some(rules) = rules {
             if rules.contains_key("is_read_only") {
                 record.flags |= flag::READ_ONLY | flag::ADDED_BY_SDK;
             } else {
@@ -284,28 +296,10 @@ impl SchemaWriter {
         record.name = self.entries.add_text(name);
         self.entries.add_record(&record.to_numbers())
     }
-
-    /// Returns the rules of a member of the current body, or of a definition.
-    fn rules_of(&self, name: &str) -> Option<&RuleFields> {
-        let (kind, parents) = self.path.split_first()?;
-        let definitions = self.rules.get(kind)?;
-
-        let names: Vec<&str> = parents.iter().map(String::as_str).chain([name]).collect();
-        let (definition, member_path) = names.split_first()?;
-        definitions.get(*definition)?.get(&member_path.join("."))
-    }
-
-    /// Runs `add` with `name` at the end of the current path.
-    fn within<T>(&mut self, name: &str, add: impl FnOnce(&mut Self) -> T) -> T {
-        self.path.push(name.to_owned());
-        let added = add(self);
-        self.path.pop();
-        added
-    }
 }
 
 fn flag_if(condition: bool, flags: u32) -> u32 {
-    if condition { flags } else { 0 }
+    if condition { flags } else { NO_FLAGS }
 }
 
 /// Returns the flags that both attributes and blocks can have.

@@ -117,8 +117,7 @@ impl DefinitionIndex {
     /// Returns `None` if the text does not have the layout of [`file_text`].
     fn parse(text: Arc<str>, provider: &str) -> Option<Self> {
         let (first_line, _) = text.split_once('\n')?;
-        let source = first_line.trim_end().strip_prefix(START)?.strip_suffix(":{")?;
-        if address(source.trim_matches('"')) != provider {
+        if provider_in_first_line(first_line)? != provider {
             return None;
         }
 
@@ -133,23 +132,17 @@ impl DefinitionIndex {
             if line == END && start == text.len() {
                 return Some(Self { text, lines });
             }
-            if line.is_empty() || line == "}" {
-                section = None;
-                continue;
-            }
 
-            let (key, after_key) = line.strip_prefix('"')?.split_once('"')?;
-            if let Some(kind) = section {
-                // "shop_shelf":{"block":{},"version":0}
-                lines.entry(kind).or_default().insert(key.to_owned(), range);
-            } else if after_key == ":{" {
-                // "resource_schemas":{
-                section = Some(kind_of_section(key)?);
-            } else {
-                // "provider":{"block":{},"version":0}
-                lines.entry(kind_of_section(key)?).or_default().insert(String::new(), range);
+            match SavedLine::parse(line, section)? {
+                SavedLine::SectionStart(kind) => section = Some(kind),
+                SavedLine::SectionEnd => section = None,
+                SavedLine::Definition { kind, name } => {
+                    lines.entry(kind).or_default().insert(name.to_owned(), range);
+                }
             }
         }
+
+        // The last line is missing.
         None
     }
 
@@ -171,8 +164,48 @@ impl DefinitionIndex {
         } else {
             format!("\"{}\":{{{line}}}", key_of_section(kind)?)
         };
+
+        // The reader ignores the source of the provider.
         Some(format!("{START}\"any\":{{{section}{END}"))
     }
+}
+
+/// A line of a saved file, other than the first and the last.
+enum SavedLine<'a> {
+    /// `"resource_schemas":{`
+    SectionStart(DefinitionKind),
+    /// `}`, or an empty line.
+    SectionEnd,
+    /// `"shop_shelf":{"block":{},"version":0}`
+    Definition { kind: DefinitionKind, name: &'a str },
+}
+
+impl<'a> SavedLine<'a> {
+    /// Parses a line without its comma. `section` is the section that has started before it and has not ended.
+    fn parse(line: &'a str, section: Option<DefinitionKind>) -> Option<Self> {
+        if line.is_empty() || line == "}" {
+            return Some(Self::SectionEnd);
+        }
+
+        let (key, after_key) = line.strip_prefix('"')?.split_once('"')?;
+        if let Some(kind) = section {
+            return Some(Self::Definition { kind, name: key });
+        }
+
+        let kind = kind_of_section(key)?;
+        if after_key == ":{" {
+            return Some(Self::SectionStart(kind));
+        }
+
+        // `"provider":{"block":{},"version":0}` is a whole section, whose only definition has no name.
+        Some(Self::Definition { kind, name: "" })
+    }
+}
+
+/// Returns the address of the provider that the first line of a saved file names.
+fn provider_in_first_line(line: &str) -> Option<String> {
+    let source = line.trim_end().strip_prefix(START)?.strip_suffix(":{")?;
+    Some(address(source.trim_matches('"')))
 }
 
 fn kind_of_section(key: &str) -> Option<DefinitionKind> {

@@ -1,4 +1,11 @@
 //! The schemas that `rf providers --save` has written to `.rf/providers/[HOST/]NAMESPACE/NAME/VERSION.json`.
+//!
+//! Each file is a *release*: the schema of one version of a provider. It is loaded in three lazy steps.
+//! [`SavedFiles`] only lists the paths, [`LoadedFile`] indexes the lines of a file that is chosen, and
+//! [`SavedDefinitions`] converts each *definition*, such as `aws_instance`, when it is first used.
+//!
+//! Terraform does not export *learned rules*, such as the maximum length of a name. They are copied from the
+//! built-in schema for the same version.
 
 mod layout;
 
@@ -94,6 +101,7 @@ impl SavedFiles {
             is_exact || candidates.iter().all(|saved| saved.version().major != major)
         });
 
+        // The sort is stable, so a saved release stays before the built-in release with its version.
         candidates.extend(built_in);
         sort::by_key(&mut candidates, |candidate| candidate.version());
         candidates.dedup_by_key(|candidate| candidate.version());

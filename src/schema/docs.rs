@@ -5,9 +5,9 @@
 mod descriptions;
 mod markup;
 
-pub use descriptions::{description, sentences};
+pub(crate) use descriptions::{block_sentences, describe_attribute};
 
-use super::rules::BlockRules;
+use super::rules::{AttributeRules, BlockRules};
 use super::{Block, Body, BodyId, Schema};
 use markup::{anchor, code, code_list, sentence, single_line, table_cell};
 use std::collections::{HashMap, HashSet};
@@ -33,6 +33,16 @@ pub fn markdown(schema: &Schema, root: BodyId, title: &str) -> String {
     }
 
     writer.finish()
+}
+
+/// Returns the description of an attribute and the rules for its value.
+pub fn description(rules: &AttributeRules) -> String {
+    describe_attribute(rules)
+}
+
+/// Returns the description of a block and the rules for its labels, as sentences.
+pub fn sentences(block: &Block) -> Vec<String> {
+    block_sentences(block)
 }
 
 /// Body that needs a section.
@@ -109,7 +119,7 @@ impl ReferenceWriter<'_> {
                 "| {} | {} | {required} | {} |",
                 table_cell(&code(&attribute.name)),
                 table_cell(&code(&type_text)),
-                table_cell(&rules.map(description).unwrap_or_default()),
+                table_cell(&rules.map(describe_attribute).unwrap_or_default()),
             );
         }
     }
@@ -146,7 +156,7 @@ impl ReferenceWriter<'_> {
         }
 
         let body = self.schema.body(block.body);
-        let mut sentences = sentences(block);
+        let mut sentences = block_sentences(block);
         if declares_nothing(body) {
             let summary = if body.open { "May hold anything." } else { "Empty." };
             sentences.push(summary.to_owned());

@@ -1,28 +1,32 @@
-//! Selection of the schema for a file, and validation against it.
+//! Validation of a file against the schemas that apply to it.
 //!
-//! The schema is set on the command line, in the configuration or in the file itself, in this order
-//! of precedence. Nothing is downloaded.
+//! The module `selection` decides which schemas these are. A file is not checked against a schema that
+//! has errors, or whose digest differs from the `__schema_sha256` in the file.
 
 mod cache;
 mod reference;
+mod selection;
 
 pub use cache::Schemas;
 
-use super::load::{Loaded, beside};
+use super::load::Loaded;
 use super::meta_schema::LANGUAGE;
 use super::rules::Origin;
-use super::validate::{Checked, check_document, start_of_file};
+use super::validate::{Checked, check_document};
 use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{invalid_schema, unresolved_schema};
-use crate::path::{current_directory, in_current_directory};
-use crate::source::is_url;
+use crate::path::in_current_directory;
 use crate::span::Span;
 use crate::syntax::document::Document;
-use reference::{SchemaName, SchemaReference, name_in_invalid_json, name_in_invalid_native};
+use reference::SchemaReference;
+use selection::{SchemaSelection, SchemaSetter, SelectedSchema};
 use std::path::{Path, PathBuf};
+
+/// The index of a schema document itself in [`Schema::files`]. Its imports follow.
+const MAIN_DOCUMENT: usize = 0;
 
 /// File that is checked in a run.
 #[derive(Clone, Copy)]
@@ -37,14 +41,6 @@ pub struct Subject<'a> {
     pub config: &'a Config,
 }
 
-/// Schema that applies to a file.
-struct SelectedSchema {
-    path: PathBuf,
-    /// Span for diagnostics about the schema: its name in the file, or else the start of the file.
-    span: Span,
-    is_set_by_file: bool,
-}
-
 impl Subject<'_> {
     /// Checks a document without syntax errors against the schema that applies to it, if there is
     /// one. Schema documents are checked against the schema language.
@@ -54,10 +50,17 @@ impl Subject<'_> {
         }
 
         let reference = SchemaReference::of(document);
-        let mut result = Checked::default();
-        for selected in self.select(&reference, &mut result.diagnostics) {
-            result.has_schema = true;
-            self.check_against(&selected, &reference, &mut result);
+        let SchemaSelection { schemas, unresolved } = self.select(&reference);
+
+        let mut result = Checked {
+            diagnostics: unresolved,
+            sensitive: Vec::new(),
+            has_schema: !schemas.is_empty(),
+        };
+        for schema in &schemas {
+            let checked = self.check_against(schema, &reference);
+            result.diagnostics.extend(checked.diagnostics);
+            result.sensitive.extend(checked.sensitive);
         }
         result
     }
@@ -66,7 +69,7 @@ impl Subject<'_> {
     pub(crate) fn uses(&self, document: Document<'_>, path: &Path) -> bool {
         let is_path = |candidate: &Path| in_current_directory(candidate) == path;
 
-        for selected in self.select(&SchemaReference::of(document), &mut Vec::new()) {
+        for selected in self.select(&SchemaReference::of(document)).schemas {
             if let Ok(cached) = self.schemas.get(&selected.path, self.config)
                 && cached.loaded.schema.files.iter().any(|file| is_path(&file.path))
             {
@@ -91,7 +94,7 @@ impl Subject<'_> {
             return Some(read(&LANGUAGE.schema, LANGUAGE.document));
         }
 
-        let selected = self.select(&SchemaReference::of(document), &mut Vec::new());
+        let selected = self.select(&SchemaReference::of(document)).schemas;
         let cached = self.schemas.get(&selected.first()?.path, self.config).ok()?;
         Some(read(&cached.loaded.schema, cached.loaded.root?))
     }
@@ -130,110 +133,6 @@ impl Subject<'_> {
         cached.is_ok_and(|cached| cached.loaded.schema.has_secrets())
     }
 
-    /// Returns the schemas that the document must be checked against, and reports the schemas that
-    /// have no path.
-    fn select(
-        &self,
-        reference: &SchemaReference<'_>,
-        diagnostics: &mut Vec<Diagnostic>,
-    ) -> Vec<SelectedSchema> {
-        let given_schemas = self.given_schemas();
-        if given_schemas.is_empty() {
-            return Vec::from_iter(self.select_by_reference(reference, diagnostics));
-        }
-
-        let span = start_of_file(reference.document);
-        let mut selected = Vec::new();
-        for schema in given_schemas {
-            match schema {
-                Ok(path) => selected.push(SelectedSchema { path, span, is_set_by_file: false }),
-                Err(url) => diagnostics.push(unresolved_schema::no_copy(span, &url)),
-            }
-        }
-        selected
-    }
-
-    /// Returns the schema that the file itself names.
-    fn select_by_reference(
-        &self,
-        reference: &SchemaReference<'_>,
-        diagnostics: &mut Vec<Diagnostic>,
-    ) -> Option<SelectedSchema> {
-        let SchemaName { text, span } = reference.name()?;
-
-        let Some(name) = text else {
-            diagnostics.push(unresolved_schema::not_constant(span));
-            return None;
-        };
-        let Some(path) = self.resolve(&name) else {
-            diagnostics.push(unresolved_schema::no_copy(span, &name));
-            return None;
-        };
-        Some(SelectedSchema { path, span, is_set_by_file: true })
-    }
-
-    /// Returns the paths of the schemas for a `text` with syntax errors.
-    fn schemas_of_invalid_file(&self, text: &str) -> Vec<PathBuf> {
-        let given_schemas = self.given_schemas();
-        if !given_schemas.is_empty() {
-            return given_schemas.into_iter().filter_map(Result::ok).collect();
-        }
-
-        let name = if self.file_type.is_json {
-            name_in_invalid_json(text)
-        } else {
-            name_in_invalid_native(text)
-        };
-        Vec::from_iter(name.and_then(|name| self.resolve(&name)))
-    }
-
-    /// Returns the paths of the schemas that the command line or the configuration sets for the
-    /// file. URLs without a local copy are returned as errors.
-    fn given_schemas(&self) -> Vec<Result<PathBuf, String>> {
-        let mut schemas = Vec::new();
-        for location in self.given_locations() {
-            let schema = match location.to_str() {
-                Some(url) if is_url(url) => self.resolve(url).ok_or_else(|| url.to_owned()),
-                _ => Ok(location),
-            };
-
-            // Several entries can select the same schema.
-            if !schemas.contains(&schema) {
-                schemas.push(schema);
-            }
-        }
-        schemas
-    }
-
-    /// Returns the paths and URLs that the command line, or else the configuration, sets for the file.
-    fn given_locations(&self) -> Vec<PathBuf> {
-        if let Some(location) = &self.schemas.given
-            && self.file_type.semantics() != Semantics::Rootform
-        {
-            return vec![location.clone()];
-        }
-
-        // Most configurations have no schemas, and then the absolute path is not needed.
-        if self.config.settings.schemas.is_empty() {
-            return Vec::new();
-        }
-
-        let path = in_current_directory(self.path);
-        self.config.schemas_for(&path).map(|location| displayed_path(&location.value)).collect()
-    }
-
-    /// Returns the path of the schema that the file refers to as `name`, or `None` if it is a URL
-    /// without a local copy.
-    fn resolve(&self, name: &str) -> Option<PathBuf> {
-        if is_url(name) {
-            let copy = self.config.local_schema(name).filter(|path| path.is_file())?;
-            return Some(displayed_path(&copy));
-        }
-
-        let directory = self.path.parent().unwrap_or(Path::new(""));
-        Some(beside(directory, name))
-    }
-
     fn check_schema_document(&self, text: &str) -> Checked {
         let cached = self.schemas.get_or_load(self.path, self.config, || Ok(text.to_owned()));
         if let Ok(cached) = cached
@@ -246,40 +145,31 @@ impl Subject<'_> {
         results_for_main_document(&self.schemas.load(self.path, text, self.config))
     }
 
-    /// Checks the document of `reference` against one schema, and adds to `result`.
-    fn check_against(
-        &self,
-        selected: &SelectedSchema,
-        reference: &SchemaReference<'_>,
-        result: &mut Checked,
-    ) {
+    /// Checks the document of `reference` against one schema.
+    fn check_against(&self, selected: &SelectedSchema, reference: &SchemaReference<'_>) -> Checked {
         let cached = match self.schemas.get(&selected.path, self.config) {
             Ok(cached) => cached,
             Err(reason) => {
-                result.diagnostics.push(unresolved_schema::unreadable(selected.span, &reason));
-                return;
+                let unreadable = unresolved_schema::unreadable(selected.span, &reason);
+                return Checked { diagnostics: vec![unreadable], ..Checked::default() };
             }
         };
         let loaded = &cached.loaded;
 
-        // Sensitive values are hidden even if the schema cannot be used otherwise.
-        let checked = match loaded.root {
+        // The check also runs for a schema that cannot be used, so that sensitive values are hidden.
+        let mut checked = match loaded.root {
             Some(root) => check_document(reference.document, &loaded.schema, root),
             None => Checked::default(),
         };
-        result.sensitive.extend(checked.sensitive);
 
         if let Some(wrong_digest) = selected.check_digest(reference, &cached.digest) {
-            result.diagnostics.push(wrong_digest);
-            return;
+            checked.diagnostics = vec![wrong_digest];
+        } else if let Some(not_checked) = selected.check_validity(loaded) {
+            checked.diagnostics = vec![not_checked];
+        } else if let Some(partly_checked) = selected.check_completeness(loaded) {
+            checked.diagnostics.insert(0, partly_checked);
         }
-        if let Some(not_checked) = selected.report_errors(loaded) {
-            result.diagnostics.push(not_checked);
-            return;
-        }
-
-        result.diagnostics.extend(selected.report_unresolved_parts(loaded));
-        result.diagnostics.extend(checked.diagnostics);
+        checked
     }
 }
 
@@ -289,7 +179,7 @@ impl SelectedSchema {
         let expected = reference.digest()?;
 
         // If the file names a schema, its digest does not apply to the schemas that replace it.
-        if !self.is_set_by_file && reference.name().is_some() {
+        if self.setter == SchemaSetter::Run && reference.name().is_some() {
             return None;
         }
         if expected.text.trim().eq_ignore_ascii_case(actual) {
@@ -299,8 +189,8 @@ impl SelectedSchema {
         Some(unresolved_schema::wrong_digest(expected.span, &self.path.to_string_lossy(), actual))
     }
 
-    /// Reports that the file is not checked, if the schema has errors.
-    fn report_errors(&self, loaded: &Loaded) -> Option<Diagnostic> {
+    /// Returns a diagnostic that the file is not checked, if the schema has errors.
+    fn check_validity(&self, loaded: &Loaded) -> Option<Diagnostic> {
         let (file, first_error) = loaded.errors().next()?;
 
         let path = self.path.to_string_lossy();
@@ -312,8 +202,8 @@ impl SelectedSchema {
         Some(with_cause(diagnostic, &loaded.schema, *file, first_error))
     }
 
-    /// Reports that the file is only partly checked, if an import of the schema is not available.
-    fn report_unresolved_parts(&self, loaded: &Loaded) -> Option<Diagnostic> {
+    /// Returns a diagnostic that the file is only partly checked, if an import is not available.
+    fn check_completeness(&self, loaded: &Loaded) -> Option<Diagnostic> {
         let (file, cause) = loaded.faults.iter().find(|(_, fault)| is_unresolved(fault))?;
 
         let path = self.path.to_string_lossy();
@@ -338,15 +228,10 @@ fn with_cause(
 
 /// Returns the diagnostics about a schema document itself, without the diagnostics in its imports.
 fn results_for_main_document(loaded: &Loaded) -> Checked {
-    let faults = loaded.faults.iter().filter(|(file, _)| *file == 0);
+    let faults = loaded.faults.iter().filter(|(file, _)| *file == MAIN_DOCUMENT);
     Checked {
         diagnostics: faults.map(|(_, diagnostic)| diagnostic.clone()).collect(),
         sensitive: loaded.secrets().to_vec(),
         has_schema: true,
     }
-}
-
-/// Returns the absolute `path` as displayed: relative if it is inside of the current directory.
-fn displayed_path(path: &Path) -> PathBuf {
-    path.strip_prefix(current_directory()).unwrap_or(path).to_owned()
 }

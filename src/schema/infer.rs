@@ -1,5 +1,8 @@
 //! Generation of a schema from sample files. It contains the attributes and blocks of the samples,
 //! with the types that all samples have in common. Everything else is left unrestricted.
+//!
+//! For two samples with `port = 80` and `port = 443`, the schema declares `port` as a number. If a third
+//! sample has `port = "http"`, the attribute gets no type.
 
 mod writer;
 
@@ -57,11 +60,39 @@ enum CommonType {
     Mixed,
 }
 
+/// The circumstances in which a body of a sample is read.
+#[derive(Clone, Copy)]
+struct SampleContext<'t, 's> {
+    document: Document<'t>,
+    /// What the native samples declare for this body. It tells blocks from objects in JSON.
+    native_schema: Option<(&'s Schema, BodyId)>,
+    /// Number of enclosing blocks.
+    depth: usize,
+}
+
+impl<'t> SampleContext<'t, '_> {
+    fn items(self, body: BodyRef<'t>) -> Vec<Item<'t>> {
+        match self.native_schema {
+            Some((schema, id)) => self.document.items(body, schema, schema.body(id)),
+            None => self.document.items(body, &Schema::default(), &Body::default()),
+        }
+    }
+
+    /// Returns the context for the body of a block in this body.
+    fn nested(self, block_type: &str) -> Self {
+        let native_schema = self.native_schema.and_then(|(schema, id)| {
+            let declared = schema.body(id).block(block_type)?;
+            Some((schema, declared.body))
+        });
+        Self { document: self.document, native_schema, depth: self.depth + 1 }
+    }
+}
+
 impl SampleBody {
     /// Adds a sample. `native_schema` is a schema inferred from the native samples, which distinguishes
     /// blocks from objects in JSON. Without it, the shape of a value decides.
     pub fn add(&mut self, document: Document<'_>, native_schema: Option<(&Schema, BodyId)>) {
-        self.add_body(document, document.root(), native_schema, 0);
+        self.add_body(document.root(), SampleContext { document, native_schema, depth: 0 });
     }
 
     /// Returns the text of a schema document that all samples match. If `required` is set,
@@ -70,63 +101,48 @@ impl SampleBody {
         SampleWriter { out: String::new(), infers_required: required }.write_document(self)
     }
 
-    fn add_body(
-        &mut self,
-        document: Document<'_>,
-        body: BodyRef<'_>,
-        native_schema: Option<(&Schema, BodyId)>,
-        depth: usize,
-    ) {
+    fn add_body<'t>(&mut self, body: BodyRef<'t>, context: SampleContext<'t, '_>) {
         self.body_count += 1;
-        if depth > MAX_DEPTH {
+        if context.depth > MAX_DEPTH {
             self.is_too_deep = true;
             return;
         }
 
-        let items = match native_schema {
-            Some((schema, id)) => document.items(body, schema, schema.body(id)),
-            None => document.items(body, &Schema::default(), &Body::default()),
-        };
-
+        let items = context.items(body);
         let mut block_types = IndexSet::new();
         for item in &items {
             match item {
-                Item::Attribute(attribute) => self.add_attribute(document, attribute, depth),
+                Item::Attribute(attribute) => self.add_attribute(attribute, context),
                 Item::Block(block) => {
-                    self.add_block(document, block, native_schema, depth);
+                    self.add_block(block, context);
                     block_types.insert(&*block.block_type.text);
                 }
             }
         }
 
+        // A body counts once for each type, however many blocks of that type it has.
         for block_type in block_types {
             self.blocks[block_type].parent_count += 1;
         }
     }
 
-    fn add_attribute(&mut self, document: Document<'_>, attribute: &Attribute<'_>, depth: usize) {
+    fn add_attribute(&mut self, attribute: &Attribute<'_>, context: SampleContext<'_, '_>) {
         let name = &*attribute.name.text;
-        if depth == 0 && OWN_ATTRIBUTES.contains(&name) {
+        if context.depth == 0 && OWN_ATTRIBUTES.contains(&name) {
             return;
         }
 
         let sample = self.attributes.entry(name.to_owned()).or_default();
         sample.count += 1;
 
-        if let Some(value) = value_of(document.text(), attribute.value)
+        if let Some(value) = value_of(context.document.text(), attribute.value)
             && !value.is_null()
         {
             sample.value_type = sample.value_type.including(&value);
         }
     }
 
-    fn add_block(
-        &mut self,
-        document: Document<'_>,
-        block: &Block<'_>,
-        native_schema: Option<(&Schema, BodyId)>,
-        depth: usize,
-    ) {
+    fn add_block<'t>(&mut self, block: &Block<'t>, context: SampleContext<'t, '_>) {
         let block_type = &*block.block_type.text;
         let label_count = Some(block.labels.len());
 
@@ -139,11 +155,7 @@ impl SampleBody {
             sample.label_count = None;
         }
 
-        let nested_schema = native_schema.and_then(|(schema, id)| {
-            let declared = schema.body(id).block(block_type)?;
-            Some((schema, declared.body))
-        });
-        sample.body.add_body(document, block.body, nested_schema, depth + 1);
+        sample.body.add_body(block.body, context.nested(block_type));
     }
 }
 

@@ -1,9 +1,13 @@
 //! Code actions: fixes, and comments that suppress a lint.
+//!
+//! Edits are slow to compute, and the user chooses at most one action. `list` therefore describes each
+//! action as a [`DocumentChange`], and [`resolve`] computes the edits of the chosen action. A client that
+//! cannot ask for them later gets all edits at once.
 
 use super::dispatch::RequestError;
 use super::required;
 use super::session::{DocumentContext, Session};
-use crate::diagnostic::edit::{Safety, apply};
+use crate::diagnostic::edit::{Fix, Safety, apply};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
 use crate::span::Span;
@@ -149,6 +153,7 @@ fn quick_fixes(
         if end < range.start || range.end < start {
             continue;
         }
+        // Each diagnostic other than a syntax error has added one suppression.
         if menu.suppressions.len() >= MAX_DIAGNOSTICS {
             break;
         }
@@ -156,7 +161,15 @@ fn quick_fixes(
         let number = next_numbers.entry((diagnostic.lint, diagnostic.span)).or_default();
         let id = DiagnosticId { lint: diagnostic.lint.to_owned(), start, end, number: *number };
         *number += 1;
-        menu.add(document, *level, diagnostic, id);
+
+        let converted =
+            document.view.diagnostic(&document.path, &document.positions, *level, diagnostic);
+        let target = QuickFixTarget { diagnostic, id, converted };
+        if let Some(fix) = &diagnostic.fix {
+            menu.add_fix(&target, fix);
+        }
+        menu.add_required_items(document, &target);
+        menu.add_suppression(&target);
     }
 
     menu.into_entries()
@@ -166,6 +179,26 @@ fn quick_fixes(
 struct MenuEntry {
     action: CodeAction,
     change: DocumentChange,
+}
+
+/// A diagnostic for which quick fixes are listed.
+struct QuickFixTarget<'d> {
+    diagnostic: &'d Diagnostic,
+    id: DiagnosticId,
+    /// The diagnostic as the client shows it.
+    converted: gen_lsp_types::Diagnostic,
+}
+
+impl QuickFixTarget<'_> {
+    fn menu_entry(&self, title: String, change: DocumentChange) -> MenuEntry {
+        let action = CodeAction {
+            title,
+            kind: Some(CodeActionKind::QuickFix),
+            diagnostics: Some(vec![self.converted.clone()]),
+            ..CodeAction::default()
+        };
+        MenuEntry { action, change }
+    }
 }
 
 /// The quick fixes for a range, in the groups in which they are listed.
@@ -195,58 +228,49 @@ impl QuickFixMenu {
         Self { fix_counts, ..Self::default() }
     }
 
-    /// Adds the actions for one diagnostic.
-    fn add(
-        &mut self,
-        document: &DocumentContext<'_>,
-        level: Level,
-        diagnostic: &Diagnostic,
-        id: DiagnosticId,
-    ) {
-        let lint = diagnostic.lint;
-        let converted =
-            document.view.diagnostic(&document.path, &document.positions, level, diagnostic);
-        let new_entry = |title: String, change: DocumentChange| {
-            let action = CodeAction {
-                title,
-                kind: Some(CodeActionKind::QuickFix),
-                diagnostics: Some(vec![converted.clone()]),
-                ..CodeAction::default()
-            };
-            MenuEntry { action, change }
-        };
+    /// Adds the action for the `fix` of a diagnostic. If its lint has more fixes in the file, also adds
+    /// the action that applies all of them.
+    fn add_fix(&mut self, target: &QuickFixTarget<'_>, fix: &Fix) {
+        let is_unsafe = fix.safety == Safety::Unsafe;
+        let warning = if is_unsafe { " (may change the meaning)" } else { "" };
 
-        if let Some(fix) = &diagnostic.fix {
-            let is_unsafe = fix.safety == Safety::Unsafe;
-            let warning = if is_unsafe { " (may change the meaning)" } else { "" };
+        let title = format!("{}{warning}", capitalized(&fix.message));
+        let mut entry = target.menu_entry(title, DocumentChange::Fix(target.id.clone()));
+        if !is_unsafe {
+            entry.action.is_preferred = Some(true);
+        }
+        self.single_fixes.push(entry);
 
-            let title = format!("{}{warning}", capitalized(&fix.message));
-            let mut entry = new_entry(title, DocumentChange::Fix(id.clone()));
-            if !is_unsafe {
-                entry.action.is_preferred = Some(true);
-            }
-            self.single_fixes.push(entry);
+        let lint = target.diagnostic.lint;
+        if self.count_fixes(lint, fix.safety) > 1 {
+            self.lint_fixes.entry((lint, fix.safety)).or_insert_with(|| {
+                let title = format!("Fix all `{lint}` in this file{warning}");
+                target
+                    .menu_entry(title, DocumentChange::FixLint { lint: lint.to_owned(), is_unsafe })
+            });
+        }
+    }
 
-            if self.count_fixes(lint, fix.safety) > 1 {
-                self.lint_fixes.entry((lint, fix.safety)).or_insert_with(|| {
-                    let title = format!("Fix all `{lint}` in this file{warning}");
-                    new_entry(title, DocumentChange::FixLint { lint: lint.to_owned(), is_unsafe })
-                });
-            }
+    /// Adds the action that writes the missing items of a block, if the diagnostic is about such items.
+    fn add_required_items(&mut self, document: &DocumentContext<'_>, target: &QuickFixTarget<'_>) {
+        let block = target.diagnostic.span;
+        if self.completed_block == Some(block) {
+            return;
+        }
+        let Some(fix) = required::fix(document, target.diagnostic) else { return };
+
+        self.completed_block = Some(block);
+        let change = DocumentChange::AddRequired(target.id.clone());
+        self.single_fixes.push(target.menu_entry(capitalized(&fix.message), change));
+    }
+
+    fn add_suppression(&mut self, target: &QuickFixTarget<'_>) {
+        if is_syntax_error(target.diagnostic) {
+            return;
         }
 
-        if self.completed_block != Some(diagnostic.span)
-            && let Some(fix) = required::fix(document, diagnostic)
-        {
-            self.completed_block = Some(diagnostic.span);
-            let title = capitalized(&fix.message);
-            self.single_fixes.push(new_entry(title, DocumentChange::AddRequired(id.clone())));
-        }
-
-        if !is_syntax_error(diagnostic) {
-            let title = format!("Allow `{lint}` here");
-            self.suppressions.push(new_entry(title, DocumentChange::Allow(id)));
-        }
+        let title = format!("Allow `{}` here", target.diagnostic.lint);
+        self.suppressions.push(target.menu_entry(title, DocumentChange::Allow(target.id.clone())));
     }
 
     /// Returns the number of fixes of `lint` that are at least as safe as `allowed`.

@@ -1,20 +1,24 @@
-//! Diagnostics, which are sent whenever they have changed.
+//! Checks files between requests, and sends their diagnostics whenever they have changed.
+//!
+//! A change is handled in two phases, so that the user does not wait for the whole workspace:
+//!
+//! 1. [`Session::check_open_documents`] checks the open documents and sends their diagnostics.
+//! 2. [`Session::continue_check`] is called until it has checked the closed files, and has sent their
+//!    diagnostics in batches. Requests are answered between the calls.
+//!
+//! Each phase clears its flag in [`CheckProgress`] before it starts to work. A panic therefore does not
+//! leave the flag set.
 
+use super::inlay_hints;
 use super::options::{DiagnosticMode, ServerFeature};
-use super::positions::PositionIndex;
-use super::session::{ProjectFolder, Session, SessionView};
-use super::{inlay_hints, pages};
+use super::session::{ProjectFolder, Session};
 use crate::config::ConfigError;
-use crate::diagnostic::{Diagnostic, Level, Related};
-use crate::lint::{Group, LintDeclaration, LintTopic};
-use gen_lsp_types::{
-    Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
-    Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams,
-};
+use crate::diagnostic::Level;
+use gen_lsp_types::{Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams};
 use lsp_server::Notification;
 use std::collections::BTreeSet;
-use std::mem;
 use std::path::{Path, PathBuf};
+use std::{iter, mem};
 
 /// Maximum number of diagnostics for one file. Editors do not show more, but become slow.
 const MAX_DIAGNOSTICS: usize = 1000;
@@ -22,6 +26,19 @@ const MAX_DIAGNOSTICS: usize = 1000;
 /// Number of closed files whose diagnostics are sent between two requests. Thousands of files would delay
 /// a request by a second.
 const FILES_AT_ONCE: usize = 128;
+
+/// The work that is left until the client has all current diagnostics.
+#[derive(Default)]
+pub(super) struct CheckProgress {
+    /// Whether something has changed since the diagnostics of the open documents were sent.
+    pub(super) are_open_documents_due: bool,
+    /// Whether closed files still have to be checked, or their diagnostics have to be sent.
+    pub(super) are_closed_files_due: bool,
+    /// Whether the client may show diagnostics for files that are not in a project any more.
+    pub(super) may_have_removed_files: bool,
+    /// The checked files whose diagnostics may differ from the diagnostics that the client shows.
+    pub(super) unpublished: BTreeSet<PathBuf>,
+}
 
 /// The diagnostics that the client shows for a file.
 #[derive(PartialEq, Eq, Default)]
@@ -34,7 +51,7 @@ pub(super) struct PublishedDiagnostics {
 impl Session {
     /// Checks the open documents if something has changed, and sends their diagnostics.
     pub(super) fn check_open_documents(&mut self) {
-        if !mem::take(&mut self.has_unchecked_changes) {
+        if !mem::take(&mut self.progress.are_open_documents_due) {
             return;
         }
 
@@ -51,50 +68,50 @@ impl Session {
             }
         }
         self.publish(paths);
-        self.is_checking = true;
+        self.progress.are_closed_files_due = true;
     }
 
     /// Checks some of the closed files. Once all are checked, sends some of the diagnostics that have changed.
     pub(super) fn continue_check(&mut self) {
-        if !mem::take(&mut self.is_checking) {
+        if !mem::take(&mut self.progress.are_closed_files_due) {
             return;
         }
 
         for folder in &mut self.folders {
             let is_finished = folder.project.check_step();
             if !is_finished {
-                self.is_checking = true;
+                self.progress.are_closed_files_due = true;
                 return;
             }
         }
 
-        let paths = self.next_paths_to_publish();
+        self.queue_changed_files();
+
+        // Whether a suppression in an open document is unused depends on the other files too.
+        let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
+        paths.extend(self.config_errors().map(|error| config_path(&error)));
+        paths.extend(iter::from_fn(|| self.progress.unpublished.pop_first()).take(FILES_AT_ONCE));
         self.publish(paths);
 
-        self.is_checking = !self.unpublished.is_empty();
+        self.progress.are_closed_files_due = !self.progress.unpublished.is_empty();
         self.warn_about_skipped_files();
     }
 
-    /// Returns the open documents, the invalid configurations, and the next batch of closed files.
-    fn next_paths_to_publish(&mut self) -> BTreeSet<PathBuf> {
-        // Whether a suppression in an open document is unused depends on the other files too.
-        let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
-
-        if mem::take(&mut self.is_reloaded) {
-            self.unpublished.extend(self.published.keys().cloned());
+    /// Adds the files whose diagnostics may have changed to [`CheckProgress::unpublished`].
+    fn queue_changed_files(&mut self) {
+        if mem::take(&mut self.progress.may_have_removed_files) {
+            self.progress.unpublished.extend(self.published.keys().cloned());
         }
-        for ProjectFolder { project, .. } in &mut self.folders {
-            paths.extend(project.config_errors().iter().map(config_path));
-            if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
-                self.unpublished.extend(project.take_rechecked_paths());
+
+        if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
+            for folder in &mut self.folders {
+                self.progress.unpublished.extend(folder.project.take_rechecked_paths());
             }
         }
+    }
 
-        for _ in 0..FILES_AT_ONCE {
-            let Some(path) = self.unpublished.pop_first() else { break };
-            paths.insert(path);
-        }
-        paths
+    fn config_errors(&self) -> impl Iterator<Item = ConfigError> {
+        self.folders.iter().flat_map(|folder| folder.project.config_errors())
     }
 
     /// Sends the diagnostics of each file for which they have changed.
@@ -114,33 +131,40 @@ impl Session {
 
     /// Returns the diagnostics that the client has to show for a file.
     fn current_diagnostics(&self, path: &Path) -> PublishedDiagnostics {
+        let mut diagnostics: Vec<_> = self
+            .config_errors()
+            .filter(|error| config_path(error) == path)
+            .map(|error| self.view().config_error(&error))
+            .collect();
+
+        let document = self.documents.get(path);
+        let is_open = document.is_some();
+        if is_open || self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
+            diagnostics.extend(self.lint_diagnostics(path));
+        }
+
+        PublishedDiagnostics { version: document.map(|document| document.version), diagnostics }
+    }
+
+    /// Returns the results of the last check of a file, up to [`MAX_DIAGNOSTICS`].
+    fn lint_diagnostics(&self, path: &Path) -> Vec<gen_lsp_types::Diagnostic> {
+        let Some(index) = self.folder_index(path) else { return Vec::new() };
+        let Some(file) = self.folders[index].project.editor_diagnostics(path) else {
+            return Vec::new();
+        };
+
+        // Errors come first, so that the limit only cuts them off if there are too many errors.
+        let (errors, warnings): (Vec<_>, Vec<_>) =
+            file.diagnostics.iter().partition(|(level, _)| *level == Level::Deny);
+
         let view = self.view();
-
-        let mut diagnostics = Vec::new();
-        for error in self.folders.iter().flat_map(|folder| folder.project.config_errors()) {
-            if config_path(&error) == path {
-                diagnostics.push(view.config_error(&error));
-            }
-        }
-
-        let version = self.documents.get(path).map(|document| document.version);
-        let is_shown =
-            version.is_some() || self.client.options.diagnostic_mode == DiagnosticMode::Workspace;
-        if is_shown
-            && let Some(index) = self.folder_index(path)
-            && let Some(file) = self.folders[index].project.editor_diagnostics(path)
-        {
-            let positions = view.positions(file.text);
-
-            // Errors come first, so that the limit only cuts them off if there are too many errors.
-            let (errors, warnings): (Vec<_>, Vec<_>) =
-                file.diagnostics.iter().partition(|(level, _)| *level == Level::Deny);
-            for (level, diagnostic) in errors.into_iter().chain(warnings).take(MAX_DIAGNOSTICS) {
-                diagnostics.push(view.diagnostic(path, &positions, *level, diagnostic));
-            }
-        }
-
-        PublishedDiagnostics { version, diagnostics }
+        let positions = view.positions(file.text);
+        errors
+            .into_iter()
+            .chain(warnings)
+            .take(MAX_DIAGNOSTICS)
+            .map(|(level, diagnostic)| view.diagnostic(path, &positions, *level, diagnostic))
+            .collect()
     }
 
     fn send_diagnostics(&mut self, path: &Path, current: &PublishedDiagnostics) {
@@ -171,118 +195,14 @@ impl Session {
             warnings.extend(panics.map(|problem| format!("rf: {problem}")));
         }
 
-        for new_warning in &warnings - &self.shown_warnings {
+        for new_warning in &warnings - &self.shown_warnings.skipped_files {
             self.warn(new_warning);
         }
-        self.shown_warnings = warnings;
-    }
-}
-
-impl SessionView<'_> {
-    /// Converts a diagnostic of the file at `path`.
-    pub(super) fn diagnostic(
-        self,
-        path: &Path,
-        positions: &PositionIndex<'_>,
-        level: Level,
-        diagnostic: &Diagnostic,
-    ) -> gen_lsp_types::Diagnostic {
-        let related: Vec<_> = diagnostic
-            .related
-            .iter()
-            .filter_map(|related| self.related_information(path, positions, related))
-            .collect();
-        let page_link =
-            if self.client.shows_pages { pages::link_to(diagnostic.lint) } else { None };
-
-        gen_lsp_types::Diagnostic {
-            range: positions.range(diagnostic.span),
-            severity: Some(severity(level)),
-            code: Some(Code::String(diagnostic.lint.to_owned())),
-            code_description: page_link,
-            source: Some("rf".to_owned()),
-            message: Message::String(full_message(diagnostic)),
-            tags: tag(diagnostic).map(|tag| vec![tag]),
-            related_information: if related.is_empty() { None } else { Some(related) },
-            data: None,
-        }
-    }
-
-    /// Converts a related location of a diagnostic in the file at `path`.
-    fn related_information(
-        self,
-        path: &Path,
-        positions: &PositionIndex<'_>,
-        related: &Related,
-    ) -> Option<DiagnosticRelatedInformation> {
-        let location = match &related.file {
-            Some(file) => Location {
-                uri: self.uri(&file.path)?,
-                range: self.positions(&file.text).range(related.span),
-            },
-            None => Location { uri: self.uri(path)?, range: positions.range(related.span) },
-        };
-        Some(DiagnosticRelatedInformation { location, message: related.message.clone() })
-    }
-
-    fn config_error(self, error: &ConfigError) -> gen_lsp_types::Diagnostic {
-        let message = match &error.help {
-            Some(help) => format!("{}\nhelp: {help}", error.message),
-            None => error.message.clone(),
-        };
-
-        gen_lsp_types::Diagnostic {
-            range: self.positions(&error.text).range(error.span.unwrap_or_default()),
-            severity: Some(DiagnosticSeverity::Error),
-            source: Some("rf".to_owned()),
-            message: Message::String(message),
-            ..gen_lsp_types::Diagnostic::default()
-        }
+        self.shown_warnings.skipped_files = warnings;
     }
 }
 
 /// Returns the absolute path of the configuration that has an error.
 fn config_path(error: &ConfigError) -> PathBuf {
     std::path::absolute(&error.path).unwrap_or_default()
-}
-
-const fn severity(level: Level) -> DiagnosticSeverity {
-    match level {
-        Level::Deny => DiagnosticSeverity::Error,
-        Level::Allow | Level::Warn => DiagnosticSeverity::Warning,
-    }
-}
-
-/// Returns the message with the label and the help on lines of their own.
-fn full_message(diagnostic: &Diagnostic) -> String {
-    let mut message = diagnostic.message.clone();
-    if !diagnostic.label.is_empty() {
-        message.push('\n');
-        message.push_str(&diagnostic.label);
-    }
-    if let Some(help) = &diagnostic.help {
-        message.push_str("\nhelp: ");
-        message.push_str(help);
-    }
-    message
-}
-
-/// Returns the tag with which editors fade or strike out the code.
-fn tag(diagnostic: &Diagnostic) -> Option<DiagnosticTag> {
-    let lint = LintDeclaration::named(diagnostic.lint);
-    let is_unused = lint.is_some_and(|lint| lint.topic == Some(LintTopic::UnusedCode));
-
-    if lint.is_some_and(|lint| lint.group == Group::Deprecated) {
-        Some(DiagnosticTag::Deprecated)
-    } else if is_unused || is_removed_by_fix(diagnostic) {
-        Some(DiagnosticTag::Unnecessary)
-    } else {
-        None
-    }
-}
-
-/// Checks whether the fix of a diagnostic removes all code that the diagnostic points to.
-fn is_removed_by_fix(diagnostic: &Diagnostic) -> bool {
-    let Some(fix) = &diagnostic.fix else { return false };
-    fix.edits.iter().any(|edit| edit.text.trim().is_empty() && edit.span.covers(diagnostic.span))
 }

@@ -1,21 +1,16 @@
 //! Hover: types, definitions of symbols, what a schema says about an item, and pages of lints.
 
+mod definition;
+
 use super::cursor_context::CursorContext;
-use super::session::{DocumentContext, Session};
+use super::session::Session;
 use super::syntax::DocumentSyntax;
-use crate::diagnostic::HIDDEN;
-use crate::eval;
 use crate::lint::{Group, LintDeclaration};
-use crate::project::FileOccurrences;
-use crate::schema::docs::{description, sentences};
-use crate::schema::evaluate::value_of;
+use crate::schema::docs::{block_sentences, describe_attribute};
 use crate::schema::{Attribute, Block, ExampleSyntax, Item, SchemaItemKind, Value};
 use crate::span::Span;
-use crate::symbol::Symbol;
-use crate::syntax::document::ValueRef;
-use crate::syntax::literal::span_of;
-use crate::syntax::token::Token;
 use crate::types::{Marks, Type};
+use definition::describe_symbol;
 use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
 
 /// Maximum number of characters of a type or a default that are shown.
@@ -30,6 +25,8 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
     let context = CursorContext::new(&document, &syntax, offset);
 
     let mut hover_text = describe_cursor(&context);
+
+    // The language can add to the text, or have a text for code that has none so far.
     if let Some((addition, span)) = context.editor.hover(&context.cursor) {
         match &mut hover_text {
             Some(text) => text.markdown.extend(["\n\n", &addition]),
@@ -51,8 +48,9 @@ struct HoverText {
 
 /// Returns the most specific text about the code at the cursor.
 fn describe_cursor(context: &CursorContext<'_>) -> Option<HoverText> {
-    let typed_code = context.editor.type_at(&context.cursor).filter(|(_, of)| !of.is_unknown());
-    let inferred_type = typed_code.as_ref().map(|(_, of)| of);
+    let typed_code =
+        context.editor.type_at(&context.cursor).filter(|(_, value)| !value.is_unknown());
+    let inferred_type = typed_code.as_ref().map(|(_, value)| value);
 
     let description = describe_symbol(context, inferred_type)
         .or_else(|| describe_lint(context))
@@ -64,122 +62,6 @@ fn describe_cursor(context: &CursorContext<'_>) -> Option<HoverText> {
 
     let (span, inferred_type) = typed_code?;
     Some(HoverText { markdown: code_block(&type_name(&inferred_type)), span })
-}
-
-/// Returns the definition of the symbol at the cursor, with its type, default and description.
-fn describe_symbol(context: &CursorContext<'_>, inferred_type: Option<&Type>) -> Option<HoverText> {
-    let DocumentContext { project, path, text, .. } = context.document;
-    let occurrence = project.symbol_at(path, text, context.cursor.offset)?;
-    let files = project.definitions_of(path, &occurrence.symbol)?;
-    let (file, extent) = best_definition(&files)?;
-
-    let syntax = DocumentSyntax::new(&file.text[extent.range()]);
-    let definition = SymbolDefinition {
-        symbol: &occurrence.symbol,
-        syntax: &syntax,
-        index: syntax.item_indexes(None).next()?,
-        start_in_file: extent.start,
-        secrets: &project.secrets_seen_from(path, &file.path, &file.text),
-    };
-    Some(HoverText { markdown: definition.to_markdown(inferred_type), span: occurrence.name })
-}
-
-/// Returns the file and the span of the definition to show.
-///
-/// An emission of Rootform only names its symbol, so the first definition with a description is preferred.
-fn best_definition(files: &[FileOccurrences]) -> Option<(&FileOccurrences, Span)> {
-    let mut first = None;
-    for file in files {
-        for extent in file.occurrences.iter().filter_map(|occurrence| occurrence.role.definition())
-        {
-            if file.text[extent.range()].contains("description") {
-                return Some((file, extent));
-            }
-            first.get_or_insert((file, extent));
-        }
-    }
-    first
-}
-
-/// The attribute or block that defines a symbol.
-struct SymbolDefinition<'a> {
-    symbol: &'a Symbol,
-    /// The syntax of only the definition. Its spans start at `start_in_file`.
-    syntax: &'a DocumentSyntax<'a>,
-    /// The index of the attribute or block in `syntax`.
-    index: usize,
-    start_in_file: u32,
-    /// The spans of the secrets in the whole file.
-    secrets: &'a [Span],
-}
-
-impl SymbolDefinition<'_> {
-    /// Returns the header, the type, the default and the description. An inferred type replaces the declared type.
-    fn to_markdown(&self, inferred_type: Option<&Type>) -> String {
-        let mut lines = vec![self.headline()];
-
-        let inferred_type = inferred_type.map(type_name);
-        if let Some(shown_type) = inferred_type.as_deref().or_else(|| self.property("type")) {
-            lines.push(format!("type: {}", abridged(shown_type)));
-        }
-        if let Some(default) = self.property("default") {
-            let shown_default = if self.has_secret_default() { HIDDEN } else { default };
-            lines.push(format!("default: {}", abridged(shown_default)));
-        }
-
-        let mut markdown = code_block(&lines.join("\n"));
-        if let Some(tokens) = self.value("description")
-            && let Some(eval::Value::String(description)) =
-                value_of(self.syntax.text, ValueRef::Native(tokens))
-        {
-            markdown.extend(["\n\n", &description]);
-        }
-        markdown
-    }
-
-    /// Returns the header of a block, or an attribute with its value.
-    fn headline(&self) -> String {
-        let syntax = self.syntax;
-        let item = syntax.item(self.index);
-
-        if item.is_block() {
-            syntax.text[syntax.header_span(item).range()].to_owned()
-        } else if self.is_secret(syntax.span(item)) {
-            format!("{} = {HIDDEN}", syntax.name(item))
-        } else {
-            syntax.text[syntax.span(item).range()].to_owned()
-        }
-    }
-
-    /// Returns the code of an attribute that describes the symbol, such as the `type` of a variable.
-    fn property(&self, name: &str) -> Option<&str> {
-        // In a block with a type label or a source, `type` and `default` are ordinary arguments.
-        if self.symbol.type_name.is_some() || self.value("source").is_some() {
-            return None;
-        }
-        self.value_code(name)
-    }
-
-    fn has_secret_default(&self) -> bool {
-        self.value_code("sensitive").is_some_and(|code| code != "false")
-            || self.value("default").is_some_and(|default| self.is_secret(span_of(default)))
-    }
-
-    fn is_secret(&self, span: Span) -> bool {
-        self.secrets.iter().any(|secret| secret.overlaps(span.shifted(self.start_in_file)))
-    }
-
-    /// Returns the value of an attribute in the definition, if the definition is a block.
-    fn value(&self, name: &str) -> Option<&[Token]> {
-        if !self.syntax.item(self.index).is_block() {
-            return None;
-        }
-        self.syntax.value(self.index, name)
-    }
-
-    fn value_code(&self, name: &str) -> Option<&str> {
-        Some(&self.syntax.text[span_of(self.value(name)?).range()])
-    }
 }
 
 /// Returns the page of the lint or group whose name is at the cursor in `# rf-lint: allow(…)`.
@@ -256,14 +138,14 @@ pub(super) fn attribute_docs(attribute: &Attribute) -> String {
         signature.push_str(" (required)");
     }
 
-    let description = attribute.rules.as_deref().map(description).unwrap_or_default();
+    let description = attribute.rules.as_deref().map(describe_attribute).unwrap_or_default();
     format!("{}\n\n{description}", code_block(&signature))
 }
 
 /// Returns the documentation of a block in Markdown.
 pub(super) fn block_docs(block: &Block) -> String {
     let example = block.example(ExampleSyntax::Native);
-    format!("{}\n\n{}", code_block(&example), sentences(block).join(" "))
+    format!("{}\n\n{}", code_block(&example), block_sentences(block).join(" "))
 }
 
 /// Returns the name of a type, without the keys of a secret value.

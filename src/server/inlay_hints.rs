@@ -7,6 +7,7 @@ use crate::analysis::editor::EditorHint;
 use crate::span::Span;
 use gen_lsp_types::{InlayHint, InlayHintParams, Label, MarkupContent, MarkupKind, Tooltip};
 use lsp_server::Request;
+use std::path::PathBuf;
 
 /// Returns the hints in a range of a document.
 pub(super) fn hints(session: &mut Session, params: &InlayHintParams) -> Option<Vec<InlayHint>> {
@@ -36,9 +37,17 @@ fn convert(hint: EditorHint, positions: &PositionIndex<'_>) -> InlayHint {
     }
 }
 
+/// The state that [`refresh`] keeps between changes.
+#[derive(Default)]
+pub(super) struct HintRefresh {
+    /// The document that was edited last, until the open documents are checked.
+    pub(super) edited_document: Option<PathBuf>,
+    last_request_id: i32,
+}
+
 /// Asks the editor to request the hints again after a change.
 pub(super) fn refresh(session: &mut Session) {
-    let edited_document = session.edited_document.take();
+    let edited_document = session.hint_refresh.edited_document.take();
 
     let client = &session.client;
     if !client.refreshes_hints || !client.options.is_enabled(ServerFeature::InlayHints) {
@@ -50,7 +59,8 @@ pub(super) fn refresh(session: &mut Session) {
         return;
     }
 
-    session.last_refresh_id += 1;
+    session.hint_refresh.last_request_id += 1;
+    let id = session.hint_refresh.last_request_id;
     let method = "workspace/inlayHint/refresh".to_owned();
-    session.outbox.push(Request::new(session.last_refresh_id.into(), method, ()).into());
+    session.outbox.push(Request::new(id.into(), method, ()).into());
 }

@@ -10,6 +10,7 @@
 mod code_actions;
 mod completion;
 mod cursor_context;
+mod diagnostic_conversion;
 mod diagnostics;
 mod dispatch;
 mod formatting;
@@ -147,7 +148,8 @@ impl Server<'_> {
             session.run_or_warn(Session::continue_check);
             self.flush(session)?;
 
-            let timeout = if session.is_checking { Duration::ZERO } else { IDLE_TIME };
+            let timeout =
+                if session.progress.are_closed_files_due { Duration::ZERO } else { IDLE_TIME };
             match self.connection.receiver.recv_timeout(timeout) {
                 Ok(message) => self.queue.push_back(message),
                 Err(error) if error.is_timeout() => {}

@@ -1,4 +1,7 @@
 //! Requests about the symbol at a position: definition, references, highlights and renaming.
+//!
+//! The project knows all symbols except the variables of loops, such as `user` in
+//! `[for user in var.users : user.name]`. Each request therefore asks [`LoopScopes`] first.
 
 use super::dispatch::RequestError;
 use super::loops::LoopScopes;
@@ -6,7 +9,7 @@ use super::session::{DocumentContext, Session, SessionView};
 use super::syntax::DocumentSyntax;
 use super::{links, sync};
 use crate::diagnostic::edit::Edit;
-use crate::project::{FileOccurrences, Project, RenameEdits};
+use crate::project::{FileOccurrences, RenameEdits};
 use crate::symbol::{Occurrence, Role, Symbol};
 use gen_lsp_types::{
     Definition, DefinitionParams, DefinitionResponse, DocumentHighlight, DocumentHighlightKind,
@@ -15,7 +18,6 @@ use gen_lsp_types::{
     WorkspaceEdit,
 };
 use std::collections::HashMap;
-use std::path::Path;
 
 /// Returns the definitions of a symbol, or the file that a link refers to.
 pub(super) fn definition(
@@ -23,7 +25,7 @@ pub(super) fn definition(
     params: &DefinitionParams,
 ) -> Option<DefinitionResponse> {
     let params = &params.text_document_position_params;
-    let locations = match SymbolAtCursor::find(session, params, Project::definitions_of) {
+    let locations = match SymbolAtCursor::find(session, params, SymbolSearch::Definitions) {
         Some(symbol) => symbol.definitions(),
         None => vec![links::target_at(session, params)?],
     };
@@ -35,7 +37,7 @@ pub(super) fn references(session: &mut Session, params: &ReferenceParams) -> Opt
     let includes_definitions = params.context.include_declaration;
     let params = &params.text_document_position_params;
 
-    let symbol = SymbolAtCursor::find(session, params, Project::occurrences)?;
+    let symbol = SymbolAtCursor::find(session, params, SymbolSearch::AllOccurrences)?;
     Some(symbol.locations(|role| includes_definitions || !matches!(role, Role::Definition(_))))
 }
 
@@ -71,7 +73,7 @@ pub(super) fn prepare_rename(
     params: &PrepareRenameParams,
 ) -> Result<Option<PrepareRenameResult>, RequestError> {
     let params = &params.text_document_position_params;
-    let Some(target) = SymbolAtCursor::find(session, params, Project::definitions_of) else {
+    let Some(target) = SymbolAtCursor::find(session, params, SymbolSearch::Definitions) else {
         return Ok(None);
     };
 
@@ -121,20 +123,33 @@ fn rename_edits(
     new_name: &str,
 ) -> Result<Vec<RenameEdits>, String> {
     let DocumentContext { project, path, text, .. } = document;
+
     let syntax = DocumentSyntax::or_empty(document);
     let loops = LoopScopes::at(&syntax, offset);
-
-    // The project renames all symbols except the variables of loops.
-    let Some(occurrences) = loops.occurrences(offset) else {
-        let Some(Occurrence { symbol, .. }) = project.symbol_at(path, text, offset) else {
-            return Err("there is no symbol at this position".to_owned());
-        };
-        if symbol.name == new_name {
+    if let Some(occurrences) = loops.occurrences(offset) {
+        let edits = rename_loop_variable(&syntax, &loops, &occurrences, new_name)?;
+        if edits.is_empty() {
             return Ok(Vec::new());
         }
-        return project.rename(path, &symbol, new_name);
-    };
+        return Ok(vec![RenameEdits { path: path.clone(), text: (*text).into(), edits }]);
+    }
 
+    let Some(Occurrence { symbol, .. }) = project.symbol_at(path, text, offset) else {
+        return Err("there is no symbol at this position".to_owned());
+    };
+    if symbol.name == new_name {
+        return Ok(Vec::new());
+    }
+    project.rename(path, &symbol, new_name)
+}
+
+/// Returns the edits for the `occurrences` of a loop variable, of which the first is its definition.
+fn rename_loop_variable(
+    syntax: &DocumentSyntax<'_>,
+    loops: &LoopScopes<'_>,
+    occurrences: &[Occurrence],
+    new_name: &str,
+) -> Result<Vec<Edit>, String> {
     let definition = &occurrences[0];
     let old_name = &definition.symbol.name;
     if old_name == new_name {
@@ -145,8 +160,7 @@ fn rename_edits(
     }
     loops.check_new_name(definition.name, new_name)?;
 
-    let edits = occurrences.iter().map(|occurrence| Edit::replace(occurrence.name, new_name));
-    Ok(vec![RenameEdits { path: path.clone(), text: (*text).into(), edits: edits.collect() }])
+    Ok(occurrences.iter().map(|occurrence| Edit::replace(occurrence.name, new_name)).collect())
 }
 
 /// Returns the occurrences of the loop variable whose name is at `offset`.
@@ -155,6 +169,13 @@ fn loop_variable_occurrences(
     offset: usize,
 ) -> Option<Vec<Occurrence>> {
     LoopScopes::at(&DocumentSyntax::or_empty(document), offset).occurrences(offset)
+}
+
+/// What a request needs to know about a symbol from the files of the project.
+#[derive(Clone, Copy)]
+enum SymbolSearch {
+    Definitions,
+    AllOccurrences,
 }
 
 /// A symbol at a position, with its occurrences.
@@ -172,25 +193,26 @@ impl<'s> SymbolAtCursor<'s> {
     fn find(
         session: &'s mut Session,
         params: &TextDocumentPositionParams,
-        search: fn(&Project, &Path, &Symbol) -> Option<Vec<FileOccurrences>>,
+        search: SymbolSearch,
     ) -> Option<Self> {
         let document = session.checked_document(&params.text_document)?;
         let offset = document.positions.offset(params.position);
         let loop_occurrences = loop_variable_occurrences(&document, offset);
         let DocumentContext { path, text, positions, project, view } = document;
 
-        let Occurrence { symbol, name, .. } = match &loop_occurrences {
-            Some(occurrences) => {
-                occurrences.iter().find(|occurrence| occurrence.name.reaches(offset))?.clone()
-            }
-            None => project.symbol_at(&path, text, offset)?,
-        };
-        let files = match loop_occurrences {
-            Some(occurrences) => vec![FileOccurrences { path, text: text.to_owned(), occurrences }],
-            None => search(project, &path, &symbol).unwrap_or_default(),
-        };
+        if let Some(occurrences) = loop_occurrences {
+            let Occurrence { symbol, name, .. } =
+                occurrences.iter().find(|occurrence| occurrence.name.reaches(offset))?.clone();
+            let files = vec![FileOccurrences { path, text: text.to_owned(), occurrences }];
+            return Some(Self { symbol, range: positions.range(name), files, view });
+        }
 
-        Some(Self { symbol, range: positions.range(name), files, view })
+        let Occurrence { symbol, name, .. } = project.symbol_at(&path, text, offset)?;
+        let files = match search {
+            SymbolSearch::Definitions => project.definitions_of(&path, &symbol),
+            SymbolSearch::AllOccurrences => project.occurrences(&path, &symbol),
+        };
+        Some(Self { symbol, range: positions.range(name), files: files.unwrap_or_default(), view })
     }
 
     /// Returns the locations of the occurrences that `is_wanted` accepts.

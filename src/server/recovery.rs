@@ -20,10 +20,10 @@ impl Session {
     /// Runs `work` and shows a warning if it panics, but not again for every keystroke.
     pub(super) fn run_or_warn(&mut self, work: impl FnOnce(&mut Self)) {
         if let Err(error) = self.catch(work)
-            && self.last_error.as_ref() != Some(&error)
+            && self.shown_warnings.internal_error.as_ref() != Some(&error)
         {
             self.warn(format!("rf: {error}"));
-            self.last_error = Some(error);
+            self.shown_warnings.internal_error = Some(error);
         }
     }
 

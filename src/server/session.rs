@@ -1,6 +1,10 @@
 //! State of the server: the workspace folders with their projects, and the open documents.
+//!
+//! Each open document belongs to the project of the innermost folder around it. All projects get its
+//! unsaved text, because a file in one folder can refer to a file in another folder.
 
-use super::diagnostics::PublishedDiagnostics;
+use super::diagnostics::{CheckProgress, PublishedDiagnostics};
+use super::inlay_hints::HintRefresh;
 use super::options::{ClientInfo, InitializeParams};
 use super::positions::PositionIndex;
 use crate::config::ConfigChoice;
@@ -23,27 +27,22 @@ pub(super) struct Session {
     /// The messages to send.
     pub(super) outbox: Vec<Message>,
 
-    /// Whether something has changed since the diagnostics of the open documents were published.
-    pub(super) has_unchecked_changes: bool,
-    /// The document that was edited last, until the open documents are checked.
-    pub(super) edited_document: Option<PathBuf>,
-    /// Whether the diagnostics of the closed files are still to come.
-    pub(super) is_checking: bool,
-    /// Whether files may have been removed from the projects since all diagnostics were published.
-    pub(super) is_reloaded: bool,
-    /// The earliest time at which the disk is searched for changes again.
-    pub(super) next_poll: Instant,
-
+    pub(super) progress: CheckProgress,
     /// The diagnostics that the client shows, by the path of their file.
     pub(super) published: BTreeMap<PathBuf, PublishedDiagnostics>,
-    /// The checked files whose diagnostics may differ from the published diagnostics.
-    pub(super) unpublished: BTreeSet<PathBuf>,
-    /// The warnings about skipped files that the user has already seen.
-    pub(super) shown_warnings: BTreeSet<String>,
-    /// The last internal error that was shown.
-    pub(super) last_error: Option<String>,
-    /// The id of the last request to refresh the inlay hints.
-    pub(super) last_refresh_id: i32,
+    pub(super) shown_warnings: ShownWarnings,
+    pub(super) hint_refresh: HintRefresh,
+    /// The earliest time at which the disk is searched for changes again.
+    pub(super) next_poll: Instant,
+}
+
+/// The warnings that the user has already seen, and that are not repeated.
+#[derive(Default)]
+pub(super) struct ShownWarnings {
+    /// The reasons why files are not checked, such as an invalid configuration.
+    pub(super) skipped_files: BTreeSet<String>,
+    /// The message of the last panic.
+    pub(super) internal_error: Option<String>,
 }
 
 impl Session {
@@ -53,22 +52,18 @@ impl Session {
             folders: Vec::new(),
             documents: BTreeMap::new(),
             outbox: Vec::new(),
-            has_unchecked_changes: true,
-            edited_document: None,
-            is_checking: false,
-            is_reloaded: false,
-            next_poll: Instant::now(),
+            progress: CheckProgress { are_open_documents_due: true, ..CheckProgress::default() },
             published: BTreeMap::new(),
-            unpublished: BTreeSet::new(),
-            shown_warnings: BTreeSet::new(),
-            last_error: None,
-            last_refresh_id: 0,
+            shown_warnings: ShownWarnings::default(),
+            hint_refresh: HintRefresh::default(),
+            next_poll: Instant::now(),
         };
 
         if let Some(error) = &session.client.options_error {
             session.warn(format!("rf: invalid initialization options: {error}"));
         }
 
+        // A client without workspace folders only sends its root.
         let root = params.root_uri.clone().map(|uri| WorkspaceFolder { uri, name: String::new() });
         let folders = params.workspace_folders.as_deref().unwrap_or(root.as_slice());
         session.run_or_warn(|session| session.add_folders(folders));
@@ -94,8 +89,8 @@ impl Session {
     /// Passes the texts of all open documents to the projects, after a project was opened or
     /// reloaded.
     pub(super) fn sync_documents(&mut self) {
-        self.has_unchecked_changes = true;
-        self.is_reloaded = true;
+        self.progress.are_open_documents_due = true;
+        self.progress.may_have_removed_files = true;
 
         let paths: Vec<PathBuf> = self.documents.keys().cloned().collect();
         for path in paths {
@@ -123,7 +118,7 @@ impl Session {
         for folder in &mut self.folders {
             folder.project.set_text(path, text);
         }
-        self.has_unchecked_changes = true;
+        self.progress.are_open_documents_due = true;
     }
 
     /// Returns the index of the innermost folder that contains the file at `path`.

@@ -54,7 +54,7 @@ pub(super) fn change(session: &mut Session, params: &DidChangeTextDocumentParams
     let encoding = session.client.encoding;
     let Some(document) = session.documents.get_mut(&path) else { return };
 
-    session.edited_document = Some(path.clone());
+    session.hint_refresh.edited_document = Some(path.clone());
     document.version = id.version;
 
     for change in &params.content_changes {
@@ -150,5 +150,5 @@ pub(super) fn change_folders(session: &mut Session, params: &DidChangeWorkspaceF
         params.event.removed.iter().filter_map(|folder| file_path(&folder.uri)).collect();
     session.folders.retain(|folder| !removed.contains(&folder.path));
     session.add_folders(&params.event.added);
-    session.has_unchecked_changes = true;
+    session.progress.are_open_documents_due = true;
 }

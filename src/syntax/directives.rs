@@ -5,6 +5,9 @@
 //! ```hcl
 //! acl = "public-read" # a website # trivy:ignore:AVD-AWS-0092 # rf-lint: allow(deprecated) until May
 //! ```
+//!
+//! A *delimiter* is a `#` or `//` inside of the comment. A *piece* is a word together with a delimiter that
+//! is attached to it, such as `#tfsec:ignore:b`.
 
 use super::comments::looks_like_code;
 use super::native::Reader;
@@ -158,46 +161,60 @@ impl CommentPart {
 /// Splits a comment at its directives, at its `#` and `//`, and at its line breaks.
 fn split_into_parts(comment: &str) -> Vec<CommentPart> {
     let mut parts: Vec<CommentPart> = Vec::new();
+    for word in read_words(comment) {
+        let continues_part =
+            word.kind == CommentPartKind::Text && !word.has_delimiter() && !word.starts_line;
+
+        match parts.last_mut() {
+            Some(part) if continues_part => part.words.end = word.words.end,
+            _ => parts.push(word),
+        }
+    }
+    parts
+}
+
+/// Returns each word of a comment as a part of its own, together with the delimiter before it.
+fn read_words(comment: &str) -> Vec<CommentPart> {
+    let mut words = Vec::new();
     // The offset of a delimiter whose first word has not been reached.
     let mut delimiter = None;
     let mut is_quoted = false;
 
     for line in comment.lines() {
-        let mut starts_line = true;
+        let words_before_line = words.len();
 
         for piece in pieces(line) {
             let word = strip_delimiter(piece);
-            let piece_start = offset_in(comment, piece);
             if word.len() < piece.len() {
-                delimiter.get_or_insert(piece_start);
+                delimiter.get_or_insert(offset_in(comment, piece));
             }
             if word.is_empty() {
                 continue;
             }
 
-            let words = offset_in(comment, word)..piece_start + piece.len();
             let kind = match CommentPartKind::starting_with(word) {
                 // write `# rf-lint: allow(NAME)` above the block
                 CommentPartKind::OwnDirective if is_quoted => CommentPartKind::Text,
                 kind => kind,
             };
-            if word.matches(['`', '"']).count() % 2 == 1 {
+            if opens_or_closes_quote(word) {
                 is_quoted = !is_quoted;
             }
 
-            let continues_part =
-                kind == CommentPartKind::Text && delimiter.is_none() && !starts_line;
-            match parts.last_mut() {
-                Some(part) if continues_part => part.words.end = words.end,
-                _ => {
-                    let start = delimiter.take().unwrap_or(words.start);
-                    parts.push(CommentPart { kind, start, words, starts_line });
-                }
-            }
-            starts_line = false;
+            let word_start = offset_in(comment, word);
+            words.push(CommentPart {
+                kind,
+                start: delimiter.take().unwrap_or(word_start),
+                words: word_start..word_start + word.len(),
+                starts_line: words.len() == words_before_line,
+            });
         }
     }
-    parts
+    words
+}
+
+fn opens_or_closes_quote(word: &str) -> bool {
+    word.matches(['`', '"']).count() % 2 == 1
 }
 
 /// Splits a text at spaces, and before a `#` that starts a directive, as in `allow(a)#tfsec:ignore:b`.

@@ -1,8 +1,18 @@
 //! The blocks of HCL in a Markdown file, and the comments that apply to them.
+//!
+//! A comment applies to the next block of code:
+//!
+//! ````markdown
+//! <!-- rf-lint: allow(legacy-index) -->
+//! ```hcl
+//! zone = var.zones.0
+//! ```
+//! ````
 
 use super::lexer::BYTE_ORDER_MARK;
 use crate::span::Span;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
+use std::mem;
 
 /// The first words after a fence that mean HCL.
 const LANGUAGES: [&str; 6] = ["hcl", "rf", "terraform", "tf", "tfvars", "tofu"];
@@ -48,49 +58,71 @@ impl MarkdownFile {
         let content = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
         let content_start = text.len() - content.len();
 
-        let mut markdown = Self::default();
-        // The index of the first comment after the last code block.
-        let mut first_new_comment = 0;
-        // The language and the code of the current block, if it is HCL.
-        let mut language = None;
-        let mut code = String::new();
-
+        let mut reader =
+            MarkdownReader { text, file: Self::default(), open_block: None, first_new_comment: 0 };
         for (event, range) in Parser::new(content).into_offset_iter() {
-            let span = Span::new(content_start + range.start, content_start + range.end);
-            match event {
-                Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => {
-                    markdown.add_comments(text, span);
-                }
-                Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-                    language = hcl_language(&info);
-                    code.clear();
-                }
-                Event::Text(part) if language.is_some() => code += &part,
-                Event::End(TagEnd::CodeBlock) => {
-                    if let Some(language) = language.take()
-                        && let Some(block) = CodeBlock::new(language, &code, text, span)
-                    {
-                        for comment in &mut markdown.comments[first_new_comment..] {
-                            comment.block = Some(markdown.blocks.len());
-                        }
-                        markdown.blocks.push(block);
-                    }
-                    first_new_comment = markdown.comments.len();
-                }
-                _ => {}
-            }
+            reader.read(event, Span::new(content_start + range.start, content_start + range.end));
         }
-        markdown
+        reader.file
+    }
+}
+
+/// Collects a [`MarkdownFile`] from the events of the parser.
+struct MarkdownReader<'t> {
+    text: &'t str,
+    file: MarkdownFile,
+    /// The current block of code, if it is HCL.
+    open_block: Option<OpenCodeBlock>,
+    /// The index of the first comment after the last block of code.
+    first_new_comment: usize,
+}
+
+/// A block of HCL whose closing fence has not been reached.
+struct OpenCodeBlock {
+    language: &'static str,
+    code: String,
+}
+
+impl MarkdownReader<'_> {
+    fn read(&mut self, event: Event<'_>, span: Span) {
+        match event {
+            Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => self.add_comments(span),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
+                self.open_block = hcl_language(&info)
+                    .map(|language| OpenCodeBlock { language, code: String::new() });
+            }
+            Event::Text(part) => {
+                if let Some(block) = &mut self.open_block {
+                    block.code += &part;
+                }
+            }
+            Event::End(TagEnd::CodeBlock) => self.close_block(span),
+            _ => {}
+        }
     }
 
-    /// Adds the comments in the HTML at a span of `text`.
-    fn add_comments(&mut self, text: &str, html: Span) {
-        let mut rest = &text[html.range()];
+    /// Ends the block of code at `span`. If it is HCL, adds it and links the comments above to it.
+    fn close_block(&mut self, span: Span) {
+        let first_comment = mem::replace(&mut self.first_new_comment, self.file.comments.len());
+
+        let Some(open_block) = self.open_block.take() else { return };
+        let Some(block) = CodeBlock::new(open_block, self.text, span) else { return };
+
+        for comment in &mut self.file.comments[first_comment..] {
+            comment.block = Some(self.file.blocks.len());
+        }
+        self.file.blocks.push(block);
+    }
+
+    /// Adds the comments in the HTML at a span.
+    fn add_comments(&mut self, html: Span) {
+        let mut rest = &self.text[html.range()];
         while let Some((_, after_opening)) = rest.split_once("<!--")
             && let Some(length) = after_opening.find("-->")
         {
             let start = html.end as usize - after_opening.len();
-            self.comments
+            self.file
+                .comments
                 .push(HtmlComment { content: Span::new(start, start + length), block: None });
             rest = &after_opening[length..];
         }
@@ -104,9 +136,10 @@ fn hcl_language(info: &str) -> Option<&'static str> {
 }
 
 impl CodeBlock {
-    /// Relates the `code` of a block to its source at `span` of `text`. Returns `None` if the block has no
+    /// Relates the code of a `block` to its source at `span` of `text`. Returns `None` if the block has no
     /// closing fence, or if its code cannot be mapped to the file.
-    fn new(language: &'static str, code: &str, text: &str, span: Span) -> Option<Self> {
+    fn new(block: OpenCodeBlock, text: &str, span: Span) -> Option<Self> {
+        let OpenCodeBlock { language, code } = block;
         if code.contains('\r') {
             return None;
         }
@@ -135,7 +168,7 @@ impl CodeBlock {
 
         Some(Self {
             language,
-            code: code.to_owned(),
+            code,
             start: span.start as usize,
             lines: Span::new(lines_start, file_offset),
             line_starts,

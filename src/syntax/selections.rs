@@ -1,6 +1,9 @@
 //! The names that code selects from values, such as `b` in `a.b`, `a["b"]` and `lookup(a, "b")`.
 //!
 //! They are read from the trees, so that spaces, comments, parentheses and unrelated strings do not count.
+//!
+//! The names that are selected in a row form a *chain*. `module.network["a"].subnets[index]` has the *root*
+//! `module` and four *steps*, of which the last has no name. `index` is a chain of its own, without steps.
 
 use super::document::{Document, ValueTree};
 use super::parse::unwrapped;
@@ -63,10 +66,10 @@ impl Selections {
         // This search only skips values that cannot have the name. A string can spell it with an escape.
         let may_have_name = |source: &str| source.contains(name) || source.contains("\\u");
 
-        let mut in_document = Vec::new();
+        let mut chains = Vec::new();
         let is_complete =
-            document.visit_trees(may_have_name, |tree| in_document.extend(selections(tree)));
-        Self { chains: in_document, is_complete }
+            document.visit_trees(may_have_name, |tree| chains.extend(selections(tree)));
+        Self { chains, is_complete }
     }
 
     /// Checks whether a selection passes `test`, or may do so in a value that cannot be parsed.
@@ -77,38 +80,39 @@ impl Selections {
 
 /// Returns the selections in a value.
 pub(crate) fn selections(tree: &ValueTree<'_>) -> Vec<SelectionChain> {
-    SelectionFinder::search(tree).selections
+    SelectionFinder::search(tree).chains
 }
 
 /// Returns the variables of all loops in a value.
 pub(crate) fn loop_variables(tree: &ValueTree<'_>) -> Vec<String> {
-    SelectionFinder::search(tree).former_variables
+    SelectionFinder::search(tree).all_loop_variables
 }
 
 /// Collects the selections and the loop variables of a value.
 struct SelectionFinder<'a> {
     tree: &'a ValueTree<'a>,
     /// The variables of the loops around the current expression.
-    loop_variables: Vec<String>,
-    /// The variables of the loops that have ended.
-    former_variables: Vec<String>,
-    selections: Vec<SelectionChain>,
+    variables_in_scope: Vec<String>,
+    /// The variables of all loops, each added when its loop ends.
+    all_loop_variables: Vec<String>,
+    chains: Vec<SelectionChain>,
 }
 
 impl<'a> SelectionFinder<'a> {
     fn search(tree: &'a ValueTree<'a>) -> Self {
         let mut finder = Self {
             tree,
-            loop_variables: Vec::new(),
-            former_variables: Vec::new(),
-            selections: Vec::new(),
+            variables_in_scope: Vec::new(),
+            all_loop_variables: Vec::new(),
+            chains: Vec::new(),
         };
         finder.visit_expr(tree.expression());
         finder
     }
 
-    /// Returns `expression` as a selection, and adds the selections in its other parts, such as indexes.
-    fn read(&mut self, expression: &Expression) -> SelectionChain {
+    /// Returns `expression` as a chain, to which the caller can add steps. The chains in its other parts, such
+    /// as indexes, are complete and are recorded.
+    fn read_chain(&mut self, expression: &Expression) -> SelectionChain {
         match unwrapped(expression) {
             Expression::Variable(name) if self.is_loop_variable(name) => SelectionChain::default(),
             Expression::Variable(name) => SelectionChain {
@@ -116,11 +120,11 @@ impl<'a> SelectionFinder<'a> {
                 steps: Vec::new(),
             },
             Expression::Traversal(traversal) => {
-                let mut selection = self.read(&traversal.expr);
+                let mut chain = self.read_chain(&traversal.expr);
                 for operator in &traversal.operators {
-                    selection.steps.push(self.read_step(operator));
+                    chain.steps.push(self.read_step(operator));
                 }
-                selection
+                chain
             }
             Expression::FuncCall(call) if is_lookup(call) => self.read_lookup(call),
             other => {
@@ -135,14 +139,14 @@ impl<'a> SelectionFinder<'a> {
         let mut arguments = call.args.iter();
         let Some(object) = arguments.next() else { return SelectionChain::default() };
 
-        let mut selection = self.read(object);
+        let mut chain = self.read_chain(object);
         if let Some(key) = arguments.next() {
-            selection.steps.push(self.read_key(key));
+            chain.steps.push(self.read_key(key));
         }
         for default in arguments {
             self.visit_expr(default);
         }
-        selection
+        chain
     }
 
     /// Returns the name that `.name` or `["name"]` selects.
@@ -166,7 +170,7 @@ impl<'a> SelectionFinder<'a> {
     }
 
     fn is_loop_variable(&self, name: &str) -> bool {
-        self.loop_variables.iter().any(|variable| variable == name)
+        self.variables_in_scope.iter().any(|variable| variable == name)
     }
 
     /// Runs `visit_body` with the `variables` of a loop in scope.
@@ -175,18 +179,20 @@ impl<'a> SelectionFinder<'a> {
         variables: impl Iterator<Item = &'v str>,
         visit_body: impl FnOnce(&mut Self),
     ) {
-        let outer_count = self.loop_variables.len();
-        self.loop_variables.extend(variables.map(str::to_owned));
+        let outer_count = self.variables_in_scope.len();
+        self.variables_in_scope.extend(variables.map(str::to_owned));
         visit_body(self);
-        self.former_variables.extend(self.loop_variables.drain(outer_count..));
+        self.all_loop_variables.extend(self.variables_in_scope.drain(outer_count..));
     }
 }
 
 impl Visit for SelectionFinder<'_> {
     fn visit_expr(&mut self, node: &Expression) {
-        let selection = self.read(node);
-        if selection.root.is_some() || !selection.steps.is_empty() {
-            self.selections.push(selection);
+        let chain = self.read_chain(node);
+
+        // A chain without a root and steps stands for an expression such as `1 + 2`.
+        if chain.root.is_some() || !chain.steps.is_empty() {
+            self.chains.push(chain);
         }
     }
 

@@ -8,7 +8,7 @@ use crate::schema::rules::{AttributeRules, LabelRule, Located};
 use crate::schema::types::Type;
 
 /// Returns the description of an attribute and the rules for its value.
-pub fn description(rules: &AttributeRules) -> String {
+pub(crate) fn describe_attribute(rules: &AttributeRules) -> String {
     let mut sentences = introduction(rules.deprecated.as_ref(), rules.description.as_deref());
 
     if let Some(default) = &rules.default {
@@ -40,7 +40,7 @@ pub fn description(rules: &AttributeRules) -> String {
 }
 
 /// Returns the description of a block and the rules for its labels, as sentences.
-pub fn sentences(block: &Block) -> Vec<String> {
+pub(crate) fn block_sentences(block: &Block) -> Vec<String> {
     let Some(rules) = block.rules.as_deref() else { return Vec::new() };
 
     let mut sentences = introduction(rules.deprecated.as_ref(), rules.description.as_deref());

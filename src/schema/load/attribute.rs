@@ -8,9 +8,12 @@
 //!   conflicts_with = ["url"]
 //! }
 //! ```
+//!
+//! The attributes in such a block, such as `default`, are called *settings*.
 
 use super::SchemaLoader;
 use super::body::RawBody;
+use super::bounds::ValueBounds;
 use super::settings::{ParsedSchemaFile, SchemaSettings};
 use crate::diagnostic::Diagnostic;
 use crate::eval::Value;
@@ -18,7 +21,7 @@ use crate::messages::{invalid_schema, invalid_type};
 use crate::schema::evaluate::place;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::meta_schema::LANGUAGE;
-use crate::schema::rules::{AttributeRules, Group, Located};
+use crate::schema::rules::{AttributeRules, Group, Located, Pattern};
 use crate::schema::types::Type;
 use crate::schema::types::fit::{Misfit, Step};
 use crate::schema::{self, Attribute as AttributeSchema};
@@ -28,6 +31,13 @@ use crate::syntax::document::{Attribute, Block};
 
 /// The settings that contain possible values of an attribute.
 const REVEALING_SETTINGS: [&str; 2] = ["default", "enum"];
+
+/// The parts of an `attribute` block that its `default`, `enum` and `pattern` are checked against.
+struct ValueDeclaration {
+    /// The value of `type`. It is `any` without a location if the setting is missing.
+    value_type: Located<Type>,
+    is_sensitive: bool,
+}
 
 impl SchemaLoader<'_> {
     /// Reads an `attribute` block. The rules that involve its siblings are added to `parent`.
@@ -41,29 +51,41 @@ impl SchemaLoader<'_> {
         let settings = file.settings(block.body, LANGUAGE.attribute);
         let required = settings.flag("required");
 
-        let mut rules = AttributeRules {
-            origin: Some(file.origin(block.header)),
-            description: settings.description(),
-            sensitive: settings.flag("sensitive").is_some(),
-            deprecated: settings.deprecation(),
-            conflicts_with: sibling_names(&settings, "conflicts_with"),
-            required_with: sibling_names(&settings, "required_with"),
-            ..AttributeRules::default()
-        };
-        if rules.sensitive {
+        let is_sensitive = settings.flag("sensitive").is_some();
+        if is_sensitive {
             self.documents[file.index].secrets.extend(revealing_values(&settings.contents));
         }
 
-        // The type comes first, since the other rules are checked against it.
-        self.read_type(&settings, &mut rules);
-        self.read_default(&settings, required, &mut rules);
-        self.read_enum(&settings, &mut rules);
-        self.read_bounds(&settings, &mut rules);
-        self.read_value_pattern(&settings, &mut rules);
-        for block in settings.contents.blocks("validation") {
-            let validation = self.read_validation(file, block, &rules.of);
-            rules.validations.extend(validation);
-        }
+        let declaration = ValueDeclaration { value_type: self.read_type(&settings), is_sensitive };
+        let value_type = &declaration.value_type.value;
+
+        let default = self.read_default(&settings, required, &declaration);
+        let permitted = self.read_enum(&settings, &declaration);
+        let ValueBounds { min, max } = self.read_bounds(&settings, value_type);
+        let pattern = self.read_value_pattern(&settings, &declaration);
+        let validations = settings
+            .contents
+            .blocks("validation")
+            .filter_map(|block| self.read_validation(file, block, value_type))
+            .collect();
+
+        let rules = AttributeRules {
+            origin: Some(file.origin(block.header)),
+            of: declaration.value_type.value,
+            type_origin: declaration.value_type.origin,
+            default,
+            description: settings.description(),
+            sensitive: is_sensitive,
+            constant: false,
+            deprecated: settings.deprecation(),
+            permitted,
+            pattern,
+            min,
+            max,
+            validations,
+            conflicts_with: sibling_names(&settings, "conflicts_with"),
+            required_with: sibling_names(&settings, "required_with"),
+        };
 
         parent.sibling_names.extend(rules.conflicts_with.iter().cloned());
         parent.sibling_names.extend(rules.required_with.iter().cloned());
@@ -79,56 +101,58 @@ impl SchemaLoader<'_> {
         }
     }
 
-    fn read_type(&mut self, settings: &SchemaSettings<'_>, rules: &mut AttributeRules) {
+    /// Reads `type`. An invalid type is reported, and is treated as `any`.
+    fn read_type(&mut self, settings: &SchemaSettings<'_>) -> Located<Type> {
         let file = settings.file;
-        let Some(setting) = settings.contents.attribute("type") else { return };
-        rules.type_origin = Some(file.origin(setting.value.span()));
+        let Some(setting) = settings.contents.attribute("type") else {
+            return Located { value: Type::Any, origin: None };
+        };
 
-        match parse_type(file, setting) {
-            Ok(value_type) => rules.of = value_type,
-            Err(diagnostic) => self.report(file.index, *diagnostic),
-        }
+        let value_type = parse_type(file, setting).unwrap_or_else(|diagnostic| {
+            self.report(file.index, *diagnostic);
+            Type::Any
+        });
+        file.locate(value_type, setting.value.span())
     }
 
-    /// Reads `default`. `required` is the span of the value in `required = true`.
+    /// Returns the source of `default`, even if the value is invalid. `required` is the span of the
+    /// value in `required = true`.
     fn read_default(
         &mut self,
         settings: &SchemaSettings<'_>,
         required: Option<Span>,
-        rules: &mut AttributeRules,
-    ) {
+        declaration: &ValueDeclaration,
+    ) -> Option<String> {
         let file = settings.file;
-        let Some(setting) = settings.contents.attribute("default") else { return };
-        rules.default = file.spelling(setting);
+        let setting = settings.contents.attribute("default")?;
 
         if let Some(required) = required {
             let diagnostic = invalid_schema::default_of_required(setting.name.span, required);
             self.report(file.index, diagnostic);
         }
-
-        let Some(value) = file.evaluate(setting) else {
-            self.report(file.index, invalid_schema::not_constant(setting.value.span(), "default"));
-            return;
-        };
-        if let Err(mismatches) = rules.of.fit(value)
-            && let Some(mismatch) = mismatches.first()
-        {
-            self.report_wrong_type(file, setting, mismatch, rules);
+        if let Some(diagnostic) = declaration.check_default(file, setting) {
+            self.report(file.index, diagnostic);
         }
+        file.spelling(setting)
     }
 
-    fn read_enum(&mut self, settings: &SchemaSettings<'_>, rules: &mut AttributeRules) {
+    /// Returns the values in `enum`, converted to the type of the attribute.
+    fn read_enum(
+        &mut self,
+        settings: &SchemaSettings<'_>,
+        declaration: &ValueDeclaration,
+    ) -> Option<Located<Vec<Value>>> {
         let file = settings.file;
-        let Some(setting) = settings.contents.attribute("enum") else { return };
+        let setting = settings.contents.attribute("enum")?;
         let span = setting.value.span();
 
         let Some(value) = file.evaluate(setting) else {
             self.report(file.index, invalid_schema::not_constant(span, "enum"));
-            return;
+            return None;
         };
         let (Value::Tuple(elements) | Value::List(_, elements)) = value else {
             self.report(file.index, invalid_schema::enum_not_a_list(span));
-            return;
+            return None;
         };
         if elements.is_empty() {
             self.report(file.index, invalid_schema::empty_enum(span));
@@ -136,50 +160,79 @@ impl SchemaLoader<'_> {
 
         let mut permitted = Vec::with_capacity(elements.len());
         for (index, element) in elements.into_iter().enumerate() {
-            match rules.of.fit(element) {
+            match declaration.value_type.value.fit(element) {
                 Ok(converted) => permitted.push(converted),
                 Err(mismatches) => {
                     let Some(mut mismatch) = mismatches.into_iter().next() else { continue };
                     mismatch.path.insert(0, Step::Index(index));
-                    self.report_wrong_type(file, setting, &mismatch, rules);
-                    return;
+                    self.report(file.index, declaration.wrong_type(file, setting, &mismatch));
+                    return None;
                 }
             }
         }
-        rules.permitted = Some(file.locate(permitted, setting.span));
+        Some(file.locate(permitted, setting.span))
     }
 
-    fn read_value_pattern(&mut self, settings: &SchemaSettings<'_>, rules: &mut AttributeRules) {
-        let file = settings.file.index;
-        let Some(source) = settings.string("pattern") else { return };
-
-        if matches!(rules.of, Type::String | Type::Number | Type::Bool | Type::Any) {
-            rules.pattern = self.compile_pattern(file, source);
-        } else {
-            let diagnostic =
-                invalid_schema::not_for_type(source.span(), "`pattern`", rules.of.noun());
-            self.report(file, pointing_to_type(diagnostic, rules));
-        }
-    }
-
-    /// Reports a part of `default` or `enum` that does not have the type of the attribute.
-    fn report_wrong_type(
+    /// Reads `pattern`, which needs a type whose values can be converted to strings.
+    fn read_value_pattern(
         &mut self,
+        settings: &SchemaSettings<'_>,
+        declaration: &ValueDeclaration,
+    ) -> Option<Located<Pattern>> {
+        let file = settings.file.index;
+        let source = settings.string("pattern")?;
+
+        let value_type = &declaration.value_type.value;
+        if !matches!(value_type, Type::String | Type::Number | Type::Bool | Type::Any) {
+            let diagnostic =
+                invalid_schema::not_for_type(source.span(), "`pattern`", value_type.noun());
+            self.report(file, declaration.pointing_to_type(diagnostic));
+            return None;
+        }
+        self.compile_pattern(file, source)
+    }
+}
+
+impl ValueDeclaration {
+    /// Checks that the value of `default` is a constant with the type of the attribute.
+    fn check_default(
+        &self,
+        file: ParsedSchemaFile<'_>,
+        setting: &Attribute<'_>,
+    ) -> Option<Diagnostic> {
+        let Some(value) = file.evaluate(setting) else {
+            return Some(invalid_schema::not_constant(setting.value.span(), "default"));
+        };
+
+        let Err(mismatches) = self.value_type.value.fit(value) else { return None };
+        Some(self.wrong_type(file, setting, mismatches.first()?))
+    }
+
+    /// Returns the diagnostic for a part of `default` or `enum` that does not have the type.
+    fn wrong_type(
+        &self,
         file: ParsedSchemaFile<'_>,
         setting: &Attribute<'_>,
         mismatch: &Misfit,
-        rules: &AttributeRules,
-    ) {
+    ) -> Diagnostic {
         let name = &setting.name.text;
 
         // The reason and the position of the part could reveal a sensitive value.
-        let diagnostic = if rules.sensitive {
+        let diagnostic = if self.is_sensitive {
             invalid_schema::wrong_value(setting.value.span(), name, None)
         } else {
             let span = place(file.document.text(), setting.value, &mismatch.path);
             invalid_schema::wrong_value(span, name, Some(&mismatch.reason))
         };
-        self.report(file.index, pointing_to_type(diagnostic, rules));
+        self.pointing_to_type(diagnostic)
+    }
+
+    /// Returns `diagnostic` with a reference to the type of the attribute.
+    fn pointing_to_type(&self, diagnostic: Diagnostic) -> Diagnostic {
+        match self.value_type.origin {
+            Some(origin) => diagnostic.related(origin.span, "type defined here"),
+            None => diagnostic,
+        }
     }
 }
 
@@ -205,14 +258,6 @@ fn parse_type<'t>(
         diagnostic.span = source.span_in_document(Some(diagnostic.span));
         diagnostic
     })
-}
-
-/// Returns `diagnostic` with a reference to the type of the attribute.
-fn pointing_to_type(diagnostic: Diagnostic, rules: &AttributeRules) -> Diagnostic {
-    match rules.type_origin {
-        Some(origin) => diagnostic.related(origin.span, "type defined here"),
-        None => diagnostic,
-    }
 }
 
 /// Returns the spans of values that can reveal the value of a sensitive attribute, including the

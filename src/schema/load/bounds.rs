@@ -4,40 +4,47 @@ use super::SchemaLoader;
 use super::settings::SchemaSettings;
 use crate::eval::Number;
 use crate::messages::invalid_schema;
-use crate::schema::rules::{AttributeRules, Located};
+use crate::schema::rules::Located;
 use crate::schema::types::Type;
 use crate::text::counted;
 
+/// The values of `min` and `max`.
+#[derive(Default)]
+pub(super) struct ValueBounds {
+    pub(super) min: Option<Located<Number>>,
+    pub(super) max: Option<Located<Number>>,
+}
+
 impl SchemaLoader<'_> {
-    /// Reads `min` and `max` into `rules`, which already have the type of the attribute.
+    /// Reads `min` and `max` for an attribute of this type.
     pub(super) fn read_bounds(
         &mut self,
         settings: &SchemaSettings<'_>,
-        rules: &mut AttributeRules,
-    ) {
+        value_type: &Type,
+    ) -> ValueBounds {
         let file = settings.file.index;
         let contents = &settings.contents;
         let Some(first_setting) = contents.attribute("min").or_else(|| contents.attribute("max"))
         else {
-            return;
+            return ValueBounds::default();
         };
 
         let min = self.read_bound(settings, "min");
         let max = self.read_bound(settings, "max");
-        if rules.of == Type::Bool {
+        if *value_type == Type::Bool {
             let diagnostic = invalid_schema::not_for_type(
                 first_setting.span,
                 "`min` and `max`",
-                rules.of.noun(),
+                value_type.noun(),
             );
             self.report(file, diagnostic);
-            return;
+            return ValueBounds::default();
         }
 
-        rules.min = min;
-        rules.max = max;
-        self.check_bounds_against_type(file, rules);
-        self.check_order_of_bounds(file, rules);
+        let bounds = ValueBounds { min, max };
+        self.check_bounds_against_type(file, &bounds, value_type);
+        self.check_order_of_bounds(file, &bounds);
+        bounds
     }
 
     /// Returns the value of `min` or `max`. It must be a finite number that can be shown in
@@ -53,18 +60,18 @@ impl SchemaLoader<'_> {
 
     /// Reports bounds that no value of the type can satisfy, such as `max = -1` for a list, or
     /// `min = 3` for a tuple with two elements.
-    fn check_bounds_against_type(&mut self, file: usize, rules: &AttributeRules) {
-        let fixed_length = match &rules.of {
+    fn check_bounds_against_type(&mut self, file: usize, bounds: &ValueBounds, value_type: &Type) {
+        let fixed_length = match value_type {
             Type::String | Type::List(_) | Type::Set(_) | Type::Map(_) => None,
             Type::Tuple(elements) => Some(elements.len()),
             Type::Object(fields) => Some(fields.len()),
             Type::Any | Type::Number | Type::Bool => return,
         };
-        let noun = rules.of.noun();
-        let unit = if rules.of == Type::String { "character" } else { "element" };
+        let noun = value_type.noun();
+        let unit = if *value_type == Type::String { "character" } else { "element" };
 
         let shortest = fixed_length.unwrap_or(0);
-        if let Some(max) = &rules.max
+        if let Some(max) = &bounds.max
             && max.value < Number::from(shortest as u64)
         {
             let reason = format!("{noun} has at least {}", counted(shortest, unit));
@@ -72,7 +79,7 @@ impl SchemaLoader<'_> {
         }
 
         if let Some(longest) = fixed_length
-            && let Some(min) = &rules.min
+            && let Some(min) = &bounds.min
             && min.value > Number::from(longest as u64)
         {
             let reason = format!("{noun} has at most {}", counted(longest, unit));
@@ -80,8 +87,8 @@ impl SchemaLoader<'_> {
         }
     }
 
-    fn check_order_of_bounds(&mut self, file: usize, rules: &AttributeRules) {
-        if let (Some(min), Some(max)) = (&rules.min, &rules.max)
+    fn check_order_of_bounds(&mut self, file: usize, bounds: &ValueBounds) {
+        if let (Some(min), Some(max)) = (&bounds.min, &bounds.max)
             && min.value > max.value
         {
             let diagnostic = invalid_schema::reversed_limits(

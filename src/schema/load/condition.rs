@@ -44,39 +44,58 @@ impl SchemaLoader<'_> {
             return None;
         };
 
-        if let Err(error) = self.check_condition(file.index, &condition, &source, self_type) {
-            self.report(file.index, *error);
+        match classify_names(&condition, &source) {
+            NameVerdict::Valid => {}
+            NameVerdict::Doubtful(diagnostic) => self.report(file.index, diagnostic),
+            NameVerdict::Invalid(diagnostic) => {
+                self.report(file.index, diagnostic);
+                return None;
+            }
+        }
+
+        let operands = OperandChecker { source: &source, self_type };
+        if let Err(wrong_operand) = operands.check(&condition) {
+            self.report(file.index, *wrong_operand);
             return None;
         }
 
         let origin = Some(file.origin(span));
         Some(Validation { condition, source: source.text.into_owned(), message, origin })
     }
+}
 
-    /// Returns an error if a condition cannot be used. Lesser problems are reported directly.
-    fn check_condition(
-        &mut self,
-        file: usize,
-        condition: &Expression,
-        source: &ExpressionText<'_>,
-        self_type: &Type,
-    ) -> Result<(), Box<Diagnostic>> {
-        let names = ConditionNames::of(condition);
-        if let Some(variable) = names.first_unknown_variable() {
-            let span = source.span_in_document(variable.span);
-            return Err(invalid_schema::unknown_variable(span, &variable.name).into());
-        }
+/// What the variables and functions in a condition show about it.
+enum NameVerdict {
+    Valid,
+    /// The condition is kept, but is reported.
+    Doubtful(Diagnostic),
+    /// The condition cannot be used.
+    Invalid(Diagnostic),
+}
 
-        if let Some(function) = names.first_unsupported_function() {
-            // The condition can be valid in other programs, but it cannot be evaluated here.
-            let span = source.span_in_document(function.span);
-            self.report(file, invalid_schema::function_in_condition(span, &function.name));
-        } else if !names.uses_self {
-            check_constant_condition(condition, source)?;
-            self.report(file, invalid_schema::without_self(source.value_span));
-        }
+fn classify_names(condition: &Expression, source: &ExpressionText<'_>) -> NameVerdict {
+    let names = ConditionNames::of(condition);
 
-        OperandChecker { source, self_type }.check(condition)
+    // condition = port > 0
+    if let Some(variable) = names.first_unknown_variable() {
+        let span = source.span_in_document(variable.span);
+        return NameVerdict::Invalid(invalid_schema::unknown_variable(span, &variable.name));
+    }
+
+    // The condition can be valid in other programs, but it cannot be evaluated here.
+    if let Some(function) = names.first_unsupported_function() {
+        let span = source.span_in_document(function.span);
+        return NameVerdict::Doubtful(invalid_schema::function_in_condition(span, &function.name));
+    }
+
+    if names.uses_self {
+        return NameVerdict::Valid;
+    }
+
+    // Without `self`, the result is the same for every value.
+    match check_constant_condition(condition, source) {
+        Some(not_a_boolean) => NameVerdict::Invalid(not_a_boolean),
+        None => NameVerdict::Doubtful(invalid_schema::without_self(source.value_span)),
     }
 }
 
@@ -84,16 +103,16 @@ impl SchemaLoader<'_> {
 fn check_constant_condition(
     condition: &Expression,
     source: &ExpressionText<'_>,
-) -> Result<(), Box<Diagnostic>> {
-    let reason = match evaluate_with(condition, &source.text, &[]) {
-        Constant::NotConstant(_) => return Ok(()),
+) -> Option<Diagnostic> {
+    let span = source.value_span;
+    match evaluate_with(condition, &source.text, &[]) {
+        Constant::NotConstant(_) => None,
         Constant::Known(value) => match value.to_bool() {
-            Ok(Value::Bool(_)) => return Ok(()),
-            _ => None,
+            Ok(Value::Bool(_)) => None,
+            _ => Some(invalid_schema::not_a_condition(span, None)),
         },
-        Constant::Error(error) => Some(error.reason),
-    };
-    Err(invalid_schema::not_a_condition(source.value_span, reason.as_deref()).into())
+        Constant::Error(error) => Some(invalid_schema::not_a_condition(span, Some(&error.reason))),
+    }
 }
 
 /// The type that an operator requires.

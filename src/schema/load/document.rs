@@ -9,6 +9,7 @@
 //! body { … }
 //! ```
 
+use super::files::canonical_path;
 use super::settings::{ParsedSchemaFile, SchemaSettings};
 use super::{Draft, SchemaAuthor, SchemaLoader};
 use crate::diagnostic::{Diagnostic, RelatedFile};
@@ -22,7 +23,7 @@ use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use std::collections::HashMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 /// What has been read from a document so far.
@@ -138,13 +139,17 @@ impl SchemaLoader<'_> {
         let checked = check_document(document, &LANGUAGE.schema, LANGUAGE.document);
 
         for mut diagnostic in checked.diagnostics {
-            if diagnostic.lint != duplicate_attribute::NAME {
+            if diagnostic.lint == duplicate_attribute::NAME {
+                // The check of the syntax finds most duplicates too.
+                if self.has_reported_duplicate(file, diagnostic.span) {
+                    continue;
+                }
+            } else {
+                // In a schema document, an unknown name or a wrong type makes the schema invalid.
                 diagnostic.lint = invalid_schema::NAME;
                 diagnostic.code = None;
-                self.report(file, diagnostic);
-            } else if !self.has_reported_duplicate(file, diagnostic.span) {
-                self.report(file, diagnostic);
             }
+            self.report(file, diagnostic);
         }
     }
 
@@ -162,9 +167,4 @@ fn declared_draft(top_level: &SchemaSettings<'_>) -> Draft {
     // A relative path can start with `draft`.
     let is_latest = format!("/{}", location.value).contains("/draft/2026-09/");
     if is_latest { Draft::D2026 } else { Draft::D2025 }
-}
-
-/// Returns the path that identifies a document, which does not have to exist.
-pub(super) fn canonical_path(path: &Path) -> PathBuf {
-    std::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
 }

@@ -6,8 +6,13 @@
 //!   sha256 = "9f86d081…"
 //! }
 //! ```
+//!
+//! An error in an imported document is reported in that document, and again at each `import` on the way
+//! from the main document. Each of these diagnostics refers to the original error.
+//!
+//! A `file` is the index of the importing document, and `imported` is the index of the imported document.
 
-use super::document::canonical_path;
+use super::files::{beside, canonical_path, digest};
 use super::settings::{ParsedSchemaFile, SchemaSettings};
 use super::{Import, SchemaLoader};
 use crate::diagnostic::{Related, Severity};
@@ -18,10 +23,7 @@ use crate::source::is_url;
 use crate::source::raw_bytes::encode;
 use crate::span::Span;
 use crate::syntax::document::Block;
-use sha2::{Digest, Sha256};
-use std::fmt::Write as _;
-use std::fs;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Maximum depth of nested imports.
@@ -30,8 +32,17 @@ const MAX_DEPTH: usize = 16;
 /// Reason why a document that was found cannot be imported.
 #[derive(Clone, Copy)]
 pub(super) enum ImportFailure {
+    /// The chain of imports is longer than [`MAX_DEPTH`]. No single document is invalid.
     TooDeep,
+    /// The document or one of its imports has an error.
     Invalid,
+}
+
+/// Why a document that was loaded makes its import fail.
+struct FailedImport {
+    failure: ImportFailure,
+    /// The location that the diagnostic about the import refers to.
+    cause: Related,
 }
 
 impl SchemaLoader<'_> {
@@ -108,39 +119,45 @@ impl SchemaLoader<'_> {
         let earlier_fault_count = self.faults.len();
         let imported = self.load_document(path, &source.text);
 
-        let first_error = (earlier_fault_count..self.faults.len()).find(|&position| {
-            let (fault_file, fault) = &self.faults[position];
-            *fault_file == imported && fault.severity() == Severity::Error
-        });
-        if let Some(position) = first_error {
-            self.report_imported_error(file, span, position);
+        if let Some(FailedImport { failure, cause }) =
+            self.find_failure(imported, earlier_fault_count)
+        {
+            self.report_failure(file, span, failure, Some(cause));
         }
         Some(imported)
     }
 
-    /// Reports that the import at `span` fails, because of the error at `position` in `faults`.
-    fn report_imported_error(&mut self, file: usize, span: Span, position: usize) {
-        let (imported, error) = &self.faults[position];
+    /// Classifies the first error in the document `imported`, whose diagnostics start at the position
+    /// `first_fault` in `faults`.
+    fn find_failure(&self, imported: usize, first_fault: usize) -> Option<FailedImport> {
+        let (position, (_, error)) =
+            self.faults.iter().enumerate().skip(first_fault).find(|(_, (file, diagnostic))| {
+                *file == imported && diagnostic.severity() == Severity::Error
+            })?;
         let error_with_label = |message| Related {
-            file: Some(Arc::clone(&self.schema.files[*imported])),
+            file: Some(Arc::clone(&self.schema.files[imported])),
             span: error.span,
             message,
         };
 
         // The error can itself be about a failed import.
-        let nested_failure = self.import_failures.get(&position).copied();
-        let cause = match (nested_failure, error.related.first()) {
-            (Some(ImportFailure::TooDeep), _) => error_with_label("next import".to_owned()),
-            // For a chain of invalid imports, refer to the original error.
-            (Some(ImportFailure::Invalid), Some(original)) => original.clone(),
-            _ => error_with_label(error.message.clone()),
+        let failed_import = match (self.import_failures.get(&position), error.related.first()) {
+            (Some(ImportFailure::TooDeep), _) => FailedImport {
+                failure: ImportFailure::TooDeep,
+                cause: error_with_label("next import".to_owned()),
+            },
+            (Some(ImportFailure::Invalid), Some(original_error)) => {
+                FailedImport { failure: ImportFailure::Invalid, cause: original_error.clone() }
+            }
+            _ => FailedImport {
+                failure: ImportFailure::Invalid,
+                cause: error_with_label(error.message.clone()),
+            },
         };
-
-        // If the imports are nested too deeply, no single document is invalid.
-        let failure = nested_failure.unwrap_or(ImportFailure::Invalid);
-        self.report_failure(file, span, failure, Some(cause));
+        Some(failed_import)
     }
 
+    /// Reports the import at `span`, and records the reason for the documents that import `file`.
     fn report_failure(
         &mut self,
         file: usize,
@@ -171,48 +188,4 @@ impl SchemaLoader<'_> {
             self.report(file, unresolved_schema::wrong_digest(expected.span(), source, &actual));
         }
     }
-}
-
-/// Returns the SHA-256 digest of `bytes` in lower-case hexadecimal digits.
-pub fn digest(bytes: &[u8]) -> String {
-    let mut hex = String::new();
-    for byte in Sha256::digest(bytes) {
-        // Writing to a string cannot fail.
-        let _ = write!(hex, "{byte:02x}");
-    }
-    hex
-}
-
-/// Returns the path of `name` relative to `directory`. Removes `..` components if the result is the
-/// same file.
-pub fn beside(directory: &Path, name: &str) -> PathBuf {
-    let path = directory.join(name);
-    if !name.contains("..") {
-        return path;
-    }
-
-    // After a symbolic link, `..` does not lead back to the same directory.
-    let shortened = collapse_parent_components(&path);
-    if is_same_file(&shortened, &path) { shortened } else { path }
-}
-
-/// Turns `a/./b/../c` into `a/c`, without asking the file system.
-fn collapse_parent_components(path: &Path) -> PathBuf {
-    let mut collapsed = PathBuf::new();
-    for component in path.components() {
-        let follows_name = matches!(collapsed.components().next_back(), Some(Component::Normal(_)));
-        match component {
-            Component::CurDir => {}
-            Component::ParentDir if follows_name => {
-                collapsed.pop();
-            }
-            _ => collapsed.push(component),
-        }
-    }
-    collapsed
-}
-
-fn is_same_file(first: &Path, second: &Path) -> bool {
-    let Ok(first) = fs::canonicalize(first) else { return false };
-    fs::canonicalize(second).is_ok_and(|second| first == second)
 }

@@ -13,6 +13,7 @@ mod condition;
 mod contradictions;
 mod document;
 mod expression_text;
+mod files;
 mod imports;
 mod labels;
 mod pattern;
@@ -20,7 +21,7 @@ mod refs;
 mod settings;
 mod variants;
 
-pub use imports::{beside, digest};
+pub use files::{beside, digest};
 
 use super::{BodyId, Schema};
 use crate::diagnostic::redact::SecretSource;

@@ -7,7 +7,7 @@ use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_label::{self, AcceptedLabels};
 use crate::messages::{duplicate_labels, too_few_blocks, too_many_blocks};
 use crate::schema::match_body::BodyContents;
-use crate::schema::rules::LabelRule;
+use crate::schema::rules::{LabelRule, Located, Pattern};
 use crate::schema::{Block as BlockSchema, ExampleSyntax};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
@@ -42,34 +42,54 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         if let Some(permitted) = &rule.permitted
             && !permitted.value.iter().any(|value| *value == label.text)
         {
-            let candidates: Vec<&str> = permitted.value.iter().map(String::as_str).collect();
-            let accepted = match similar_name(&label.text, &candidates) {
-                Some(suggestion) => {
-                    AcceptedLabels::Similar(suggestion, self.replace_label(label, suggestion))
-                }
-                None => AcceptedLabels::Values(&permitted.value),
-            };
-
-            let diagnostic = invalid_label::invalid(label, block_type, accepted);
-            return Some(self.schema.pointed(diagnostic, permitted.origin, "allowed labels"));
+            return Some(self.label_not_permitted(label, block_type, permitted));
         }
 
         if let Some(pattern) = &rule.pattern
             && !pattern.value.is_match(&label.text)
         {
-            let suggestion = to_identifier(&label.text).filter(|name| pattern.value.is_match(name));
-            let accepted = match &suggestion {
-                Some(suggestion) => {
-                    AcceptedLabels::Similar(suggestion, self.replace_label(label, suggestion))
-                }
-                None => AcceptedLabels::Pattern(&pattern.value.source),
-            };
-
-            let diagnostic = invalid_label::invalid(label, block_type, accepted);
-            return Some(self.schema.pointed(diagnostic, pattern.origin, "pattern defined here"));
+            return Some(self.label_not_matching(label, block_type, pattern));
         }
-
         None
+    }
+
+    /// Returns the diagnostic for a label that is not in its `enum`, and suggests a similar label.
+    fn label_not_permitted(
+        &self,
+        label: &Name<'_>,
+        block_type: &str,
+        permitted: &Located<Vec<String>>,
+    ) -> Diagnostic {
+        let candidates: Vec<&str> = permitted.value.iter().map(String::as_str).collect();
+        let accepted = match similar_name(&label.text, &candidates) {
+            Some(suggestion) => {
+                AcceptedLabels::Similar(suggestion, self.replace_label(label, suggestion))
+            }
+            None => AcceptedLabels::Values(&permitted.value),
+        };
+
+        let diagnostic = invalid_label::invalid(label, block_type, accepted);
+        self.schema.pointed(diagnostic, permitted.origin, "allowed labels")
+    }
+
+    /// Returns the diagnostic for a label that does not match its `pattern`. The label is suggested as an
+    /// identifier if that form matches.
+    fn label_not_matching(
+        &self,
+        label: &Name<'_>,
+        block_type: &str,
+        pattern: &Located<Pattern>,
+    ) -> Diagnostic {
+        let suggestion = to_identifier(&label.text).filter(|name| pattern.value.is_match(name));
+        let accepted = match &suggestion {
+            Some(suggestion) => {
+                AcceptedLabels::Similar(suggestion, self.replace_label(label, suggestion))
+            }
+            None => AcceptedLabels::Pattern(&pattern.value.source),
+        };
+
+        let diagnostic = invalid_label::invalid(label, block_type, accepted);
+        self.schema.pointed(diagnostic, pattern.origin, "pattern defined here")
     }
 
     /// Returns the edit that replaces `label` with `suggestion`.

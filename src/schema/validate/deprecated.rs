@@ -1,5 +1,9 @@
-//! Checks for deprecated attributes and blocks, and fixes that rename them if the deprecation
-//! message names a replacement.
+//! Checks for deprecated attributes and blocks, and fixes that rename them.
+//!
+//! The *successor* of an item is the sibling that its deprecation message names, such as `listener` in
+//! `deprecated = "Use listener instead."`. The item is only renamed if it passes a *trial*: a check as if
+//! it had the name of the successor. The diagnostics of a trial are dropped. The sensitive values that
+//! it finds stay hidden, because the item is probably meant to be the successor.
 
 use super::block::label_texts;
 use super::successors::{mentioned_attribute, mentioned_block, states_replacement};
@@ -35,7 +39,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         if let Some(successor) = mentioned_attribute(declared, contents.declared)
             && states_replacement(&message.value, &successor.name)
-            && self.can_rename_attribute(attribute, successor, contents)
+            && self.try_attribute_rename(attribute, successor, contents)
         {
             diagnostic = diagnostic.fix(self.rename_fix(span, &successor.name));
         }
@@ -55,20 +59,21 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let mut diagnostic =
             deprecated_block::block(block.header, &declared.block_type, &message.value);
 
-        if let Some(successor) = mentioned_block(declared, contents.declared)
-            && self.can_rename_block(block, successor, contents, position)
-            // Checked last, since `can_rename_block` also finds sensitive values.
-            && states_replacement(&message.value, &successor.block_type)
-        {
-            diagnostic =
-                diagnostic.fix(self.rename_fix(block.block_type.span, &successor.block_type));
+        if let Some(successor) = mentioned_block(declared, contents.declared) {
+            // The trial runs even if there will be no fix, so that sensitive values are hidden.
+            let is_valid = self.try_block_rename(block, successor, contents, position);
+
+            if is_valid && states_replacement(&message.value, &successor.block_type) {
+                let fix = self.rename_fix(block.block_type.span, &successor.block_type);
+                diagnostic = diagnostic.fix(fix);
+            }
         }
 
         diagnostics.push(self.schema.pointed(diagnostic, message.origin, "deprecated here"));
     }
 
-    /// Checks whether `attribute` would be valid as the attribute `successor` of the same body.
-    fn can_rename_attribute(
+    /// Runs the trial of `attribute` as `successor`, and returns whether it passes.
+    fn try_attribute_rename(
         &mut self,
         attribute: &Attribute<'t>,
         successor: &AttributeSchema,
@@ -95,9 +100,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         diagnostics.is_empty()
     }
 
-    /// Checks whether `block` can be renamed to the type `successor`. In JSON, renaming a property
-    /// affects all blocks in it.
-    fn can_rename_block(
+    /// Runs the trial of all blocks that the rename of `block` affects, and returns whether they pass. In
+    /// JSON, one property can contain several blocks.
+    fn try_block_rename(
         &mut self,
         block: &Block<'t>,
         successor: &BlockSchema,
@@ -105,7 +110,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         position: BodyPosition<'_>,
     ) -> bool {
         if !self.document.is_json() {
-            return self.is_valid_as(block, successor, contents, position);
+            return self.try_single_block(block, successor, contents, position);
         }
 
         let rename = PropertyRename {
@@ -116,13 +121,13 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             return is_valid;
         }
 
-        let is_valid = self.can_rename_property(block, successor, contents, position);
+        let is_valid = self.try_property_rename(block, successor, contents, position);
         self.checked_renames.insert(rename, is_valid);
         is_valid
     }
 
-    /// Checks whether all blocks in the JSON property of `block` can get the type `successor`.
-    fn can_rename_property(
+    /// Runs the trial of each block in the JSON property of `block`, and returns whether all pass.
+    fn try_property_rename(
         &mut self,
         block: &Block<'t>,
         successor: &BlockSchema,
@@ -139,7 +144,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         // Check all blocks even after a failure, to find their sensitive values.
         for block in blocks_in_property {
-            if !self.is_valid_as(block, successor, contents, position) {
+            if !self.try_single_block(block, successor, contents, position) {
                 is_valid = false;
             }
             if has_unique_labels(successor) && !seen_labels.insert(label_texts(block).collect()) {
@@ -149,24 +154,29 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         is_valid
     }
 
-    /// Checks whether `block` would be valid as a block of type `successor` in the same body.
-    fn is_valid_as(
+    /// Runs the trial of `block` as a block of type `successor`, and returns whether it passes.
+    fn try_single_block(
         &mut self,
         block: &Block<'t>,
         successor: &BlockSchema,
         contents: &BodyContents<'t, 's>,
         position: BodyPosition<'_>,
     ) -> bool {
-        // The body is checked first, so that its sensitive values are hidden in any case: the block
-        // is probably meant to be of this type.
         let checkpoint = self.notes.checkpoint();
         let diagnostics =
             self.check_body(block.body, successor.body, position.nested(successor, block));
         self.notes.forget_undecided_since(checkpoint);
-        if !diagnostics.is_empty() {
-            return false;
-        }
 
+        diagnostics.is_empty() && self.is_valid_header(block, successor, contents)
+    }
+
+    /// Checks whether the labels of `block`, and the number of blocks, would be valid for `successor`.
+    fn is_valid_header(
+        &self,
+        block: &Block<'t>,
+        successor: &BlockSchema,
+        contents: &BodyContents<'t, 's>,
+    ) -> bool {
         let has_valid_labels = successor.labels.accepts(block.labels.len())
             && self.check_labels(successor, block).is_empty();
         if !has_valid_labels {

@@ -3,6 +3,12 @@
 //!
 //! Diagnostics refer to the schema rule that is violated. They do not contain sensitive values; the
 //! spans of these are returned too, so that they can be hidden in excerpts.
+//!
+//! A *variant* is one of the forms that a `one_of` block allows for a body, such as a `source` block with
+//! either `path` or `url`. The body is checked against each variant. The results for its nested blocks are
+//! cached meanwhile, since nested variants would otherwise take exponential time.
+//!
+//! A *built-in* schema is the grammar of a language that `rf` knows; see [`super::built_in`].
 
 mod attribute;
 mod block;
@@ -122,10 +128,31 @@ enum SchemaRole<'t, 's> {
 /// The callback of a built-in language, and the path to the current body.
 struct BodyVisitor<'t, 's> {
     callback: BodyCallback<'s, 't>,
-    /// The types of the blocks around the current body.
+    /// The types of `blocks`. They have their own list, because the callback takes them as a slice.
     block_types: Vec<&'s str>,
     /// The blocks around the current body.
     blocks: Vec<Block<'t>>,
+}
+
+impl<'t, 's> BodyVisitor<'t, 's> {
+    #[inline]
+    fn enter(&mut self, declared: &'s BlockSchema, block: &Block<'t>) {
+        self.block_types.push(&declared.block_type);
+        self.blocks.push(block.clone());
+    }
+
+    #[inline]
+    fn leave(&mut self) {
+        self.block_types.pop();
+        self.blocks.pop();
+    }
+
+    /// Calls the callback for the body of the block that was entered last, or for the top level.
+    #[inline]
+    fn visit(&self, contents: &BodyContents<'t, 's>, diagnostics: &mut Vec<Diagnostic>) {
+        let visited = Visited { path: &self.block_types, block: self.blocks.last(), contents };
+        (self.callback)(&visited, diagnostics);
+    }
 }
 
 /// Position of a body in the document.
@@ -173,6 +200,7 @@ impl BodyCheckKey {
     }
 }
 
+/// The cached result of a check. Its notes are added again each time that it is used.
 struct BodyCheckResult {
     diagnostics: Rc<Vec<Diagnostic>>,
     notes: ValidationNotes,
@@ -191,7 +219,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
     }
 
-    /// Checks a body and all nested blocks against the body `id` of the schema.
+    /// Checks a body and all nested blocks against the body `id` of the schema, and adds to the notes.
     fn check_body(
         &mut self,
         body: BodyRef<'t>,
@@ -205,15 +233,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
 
         let checkpoint = self.notes.checkpoint();
-        let declared = self.schema.body(id);
-        let diagnostics = Rc::new(if position.depth > MAX_DEPTH {
-            self.hide_unchecked_body(body);
-            vec![nesting_too_deep::too_deep(position.header, MAX_DEPTH)]
-        } else if declared.variants.is_empty() {
-            self.check_items(body, id, position)
-        } else {
-            self.check_variants(body, declared, position)
-        });
+        let diagnostics = Rc::new(self.check_uncached_body(body, id, position));
 
         let may_be_checked_again = position.depth > 0 && self.variant_depth > 0;
         if may_be_checked_again {
@@ -222,6 +242,26 @@ impl<'t, 's> SchemaValidator<'t, 's> {
                 .insert(key, BodyCheckResult { diagnostics: Rc::clone(&diagnostics), notes });
         }
         diagnostics
+    }
+
+    #[inline]
+    fn check_uncached_body(
+        &mut self,
+        body: BodyRef<'t>,
+        id: BodyId,
+        position: BodyPosition<'_>,
+    ) -> Vec<Diagnostic> {
+        if position.depth > MAX_DEPTH {
+            self.hide_unchecked_body(body);
+            return vec![nesting_too_deep::too_deep(position.header, MAX_DEPTH)];
+        }
+
+        let declared = self.schema.body(id);
+        if declared.variants.is_empty() {
+            self.check_items(body, id, position)
+        } else {
+            self.check_variants(body, declared, position)
+        }
     }
 
     /// Checks a body whose schema has no variants.
@@ -243,12 +283,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         self.check_unique_labels(&contents, &mut diagnostics);
 
         if let SchemaRole::BuiltInFile(visitor) = &self.role {
-            let visited = Visited {
-                path: &visitor.block_types,
-                block: visitor.blocks.last(),
-                contents: &contents,
-            };
-            (visitor.callback)(&visited, &mut diagnostics);
+            visitor.visit(&contents, &mut diagnostics);
         }
 
         self.check_blocks(&contents, position, &mut diagnostics);
@@ -274,8 +309,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             self.check_deprecated_block(declared, block, contents, position, diagnostics);
 
             if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
-                visitor.block_types.push(&declared.block_type);
-                visitor.blocks.push(block.clone());
+                visitor.enter(declared, block);
             }
 
             let nested =
@@ -283,8 +317,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             diagnostics.extend(nested.iter().cloned());
 
             if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
-                visitor.block_types.pop();
-                visitor.blocks.pop();
+                visitor.leave();
             }
         }
     }

@@ -43,25 +43,53 @@ pub(super) fn complete(
 }
 
 fn find_completions(context: &CursorContext<'_>) -> Completions {
-    let syntax = context.syntax;
-    let offset = context.cursor.offset;
-    let word_start = syntax.text[..offset].trim_end_matches(is_word_char).len();
-    let line_prefix = syntax.text[..word_start].rsplit('\n').next().unwrap_or_default();
+    let before_cursor = &context.syntax.text[..context.cursor.offset];
+    let word_start = before_cursor.trim_end_matches(is_word_char).len();
+    let line_prefix = before_cursor[..word_start].rsplit('\n').next().unwrap_or_default();
 
-    let is_in_comment = !line_prefix.is_empty()
-        && syntax.token_at(offset).is_some_and(|token| token.kind.is_comment());
-    let is_start_of_item = line_prefix.trim().is_empty() || line_prefix.trim_end().ends_with('{');
-
-    let candidates = if is_in_comment {
-        lint_names(context, line_prefix)
-    } else if let Some(attribute) = context.attribute() {
-        return values::complete(context, attribute, word_start);
-    } else if is_start_of_item {
-        items::complete(context, word_start)
-    } else {
-        labels(context, word_start - line_prefix.len())
+    let candidates = match CompletionSite::of(context, line_prefix) {
+        CompletionSite::Comment => lint_names(context, line_prefix),
+        CompletionSite::ItemName => items::complete(context, word_start),
+        CompletionSite::BlockHeader => labels(context, word_start - line_prefix.len()),
+        // In a value, a completion can replace more than the last word, as in `var.na`.
+        CompletionSite::Value { attribute } => {
+            return values::complete(context, attribute, word_start);
+        }
     };
     Completions { start: word_start, candidates }
+}
+
+/// The kind of code that is being written. In the examples, `|` is the cursor.
+enum CompletionSite<'a> {
+    /// `# rf-lint: allow(dep|`
+    Comment,
+    /// `region = var.|`
+    Value { attribute: &'a str },
+    /// `lifecycle { prev|`
+    ItemName,
+    /// `resource "aws_|`
+    BlockHeader,
+}
+
+impl<'a> CompletionSite<'a> {
+    /// Classifies the cursor. `line_prefix` is the text of its line before the word that is being written.
+    fn of(context: &CursorContext<'a>, line_prefix: &str) -> Self {
+        // At the start of a line, the token before the cursor can be the comment of the previous line.
+        let token = context.syntax.token_at(context.cursor.offset);
+        if !line_prefix.is_empty() && token.is_some_and(|token| token.kind.is_comment()) {
+            return Self::Comment;
+        }
+        if let Some(attribute) = context.attribute() {
+            return Self::Value { attribute };
+        }
+
+        let code_before = line_prefix.trim_end();
+        if code_before.is_empty() || code_before.ends_with('{') {
+            Self::ItemName
+        } else {
+            Self::BlockHeader
+        }
+    }
 }
 
 /// Returns the names of lints and groups, if the line starts like `# rf-lint: allow(`.

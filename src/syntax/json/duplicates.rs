@@ -1,6 +1,12 @@
 //! Duplicate names in an object. In HCL, a property can be repeated if it is a block. Therefore,
 //! only values that cannot be the body of a block are checked. The schema decides whether a block
 //! can be repeated.
+//!
+//! ```json
+//! { "port": 80, "port": 443, "listener": {}, "listener": {} }
+//! ```
+//!
+//! Here, only the second `"port"` is reported.
 
 use super::tree::{Document, Kind, Property, Value};
 use crate::diagnostic::Diagnostic;

@@ -1,4 +1,8 @@
 //! The structure of quoted templates and heredocs: text, interpolations and directives.
+//!
+//! A *sequence* is an interpolation `${…}` or a directive `%{…}`. A *frame* is an open construct on the stack
+//! of the checker. `"%{ if a }b%{ endif }"` has a frame for the string, and inside of it first a frame for the
+//! header `%{ if a }` and then a frame for the body `b`.
 
 use super::frame::{Frame, FrameKind, LineBreaks};
 use super::{CheckerState, Events, StepResult, SyntaxChecker, template_messages};
@@ -11,6 +15,20 @@ pub(super) enum ClosingDirective {
     Else,
     EndIf,
     EndFor,
+}
+
+/// What is left to check of a directive after its keyword.
+#[derive(Clone, Copy)]
+enum DirectiveRest {
+    /// The condition in `%{ if condition }`.
+    Condition,
+    /// The variables and the collection in `%{ for item in list }`.
+    LoopHeader,
+    /// The text after an unknown keyword. The keyword may be a misspelled `if` or `for`, whose end must
+    /// not be reported too.
+    UnknownBody,
+    /// The directive has been consumed with its `}`, and opens no body.
+    Nothing,
 }
 
 impl ClosingDirective {
@@ -99,36 +117,62 @@ impl<E: Events> SyntaxChecker<'_, E> {
     /// Checks a directive from its `%{` to its expression, or to its end if it has none.
     fn check_directive(&mut self) -> StepResult {
         let start = self.bump();
-        let outer_line_breaks = mem::replace(&mut self.line_breaks, LineBreaks::Ignored);
 
+        // Line breaks are ignored inside of `%{ … }`, which has no frame until its keyword is known.
+        let outer_line_breaks = mem::replace(&mut self.line_breaks, LineBreaks::Ignored);
+        let rest = self.check_directive_keyword();
+        self.line_breaks = outer_line_breaks;
+
+        match rest {
+            DirectiveRest::Condition => {
+                self.push(FrameKind::IfHeader, start, LineBreaks::Ignored);
+                Ok(CheckerState::Operand)
+            }
+            DirectiveRest::LoopHeader => {
+                self.push(FrameKind::ForHeader, start, LineBreaks::Ignored);
+                self.check_loop_variables()?;
+                Ok(CheckerState::Operand)
+            }
+            DirectiveRest::UnknownBody => {
+                self.push(FrameKind::UnknownDirective, start, outer_line_breaks);
+                Ok(CheckerState::TemplateText)
+            }
+            DirectiveRest::Nothing => Ok(CheckerState::TemplateText),
+        }
+    }
+
+    /// Consumes the keyword of `if` and `for`, and the whole of any other directive.
+    fn check_directive_keyword(&mut self) -> DirectiveRest {
         match self.peek_word() {
             Some("if") => {
                 self.bump();
-                self.line_breaks = outer_line_breaks;
-                self.push(FrameKind::IfHeader, start, LineBreaks::Ignored);
-                return Ok(CheckerState::Operand);
+                DirectiveRest::Condition
             }
             Some("for") => {
                 self.bump();
-                self.line_breaks = outer_line_breaks;
-                self.push(FrameKind::ForHeader, start, LineBreaks::Ignored);
-                self.check_loop_variables()?;
-                return Ok(CheckerState::Operand);
+                DirectiveRest::LoopHeader
             }
-            Some("else") => self.check_closing_directive(ClosingDirective::Else),
-            Some("endif") => self.check_closing_directive(ClosingDirective::EndIf),
-            Some("endfor") => self.check_closing_directive(ClosingDirective::EndFor),
-            // A word may be a misspelled `if` or `for`, whose end must not be reported too.
+            Some("else") => {
+                self.check_closing_directive(ClosingDirective::Else);
+                DirectiveRest::Nothing
+            }
+            Some("endif") => {
+                self.check_closing_directive(ClosingDirective::EndIf);
+                DirectiveRest::Nothing
+            }
+            Some("endfor") => {
+                self.check_closing_directive(ClosingDirective::EndFor);
+                DirectiveRest::Nothing
+            }
             Some(_) => {
                 self.skip_unknown_directive();
-                self.line_breaks = outer_line_breaks;
-                self.push(FrameKind::UnknownDirective, start, outer_line_breaks);
+                DirectiveRest::UnknownBody
             }
-            None => self.skip_unknown_directive(),
+            None => {
+                self.skip_unknown_directive();
+                DirectiveRest::Nothing
+            }
         }
-
-        self.line_breaks = outer_line_breaks;
-        Ok(CheckerState::TemplateText)
     }
 
     /// Checks `%{ else }`, `%{ endif }` or `%{ endfor }`, from its keyword to its `}`.

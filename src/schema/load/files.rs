@@ -1,0 +1,55 @@
+//! The paths and the digests of schema documents.
+
+use sha2::{Digest, Sha256};
+use std::fmt::Write as _;
+use std::fs;
+use std::path::{Component, Path, PathBuf};
+
+/// Returns the SHA-256 digest of `bytes` in lower-case hexadecimal digits.
+pub fn digest(bytes: &[u8]) -> String {
+    let mut hex = String::new();
+    for byte in Sha256::digest(bytes) {
+        // Writing to a string cannot fail.
+        let _ = write!(hex, "{byte:02x}");
+    }
+    hex
+}
+
+/// Returns the path of `name` relative to `directory`. Removes `..` components if the result is the
+/// same file.
+pub fn beside(directory: &Path, name: &str) -> PathBuf {
+    let path = directory.join(name);
+    if !name.contains("..") {
+        return path;
+    }
+
+    // After a symbolic link, `..` does not lead back to the same directory.
+    let shortened = collapse_parent_components(&path);
+    if is_same_file(&shortened, &path) { shortened } else { path }
+}
+
+/// Turns `a/./b/../c` into `a/c`, without asking the file system.
+fn collapse_parent_components(path: &Path) -> PathBuf {
+    let mut collapsed = PathBuf::new();
+    for component in path.components() {
+        let follows_name = matches!(collapsed.components().next_back(), Some(Component::Normal(_)));
+        match component {
+            Component::CurDir => {}
+            Component::ParentDir if follows_name => {
+                collapsed.pop();
+            }
+            _ => collapsed.push(component),
+        }
+    }
+    collapsed
+}
+
+fn is_same_file(first: &Path, second: &Path) -> bool {
+    let Ok(first) = fs::canonicalize(first) else { return false };
+    fs::canonicalize(second).is_ok_and(|second| first == second)
+}
+
+/// Returns the path that identifies a document, which does not have to exist.
+pub(super) fn canonical_path(path: &Path) -> PathBuf {
+    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
+}

@@ -1,4 +1,14 @@
-//! The calls of modules in a scenario. Each instance of a call is a scenario for the child module.
+//! Evaluates the calls of modules in a *scenario*, which is a set of inputs such as `prod.tfvars`.
+//!
+//! Each instance of a call is in turn a scenario for the child module:
+//!
+//! ```hcl
+//! module "queue" {
+//!   source   = "./queue"
+//!   for_each = toset(["mail", "orders"])
+//!   name     = each.key # `./queue` gets the scenarios `name = "mail"` and `name = "orders"`
+//! }
+//! ```
 
 use super::EvaluationPurpose;
 use super::MAX_EVALUATIONS;
@@ -40,7 +50,7 @@ impl Planner<'_> {
         let mut arguments =
             self.typing.given_values.arguments.get(&call.id).cloned().unwrap_or_default();
 
-        let Some(instances) = self.evaluate_repetition(visit, &items) else {
+        let Some(instances) = self.plan_and_record_instances(visit, &items) else {
             self.plan_unknown_instances(visit, &items, arguments);
             return InstanceValues::Skipped;
         };
@@ -50,7 +60,7 @@ impl Planner<'_> {
         for instance in instances.contexts() {
             visit.instance = instance;
 
-            // Only the arguments in the focus are evaluated. The others keep their values.
+            // Only the arguments that the scenario can affect are evaluated. The others keep their values.
             let updates =
                 self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items));
             update_arguments(&mut arguments, updates);
@@ -60,7 +70,7 @@ impl Planner<'_> {
             instance_values.push(visit.finish_instance());
         }
 
-        self.values.by_declaration[call.id] = self.call_value(visit, Some(&instances), &scenarios);
+        self.values.by_declaration[call.id] = self.call_value(visit, &instances, &scenarios);
         self.add_child_scenarios(call, scenarios);
         InstanceValues::Evaluated(instance_values)
     }
@@ -77,6 +87,7 @@ impl Planner<'_> {
 
         // A user who asks also gets the arguments that depend on the inputs of the scenario.
         if self.is_answering() {
+            // Unknown instances have exactly one context, in which `each` and `count.index` are unknown.
             visit.instance = BlockInstances::Unknown(call.repetition).contexts().remove(0);
             arguments = self.evaluate(visit, |evaluator| check_arguments(evaluator, call, items));
         }
@@ -93,7 +104,8 @@ impl Planner<'_> {
         let scenarios =
             Vec::from_iter(self.child_scenario(visit, &arguments, &without_environment));
 
-        self.values.by_declaration[call.id] = self.call_value(visit, None, &scenarios);
+        let instances = BlockInstances::Unknown(call.repetition);
+        self.values.by_declaration[call.id] = self.call_value(visit, &instances, &scenarios);
         self.add_child_scenarios(call, scenarios);
     }
 
@@ -128,19 +140,7 @@ impl Planner<'_> {
             None
         };
 
-        let depth = caller_scenario.callers.len();
-        let passed_values = arguments
-            .iter()
-            .map(|given| GivenValue {
-                value: value_for_callee(&given.value, depth),
-                ..given.clone()
-            })
-            .collect();
-        let path = module.files[call.file].path.clone();
-        let layer = InputLayer {
-            call: Some(site),
-            ..InputLayer::new(path, passed_values, self.facts.files)
-        };
+        let layer = self.argument_layer(call, site, arguments, caller_scenario);
 
         // Runs that only differ in a workspace which they do not use are one scenario.
         let workspace =
@@ -158,6 +158,27 @@ impl Planner<'_> {
         })
     }
 
+    /// Returns the `arguments` of a call as the inputs that the child module sees.
+    fn argument_layer(
+        &self,
+        call: &Declaration,
+        site: CallSite,
+        arguments: &[GivenValue],
+        caller_scenario: &Scenario,
+    ) -> InputLayer {
+        let depth = caller_scenario.callers.len();
+        let passed_values = arguments
+            .iter()
+            .map(|given| GivenValue {
+                value: value_for_callee(&given.value, depth),
+                ..given.clone()
+            })
+            .collect();
+
+        let path = self.facts.module.files[call.file].path.clone();
+        InputLayer { call: Some(site), ..InputLayer::new(path, passed_values, self.facts.files) }
+    }
+
     /// Records the scenarios that a call gives to a local module.
     fn add_child_scenarios(&mut self, call: &Declaration, scenarios: Vec<Scenario>) {
         let Some(child) = self.facts.called_interfaces[call.id].as_ref() else { return };
@@ -171,7 +192,8 @@ impl Planner<'_> {
         }
 
         let is_answering = self.is_answering();
-        let distinct_scenarios = self.child_scenarios.entry(&child.module.directory).or_default();
+        let distinct_scenarios =
+            self.results.child_scenarios.entry(&child.module.directory).or_default();
 
         // A user who asks needs each run, even if its inputs equal those of another run.
         if is_answering {
@@ -195,7 +217,7 @@ fn update_arguments(arguments: &mut [GivenValue], updates: Vec<GivenValue>) {
     }
 }
 
-/// Refines the arguments of a call with its guard, which is the condition under which the call has instances.
+/// Makes the arguments of a call more precise with its *guard*, the condition under which the call has instances.
 ///
 /// ```hcl
 /// module "backup" {

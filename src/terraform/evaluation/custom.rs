@@ -1,4 +1,13 @@
-//! Runs custom lints on each instance of a block, with the values of a scenario.
+//! Runs custom lints on the blocks of a module.
+//!
+//! ```hcl
+//! resource "aws_ebs_volume" "data" {
+//!   type = "gp2"    # checked once, with the value that holds for all inputs
+//!   size = var.size # checked again for each instance in each scenario
+//! }
+//! ```
+//!
+//! A *scenario* is a set of inputs, such as `prod.tfvars`. It *affects* the items whose values it can change.
 
 use super::default_tags::DefaultTags;
 use super::focus::Focus;
@@ -161,24 +170,8 @@ impl Planner<'_> {
             return;
         };
 
-        let mut diagnostics = Vec::new();
-        self.evaluate(visit, |evaluator| {
-            let affected_item = Cell::new(None);
-            let mut values = ScenarioLookup {
-                evaluator,
-                // A `provider` block is checked after all others, without a focus.
-                has_focus: declaration.provider().is_none(),
-                affected_item: &affected_item,
-                cache: HashMap::default(),
-            };
-
-            let block = &lints.blocks[&declaration.id];
-            lints.check.check(block, &mut values, &mut |diagnostic| {
-                diagnostics.push((diagnostic, affected_item.get()));
-            });
-        });
-
-        for (UnitDiagnostic { file, diagnostic }, affected_item) in diagnostics {
+        for CustomFinding { diagnostic, affected_item } in self.find_custom(visit, &lints) {
+            let UnitDiagnostic { file, diagnostic } = diagnostic;
             let mut finding = ValueFinding::new(file, diagnostic);
             if let Some(runs) = visit.run_names() {
                 finding.diagnostic.set_failing_runs(runs.clone());
@@ -191,13 +184,58 @@ impl Planner<'_> {
         }
         self.custom_lints = Some(lints);
     }
+
+    /// Returns what the custom `lints` find in the current instance of a block.
+    fn find_custom(
+        &self,
+        visit: &mut DeclarationVisit<'_>,
+        lints: &CustomLintState<'_>,
+    ) -> Vec<CustomFinding> {
+        let declaration = visit.declaration;
+        let checked_items = if declaration.provider().is_some() {
+            CheckedItems::All
+        } else {
+            CheckedItems::Affected
+        };
+
+        let mut findings = Vec::new();
+        self.evaluate(visit, |evaluator| {
+            let affected_item = Cell::new(None);
+            let mut values = ScenarioLookup {
+                evaluator,
+                checked_items,
+                affected_item: &affected_item,
+                cache: HashMap::default(),
+            };
+
+            let block = &lints.blocks[&declaration.id];
+            lints.check.check(block, &mut values, &mut |diagnostic| {
+                findings.push(CustomFinding { diagnostic, affected_item: affected_item.get() });
+            });
+        });
+        findings
+    }
+}
+
+/// A diagnostic of a custom lint in a scenario.
+struct CustomFinding {
+    diagnostic: UnitDiagnostic,
+    /// The span of the first affected item that the condition of the lint reads.
+    affected_item: Option<Span>,
+}
+
+/// The items of a block that custom lints check again in a scenario.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CheckedItems {
+    Affected,
+    /// All items, for a `provider` block. It is not known which of its items the scenario affects.
+    All,
 }
 
 /// Gives custom lints the values of one instance of a block in a scenario.
 struct ScenarioLookup<'c, 'm> {
     evaluator: &'c mut BlockEvaluator<'m>,
-    /// Whether the walk knows which items the scenario affects. Otherwise all items are checked.
-    has_focus: bool,
+    checked_items: CheckedItems,
     /// The span of the first affected item that the current condition reads. `may_have_new_values` sets it.
     affected_item: &'c Cell<Option<Span>>,
     /// The values so far, by their files and spans. Several lints often read the same value.
@@ -214,7 +252,7 @@ impl<'m> AttributeValues<'m> for ScenarioLookup<'_, '_> {
 
     fn may_have_new_values(&mut self, items: &mut dyn Iterator<Item = Node<'m>>) -> bool {
         for item in items {
-            if !self.has_focus || self.evaluator.needs_item(item) {
+            if self.checked_items == CheckedItems::All || self.evaluator.needs_item(item) {
                 self.affected_item.set(Some(item.extent()));
                 return true;
             }

@@ -1,5 +1,15 @@
 //! Evaluates a local value, an output, a provider or a resource in one scenario. [Variables](super::variables) and
 //! [calls](super::calls) have modules of their own.
+//!
+//! A *scenario* is a set of inputs, such as `prod.tfvars`. To *plan* a declaration is to evaluate it with these inputs,
+//! as `terraform plan` would. A declaration is *affected* if the scenario tells more about a value that it refers to:
+//!
+//! ```hcl
+//! locals {
+//!   disks = var.size * 2 # affected if the scenario sets `size`
+//!   type  = "gp3"        # never affected, so it keeps the value that it has without a scenario
+//! }
+//! ```
 
 use super::EvaluationPurpose;
 use super::MAX_EVALUATIONS;
@@ -85,10 +95,9 @@ impl Planner<'_> {
 
         let evaluated_output =
             self.evaluate(visit, |evaluator| infer_output_value(evaluator, output, &items));
-        if let Some(OutputValue { value, is_undeclared_sensitive: is_unmarked }) = evaluated_output
-        {
+        if let Some(OutputValue { value, is_undeclared_sensitive }) = evaluated_output {
             self.values.by_declaration[output.id] =
-                Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
+                Some(value.marked(Marks::SENSITIVE.when(is_undeclared_sensitive)));
         }
         self.check_custom(visit);
         InstanceValues::Evaluated(vec![visit.finish_instance()])
@@ -96,7 +105,7 @@ impl Planner<'_> {
 
     /// Evaluates the repetition of a block, and returns its instances if they are known. Also records whether
     /// the block has instances, and whether it has too many to evaluate.
-    pub(super) fn evaluate_repetition(
+    pub(super) fn plan_and_record_instances(
         &mut self,
         visit: &mut DeclarationVisit<'_>,
         items: &[Node<'_>],
@@ -112,12 +121,7 @@ impl Planner<'_> {
         });
 
         let count = instances.as_ref().and_then(BlockInstances::count);
-        self.states[block.id].presence = match count {
-            Some(0) => InstancePresence::Absent,
-            Some(_) => InstancePresence::Present,
-            None if self.is_guarded_by_caller(block, visit.scenario) => InstancePresence::Present,
-            None => InstancePresence::Unknown,
-        };
+        self.states[block.id].presence = self.presence_with(count, block, visit.scenario);
 
         let known_count = count.unwrap_or(0);
         self.budget().spend(STEPS_PER_INSTANCE * known_count.min(MAX_EVALUATIONS));
@@ -125,21 +129,44 @@ impl Planner<'_> {
             return None;
         }
         if known_count > MAX_EVALUATIONS {
-            self.truncated_blocks.insert(&block.symbol.address);
+            self.results.truncated_blocks.insert(&block.symbol.address);
         }
 
-        // A fix also has to be right for a block whose instances are unknown, or that has none here.
-        if self.purpose == EvaluationPurpose::Proof && known_count == 0 {
-            return Some(BlockInstances::Unknown(block.repetition));
-        }
-
-        // A witness that assumes conditions also assumes that the block is reached, even if its instances are unknown.
-        let has_assumed_conditions =
-            self.values.witness.as_ref().is_some_and(|conditions| !conditions.is_empty());
-        if instances.is_none() && has_assumed_conditions {
+        if self.assumes_instance(instances.as_ref()) {
             return Some(BlockInstances::Unknown(block.repetition));
         }
         instances
+    }
+
+    /// Returns whether a block has any instance, given the `count` of its instances if that is known.
+    fn presence_with(
+        &self,
+        count: Option<usize>,
+        block: &Declaration,
+        scenario: &Scenario,
+    ) -> InstancePresence {
+        match count {
+            Some(0) => InstancePresence::Absent,
+            Some(_) => InstancePresence::Present,
+            None if self.is_guarded_by_caller(block, scenario) => InstancePresence::Present,
+            None => InstancePresence::Unknown,
+        }
+    }
+
+    /// Checks whether a block is evaluated with an unknown instance, in place of the `instances` that were found.
+    fn assumes_instance(&self, instances: Option<&BlockInstances>) -> bool {
+        // A fix also has to be right for a block whose instances are unknown, or that has none here.
+        if self.purpose == EvaluationPurpose::Proof
+            && matches!(instances.and_then(BlockInstances::count), None | Some(0))
+        {
+            return true;
+        }
+
+        // Made-up inputs (a witness) that assume a condition such as `var.size > 2` also assume that the block is
+        // reached, even if its instances are unknown.
+        let has_assumed_conditions =
+            self.values.witness.as_ref().is_some_and(|conditions| !conditions.is_empty());
+        instances.is_none() && has_assumed_conditions
     }
 
     /// Checks whether the repetition of a block uses an input that the call has tested in its own repetition.
@@ -179,7 +206,7 @@ impl Planner<'_> {
         }
 
         let items = self.facts.sources.items(resource);
-        let Some(instances) = self.evaluate_repetition(visit, &items) else {
+        let Some(instances) = self.plan_and_record_instances(visit, &items) else {
             return InstanceValues::Skipped;
         };
 
@@ -227,7 +254,8 @@ impl Planner<'_> {
         };
 
         let walk = &mut Focus::on_all(visit.scenario, visit.focus.has_secret);
-        let (value, _) =
+        // The problems are dropped, since `plan_resource` evaluates the same arguments again and keeps their problems.
+        let (value, _problems) =
             BlockEvaluator::run(&self.facts, &self.values, walk, Some(resource), |evaluator| {
                 converter.resource_value(resource, items, evaluator)
             });

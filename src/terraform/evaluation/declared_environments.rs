@@ -1,4 +1,7 @@
 //! Turns the [declared environments](crate::terraform::environments::declared) of a module into scenarios.
+//!
+//! A *scenario* is the inputs of one run. It has a *layer* of values for each source, and a later layer wins. So
+//! `--var-file prod.tfvars --var size=2` gives two layers, on top of automatic files such as `terraform.tfvars`.
 
 use super::layers::InputLayer;
 use super::scenario::{Scenario, UnsetVariables};
@@ -83,23 +86,17 @@ impl ValueReader<'_> {
         // Terraform parses the text of `-var` for every type that is not primitive, including `any`.
         let sources = ModuleSources::new(&interface.module, self.files);
         let expects_expression = has_type(variable, &sources) && !input.constraint.is_primitive();
+        let parsed = InlineValue::parse(inline, expects_expression);
 
-        let parsed_value = if inline.is_expression || expects_expression {
-            parse_value(&inline.text)
-        } else {
-            None
-        };
+        // Only the command line has no location.
+        let is_flag = environment.location.is_none();
+        let is_invalid_flag = is_flag && matches!(parsed, InlineValue::InvalidExpression);
 
-        // In `--var 'zones=[a]'`, the element lacks its quotes. Only the command line has no location.
-        let is_invalid_flag = expects_expression
-            && parsed_value.is_none()
-            && !inline.is_expression
-            && environment.location.is_none();
-
-        let value = match parsed_value {
-            Some(value) => value,
-            None if inline.is_expression => Type::UNKNOWN,
-            None => Type::string(inline.text.as_str()),
+        let value = match parsed {
+            InlineValue::Expression(value) => value,
+            InlineValue::Text | InlineValue::InvalidExpression => {
+                Type::string(inline.text.as_str())
+            }
         };
         let is_secret = environment.has_secret_variables || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
@@ -119,6 +116,28 @@ impl ValueReader<'_> {
             given.rejection = Some(input.rejection(diagnostic.into()));
         }
         Some(InputLayer::inline(given))
+    }
+}
+
+/// The meaning of the text of an inline value.
+enum InlineValue {
+    /// The text itself is the value, as in `--var stage=prod`.
+    Text,
+    /// The value of an expression, as in `--var 'zones=["a"]'`. It is unknown if the expression is not constant.
+    Expression(Type),
+    /// The variable needs an expression, but the text is none. In `--var 'zones=[a]'`, the element lacks its quotes.
+    InvalidExpression,
+}
+
+impl InlineValue {
+    fn parse(inline: &InlineVariable, expects_expression: bool) -> Self {
+        if inline.is_expression {
+            return Self::Expression(parse_value(&inline.text).unwrap_or(Type::UNKNOWN));
+        }
+        if !expects_expression {
+            return Self::Text;
+        }
+        parse_value(&inline.text).map_or(Self::InvalidExpression, Self::Expression)
     }
 }
 

@@ -171,13 +171,14 @@ impl DefaultTags {
 
             let Planner { facts, values, .. } = &planner;
             let walk = &mut ExpressionWalk { callers: &scenario.callers };
-            let (value, _) =
+            let (value, _problems) =
                 BlockEvaluator::run(facts, values, walk, Some(provider), |evaluator| {
                     evaluator.infer(attribute)
                 });
             self.add(name, [value]);
         }
 
+        // Without any scenario, only the value that holds for all inputs is known.
         if !self.by_configuration.contains_key(name) {
             self.add(name, [typing.value_of(attribute)]);
         }

@@ -1,5 +1,15 @@
 //! The values that come back from a call through the outputs of the child module.
 //!
+//! ```hcl
+//! module "queue" {
+//!   source = "./queue" # has `output "title" { value = upper(var.name) }`
+//!   name   = "mail"
+//! }
+//! ```
+//!
+//! The arguments of each instance are a *scenario*, a set of inputs, for the child module. Here, the scenario *refines*
+//! `module.queue.title`: the output is `"MAIL"`, and not just a string.
+//!
 //! Only the outputs that the caller uses are evaluated, and only the declarations that these need.
 
 use super::EvaluationPurpose;
@@ -29,7 +39,7 @@ impl Planner<'_> {
     pub(super) fn call_value(
         &self,
         visit: &mut DeclarationVisit<'_>,
-        instances: Option<&BlockInstances>,
+        instances: &BlockInstances,
         scenarios: &[Scenario],
     ) -> Option<Type> {
         let call = visit.declaration;
@@ -39,7 +49,7 @@ impl Planner<'_> {
 
         // The type of a plain call already says all that a lint can know.
         let is_plain_call =
-            call.repetition.is_none() && !matches!(instances, Some(BlockInstances::Disabled));
+            call.repetition.is_none() && !matches!(instances, BlockInstances::Disabled);
         if is_plain_call && !has_refined_outputs && !self.is_answering() {
             return None;
         }
@@ -50,9 +60,7 @@ impl Planner<'_> {
 
         // An instance whose outputs were not evaluated only has its type.
         let values = instance_values.iter().chain(repeat(&instance_type)).cloned();
-        if let Some(instances) = instances
-            && let Some(value) = instances.combine_values(values)
-        {
+        if let Some(value) = instances.combine_values(values) {
             return Some(value);
         }
 
@@ -94,6 +102,7 @@ impl Planner<'_> {
         }
 
         let Some(order) = self.order_to_evaluate(call, child, output_ids, scenarios) else {
+            // The outputs have the values that hold for all inputs of the child module.
             return scenarios
                 .iter()
                 .map(|scenario| instance_value(child, output_ids, &child.outputs, scenario))
@@ -181,6 +190,7 @@ fn instance_value(
     scenario: &Scenario,
 ) -> Type {
     let instance_type = child.instance();
+    // The last of the callers is the module with the call itself.
     let caller_depth = scenario.callers.len() - 1;
 
     let mut refined_fields = Vec::new();
@@ -189,24 +199,9 @@ fn instance_value(
         let Some(output_type) = instance_type.field(name) else { continue };
         let Some(value) = &values[id] else { continue };
 
-        let is_more_precise = value.has_cause()
-            || value.is_present()
-            || value.is_null()
-            || values[id] != child.outputs[id];
-        let is_unmarked_secret = child.unmarked_sensitive_outputs.contains(&id);
-        let value = if is_more_precise {
-            value_for_caller(value, caller_depth)
-        } else if is_unmarked_secret {
-            output_type.clone()
-        } else {
-            // The output keeps its type, so that its uses are not evaluated again.
-            continue;
-        };
-
-        let value = value.marked(Marks::DEFERRED | Marks::SENSITIVE.when(is_unmarked_secret));
-        let is_confidential = value.marks().has(Marks::CONFIDENTIAL);
-        refined_fields
-            .push(ObjectField::new(name, if is_confidential { value.hidden() } else { value }));
+        if let Some(value) = refined_output(child, id, value, output_type, caller_depth) {
+            refined_fields.push(ObjectField::new(name, value));
+        }
     }
 
     let Some(fields) = instance_type.fields() else { return instance_type };
@@ -217,6 +212,33 @@ fn instance_value(
         return instance_type;
     }
     Type::object(fields.iter().cloned().chain(refined_fields))
+}
+
+/// Returns the `value` of an output as its caller sees it, or `None` if it says no more than the `output_type`. The
+/// output then keeps its type, so that its uses are not evaluated again.
+fn refined_output(
+    child: &ModuleInterface,
+    output: DeclarationId,
+    value: &Type,
+    output_type: &Type,
+    caller_depth: usize,
+) -> Option<Type> {
+    let is_more_precise = value.has_cause()
+        || value.is_present()
+        || value.is_null()
+        || child.outputs[output].as_ref() != Some(value);
+    let is_unmarked_secret = child.unmarked_sensitive_outputs.contains(&output);
+
+    let value = if is_more_precise {
+        value_for_caller(value, caller_depth)
+    } else if is_unmarked_secret {
+        output_type.clone()
+    } else {
+        return None;
+    };
+
+    let value = value.marked(Marks::DEFERRED | Marks::SENSITIVE.when(is_unmarked_secret));
+    Some(if value.marks().has(Marks::CONFIDENTIAL) { value.hidden() } else { value })
 }
 
 /// Returns `instance_type` with a mark on each output that is sensitive in `instance_value`. Returns `None` if the type

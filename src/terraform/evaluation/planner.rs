@@ -1,25 +1,36 @@
-//! Evaluates a module in one scenario after the other.
+//! Evaluates a module in one *scenario* after the other. A scenario is a set of inputs, such as `prod.tfvars`.
 //!
-//! A declaration is only evaluated again if a value that it refers to differs from the previous scenario,
-//! and then only in the parts that refer to [refined](super#terms) declarations.
+//! ```hcl
+//! # `dev.tfvars` sets `size = 2` and `zone = "a"`, and then `prod.tfvars` sets `size = 8` and `zone = "a"`.
+//! locals {
+//!   disk = { size = var.size, type = "gp3" } # evaluated in both scenarios
+//!   name = "shop-${var.zone}"                # only evaluated in `dev`
+//! }
+//! ```
+//!
+//! - A declaration is *refined* if its value is more precise than without a scenario. `var.size` is `2`, and not just
+//!   a number.
+//! - A declaration is *outdated* if a value that it refers to differs from the previous scenario, as `local.disk` is
+//!   in `prod`. Only outdated declarations are evaluated again.
+//! - The *focus* is the items of a declaration that refer to refined declarations. The evaluation skips other items.
+//!
+//! This file decides what is evaluated. [`super::declarations`] evaluates it, and [`super::reporting`] collects the
+//! results.
 
 use super::EvaluationPurpose;
 use super::custom::CustomLintState;
 use super::declaration_values::{DeclarationValues, InstanceValues};
-use super::distinct::DistinctScenarios;
 use super::focus::Focus;
 use super::instances::InstancePresence;
-use super::places::ReportedPlaces;
+use super::reporting::PlanResults;
 use super::scenario::Scenario;
 use super::used_outputs::UsedOutputs;
 use super::visit::DeclarationVisit;
 use crate::analysis::cycles::{TopologicalOrder, dependencies_first};
 use crate::db::Files;
-use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, Id, ScenarioId};
 use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
-use crate::terraform::reporter::ModuleReporter;
 use crate::terraform::scripts::RepositoryScripts;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::cycles::DependencyEdge;
@@ -27,11 +38,9 @@ use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::terraform::typing::facts::{ModuleFacts, ModuleValues};
 use crate::types::{StepBudget, Type};
 use foldhash::HashMap;
-use indexmap::IndexMap;
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
 use std::mem;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -68,20 +77,8 @@ pub(crate) struct Planner<'m> {
     scenario_count: usize,
     /// Whether the latest scenario [is changed](Scenario::is_changed).
     has_changed_inputs: bool,
-
-    // The results of all scenarios so far.
-    pub(super) reporter: ModuleReporter,
-    pub(super) omissions: Omissions,
-    /// The data files and templates that were read, each with the declaration that reads it.
-    pub(super) read_files: BTreeSet<(DeclarationId, PathBuf)>,
-    /// The places of the diagnostics, including the mistakes that show without a scenario.
-    pub(super) reported_places: ReportedPlaces,
-    /// The scenarios for each local child module, by its directory.
-    pub(super) child_scenarios: IndexMap<&'m Path, DistinctScenarios>,
-    /// The recorded values of each declaration, in the order of the scenarios.
-    pub(super) evaluations: HashMap<DeclarationId, Vec<DeclarationValues>>,
-    /// The addresses of the blocks with more instances than are evaluated.
-    pub(super) truncated_blocks: BTreeSet<&'m str>,
+    /// The results of all scenarios so far.
+    pub(super) results: PlanResults<'m>,
 }
 
 /// A declaration in the latest scenario.
@@ -131,6 +128,7 @@ impl<'m> Planner<'m> {
         let mut values =
             ModuleValues::new(typing.declaration_values.clone(), new_budget(typing.steps_left));
         if is_answer {
+            // The table belongs to no directory, since causes pass from one module to another.
             values.causes = Some(files.get(Path::new("")));
         }
 
@@ -150,13 +148,7 @@ impl<'m> Planner<'m> {
             latest_run_names: vec![None; sources.module.declarations.len()],
             scenario_count: 0,
             has_changed_inputs: false,
-            reporter: ModuleReporter::default(),
-            omissions: Omissions::default(),
-            read_files: typing.read_files.iter().cloned().collect(),
-            reported_places: ReportedPlaces::without_scenario(&typing.findings),
-            child_scenarios: IndexMap::new(),
-            evaluations: HashMap::default(),
-            truncated_blocks: BTreeSet::new(),
+            results: PlanResults::new(typing),
         }
     }
 
@@ -228,7 +220,7 @@ impl<'m> Planner<'m> {
     }
 
     pub(super) fn has_skipped_instances(&self) -> bool {
-        !self.truncated_blocks.is_empty()
+        !self.results.truncated_blocks.is_empty()
     }
 
     pub(super) fn budget(&self) -> &Rc<StepBudget> {
@@ -284,19 +276,7 @@ impl<'m> Planner<'m> {
         }
         let mut visit = DeclarationVisit::new(declaration, scenario, focus);
 
-        let previous_value = mem::replace(
-            &mut self.values.by_declaration[id],
-            self.typing.declaration_values[id].clone(),
-        );
-        let instances = self.plan(&mut visit);
-        self.explain_unknown_value(&mut visit);
-
-        let value = &self.values.by_declaration[id];
-        let state = &mut self.states[id];
-        state.is_evaluated = true;
-        state.is_refined = *value != self.typing.declaration_values[id];
-        state.has_changed = *value != previous_value;
-        state.depends_on_callers = visit.focus.depends_on_callers;
+        let instances = self.update_value(&mut visit);
 
         // The mistakes in a child module are found in its own scenarios.
         if self.purpose == EvaluationPurpose::Outputs {
@@ -304,11 +284,30 @@ impl<'m> Planner<'m> {
         }
 
         self.report_problems(&mut visit);
-        self.read_files.extend(visit.focus.read_files.drain(..));
+        self.results.read_files.extend(visit.focus.read_files.drain(..));
         if records_values {
             self.record_values(&visit, instances);
         }
         self.latest_run_names[id] = visit.into_run_names();
+    }
+
+    /// Computes the value of a declaration anew, updates its state, and returns the values in its instances.
+    fn update_value(&mut self, visit: &mut DeclarationVisit<'_>) -> InstanceValues {
+        let id = visit.declaration.id;
+        let value_without_scenario = &self.typing.declaration_values[id];
+
+        let previous_value =
+            mem::replace(&mut self.values.by_declaration[id], value_without_scenario.clone());
+        let instances = self.plan(visit);
+        self.explain_unknown_value(visit);
+
+        let value = &self.values.by_declaration[id];
+        let state = &mut self.states[id];
+        state.is_evaluated = true;
+        state.is_refined = value != value_without_scenario;
+        state.has_changed = *value != previous_value;
+        state.depends_on_callers = visit.focus.depends_on_callers;
+        instances
     }
 
     /// Returns the parts of a declaration that a scenario may affect.
@@ -378,7 +377,7 @@ impl<'m> Planner<'m> {
         // Recorded values hold until the next record. So a skipped declaration only needs a record if the values of
         // an earlier scenario would otherwise apply to this scenario.
         if matches!(instances, InstanceValues::Skipped)
-            && !self.evaluations.contains_key(&declaration.id)
+            && !self.results.evaluations.contains_key(&declaration.id)
         {
             return;
         }
@@ -388,7 +387,7 @@ impl<'m> Planner<'m> {
             instances,
             has_secret: visit.focus.has_secret,
         };
-        self.evaluations.entry(declaration.id).or_default().push(evaluation);
+        self.results.evaluations.entry(declaration.id).or_default().push(evaluation);
     }
 
     /// Stores the value of a variable or a local value.

@@ -1,4 +1,7 @@
 //! Evaluates an expression that a user asks for, in each run of a module.
+//!
+//! A *run* is one way in which the module is deployed, and its *scenario* is its inputs. With `size = 2` in
+//! `dev.tfvars` and `size = 8` in `prod.tfvars`, the *question* `var.size * 2` has the *answers* `4` and `16`.
 
 use super::EvaluationPurpose;
 use super::arguments::{ArgumentConverter, ResourceView};
@@ -16,13 +19,13 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_value, unknown_symbol};
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
-use crate::terraform::deployment::orchestrator;
+use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, Module, ModuleSources, Reference};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::terraform::typing::legacy::is_untyped;
-use crate::types::{Marks, Type, UnknownCause};
+use crate::types::{CauseTable, Marks, Type, UnknownCause};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use hcl_edit::{Decorated, Span as _};
@@ -58,20 +61,7 @@ impl QuestionSubject {
             return Err("the module is for Terraform 0.11".to_owned());
         }
 
-        let mut runs = if unit.configs.is_empty() {
-            files.get::<ModuleRuns>(directory).runs.clone()
-        } else {
-            vec![ModuleRun::of_unit(&unit, EvaluationPurpose::Answer, files)]
-        };
-
-        // A module that nothing runs can still be asked for the values that do not depend on its inputs.
-        if runs.is_empty() {
-            runs.push(ModuleRun::new(
-                "default",
-                EnvironmentOrigin::Guessed,
-                Ok(Scenario::default()),
-            ));
-        }
+        let runs = runs_to_answer(directory, &unit, files);
         Ok(Self { typing: deployed_typing(directory, files), runs })
     }
 
@@ -80,6 +70,21 @@ impl QuestionSubject {
         self.runs.iter().all(|run| run.caller.is_none() && run.unit.is_none())
             && self.typing.interface.variable(name).is_none()
     }
+}
+
+/// Returns the run of the Terragrunt `unit` if there is one, or else the runs of the module in a directory.
+fn runs_to_answer(directory: &Path, unit: &Deployment, files: Files<'_>) -> Vec<ModuleRun> {
+    if !unit.configs.is_empty() {
+        return vec![ModuleRun::of_unit(unit, EvaluationPurpose::Answer, files)];
+    }
+
+    let runs = files.get::<ModuleRuns>(directory).runs.clone();
+    if !runs.is_empty() {
+        return runs;
+    }
+
+    // A module that nothing runs can still be asked for the values that do not depend on its inputs.
+    vec![ModuleRun::new("default", EnvironmentOrigin::Guessed, Ok(Scenario::default()))]
 }
 
 /// The value of an expression in one run.
@@ -182,6 +187,13 @@ impl Question<'_> {
 
         let mut answer = self.evaluate(&planner, scenario);
 
+        // A mistake in the expression itself already explains an unknown value.
+        if answer.mistakes.is_empty()
+            && let Some(causes) = &planner.values.causes
+        {
+            answer = self.explain_unknown_parts(answer.value, causes);
+        }
+
         // If all inputs are unknown, one note says more than a note for each of them.
         if let Err(reason) = &run.scenario
             && !answer.notes.is_empty()
@@ -235,7 +247,7 @@ impl Question<'_> {
         let mut resource_values = Vec::new();
         for resource in self.declarations().filter(|declaration| declaration.resource().is_some()) {
             let walk = &mut Focus::on_all(scenario, planner.has_secret(resource));
-            let (value, _) =
+            let (value, _problems) =
                 BlockEvaluator::run(&facts, &planner.values, walk, Some(resource), |evaluator| {
                     converter.resource_value(resource, &facts.sources.items(resource), evaluator)
                 });
@@ -246,7 +258,7 @@ impl Question<'_> {
         planner.values.replaced_values.extend(resource_values);
     }
 
-    /// Evaluates the expression after a plan, and explains the parts of its value that are not known.
+    /// Evaluates the expression with the values that a planner has computed. The answer has no notes yet.
     fn evaluate(&self, planner: &Planner<'_>, scenario: &Scenario) -> RunAnswer {
         let walk = &mut ExpressionWalk { callers: &scenario.callers };
         let (value, problems) =
@@ -260,20 +272,21 @@ impl Question<'_> {
             mistake.fix_in_words();
             mistakes.push(self.file.relocate(mistake));
         }
+        RunAnswer { value, mistakes, notes: Vec::new() }
+    }
 
-        // A mistake in the expression itself already explains an unknown value.
+    /// Returns an answer that says why parts of its `value` are not known.
+    fn explain_unknown_parts(&self, value: Type, causes: &CauseTable) -> RunAnswer {
+        let mut mistakes = Vec::new();
         let mut notes = Vec::new();
-        if mistakes.is_empty()
-            && let Some(causes) = &planner.values.causes
-        {
-            for cause in causes.causes_of(&value) {
-                match cause {
-                    UnknownCause::Unknown(reason) => notes.push(reason),
-                    UnknownCause::Failure(message) => {
-                        let span = self.attribute.value_span();
-                        let failure = Diagnostic::new(invalid_value::NAME, span, message);
-                        mistakes.push(self.file.relocate(failure));
-                    }
+        for cause in causes.causes_of(&value) {
+            match cause {
+                UnknownCause::Unknown(reason) => notes.push(reason),
+                // Code that the expression depends on has failed.
+                UnknownCause::Failure(message) => {
+                    let span = self.attribute.value_span();
+                    let mistake = Diagnostic::new(invalid_value::NAME, span, message);
+                    mistakes.push(self.file.relocate(mistake));
                 }
             }
         }

@@ -1,32 +1,72 @@
-//! Turns the problems that a [`Planner`] finds into diagnostics, and hands over its results after the last scenario.
+//! Collects what a [`Planner`] finds in its scenarios, and hands it over after the last scenario.
+//!
+//! A *scenario* is a set of inputs, such as `prod.tfvars`. Its findings get notes on their *causes*, such as "`size` is
+//! set here". A *witness* is a made-up scenario, so the messages of its findings name its inputs instead.
 
 use super::calls::CallScenario;
 use super::causes::{CauseFinder, MistakeCause};
 use super::declaration_values::DeclarationValues;
+use super::distinct::DistinctScenarios;
 use super::focus::Focus;
 use super::layers::InputLayer;
+use super::places::ReportedPlaces;
 use super::planner::Planner;
 use super::scenario::{Scenario, ScenarioOrigin};
 use super::visit::DeclarationVisit;
 use super::{MAX_EVALUATIONS, ScenarioResults};
 use crate::diagnostic::Severity;
-use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::late_repetition;
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::reporter::{FindingOrigin, ModuleReporter, ValueFinding};
+use crate::terraform::typing::Typing;
 use crate::types::Type;
 use foldhash::HashMap;
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
 use std::mem;
+use std::path::{Path, PathBuf};
+
+/// What a [`Planner`] has collected in its scenarios so far.
+pub(super) struct PlanResults<'m> {
+    reporter: ModuleReporter,
+    omissions: Omissions,
+    /// The data files and templates that were read, each with the declaration that reads it.
+    pub(super) read_files: BTreeSet<(DeclarationId, PathBuf)>,
+    /// The places of the diagnostics, including the mistakes that show without a scenario.
+    reported_places: ReportedPlaces,
+    /// The scenarios for each local child module, by its directory.
+    pub(super) child_scenarios: IndexMap<&'m Path, DistinctScenarios>,
+    /// The recorded values of each declaration, in the order of the scenarios.
+    pub(super) evaluations: HashMap<DeclarationId, Vec<DeclarationValues>>,
+    /// The addresses of the blocks with more instances than are evaluated.
+    pub(super) truncated_blocks: BTreeSet<&'m str>,
+}
+
+impl PlanResults<'_> {
+    /// Starts with what is known without a scenario.
+    pub(super) fn new(typing: &Typing) -> Self {
+        Self {
+            reporter: ModuleReporter::default(),
+            omissions: Omissions::default(),
+            read_files: typing.read_files.iter().cloned().collect(),
+            reported_places: ReportedPlaces::without_scenario(&typing.findings),
+            child_scenarios: IndexMap::new(),
+            evaluations: HashMap::default(),
+            truncated_blocks: BTreeSet::new(),
+        }
+    }
+}
 
 impl Planner<'_> {
-    /// Reports the problems of a declaration, with their causes.
+    /// Reports the findings in a declaration, and records what could not be checked in it.
     pub(super) fn report_problems(&mut self, visit: &mut DeclarationVisit<'_>) {
-        self.omissions.extend(&visit.problems.omissions);
+        self.results.omissions.extend(&visit.problems.omissions);
 
         // The search for causes borrows the whole planner.
-        let mut reporter = mem::take(&mut self.reporter);
+        let mut reporter = mem::take(&mut self.results.reporter);
         for mut finding in mem::take(&mut visit.problems.findings) {
             // In a test, earlier runs and mocks give values to attributes that are otherwise only known after an apply.
             if visit.scenario.is_made_up() && finding.diagnostic.lint == late_repetition::NAME {
@@ -42,10 +82,10 @@ impl Planner<'_> {
                 self.report_with_causes(finding, visit, &mut reporter);
             }
         }
-        self.reporter = reporter;
+        self.results.reporter = reporter;
     }
 
-    /// Reports a mistake that only shows with a witness. The `message_suffix` describes the inputs of the witness,
+    /// Reports a finding that only shows with a witness. The `message_suffix` describes the inputs of the witness,
     /// as in ``with `backup = true` ``.
     fn report_with_witness(
         &mut self,
@@ -53,27 +93,29 @@ impl Planner<'_> {
         message_suffix: &str,
         reporter: &mut ModuleReporter,
     ) {
-        if !self.reported_places.insert(&mut finding, None) {
+        if !self.results.reported_places.insert(&mut finding, None) {
             return;
         }
 
-        // No input in the repository leads to this mistake, so it is not an error.
+        // No input in the repository leads to this finding, so it is not an error.
         finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
         finding.diagnostic.text_mut().message.extend([", ", message_suffix]);
         reporter.report_failure(finding, FindingOrigin::Plan, MistakeCause::default);
     }
 
-    /// Reports a mistake with the inputs that cause it, unless it only overlaps an earlier mistake.
+    /// Reports a finding with the inputs that cause it, unless it only overlaps an earlier finding.
     fn report_with_causes(
         &mut self,
         mut finding: ValueFinding,
         visit: &DeclarationVisit<'_>,
         reporter: &mut ModuleReporter,
     ) {
-        // The reporter itself merges the mistakes that several scenarios have at the same place.
+        // The reporter itself merges the findings that several scenarios have at the same place.
         let skips_overlap_check =
             reporter.has_finding_at_site(&finding) || finding.diagnostic.is_superseded();
-        if !skips_overlap_check && !self.reported_places.insert(&mut finding, visit.run_names()) {
+        if !skips_overlap_check
+            && !self.results.reported_places.insert(&mut finding, visit.run_names())
+        {
             return;
         }
 
@@ -124,10 +166,10 @@ impl Planner<'_> {
         self,
         results: &mut ScenarioResults,
     ) -> HashMap<DeclarationId, Vec<DeclarationValues>> {
-        results.omissions.extend(&self.omissions);
+        results.omissions.extend(&self.results.omissions);
         if self.has_skipped_instances() {
             let reason = UncheckedValues::TooManyInstances { limit: MAX_EVALUATIONS };
-            let addresses = self.truncated_blocks.into_iter().map(str::to_owned);
+            let addresses = self.results.truncated_blocks.into_iter().map(str::to_owned);
             results.omissions.add(OmissionKind::Values, reason, addresses);
         }
 
@@ -136,17 +178,17 @@ impl Planner<'_> {
             results.omissions.add(OmissionKind::Values, UncheckedValues::OutputBudget, None);
         }
 
-        results.findings = self.reporter.into_findings();
+        results.findings = self.results.reporter.into_findings();
         sort::by_key(&mut results.findings, |finding| (finding.file, finding.diagnostic.span));
         results.custom_diagnostics =
             self.custom_lints.map(|lints| lints.reporter.into_diagnostics()).unwrap_or_default();
-        results.read_files = self.read_files;
+        results.read_files = self.results.read_files;
 
-        for (directory, distinct) in self.child_scenarios {
+        for (directory, distinct) in self.results.child_scenarios {
             for scenario in distinct.scenarios {
                 results.calls.push(CallScenario { directory: directory.to_owned(), scenario });
             }
         }
-        self.evaluations
+        self.results.evaluations
     }
 }

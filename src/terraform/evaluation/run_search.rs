@@ -80,7 +80,8 @@ impl ModuleRuns {
             planner.run(scenario);
             let notes = planner.describe_assumptions(caller_run, scenario);
 
-            let child_scenarios = planner.child_scenarios.swap_remove(child).unwrap_or_default();
+            let child_scenarios =
+                planner.results.child_scenarios.swap_remove(child).unwrap_or_default();
             for child_scenario in child_scenarios.scenarios {
                 let Some(site) = child_scenario.call_site() else { continue };
                 self.runs.push(ModuleRun {

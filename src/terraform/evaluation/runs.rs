@@ -1,4 +1,5 @@
-//! The scenarios of a module with the names that users know them by.
+//! The *runs* of a module: its scenarios, or sets of inputs, with the names that users know them by. For example,
+//! `prod (shop: module.queue)` is the run through the call `module.queue` in the root `shop`, with `prod.tfvars`.
 //!
 //! Lints merge scenarios with equal inputs. A user who asks for `prod` needs it even if it equals `dev`.
 
@@ -102,7 +103,7 @@ impl ModuleRun {
         }
 
         let mut runs = Vec::new();
-        for scenario in reader.guessed_scenarios(&guess, &automatic_layers) {
+        for scenario in reader.read_guessed_scenarios(&guess, &automatic_layers) {
             let name = guessed_name(&scenario, &module.directory);
             let scenario = with_flag_inputs(scenario, &mut reader);
             runs.push(Self::new(&name, EnvironmentOrigin::Guessed, Ok(scenario)));

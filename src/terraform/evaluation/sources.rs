@@ -1,4 +1,15 @@
-//! Where the scenarios of a module come from: its callers, Terragrunt units, variable files, and tests.
+//! Collects the *scenarios* of a module: the sets of inputs that the repository gives it.
+//!
+//! | Source                    | Example                                            |
+//! |---------------------------|----------------------------------------------------|
+//! | A declared environment    | `[[terraform.environments]]`, or `--var-file`      |
+//! | A guessed environment     | `prod.tfvars` next to the module                   |
+//! | A Terragrunt unit         | `inputs = { size = 2 }`                            |
+//! | A test                    | `run "small" { variables { size = 2 } }`           |
+//! | A call in another module  | `module "disk" { size = 2 }`                       |
+//!
+//! The inputs from one file are a *layer*. The *automatic* layers, such as `terraform.tfvars`, are below the other
+//! layers in each run of a root module.
 
 use super::callers::is_left_out;
 use super::declared_environments::add_declared_omissions;
@@ -48,12 +59,10 @@ pub(super) fn scenarios_of(
     files: Files<'_>,
 ) -> ModuleScenarios {
     let module = &*typing.interface.module;
-    let mut scenarios = ModuleScenarios {
-        is_complete: true,
-        directory_in_run_names: (purpose == EvaluationPurpose::Mistakes)
-            .then(|| module.directory.clone()),
-        ..ModuleScenarios::default()
-    };
+    let mut scenarios = ModuleScenarios { is_complete: true, ..ModuleScenarios::default() };
+    if purpose == EvaluationPurpose::Mistakes {
+        scenarios.directory_in_run_names = Some(module.directory.clone());
+    }
 
     // A caller in another repository may leave all variables at their defaults.
     if purpose == EvaluationPurpose::Proof || !module.has_variables() {
@@ -114,28 +123,20 @@ impl ModuleScenarios {
             None => self.omissions.extend(&guess.omissions),
         }
 
-        let has_flags = reader.declared.is_some() && files.option::<FlagEnvironment>().is_some();
-        if purpose == EvaluationPurpose::Proof {
-            // A fix has to be right for every environment, so no kind of environment replaces another kind.
-            if has_flags
-                && let Some(configured) =
-                    DeclaredEnvironments::from_configuration(&module.directory, files)
-            {
-                self.add_declared_environments(&configured, &automatic_layers, &mut reader);
-            }
+        let selection = RunSelection::new(purpose, &units, &reader);
+        if selection.includes_replaced_configuration
+            && let Some(configured) =
+                DeclaredEnvironments::from_configuration(&module.directory, files)
+        {
+            self.add_declared_environments(&configured, &automatic_layers, &mut reader);
+        }
+        if selection.includes_guess {
             self.add_guessed_environments(&guess, &automatic_layers, &mut reader);
+        }
+        if selection.includes_units {
             self.add_units(&units, purpose, &automatic_layers, &mut reader);
-        } else {
-            // A declaration or a unit replaces the guess.
-            if units.is_empty() && reader.declared.is_none() {
-                self.add_guessed_environments(&guess, &automatic_layers, &mut reader);
-            }
-
-            // The command line replaces the units.
-            if !has_flags {
-                self.add_units(&units, purpose, &automatic_layers, &mut reader);
-            }
-
+        }
+        if purpose != EvaluationPurpose::Proof {
             for test in test_scenarios(typing, &automatic_layers, files) {
                 self.add(&test, files);
             }
@@ -179,7 +180,7 @@ impl ModuleScenarios {
         if !guess.selected.is_empty() && only_shares_variables(module, files) {
             self.omissions.add(OmissionKind::Values, UncheckedInputs::LinkedVariables, None);
         }
-        for scenario in reader.guessed_scenarios(guess, automatic_layers) {
+        for scenario in reader.read_guessed_scenarios(guess, automatic_layers) {
             self.add(&scenario, files);
         }
     }
@@ -229,6 +230,42 @@ impl ModuleScenarios {
             self.omissions.add(OmissionKind::Values, UncheckedInputs::UnknownKeys, unit_name);
         }
         self.add(&Scenario { environment_path: environment, ..scenario }, files);
+    }
+}
+
+/// The runs of a root module that count besides its declared environments.
+struct RunSelection {
+    /// The environments in the configuration, although the command line replaces them.
+    includes_replaced_configuration: bool,
+    includes_guess: bool,
+    includes_units: bool,
+}
+
+impl RunSelection {
+    fn new(
+        purpose: EvaluationPurpose,
+        units: &[Arc<Deployment>],
+        reader: &ValueReader<'_>,
+    ) -> Self {
+        let is_declared = reader.declared.is_some();
+        let has_flags = is_declared && reader.files.option::<FlagEnvironment>().is_some();
+
+        // A fix has to be right for every environment, so no kind of environment replaces another kind.
+        if purpose == EvaluationPurpose::Proof {
+            return Self {
+                includes_replaced_configuration: has_flags,
+                includes_guess: true,
+                includes_units: true,
+            };
+        }
+
+        Self {
+            includes_replaced_configuration: false,
+            // A declaration or a unit replaces the guess.
+            includes_guess: units.is_empty() && !is_declared,
+            // The command line replaces the units.
+            includes_units: !has_flags,
+        }
     }
 }
 

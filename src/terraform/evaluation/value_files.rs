@@ -1,4 +1,13 @@
-//! Turns the files of the [`EnvironmentGuess`] of a module into scenarios.
+//! Reads the variable files of a module, checks them against its variables, and stacks them into scenarios.
+//!
+//! A *layer* is the values in one file. A *scenario* is the layers of one run, of which a later layer wins:
+//!
+//! ```text
+//! terraform.tfvars   size = 2, zone = "a"   the automatic layer, which Terraform loads by itself
+//! env/prod.tfvars    size = 8               the layer of the environment `prod`
+//! ```
+//!
+//! Unless the user declares the environments, an [`EnvironmentGuess`] says which files belong together.
 
 use super::layers::InputLayer;
 use super::scenario::{Scenario, UnsetVariables};
@@ -73,8 +82,8 @@ impl<'a> ValueReader<'a> {
     }
 
     /// Returns a scenario for each guessed environment. If there is no environment, the only scenario has just the
-    /// `automatic_layers`.
-    pub(super) fn guessed_scenarios(
+    /// `automatic_layers`. Also reads the [shared layers](Self::shared_layers).
+    pub(super) fn read_guessed_scenarios(
         &mut self,
         guess: &EnvironmentGuess,
         automatic_layers: &[InputLayer],
@@ -172,24 +181,12 @@ impl<'a> ValueReader<'a> {
         association: FileAssociation,
     ) -> Vec<GivenValue> {
         let Self { typing, files, .. } = *self;
-        let module = &typing.interface.module;
-        let is_associated = association == FileAssociation::Known;
-
-        // A guess only finds files in the repository, but a declaration or a flag can name any file.
-        let may_be_outside = self.declared.is_some() || !is_associated;
-        let is_confidential = files.is_confidential(path)
-            || (may_be_outside && is_outside(path, &files.repository(&module.directory)));
-
-        // A search skips hidden and ignored files, so their mistakes are reported at the variables.
-        let is_reported_in_file = is_associated
-            && (!is_confidential || files.is_requested(path))
-            && parent(path) != module.directory
-            && self.is_checked_in_place(path);
-
-        let placement = if is_reported_in_file {
-            MistakePlacement::OwnDirectory
-        } else {
-            MistakePlacement::Nowhere
+        let is_confidential = self.is_confidential(path, association);
+        let placement = match association {
+            FileAssociation::Known if self.shows_own_mistakes(path, is_confidential) => {
+                MistakePlacement::OwnDirectory
+            }
+            FileAssociation::Known | FileAssociation::AdHoc => MistakePlacement::Nowhere,
         };
 
         let file = VariableFile {
@@ -202,20 +199,42 @@ impl<'a> ValueReader<'a> {
         };
         let checked_file = file.check(document.top_level().iter());
 
-        if is_associated {
+        if association == FileAssociation::Known {
             self.checked_files.insert(path.to_owned(), checked_file.warnings);
         }
         checked_file.values
     }
 
-    /// Checks whether a variable file in another directory shows its mistakes itself. It does if `rf lint` finds the
-    /// file, and knows that this module uses it.
-    fn is_checked_in_place(&self, path: &Path) -> bool {
+    /// Checks whether the values in a file must not be shown, as for a file outside of the repository.
+    fn is_confidential(&self, path: &Path, association: FileAssociation) -> bool {
+        if self.files.is_confidential(path) {
+            return true;
+        }
+
+        // A guess only finds files in the repository, but a declaration or a flag can name any file.
+        let may_be_outside = self.declared.is_some() || association == FileAssociation::AdHoc;
+        may_be_outside
+            && is_outside(path, &self.files.repository(self.typing.interface.directory()))
+    }
+
+    /// Checks whether a variable file shows its mistakes itself, and not at the variables. It does if it is in another
+    /// directory, and `rf lint` finds the file and knows that this module uses it.
+    fn shows_own_mistakes(&self, path: &Path, is_confidential: bool) -> bool {
+        let directory = self.typing.interface.directory();
+
+        // A search skips hidden and ignored files.
+        if is_confidential && !self.files.is_requested(path) {
+            return false;
+        }
+        if parent(path) == directory {
+            return false;
+        }
+
+        // Only a declaration can name a file that `rf lint` does not connect with this module.
         if self.declared.is_none() {
             return true;
         }
 
-        let directory = self.typing.interface.directory();
         let relative_path = path.strip_prefix(self.files.repository(directory)).unwrap_or(path);
         let is_hidden = relative_path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
 

@@ -1,12 +1,24 @@
 //! The values that the expressions of a module have in each of its scenarios.
+//!
+//! A *scenario* is a set of inputs that the repository gives the module, such as `prod.tfvars` or the arguments of a
+//! call. An *evaluation* is the values in one declaration in one scenario. It also holds in the following scenarios,
+//! until one of them changes the declaration:
+//!
+//! ```text
+//! scenario                              dev     staging   prod
+//! value of `var.size`                   2       2         8
+//! evaluation of `disk = var.size * 2`   first   first     second
+//! ```
 
 use super::causes::{CauseFinder, MistakeCause};
 use super::custom::CustomLintState;
 use super::declaration_values::DeclarationValues;
+use super::instances::InstancePresence;
 use super::planner::Planner;
 use super::run_search::ModuleRuns;
 use super::scenario::Scenario;
 use super::sources::{ModuleScenarios, scenarios_of};
+use super::witnesses::VariableAssignment;
 use super::{EvaluationPurpose, ScenarioResults, assertions, witnesses};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
@@ -51,8 +63,40 @@ pub(crate) struct CauseSearch<'a> {
 /// A scenario that has been evaluated.
 struct PlannedScenario {
     inputs: Scenario,
-    /// For each declaration, whether it is [refined](super#terms).
+    /// For each declaration, whether its value is more precise than without a scenario.
     is_refined: Box<[bool]>,
+}
+
+/// What the scenarios that do not come from tests have shown.
+#[derive(Default)]
+struct DeployedPlans {
+    scenarios: Vec<PlannedScenario>,
+    /// The constant inputs of each scenario. Made-up inputs do not have to repeat them.
+    covered_inputs: Vec<Vec<VariableAssignment>>,
+    /// See [`ScenarioResults::presence`].
+    presence: Vec<Box<[InstancePresence]>>,
+}
+
+impl DeployedPlans {
+    /// Runs a planner in each of the `scenarios`, as long as its budget lasts.
+    fn run(planner: &mut Planner<'_>, scenarios: Vec<Scenario>) -> Self {
+        let mut plans = Self::default();
+        for inputs in scenarios {
+            planner.run(&inputs);
+
+            plans.covered_inputs.push(planner.constant_inputs());
+            let has_only_defaults = inputs.layers.is_empty() && inputs.workspace.is_none();
+            if !has_only_defaults {
+                plans.presence.push(planner.presence());
+            }
+            plans.scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
+
+            if planner.budget().is_exhausted() {
+                break;
+            }
+        }
+        plans
+    }
 }
 
 impl Derived for ScenarioValues {
@@ -103,35 +147,21 @@ impl ScenarioValues {
         Self::evaluate(planner, scenarios)
     }
 
-    /// Runs a planner in each scenario. A search for mistakes then goes on with witnesses and with the assertions of
-    /// tests.
+    /// Runs a planner in each scenario. A search for mistakes then goes on with made-up inputs for the code that no
+    /// scenario reaches, and with the assertions of tests.
     fn evaluate(mut planner: Planner<'_>, scenarios: ModuleScenarios) -> Self {
         let Planner { typing, purpose, facts, .. } = planner;
         let has_broken_file = facts.module.files.iter().any(|file| file.is_broken());
+        let lacks_inputs = has_broken_file || scenarios.has_omissions();
+
+        let deployed = DeployedPlans::run(&mut planner, scenarios.deployed.scenarios);
         let mut results = ScenarioResults {
-            lacks_inputs: has_broken_file || scenarios.has_omissions(),
+            lacks_inputs,
+            presence: deployed.presence,
             omissions: scenarios.omissions,
             checked_files: scenarios.checked_files,
             ..ScenarioResults::default()
         };
-
-        let mut planned_scenarios = Vec::new();
-        // The constant inputs of each scenario. A witness does not have to repeat them.
-        let mut covered_inputs = Vec::new();
-        for inputs in scenarios.deployed.scenarios {
-            planner.run(&inputs);
-
-            covered_inputs.push(planner.constant_inputs());
-            let has_only_defaults = inputs.layers.is_empty() && inputs.workspace.is_none();
-            if !has_only_defaults {
-                results.presence.push(planner.presence());
-            }
-            planned_scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
-
-            if planner.budget().is_exhausted() {
-                break;
-            }
-        }
 
         for layer in scenarios.shared_layers {
             planner.report_rejections(layer);
@@ -153,13 +183,19 @@ impl ScenarioValues {
 
         if purpose == EvaluationPurpose::Mistakes && !is_cut_short {
             let guards = GuardContext { typing, sources: facts.sources };
-            let inputs = planned_scenarios.iter().map(|scenario| &scenario.inputs);
-            witnesses::report_mistakes(guards, inputs, &covered_inputs, &mut results, facts.files);
+            let inputs = deployed.scenarios.iter().map(|scenario| &scenario.inputs);
+            witnesses::report_mistakes(
+                guards,
+                inputs,
+                &deployed.covered_inputs,
+                &mut results,
+                facts.files,
+            );
             assertions::report_failures(typing, facts.sources, &mut results, facts.files);
         }
         Self {
             results: Arc::new(results),
-            scenarios: planned_scenarios,
+            scenarios: deployed.scenarios,
             evaluations,
             is_exhaustive,
         }

@@ -1,4 +1,11 @@
-//! The values of variables in a scenario: what a layer gives them, or their defaults.
+//! The values of variables in a *scenario*, which is a set of inputs such as `prod.tfvars`.
+//!
+//! ```hcl
+//! variable "size" { default = 2 }           # 8 if the scenario has `size = 8`, or else 2
+//! variable "key" { default = "CHANGE_ME" }  # unknown in a root module, since the default is meant to be replaced
+//! ```
+//!
+//! A *layer* is the values that one file, one `--var` or one call gives.
 
 use super::EvaluationPurpose;
 use super::UnknownInputReason;
@@ -48,18 +55,25 @@ impl Planner<'_> {
             self.set_value(variable, resolved.value);
         }
 
-        if needs_validation
-            && self.purpose != EvaluationPurpose::Outputs
-            && has_validations(variable.id, &self.typing.interface)
-        {
-            let items = self.facts.sources.items(variable);
-            self.evaluate(visit, |evaluator| plan_conditions(evaluator, items, "validation"));
+        if needs_validation {
+            self.check_validations(visit);
         }
 
         // A rejected value would only cause further errors.
         if !visit.problems.findings.is_empty() {
             self.values.by_declaration[variable.id]
                 .clone_from(&self.typing.declaration_values[variable.id]);
+        }
+    }
+
+    /// Evaluates the `validation` blocks of a variable, unless only the outputs of its module are needed.
+    fn check_validations(&self, visit: &mut DeclarationVisit<'_>) {
+        let variable = visit.declaration;
+        if self.purpose != EvaluationPurpose::Outputs
+            && has_validations(variable.id, &self.typing.interface)
+        {
+            let items = self.facts.sources.items(variable);
+            self.evaluate(visit, |evaluator| plan_conditions(evaluator, items, "validation"));
         }
     }
 
@@ -126,19 +140,28 @@ impl Planner<'_> {
         }
 
         let default = self.typing.given_values.defaults.get(&variable.id)?;
-        let applies = match scenario.unset {
-            UnsetVariables::Unknown => false,
-            UnsetVariables::RealDefault if scenario.is_made_up() && default.is_empty => false,
-            UnsetVariables::RealDefault => self.doubt_about_default(default, &input.name).is_none(),
-            UnsetVariables::Default => true,
-        };
-        if !applies {
+        if !self.uses_default(default, input, scenario) {
             return None;
         }
 
         // Without a scenario, an empty default may fail its validations, since that is a way to
         // require a value. In this scenario the default is really used, so a failure counts.
         Some(ResolvedValue { value: default.value.clone(), is_validated: !default.is_empty })
+    }
+
+    /// Checks whether a variable that no layer sets really has its `default` in a scenario.
+    fn uses_default(
+        &self,
+        default: &DefaultValue,
+        input: &VariableInput,
+        scenario: &Scenario,
+    ) -> bool {
+        match scenario.unset {
+            UnsetVariables::Unknown => false,
+            UnsetVariables::RealDefault if scenario.is_made_up() && default.is_empty => false,
+            UnsetVariables::RealDefault => self.doubt_about_default(default, &input.name).is_none(),
+            UnsetVariables::Default => true,
+        }
     }
 
     /// Returns the value that [`EvaluationPurpose::Proof`] assumes for a variable that no layer sets: its default, or

@@ -1,15 +1,19 @@
 //! Follows a value through the parts of an expression.
 //!
-//! The search *enters* an attribute when a reference leads to it, and then *follows* the expressions in its value.
+//! The search *enters* an attribute when a reference leads to it, and then *follows* the expressions in its value. The
+//! *wanted* part is what the code selects from the result:
+//!
+//! ```hcl
+//! owner = (var.on ? local.admins : local.users).id # follows both branches, and wants `id` of each
+//! ```
 
-use super::{EnteredModule, EnteredValue, SelectedName, ValueOrigin, WantedPart};
+use super::{EnteredModule, EnteredValue, ValueOrigin, WantedPart};
 use crate::db::Files;
 use crate::syntax::document::Node;
 use crate::syntax::parse::{keys, unwrapped};
 use crate::syntax::reach::visit_parts;
 use crate::terraform::model::Declaration;
 use hcl_edit::expr::{Conditional, Expression, FuncCall};
-use std::path::PathBuf;
 
 /// The functions whose results only consist of their arguments, or of the elements of their arguments.
 const PASSING_FUNCTIONS: [&str; 15] = [
@@ -186,17 +190,11 @@ impl<'f> OriginSearch<'f> {
             return;
         };
 
-        let mut wanted_in_map = wanted.clone();
-        if let Some(name) = key.as_str() {
-            let selected = SelectedName {
-                name: name.to_owned(),
-                file: PathBuf::new(),
-                span: value.tree.span_of(key),
-                // The span has quotes, so the name counts as one that cannot be changed.
-                is_across_modules: true,
-            };
-            wanted_in_map.path.insert(0, selected);
-        }
+        let wanted_in_map = match key.as_str() {
+            Some(name) => wanted.with_quoted_key(value, name, value.tree.span_of(key)),
+            // A computed key selects any element, like an index.
+            None => wanted.clone(),
+        };
 
         self.follow(value, map, &wanted_in_map);
         self.follow_all(value, arguments, wanted);

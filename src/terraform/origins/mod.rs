@@ -55,7 +55,8 @@ pub(crate) struct SelectedName {
     pub(crate) name: String,
     pub(crate) file: PathBuf,
     pub(crate) span: Span,
-    /// Whether the value comes from another module. It may then lack other attributes of its resource.
+    /// Whether a fix must not replace the span with another name. A value that comes from another module may lack other
+    /// attributes of its resource, and the span of the key in `lookup(group, "id")` has quotes.
     pub(crate) is_across_modules: bool,
 }
 

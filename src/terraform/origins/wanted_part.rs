@@ -3,6 +3,7 @@
 //! To find the origin of `local.group.id`, the search enters the definition of `local.group`, and wants its part `id`.
 
 use super::{EnteredValue, SelectedName};
+use crate::span::Span;
 use hcl_edit::Decorated;
 use hcl_edit::expr::TraversalOperator;
 
@@ -43,6 +44,16 @@ impl WantedPart {
 
         path.extend_from_slice(&self.path);
         Self { path, ..*self }
+    }
+
+    /// Returns what is wanted of `map` in `lookup(map, "name")`. The `span` of the key includes its quotes.
+    pub(super) fn with_quoted_key(&self, value: EnteredValue<'_>, name: &str, span: Span) -> Self {
+        let file = value.module.sources.module.files[value.attribute.file].path.clone();
+        let key = SelectedName { name: name.to_owned(), file, span, is_across_modules: true };
+
+        let mut wanted = self.clone();
+        wanted.path.insert(0, key);
+        wanted
     }
 
     /// Returns the name at an index of the path, or an empty string after its end.

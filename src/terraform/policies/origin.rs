@@ -17,8 +17,8 @@ use crate::terraform::pass::ModuleContext;
 use std::path::Path;
 use std::sync::Arc;
 
-/// Maximum number of declarations whose files are searched.
-const MAX_DECLARATIONS: usize = 16;
+/// Maximum number of declarations whose references are followed in the search for the reader of a policy file.
+const MAX_FOLLOWED_DECLARATIONS: usize = 16;
 
 /// A file whose whole text is hidden, so that a diagnostic only shows positions in it.
 struct HiddenFile(Arc<RelatedFile>);
@@ -95,7 +95,7 @@ impl ModuleContext<'_> {
 
         // `ids` is also the queue of a breadth-first search.
         let mut ids = vec![owner.id];
-        for position in 0..MAX_DECLARATIONS {
+        for position in 0..MAX_FOLLOWED_DECLARATIONS {
             let Some(&id) = ids.get(position) else { break };
             for target in self.interface().referenced_declarations(&self.module.declarations[id]) {
                 if target.symbol.kind == SymbolKind::Local && !ids.contains(&target.id) {

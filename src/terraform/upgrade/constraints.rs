@@ -1,6 +1,11 @@
 //! Reports the version constraints that are in the way of an upgrade, with fixes that raise them.
 //!
 //! The *needed* release is the first release that the module works with after its other fixes.
+//!
+//! ```hcl
+//! version = "~> 5.0" # excludes the new version in an upgrade to 6
+//! version = ">= 5.0" # allows too old a release if the needed release is 5.27
+//! ```
 
 use super::UpgradeRun;
 use super::raised_constraint::{RaisedConstraint, raise};
@@ -66,6 +71,32 @@ fn check_demand(
         .find(|&file| module.files[file].is_own() && module.files[file].path == *path)?;
 
     let fault = find_fault(constraint, upgrade, needed)?;
+    let raised = if let Some(refusal) = why_not_rewritable(file, path, run, context) {
+        Err(refusal)
+    } else {
+        let source = &context.sources().text(file)[span.range()];
+        raise(source, constraint, upgrade, needed)
+            .ok_or_else(|| UpgradeRefusal::ComplexConstraint.into())
+    };
+
+    let mut diagnostic = describe_fault(fault, demand, upgrade);
+    match (raised, fault) {
+        (Ok(raised), _) => set_fix(&mut diagnostic, *span, raised, upgrade),
+        (Err(refusal), ConstraintFault::ExcludesNewVersion) => diagnostic.refuse_fix(refusal),
+        // `init -upgrade` selects the newest release, so a higher lower bound is only a precaution. Without a fix, it
+        // is not worth a diagnostic.
+        (Err(_), ConstraintFault::AllowsTooOld { .. }) => return None,
+    }
+    Some(UnitDiagnostic { file, diagnostic })
+}
+
+/// Returns the diagnostic for the fault of a constraint, without a fix.
+fn describe_fault(
+    fault: ConstraintFault<'_>,
+    demand: &VersionDemand,
+    upgrade: &ProviderUpgrade,
+) -> FullDiagnostic {
+    let VersionDemand { constraint, span, .. } = demand;
     let mut diagnostic = FullDiagnostic::from(match fault {
         ConstraintFault::ExcludesNewVersion => {
             invalid_version::excludes_upgrade(*span, constraint, &upgrade.address, &upgrade.first)
@@ -75,29 +106,10 @@ fn check_demand(
         }
     });
     diagnostic.set_provider(&upgrade.address);
-
-    let refusal = why_not_rewritable(file, path, run, context);
-    let source = &context.sources().text(file)[span.range()];
-    if refusal.is_none()
-        && let Some(raised) = raise(source, constraint, upgrade, needed)
-    {
-        set_fix(&mut diagnostic, *span, raised, upgrade);
-        return Some(UnitDiagnostic { file, diagnostic });
-    }
-
-    // `init -upgrade` selects the newest release, so a higher lower bound is only a precaution. Without a fix, it is
-    // not worth a diagnostic.
-    if matches!(fault, ConstraintFault::AllowsTooOld { .. }) {
-        return None;
-    }
-
-    match refusal {
-        Some(refusal) => diagnostic.refuse_fix(refusal),
-        None => diagnostic.refuse_fix(UpgradeRefusal::ComplexConstraint),
-    }
-    Some(UnitDiagnostic { file, diagnostic })
+    diagnostic
 }
 
+/// Returns the reason why a constraint has to be raised, if there is one.
 fn find_fault<'a>(
     constraint: &VersionConstraint,
     upgrade: &ProviderUpgrade,

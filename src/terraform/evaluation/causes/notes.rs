@@ -1,4 +1,13 @@
 //! The notes that point at the places where the causes of a mistake are written.
+//!
+//! ```hcl
+//! days = var.queues["mail"].days     # main.tf has the mistake
+//!
+//! queues = { mail = { days = 100 } } # prod.tfvars gets the note "`queues` is set here", at `100`
+//! ```
+//!
+//! The *steps* are the keys and names that lead to the marked entry, here `mail` and `days`. The *scenario* is the set
+//! of inputs with which the mistake shows. It has a *layer* of values for each file, `--var` or call.
 
 use super::CauseFinder;
 use super::entries::EntrySteps;
@@ -67,9 +76,12 @@ impl CauseFinder<'_> {
         };
 
         // In `inputs = { size = 2 }` of Terragrunt, the given value is only an entry of the attribute.
-        let is_entry = attribute.value_span() != given.value_span;
-        let name = is_entry.then(|| attribute.text(given.name_span).trim_matches('"'));
-        steps.entry_in(attribute, name).unwrap_or(given.name_span)
+        let entry_name = if attribute.value_span() == given.value_span {
+            None
+        } else {
+            Some(attribute.text(given.name_span).trim_matches('"'))
+        };
+        steps.entry_in(attribute, entry_name).unwrap_or(given.name_span)
     }
 
     /// Returns the entry that `steps` select in a local value which the expression at a span, or its repetition, uses.
@@ -128,8 +140,7 @@ impl CauseFinder<'_> {
 
         if let Some(input) = self.scenario.input(variable.id) {
             if input.layer.is_inline() {
-                let is_configured = self.note_on_environment().is_some();
-                let setting = if is_configured { "variables" } else { "--var" };
+                let setting = if self.is_environment_configured() { "variables" } else { "--var" };
                 return note(declared_in, variable.name, format!("`{name}` is set by `{setting}`"));
             }
 
@@ -146,6 +157,13 @@ impl CauseFinder<'_> {
         note(declared_in, span, format!("`{name}` has its default"))
     }
 
+    /// Checks whether a configuration file declares the environment. The command line has no location.
+    fn is_environment_configured(&self) -> bool {
+        let declared = self.scenario.declared_environment.as_ref();
+        declared.is_some_and(|environment| environment.location.is_some())
+    }
+
+    /// Returns the span of the entry that `steps` select in the `default` of a variable.
     fn entry_in_default(&self, variable: &Declaration, steps: &EntrySteps) -> Option<Span> {
         let block = self.sources.nodes(variable).next()?;
         steps.entry_in(block.attribute("default")?, None)
@@ -215,6 +233,7 @@ impl CauseFinder<'_> {
     }
 }
 
+/// Returns the attribute of a file in which a given value is written.
 fn attribute_with_value<'f>(given: &GivenValue, file: &'f ParsedFile) -> Option<Node<'f>> {
     file.valid_document()?.attribute_at(given.value_span)
 }

@@ -1,4 +1,16 @@
 //! Follows the references from an expression to the declarations that its value is computed from.
+//!
+//! Only *refined* declarations count: those whose value is more precise with the current inputs than without any.
+//!
+//! ```hcl
+//! # With `size = 2` in `prod.tfvars`:
+//! locals {
+//!   total  = var.size * local.factor # refined, like `var.size`
+//!   factor = 4                       # not refined, since it is the same for all inputs
+//! }
+//! ```
+//!
+//! The declarations behind `local.total + 1` are then `local.total` and `var.size`.
 
 use super::CauseFinder;
 use crate::id::{DeclarationId, FileId};
@@ -6,7 +18,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::cycles::DependencyEdge;
-use foldhash::HashSet;
+use indexmap::IndexSet;
 
 impl<'a> CauseFinder<'a> {
     /// Returns the refined declarations behind the expression at a span of a declaration, starting with the nearest.
@@ -18,32 +30,34 @@ impl<'a> CauseFinder<'a> {
     ) -> Vec<&'a Declaration> {
         let declarations = &self.sources.module.declarations;
 
+        let mut causes = IndexSet::<DeclarationId, foldhash::fast::RandomState>::default();
+
         // A mistake in a variable is due to the value of the variable itself.
-        let mut queue = Vec::new();
         if declaration.variable().is_some() {
-            queue.push(declaration.id);
+            causes.insert(declaration.id);
         }
-        queue.extend(self.direct_causes(declaration, file, span));
+        causes.extend(self.direct_causes(declaration, file, span));
 
-        let mut queued_ids = HashSet::default();
-        queue.retain(|id| queued_ids.insert(*id));
-
-        let mut position = 0;
-        while let Some(&id) = queue.get(position) {
-            // A scenario only knows the instance keys of a resource, so only the references in its
-            // `count` or `for_each` can be causes.
-            let passes_values_on =
-                matches!(declarations[id].symbol.kind, SymbolKind::Local | SymbolKind::Module);
-
-            for reference in self.refined_references(id) {
-                let is_cause = passes_values_on || reference.is_in_repetition();
-                if is_cause && queued_ids.insert(reference.target()) {
-                    queue.push(reference.target());
-                }
-            }
-            position += 1;
+        // A breadth-first search, in which the causes after the visited ones are the queue.
+        let mut visited = Vec::new();
+        while let Some(&id) = causes.get_index(visited.len()) {
+            self.spend_on_references(id);
+            causes.extend(self.causes_of_value(&declarations[id]));
+            visited.push(&declarations[id]);
         }
-        queue.into_iter().map(|id| &declarations[id]).collect()
+        visited
+    }
+
+    /// Returns the refined declarations from which the value of a declaration is directly computed.
+    fn causes_of_value(&self, declaration: &Declaration) -> impl Iterator<Item = DeclarationId> {
+        // Of a resource, only the instance keys are known. So only the references in its `count` or `for_each` can be
+        // causes.
+        let passes_values_on =
+            matches!(declaration.symbol.kind, SymbolKind::Local | SymbolKind::Module);
+
+        self.refined_references(declaration.id)
+            .filter(move |reference| passes_values_on || reference.is_in_repetition())
+            .map(DependencyEdge::target)
     }
 
     /// Returns the refined declarations that the expression at a span refers to.
@@ -56,6 +70,7 @@ impl<'a> CauseFinder<'a> {
         file: FileId,
         span: Span,
     ) -> Vec<DeclarationId> {
+        self.spend_on_references(declaration.id);
         let direct_targets: Vec<DeclarationId> = self
             .refined_references(declaration.id)
             .filter(|reference| reference.file == file && span.covers(reference.span))
@@ -65,6 +80,7 @@ impl<'a> CauseFinder<'a> {
             return direct_targets;
         }
 
+        self.spend_on_references(declaration.id);
         let is_in_same_attribute = |reference: &DependencyEdge| {
             self.attribute_at(file, reference.span)
                 .is_some_and(|attribute| attribute.extent().covers(span))
@@ -77,12 +93,15 @@ impl<'a> CauseFinder<'a> {
         Vec::from_iter(nearest.map(DependencyEdge::target))
     }
 
-    /// Returns the references from a declaration to refined declarations, and spends steps of the budget.
-    fn refined_references(&self, id: DeclarationId) -> impl Iterator<Item = &DependencyEdge> {
-        let references = self.graph.references(id);
-        self.budget.spend(1 + references.len());
+    /// Spends the steps of the budget for one pass over the references of a declaration.
+    fn spend_on_references(&self, id: DeclarationId) {
+        self.budget.spend(1 + self.graph.references(id).len());
+    }
 
-        references
+    /// Returns the references from a declaration to refined declarations.
+    fn refined_references(&self, id: DeclarationId) -> impl Iterator<Item = &DependencyEdge> {
+        self.graph
+            .references(id)
             .iter()
             .filter(|reference| reference.uses_value() && (self.is_refined)(reference.target()))
     }

@@ -1,10 +1,17 @@
-//! The witnesses that turn on a block or a branch.
+//! Evaluates the blocks and branches that no real inputs turn on.
 //!
 //! ```hcl
-//! count = var.stage == "prod" ? 1 : 0 # the witness sets `stage = "prod"`
-//! size  = var.replicas > 2 ? 0 : 8    # no single value is required, so the witness assumes the condition
+//! retention_in_days = var.is_audited ? 360 : 7
 //! ```
+//!
+//! 1. The branch `360` is a *suspect*: a quick test shows that it may fail.
+//! 2. Its *guard* is the condition under which it runs, `var.is_audited`.
+//! 3. The *witness* is the made-up input that fulfills the guard, `is_audited = true`.
+//! 4. The block is evaluated with the witness, and the findings that are due to the branch are reported.
+//!
+//! A *scenario* is a real set of inputs, such as `prod.tfvars`. All scenarios have been evaluated before.
 
+use super::guard_witness::GuardWitness;
 use super::indexes::IndexScanner;
 use super::suspects::SuspectFinder;
 use super::{VariableAssignment, WitnessSearch, may_have_conditional};
@@ -16,13 +23,13 @@ use crate::messages::{
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
+use crate::terraform::evaluation::ScenarioResults;
 use crate::terraform::evaluation::instances::InstancePresence;
 use crate::terraform::evaluation::variables::has_validations;
 use crate::terraform::guards::{Guard, GuardSource};
-use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::model::Declaration;
 use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::reporter::ValueFinding;
-use crate::types::convert;
 
 /// The lints of the rules that a constant in a branch can break.
 const RULE_LINTS: [&str; 5] = [
@@ -32,17 +39,6 @@ const RULE_LINTS: [&str; 5] = [
     pattern_mismatch::NAME,
     value_not_permitted::NAME,
 ];
-
-/// The inputs and the assumptions that fulfill a guard.
-#[derive(Default)]
-struct GuardWitness {
-    /// The values that conditions such as `var.on` and `var.stage == "prod"` require.
-    inputs: Vec<VariableAssignment>,
-    /// The `inputs` as a message shows them, such as `` `on = true` ``.
-    assignments: Vec<String>,
-    /// The places of the conditions that do not determine a value, such as `var.size > 2`. They are assumed to hold.
-    assumptions: Vec<(FileId, Span)>,
-}
 
 /// The code that a witness turns on: a whole block, or a branch in a declaration.
 #[derive(Clone, Copy)]
@@ -130,95 +126,69 @@ impl WitnessSearch<'_> {
         has_suspect
     }
 
-    /// Evaluates the `code` under its guard, if some inputs certainly fulfill the guard.
+    /// Reports the findings in the `code`, if a witness fulfills its guard.
     fn check_guarded_code(&mut self, code: GuardedCode<'_>, guard: &Guard) {
-        let declaration = code.declaration;
-        let Some(witness) = self.find_witness(guard) else { return };
-        if !self.can_show_new_mistake(&witness, code) {
+        let Some(witness) = GuardWitness::find(guard, self.guards.typing, &self.budget) else {
             return;
-        }
-
-        // Two assumptions can exclude each other in ways that do not show, as `var.size > 2` and `var.size < 1` do.
-        if witness.assumptions.len() > 1 {
-            return;
-        }
-        if guard.is_contradictory() {
-            return;
-        }
-
-        let message_suffix = if witness.assumptions.is_empty() {
-            format!("with {}", witness.assignments.join(" and "))
-        } else {
-            format!("if `{guard}`")
         };
-        let mut outcome =
-            self.evaluate(&[declaration.id].into(), &witness.inputs, guard, &message_suffix);
+        if !self.can_show_new_finding(&witness, code) {
+            return;
+        }
+
+        let outcome = self.evaluate_with_witness(code, guard, &witness);
         self.results.omissions.extend(&outcome.omissions);
 
-        outcome.findings.retain(|finding| self.is_due_to_code(finding, code));
+        // This only saves the search for code that rules out the witness.
         if outcome.findings.is_empty() && outcome.calls.is_empty() {
             return;
         }
-        if self.may_be_ruled_out(&witness, guard, code) {
-            return;
+        if !self.may_be_ruled_out(&witness, guard, code) {
+            self.results.calls.extend(outcome.calls);
+            self.report(outcome.findings);
         }
-
-        // The child module only gets the inputs of a witness, and not its assumptions.
-        if witness.assumptions.is_empty() {
-            let calls = outcome.calls.into_iter().filter(|call| {
-                call.scenario.call_site().is_some_and(|site| site.id == declaration.id)
-            });
-            self.results.calls.extend(calls);
-        }
-        self.report(outcome.findings);
-    }
-
-    /// Returns the witness for a guard, or `None` if a variable may not accept the value that the guard requires.
-    fn find_witness(&self, guard: &Guard) -> Option<GuardWitness> {
-        let typing = self.guards.typing;
-
-        let mut witness = GuardWitness::default();
-        for requirement in guard.requirements(typing) {
-            let Some((name, value)) = requirement.input else {
-                witness.assumptions.push(requirement.place);
-                continue;
-            };
-
-            let variable = typing.interface.find_declaration(SymbolKind::Variable, name)?;
-            let input = typing.interface.input(variable)?;
-            let value = convert(&value, &input.constraint).ok()?;
-
-            if value.is_null() {
-                return None;
-            }
-
-            // A variable cannot have two values.
-            if witness.inputs.iter().any(|assignment| assignment.variable == variable) {
-                return None;
-            }
-            if !input.is_certainly_valid(&value, &self.budget) {
-                return None;
-            }
-
-            witness.assignments.push(format!("`{name} = {}`", value.written()));
-            witness.inputs.push(VariableAssignment { variable, value });
-        }
-        Some(witness)
     }
 
     /// Checks whether a witness can show anything in the `code` that the scenarios have not shown.
-    fn can_show_new_mistake(&self, witness: &GuardWitness, code: GuardedCode<'_>) -> bool {
-        if witness.assumptions.is_empty() {
-            let covers_witness = |constants: &Vec<VariableAssignment>| {
-                witness.inputs.iter().all(|input| constants.contains(input))
-            };
-            return !self.covered_inputs.iter().any(covers_witness);
+    fn can_show_new_finding(&self, witness: &GuardWitness, code: GuardedCode<'_>) -> bool {
+        match witness {
+            GuardWitness::Exact { assignments } => {
+                let covers_witness = |constants: &Vec<VariableAssignment>| {
+                    assignments.iter().all(|assignment| constants.contains(assignment))
+                };
+                !self.covered_inputs.iter().any(covers_witness)
+            }
+            // An assumption gives a whole block instances, but no new values. So only an index such as `[1]` can newly
+            // fail.
+            GuardWitness::Assuming { .. } if code.is_whole_block() => {
+                self.scan_indexes(code.declaration.file, code.span).has_later_index()
+            }
+            GuardWitness::Assuming { .. } => true,
         }
+    }
 
-        // An assumption gives a whole block instances, but no new values. So only an index such as `[1]` can newly
-        // fail.
-        !code.is_whole_block()
-            || self.scan_indexes(code.declaration.file, code.span).has_later_index()
+    /// Evaluates the declaration of the `code`. Only keeps the findings and the calls that are due to the code.
+    fn evaluate_with_witness(
+        &self,
+        code: GuardedCode<'_>,
+        guard: &Guard,
+        witness: &GuardWitness,
+    ) -> ScenarioResults {
+        let id = code.declaration.id;
+        let message_suffix = witness.describe(guard, self.guards.typing);
+        let mut outcome =
+            self.evaluate(&[id].into(), witness.assignments(), guard, &message_suffix);
+
+        outcome.findings.retain(|finding| self.is_due_to_code(finding, code));
+        match witness {
+            GuardWitness::Exact { .. } => {
+                outcome
+                    .calls
+                    .retain(|call| call.scenario.call_site().is_some_and(|site| site.id == id));
+            }
+            // A child module would only get the values of the witness, and not its assumption.
+            GuardWitness::Assuming { .. } => outcome.calls.clear(),
+        }
+        outcome
     }
 
     /// Checks whether a finding is in the `code`, or is about a rule of the block that the code can break.
@@ -252,15 +222,14 @@ impl WitnessSearch<'_> {
         let interface = &self.guards.typing.interface;
 
         // A validation may reject all values for which an assumed condition holds.
-        let mut variables: Vec<DeclarationId> = witness
-            .assumptions
-            .iter()
-            .flat_map(|&(file, span)| self.variables_at(file, span))
-            .collect();
+        let mut variables = Vec::new();
+        if let GuardWitness::Assuming { condition: (file, span), .. } = *witness {
+            variables.extend(self.variables_at(file, span));
+        }
         if variables.iter().any(|id| has_validations(*id, interface)) {
             return true;
         }
-        variables.extend(witness.inputs.iter().map(|assignment| assignment.variable));
+        variables.extend(witness.assignments().iter().map(|assignment| assignment.variable));
 
         // A partial guard lacks the condition under which the block has instances, such as an element in `for_each`.
         // The block may have no instance whenever the branch is taken.
@@ -275,6 +244,7 @@ impl WitnessSearch<'_> {
 
     /// Checks whether the `variables` behind a condition may also decide which instances a block has.
     fn may_select_instances(&self, variables: &[DeclarationId], block: &Declaration) -> bool {
+        // Nothing shows that a condition without variables is independent of the instances.
         if variables.is_empty() {
             return true;
         }
@@ -283,6 +253,7 @@ impl WitnessSearch<'_> {
         repetition_variables.iter().any(|variable| variables.contains(&variable.id))
     }
 
+    /// Returns a scanner for the indexes, such as `[1]`, in the `code`.
     fn scan_indexes(&self, file: FileId, code: Span) -> IndexScanner<'_> {
         match self.guards.sources.valid_document(file) {
             Some(document) => IndexScanner::new(document, code),

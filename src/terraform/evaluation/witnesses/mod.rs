@@ -1,4 +1,4 @@
-//! Finds mistakes in code that no scenario reaches.
+//! Finds mistakes in code that no *scenario* reaches, that is, no real set of inputs such as `prod.tfvars`.
 //!
 //! A *witness* sets just enough inputs for that code to run, and leaves all other inputs unknown. So code that fails
 //! with a witness fails whenever it is turned on.
@@ -13,6 +13,7 @@
 //! `var.is_audited`.
 
 mod conditions;
+mod guard_witness;
 mod indexes;
 mod optional_inputs;
 mod restrictions;
@@ -109,7 +110,7 @@ impl WitnessSearch<'_> {
         planner.output_budget = Rc::new(StepBudget::with_steps(0));
         planner.values.witness = Some(guard.decided_conditions.clone());
 
-        // A condition that is only assumed refines no variable, so no reference leads to the code that it affects.
+        // An assumed condition gives no variable a value, so no reference leads to the code that it affects.
         planner.evaluates_all_code =
             guard.requirements(typing).any(|requirement| requirement.input.is_none());
 

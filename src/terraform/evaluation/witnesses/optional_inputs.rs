@@ -1,4 +1,6 @@
-//! The witnesses that leave out an `optional` attribute without a default.
+//! Finds the code that fails if an `optional` attribute without a default is left out.
+//!
+//! The users of the variable are evaluated with a made-up value, a *witness*, in which only that attribute is known.
 //!
 //! ```hcl
 //! variable "teams" {
@@ -37,7 +39,7 @@ impl WitnessSearch<'_> {
 
         // First leave out all attributes at once. If nothing fails then, an attribute is only used when another
         // attribute is set, as in `var.tls.on != null ? var.tls.key : ""`. Leaving it out alone is not a mistake.
-        if self.find_failures(&subject, &names, AttributeState::LeftOut).is_empty() {
+        if self.evaluate_users(&subject, &names, AttributeState::LeftOut).is_empty() {
             return;
         }
         if self.are_restricted(&[variable.id]) {
@@ -54,12 +56,12 @@ impl WitnessSearch<'_> {
 
     /// Reports the code that fails if an attribute is left out, and does not fail if the attribute is set.
     fn check_optional_attribute(&mut self, subject: &ObjectVariable<'_>, name: &str) {
-        let mut findings = self.find_failures(subject, &[name], AttributeState::LeftOut);
+        let mut findings = self.evaluate_users(subject, &[name], AttributeState::LeftOut);
         if findings.is_empty() {
             return;
         }
 
-        let unrelated_findings = self.find_failures(subject, &[name], AttributeState::Unknown);
+        let unrelated_findings = self.evaluate_users(subject, &[name], AttributeState::Unknown);
         findings.retain(|finding| {
             !unrelated_findings
                 .iter()
@@ -68,8 +70,8 @@ impl WitnessSearch<'_> {
         self.report(findings);
     }
 
-    /// Returns the mistakes in the users of a variable, if each attribute in `names` is in the given `state`.
-    fn find_failures(
+    /// Returns the findings in the users of a variable, if each attribute in `names` is in the given `state`.
+    fn evaluate_users(
         &self,
         subject: &ObjectVariable<'_>,
         names: &[&str],
@@ -77,11 +79,12 @@ impl WitnessSearch<'_> {
     ) -> Vec<ValueFinding> {
         let ObjectVariable { variable, constraint, users } = subject;
 
+        // Findings are only reported for a single attribute that is left out, so only that case needs the right words.
         let message_suffix =
             format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
         let inputs = [VariableAssignment {
             variable: variable.id,
-            value: example(constraint, names, state),
+            value: witness_value(constraint, names, state),
         }];
         self.evaluate(users, &inputs, &Guard::default(), &message_suffix).findings
     }
@@ -112,7 +115,7 @@ struct ObjectVariable<'a> {
     users: BTreeSet<DeclarationId>,
 }
 
-/// The value that an [`example`] gives to an optional attribute.
+/// The value that a [`witness_value`] gives to an optional attribute.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum AttributeState {
     /// `null`, as if the attribute was not written.
@@ -150,19 +153,19 @@ fn is_null_by_default(field: &ObjectField) -> bool {
 
 /// Returns a value of a type in which the attributes with these `names` are in a `state`. Each collection on the way to
 /// these attributes has one element. Nothing else is known.
-fn example(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
-    let value = unconverted_example(constraint, names, state);
+fn witness_value(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
+    let value = unconverted_witness(constraint, names, state);
     convert(&value, &constraint.without_defaults()).unwrap_or(value)
 }
 
-/// Returns an [`example`] before its conversion, with tuples and objects in place of collections.
-fn unconverted_example(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
+/// Returns a [`witness_value`] before its conversion, with tuples and objects in place of collections.
+fn unconverted_witness(constraint: &Type, names: &[&str], state: AttributeState) -> Type {
     if !optional_names(constraint).iter().any(|name| names.contains(name)) {
         return constraint.without_defaults();
     }
 
     if let TypeShape::Collection(kind, elements) = constraint.shape() {
-        let element = unconverted_example(&elements.element_type, names, state);
+        let element = unconverted_witness(&elements.element_type, names, state);
         return if kind.is_keyed() {
             Type::object([ObjectField::new(UNKNOWN_TEXT, element)])
         } else {
@@ -177,7 +180,7 @@ fn unconverted_example(constraint: &Type, names: &[&str], state: AttributeState)
         field.with_value(if is_left_out {
             field.value.null()
         } else {
-            unconverted_example(&field.value, names, state)
+            unconverted_witness(&field.value, names, state)
         })
     }))
 }

@@ -11,7 +11,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::refusal::{OrRefusal, VersionRefusal, refuse_if};
 use crate::id::{FileId, Id};
-use crate::lint::{TflintComments, declare_lint};
+use crate::lint::{TflintLookup, declare_lint};
 use crate::schema::insertion::Position;
 use crate::span::Span;
 use crate::terraform::model::{Module, ToolPins};
@@ -46,7 +46,7 @@ fn check(context: &ModuleContext<'_>) {
 
     // A `tflint-ignore` comment is where `tflint` reports the problem, which can differ from `span`.
     let texts = |file| context.as_related_file(file);
-    let mut comments = TflintComments::new(&texts);
+    let mut comments = TflintLookup::new(&texts);
     for (file, span) in tflint_locations {
         if comments.would_suppress(NAME, file, span) {
             return;

@@ -12,7 +12,7 @@
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
-use crate::lint::{TflintComments, declare_lint};
+use crate::lint::{TflintLookup, declare_lint};
 use crate::terraform::model::{Declaration, ModuleSource, SourceKind, VersionText};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::version::{Version, VersionOperator};
@@ -45,7 +45,7 @@ fn check(context: &ModuleContext<'_>) {
     let branches = context.options.pattern("branches");
 
     let texts = |file| context.as_related_file(file);
-    let mut comments = TflintComments::new(&texts);
+    let mut comments = TflintLookup::new(&texts);
 
     for block in context.module.call_blocks() {
         if versions == VersionPolicy::Exact
@@ -118,7 +118,7 @@ impl RevisionPolicy {
 fn missing_version(
     merged_call: &Declaration,
     source: &ModuleSource,
-    comments: &mut TflintComments<'_>,
+    comments: &mut TflintLookup<'_>,
 ) -> Option<Diagnostic> {
     if merged_call.call().is_some_and(|call| call.version.is_some()) {
         return None;

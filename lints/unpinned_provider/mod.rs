@@ -16,7 +16,7 @@ pub(super) mod uses;
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
-use crate::lint::{TflintComments, declare_lint};
+use crate::lint::{TflintLookup, declare_lint};
 use crate::span::Span;
 use crate::terraform::model::{Module, WrittenDefinition};
 use crate::terraform::pass::{ModuleContext, ModulePass};
@@ -166,7 +166,7 @@ fn providers_with_tflint_comment(context: &ModuleContext<'_>) -> HashSet<Box<str
     }
 
     let texts = |file| context.as_related_file(file);
-    let mut comments = TflintComments::new(&texts);
+    let mut comments = TflintLookup::new(&texts);
 
     let mut suppressed_providers = HashSet::default();
     for ProviderUse { provider, file, span } in provider_uses(context) {

@@ -73,7 +73,7 @@ impl<'a> DiagnosticSite<'a> {
     ) -> Option<Self> {
         let module = context.module;
 
-        if !selected_name.is_across_modules
+        if !selected_name.is_uneditable
             && let Some(file) =
                 module.file_ids().find(|&id| module.files[id].path == selected_name.file)
         {

@@ -34,7 +34,7 @@ pub use options::check_options;
 pub use selection::Selection;
 pub use set::LintSet;
 pub use suppression::{Directives, suppress};
-pub(crate) use suppression::{TflintComments, UnusedSuppression, comment_allows, suppress_any};
+pub(crate) use suppression::{TflintLookup, UnusedSuppression, comment_allows, suppress_any};
 
 // The public paths of items that are defined elsewhere.
 pub use crate::analysis::Options;

@@ -158,7 +158,7 @@ fn settings_id(block_type: &str, label: &str) -> Option<BodyId> {
 
 /// Returns the body whose blocks are the components for a type of block.
 fn components_for(block_type: &str) -> Option<&'static Body> {
-    let (schema, id) = COMPONENTS.named(block_type.trim_start_matches("error-cleanup-"))?;
+    let (schema, id) = COMPONENTS.block_body(block_type.trim_start_matches("error-cleanup-"))?;
     Some(schema.body(id))
 }
 

@@ -26,7 +26,7 @@ pub(crate) struct BuiltIn {
 }
 
 /// A body that was matched with its schema.
-pub(crate) struct Visited<'a, 't> {
+pub(crate) struct VisitedBody<'a, 't> {
     /// The types of the blocks around the body, from the outside to the inside.
     pub(crate) path: &'a [&'a str],
     /// The block that the body belongs to, or `None` at the top level.
@@ -35,7 +35,7 @@ pub(crate) struct Visited<'a, 't> {
 }
 
 /// Function that checks in each body what a schema cannot express.
-pub(crate) type BodyCallback<'a, 't> = &'a dyn Fn(&Visited<'_, 't>, &mut Vec<Diagnostic>);
+pub(crate) type BodyCallback<'a, 't> = &'a dyn Fn(&VisitedBody<'_, 't>, &mut Vec<Diagnostic>);
 
 impl BuiltIn {
     pub(crate) const fn new(text: &'static str) -> Self {
@@ -49,13 +49,13 @@ impl BuiltIn {
     }
 
     /// Returns the schema and the body of its top-level block `name`.
-    pub(crate) fn named(&self, name: &str) -> Option<(&Schema, BodyId)> {
+    pub(crate) fn block_body(&self, name: &str) -> Option<(&Schema, BodyId)> {
         let (schema, root) = self.root();
         Some((schema, schema.body(root).block(name)?.body))
     }
 
     /// Returns the types of the top-level blocks.
-    pub(crate) fn names(&self) -> Vec<&str> {
+    pub(crate) fn block_types(&self) -> Vec<&str> {
         let (schema, root) = self.root();
         schema.body(root).names(SchemaItemKind::Block)
     }
@@ -89,7 +89,7 @@ impl BuiltIn {
         document: Document<'t>,
         block: &Block<'t>,
     ) -> Option<Vec<Diagnostic>> {
-        let (schema, body) = self.named(name)?;
+        let (schema, body) = self.block_body(name)?;
         Some(check_built_in_block(document, block, schema, body))
     }
 
@@ -142,7 +142,7 @@ pub(super) fn may_be_new(fault: &Fault<'_, '_>, body: &Body, grammar: Option<&Sc
 }
 
 /// Marks a diagnostic that a newer release of the tool could make wrong, by adding a name or a value.
-pub(crate) fn from_table(diagnostic: Diagnostic) -> Diagnostic {
+pub(crate) fn mark_release_dependent(diagnostic: Diagnostic) -> Diagnostic {
     const RELEASE_DEPENDENT_LINTS: [&str; 7] = [
         invalid_label::NAME,
         invalid_value::NAME,

@@ -16,7 +16,7 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedValues};
 use crate::id::{FileId, Id};
 use crate::messages::wrong_type;
-use crate::schema::built_in::from_table;
+use crate::schema::built_in::mark_release_dependent;
 use crate::span::Span;
 use crate::suggest::SuggestionBudget;
 use crate::types::TypeTable;
@@ -160,7 +160,7 @@ impl<'a> TableChecker<'a> {
 
             // The body of a loop is visited for each element, which repeats its diagnostics.
             if seen.insert(DuplicateKey::new(file, &diagnostic)) {
-                let diagnostic = from_table(Diagnostic { code: None, ..diagnostic });
+                let diagnostic = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
                 reported.push(UnitDiagnostic::new(file, diagnostic));
             }
         }

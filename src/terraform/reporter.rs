@@ -181,7 +181,7 @@ impl ModuleReporter {
         diagnostic: FullDiagnostic,
         causes: impl FnOnce() -> MistakeCause,
     ) {
-        self.report_failure(
+        self.report_in_scenario(
             ValueFinding::new(file, diagnostic),
             FindingOrigin::Instance(instance),
             causes,
@@ -190,7 +190,7 @@ impl ModuleReporter {
 
     /// Reports a mistake that depends on the inputs of one scenario. It is a warning, and has no fix, since
     /// other inputs may need the code as it is.
-    pub(super) fn report_failure(
+    pub(super) fn report_in_scenario(
         &mut self,
         mut finding: ValueFinding,
         origin: FindingOrigin,

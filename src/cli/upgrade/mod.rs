@@ -10,7 +10,7 @@ use super::progress::with_progress;
 use super::status::Status;
 use crate::config::Globs;
 use crate::project::providers::{ProviderOptions, ProviderUpgrade};
-use crate::project::upgrade::{ConstraintPolicy, UPGRADE_LINTS};
+use crate::project::upgrade::{ConstraintPolicy, UPGRADE_LINT_GROUPS};
 use crate::project::{LintOverrides, Project};
 use clap::Args;
 use report::UpgradeReport;
@@ -142,7 +142,7 @@ impl<'a> UpgradeRequest<'a> {
     /// Opens the paths, with the lints of an upgrade and the schemas of the new versions.
     fn open(&self, output: &mut CommandOutput) -> Result<Box<Project>, Status> {
         let file_args = self.flags.to_file_args(&self.paths);
-        let selected_lints = UPGRADE_LINTS.map(str::to_owned).into();
+        let selected_lints = UPGRADE_LINT_GROUPS.map(str::to_owned).into();
         let mut options = files::options(&file_args);
         options.overrides.lints =
             LintOverrides::with_custom(Vec::new(), selected_lints, Vec::new())

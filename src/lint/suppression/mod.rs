@@ -28,7 +28,7 @@ mod unused;
 pub use insert::suppress;
 pub(crate) use insert::suppress_any;
 pub(crate) use native::comment_allows;
-pub(crate) use tflint::TflintComments;
+pub(crate) use tflint::TflintLookup;
 pub(crate) use unused::UnusedSuppression;
 
 use crate::diagnostic::Diagnostic;

@@ -11,7 +11,7 @@
 //! ```
 //!
 //! A [`TflintComment`] is one parsed comment, and [`CoversByLint`] has the covers of all comments in a file. A lint
-//! asks a [`TflintComments`] about any file of a module.
+//! asks a [`TflintLookup`] about any file of a module.
 
 use super::Directives;
 use super::parse::AllowScope;
@@ -138,14 +138,14 @@ impl CoversByLint {
 
 /// The comments in the files of a module, for lints that report a problem at a different place than
 /// `tflint` does. Files are read on demand.
-pub(crate) struct TflintComments<'a> {
+pub(crate) struct TflintLookup<'a> {
     /// Returns the path and the text of a file.
     texts: &'a dyn Fn(FileId) -> Arc<RelatedFile>,
     /// The covers in the files that were read so far.
     files: HashMap<FileId, CoversByLint>,
 }
 
-impl<'a> TflintComments<'a> {
+impl<'a> TflintLookup<'a> {
     pub(crate) fn new(texts: &'a dyn Fn(FileId) -> Arc<RelatedFile>) -> Self {
         Self { texts, files: HashMap::new() }
     }

@@ -46,7 +46,8 @@ use std::path::PathBuf;
 use steps::UpgradeStep;
 
 /// The groups of the lints that can report something about a new version. These lints run whatever their levels are.
-pub(crate) const UPGRADE_LINTS: [&str; 4] = ["correctness", "schema", "suspicious", "deprecated"];
+pub(crate) const UPGRADE_LINT_GROUPS: [&str; 4] =
+    ["correctness", "schema", "suspicious", "deprecated"];
 
 /// Makes a check use the versions that the project has now.
 const NO_UPGRADES: &[ProviderUpgrade] = &[];

@@ -146,7 +146,7 @@ impl<'t> FileDecoder<'_, 't> {
                 let owner = symbol.owner.as_ref().map(|owner| owner.text.clone());
                 match first_spans.entry((owner, symbol.name.text.clone())) {
                     Entry::Occupied(first) => {
-                        self.report_duplicate_rule(symbol, *first.get(), &elements)
+                        self.report_duplicate_rule(symbol, *first.get(), &elements);
                     }
                     Entry::Vacant(entry) => {
                         entry.insert(symbol.span);

@@ -25,7 +25,7 @@ mod variants;
 
 pub(super) use limits::broken_rule;
 
-use super::built_in::{BodyCallback, Visited};
+use super::built_in::{BodyCallback, VisitedBody};
 use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
@@ -150,7 +150,7 @@ impl<'t, 's> BodyVisitor<'t, 's> {
     /// Calls the callback for the body of the block that was entered last, or for the top level.
     #[inline]
     fn visit(&self, contents: &BodyContents<'t, 's>, diagnostics: &mut Vec<Diagnostic>) {
-        let visited = Visited { path: &self.block_types, block: self.blocks.last(), contents };
+        let visited = VisitedBody { path: &self.block_types, block: self.blocks.last(), contents };
         (self.callback)(&visited, diagnostics);
     }
 }

@@ -49,17 +49,23 @@ pub(super) fn describe_symbol(
 /// Returns the file and the span of the definition to show.
 ///
 /// A symbol of Rootform can have several definitions, some of which only name it. The first definition
-/// that mentions a description is therefore preferred.
+/// that has a description is therefore preferred.
 fn best_definition(files: &[FileOccurrences]) -> Option<(&FileOccurrences, Span)> {
     let mut definitions = files.iter().flat_map(|file| {
         let extents = file.occurrences.iter().filter_map(|occurrence| occurrence.role.definition());
         extents.map(move |extent| (file, extent))
     });
 
-    let described = definitions
-        .clone()
-        .find(|(file, extent)| file.text[extent.range()].contains("description"));
+    let described =
+        definitions.clone().find(|(file, extent)| has_description(&file.text[extent.range()]));
     described.or_else(|| definitions.next())
+}
+
+/// Checks whether the code of a `definition` is a block with the attribute `description`.
+fn has_description(definition: &str) -> bool {
+    let syntax = DocumentSyntax::new(definition);
+    let Some(index) = syntax.item_indexes(None).next() else { return false };
+    syntax.item(index).is_block() && syntax.value(index, "description").is_some()
 }
 
 /// The attribute or block that defines a symbol.

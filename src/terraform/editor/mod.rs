@@ -74,7 +74,7 @@ impl LanguageEditor for Terraform {
         }
 
         match grammar::schemas_by_label(&header.block_type) {
-            Some(bodies) if header.labels.is_empty() => to_strings(&bodies.names()),
+            Some(bodies) if header.labels.is_empty() => to_strings(&bodies.block_types()),
             _ => Vec::new(),
         }
     }
@@ -198,7 +198,7 @@ impl LanguageEditor for Terraform {
 
 /// Returns the items of a block whose label selects its body, such as `backend "s3"`.
 fn items_by_label(block_type: &str, label: &str) -> Option<Vec<Item>> {
-    let (schema, body) = grammar::schemas_by_label(block_type)?.named(label)?;
+    let (schema, body) = grammar::schemas_by_label(block_type)?.block_body(label)?;
     Some(schema.body(body).items.clone())
 }
 

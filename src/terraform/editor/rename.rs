@@ -87,7 +87,12 @@ impl UseSearch<'_> {
     }
 
     /// Refuses the rename at `span` in the file at `path`. Without a span, nothing was found and the rename can go on.
-    pub(crate) fn refuse_at(&self, reason: &str, path: &Path, span: Option<Span>) -> RenameVerdict {
+    pub(crate) fn refuse_if_found(
+        &self,
+        reason: &str,
+        path: &Path,
+        span: Option<Span>,
+    ) -> RenameVerdict {
         match span {
             Some(span) => Err(self.rename.refusal(reason, path, span, self.files)),
             None => Ok(()),
@@ -102,7 +107,7 @@ impl UseSearch<'_> {
         word: &str,
     ) -> RenameVerdict {
         let Some(text) = self.files.text(path) else { return Ok(()) };
-        self.refuse_at(reason, path, find_word(&text, word).map(Span::from))
+        self.refuse_if_found(reason, path, find_word(&text, word).map(Span::from))
     }
 
     /// Refuses the rename if the file at `path` contains the old name.
@@ -198,7 +203,7 @@ impl UseSearch<'_> {
             if let Some(range) = find_word(&text[value.range()], self.name_before_rename()) {
                 let span = Span::from(range).shifted(value.start);
                 let reason = "an expression that cannot be analyzed may use it";
-                return self.refuse_at(reason, path, Some(span));
+                return self.refuse_if_found(reason, path, Some(span));
             }
         }
         Ok(())
@@ -229,7 +234,7 @@ impl UseSearch<'_> {
             let child_module = follow_module_step(caller, &call_use.call.name, self.files);
             if child_module.as_deref() == Some(self.home) {
                 let reason = format!("any output of `module.{}` may be used", call_use.call.name);
-                self.refuse_at(&reason, &module.files[file].path, Some(call_use.call.span))?;
+                self.refuse_if_found(&reason, &module.files[file].path, Some(call_use.call.span))?;
             }
         }
         Ok(())
@@ -314,7 +319,7 @@ impl UseSearch<'_> {
             .flat_map(|selection| selection.steps_after("outputs"))
             .flatten()
             .find(|output| output.text == self.name_before_rename());
-        self.refuse_at(REASON, path, output.map(|output| output.span))
+        self.refuse_if_found(REASON, path, output.map(|output| output.span))
     }
 
     /// Refuses to rename a variable of a root module if a file elsewhere sets it, since any file can be
@@ -332,7 +337,7 @@ impl UseSearch<'_> {
 
         let value = file.values.iter().find(|value| *value.name.name == *self.name_before_rename());
         let span = value.map(|value| value.name.span);
-        self.refuse_at("a file outside of the module may set it", path, span)
+        self.refuse_if_found("a file outside of the module may set it", path, span)
     }
 
     /// Refuses to rename a variable at the top of a test if it is also set for another module. Such
@@ -352,7 +357,7 @@ impl UseSearch<'_> {
         for run in &references.runs {
             let module = owner.and_then(|owner| follow_module_step(owner, &run.source, self.files));
             if self.is_set_for_both_modules(&assignments, owner, module.as_deref()) {
-                return self.refuse_at(
+                return self.refuse_if_found(
                     "a test sets it for several modules",
                     path,
                     assignments.shared,

@@ -108,6 +108,6 @@ fn plan_condition(evaluator: &mut BlockEvaluator<'_>, condition: Node<'_>, block
             block.attribute("error_message").map(|attribute| infer_constant(attribute).value);
         let message = error_message.as_ref().and_then(Type::as_str);
         let diagnostic = failed_validation::unmet(condition.value_span(), &block.name(), message);
-        evaluator.fail(Certainty::Evaluated, diagnostic);
+        evaluator.report_failure(Certainty::Evaluated, diagnostic);
     }
 }

@@ -100,7 +100,7 @@ impl Planner<'_> {
         // No input in the repository leads to this finding, so it is not an error.
         finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
         finding.diagnostic.text_mut().message.extend([", ", message_suffix]);
-        reporter.report_failure(finding, FindingOrigin::Plan, MistakeCause::default);
+        reporter.report_in_scenario(finding, FindingOrigin::Plan, MistakeCause::default);
     }
 
     /// Reports a finding with the inputs that cause it, unless it only overlaps an earlier finding.
@@ -122,7 +122,7 @@ impl Planner<'_> {
         let file = finding.file;
         let span = finding.diagnostic.span;
         let keys = mem::take(&mut finding.keys);
-        reporter.report_failure(finding, FindingOrigin::Plan, || {
+        reporter.report_in_scenario(finding, FindingOrigin::Plan, || {
             self.find_causes(visit, &keys, file, span)
         });
     }

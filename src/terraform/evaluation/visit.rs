@@ -6,7 +6,7 @@ use super::scenario::Scenario;
 use crate::diagnostic::run_names::RunNames;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::context::ValueContext;
-use crate::terraform::typing::evaluator::EvaluationProblems;
+use crate::terraform::typing::evaluator::EvaluationReport;
 use std::cell::OnceCell;
 
 /// The evaluation of one declaration in one scenario.
@@ -18,7 +18,7 @@ pub(super) struct DeclarationVisit<'a> {
     pub(super) is_affected: bool,
     /// The context of the current instance.
     pub(super) instance: ValueContext,
-    pub(super) problems: EvaluationProblems,
+    pub(super) problems: EvaluationReport,
     /// See [`Self::run_names`].
     run_names: OnceCell<RunNames>,
 }
@@ -32,7 +32,7 @@ impl<'a> DeclarationVisit<'a> {
             focus,
             is_affected,
             instance: ValueContext::default(),
-            problems: EvaluationProblems::default(),
+            problems: EvaluationReport::default(),
             run_names: OnceCell::new(),
         }
     }

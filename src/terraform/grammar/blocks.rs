@@ -7,7 +7,7 @@ use crate::messages::{
     conflicting_attributes, duplicate_attribute, invalid_label, missing_attribute,
     unknown_attribute, unknown_block,
 };
-use crate::schema::built_in::Visited;
+use crate::schema::built_in::VisitedBody;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, BodyItems, BodyRef, Item, Node};
@@ -38,7 +38,7 @@ impl<'t> GrammarRules<'_, 't> {
 
     /// Removes the diagnostic for `dynamic = …`. The grammar only knows `dynamic` blocks, but a provider
     /// can define an attribute with that name.
-    pub(super) fn allow_attribute_named_dynamic(&mut self, body: &Visited<'_, 't>) {
+    pub(super) fn allow_attribute_named_dynamic(&mut self, body: &VisitedBody<'_, 't>) {
         for fault in &body.contents.faults {
             if let Fault::NotAnAttribute(attribute, _) = fault
                 && attribute.name.text == "dynamic"
@@ -72,7 +72,11 @@ impl<'t> GrammarRules<'_, 't> {
     }
 
     /// Reports the repeated keys in a JSON block that are not in its schema, such as the arguments of a resource.
-    pub(super) fn check_repeated_arguments(&mut self, block: &Block<'t>, body: &Visited<'_, 't>) {
+    pub(super) fn check_repeated_arguments(
+        &mut self,
+        block: &Block<'t>,
+        body: &VisitedBody<'_, 't>,
+    ) {
         if !self.document.is_json() {
             return;
         }
@@ -115,7 +119,10 @@ impl<'t> GrammarRules<'_, 't> {
     }
 
     /// Reports `enabled` in the `lifecycle` of a block with `count` or `for_each`.
-    pub(super) fn check_enabled_conflict(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
+    pub(super) fn check_enabled_conflict(
+        &mut self,
+        VisitedBody { contents, .. }: &VisitedBody<'_, 't>,
+    ) {
         let Some(repetition) = contents.attribute("count").or(contents.attribute("for_each"))
         else {
             return;
@@ -176,7 +183,7 @@ impl<'t> GrammarRules<'_, 't> {
             return;
         }
 
-        let suggestion = similar_name(&label.text, &schemas.names());
+        let suggestion = similar_name(&label.text, &schemas.block_types());
         if block_type == "provisioner" && REMOVED_PROVISIONERS.contains(&&*label.text) {
             let reason = "it was removed in Terraform 0.15";
             self.report(invalid_label::invalid_name(label, block_type, reason));

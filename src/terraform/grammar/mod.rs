@@ -16,7 +16,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{duplicate_labels, missing_attribute, syntax_error, unknown_block};
 use crate::path::file_name;
 use crate::schema::Item;
-use crate::schema::built_in::{BuiltIn, Visited, from_table};
+use crate::schema::built_in::{BuiltIn, VisitedBody, mark_release_dependent};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block, Document};
 use address_forms::AddressForm;
@@ -48,7 +48,7 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
         let schema_diagnostics = grammar.check(document, &|body, diagnostics| {
             GrammarRules { document, role, diagnostics }.check_body(body);
         });
-        diagnostics = schema_diagnostics.into_iter().map(from_table).collect();
+        diagnostics = schema_diagnostics.into_iter().map(mark_release_dependent).collect();
     } else if role == Role::Values {
         let mut rules = GrammarRules { document, role, diagnostics: &mut diagnostics };
         rules.check_only_attributes(document.root());
@@ -103,7 +103,8 @@ pub(crate) fn schemas_by_label(block_type: &str) -> Option<&'static BuiltIn> {
 /// Checks whether any backend has a setting with this name.
 pub(crate) fn is_backend_setting(name: &str) -> bool {
     static NAMES: LazyLock<HashSet<&str>> = LazyLock::new(|| {
-        let backends = BACKENDS.names().into_iter().filter_map(|backend| BACKENDS.named(backend));
+        let backends =
+            BACKENDS.block_types().into_iter().filter_map(|backend| BACKENDS.block_body(backend));
         let settings = backends.flat_map(|(schema, body)| &schema.body(body).items);
         settings.map(Item::key).map(|(_is_block, name)| &**name).collect()
     });
@@ -123,7 +124,7 @@ impl<'t> GrammarRules<'_, 't> {
     }
 
     /// Applies the rules for a body that the schema has been matched with.
-    fn check_body(&mut self, body: &Visited<'_, 't>) {
+    fn check_body(&mut self, body: &VisitedBody<'_, 't>) {
         let Some(block) = body.block else { return };
         let Some(&block_type) = body.path.last() else { return };
 
@@ -140,7 +141,7 @@ impl<'t> GrammarRules<'_, 't> {
     }
 
     /// Applies the rule for a whole block, which depends on the blocks around it.
-    fn check_block(&mut self, block: &Block<'t>, body: &Visited<'_, 't>) {
+    fn check_block(&mut self, block: &Block<'t>, body: &VisitedBody<'_, 't>) {
         match body.path {
             ["locals"] | [.., "variables"] => self.check_only_attributes(block.body),
             [.., "required_providers"] => self.check_required_providers(block),

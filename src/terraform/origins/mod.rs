@@ -57,7 +57,7 @@ pub(crate) struct SelectedName {
     pub(crate) span: Span,
     /// Whether a fix must not replace the span with another name. A value that comes from another module may lack other
     /// attributes of its resource, and the span of the key in `lookup(group, "id")` has quotes.
-    pub(crate) is_across_modules: bool,
+    pub(crate) is_uneditable: bool,
 }
 
 impl ResourceAttribute {

@@ -37,7 +37,7 @@ impl WantedPart {
                     name: name.as_str().to_owned(),
                     file: file.clone(),
                     span: value.tree.span_of(name),
-                    is_across_modules: false,
+                    is_uneditable: false,
                 });
             }
         }
@@ -49,7 +49,7 @@ impl WantedPart {
     /// Returns what is wanted of `map` in `lookup(map, "name")`. The `span` of the key includes its quotes.
     pub(super) fn with_quoted_key(&self, value: EnteredValue<'_>, name: &str, span: Span) -> Self {
         let file = value.module.sources.module.files[value.attribute.file].path.clone();
-        let key = SelectedName { name: name.to_owned(), file, span, is_across_modules: true };
+        let key = SelectedName { name: name.to_owned(), file, span, is_uneditable: true };
 
         let mut wanted = self.clone();
         wanted.path.insert(0, key);
@@ -78,7 +78,7 @@ impl WantedPart {
     /// Records that the rest of the search is in another module than the names that are still to be selected.
     pub(super) fn cross_module_boundary(mut self) -> Self {
         for selected in &mut self.path {
-            selected.is_across_modules = true;
+            selected.is_uneditable = true;
         }
         self
     }

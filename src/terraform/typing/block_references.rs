@@ -186,7 +186,7 @@ fn type_or_report(
         // A mistake bypasses the `problems` of the expression, so that `try` cannot catch it.
         PathEnd::Mistake(diagnostic) => evaluator.report_mistake(*diagnostic),
         PathEnd::Failure(diagnostic) => {
-            problems.push(TypeProblem::failure(Certainty::Possible, *diagnostic))
+            problems.push(TypeProblem::failure(Certainty::Possible, *diagnostic));
         }
         PathEnd::Untyped | PathEnd::Unchecked { .. } => {}
     }

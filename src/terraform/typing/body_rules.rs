@@ -376,7 +376,7 @@ fn report_broken_rule(
     diagnostic: Diagnostic,
 ) {
     evaluator.enter_file(body.file);
-    evaluator.fail(certainty, body.schema_fit.adjust_rule_violation(diagnostic));
+    evaluator.report_failure(certainty, body.schema_fit.adjust_rule_violation(diagnostic));
 }
 
 fn find_dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<DynamicNode<'m>> {

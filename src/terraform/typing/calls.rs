@@ -140,7 +140,7 @@ fn check_argument(
     if is_exposed {
         let place = "a variable without `ephemeral = true`";
         let diagnostic = exposed_value::ephemeral(argument.value_span(), place);
-        evaluator.fail(Certainty::of(&value), diagnostic);
+        evaluator.report_failure(Certainty::of(&value), diagnostic);
     }
 
     let site = ValueSite::of(argument);

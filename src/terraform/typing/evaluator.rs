@@ -36,17 +36,17 @@ pub(crate) struct BlockEvaluator<'a> {
     current_file: FileId,
     pub(crate) context: ValueContext,
     pub(super) reference_counts: ReferenceCounts,
-    report: EvaluationProblems,
+    report: EvaluationReport,
 }
 
 /// The findings of evaluations, and what they could not check.
 #[derive(Default)]
-pub(crate) struct EvaluationProblems {
+pub(crate) struct EvaluationReport {
     pub(crate) findings: Vec<ValueFinding>,
     pub(crate) omissions: Omissions,
 }
 
-impl EvaluationProblems {
+impl EvaluationReport {
     pub(crate) fn extend(&mut self, others: Self) {
         self.findings.extend(others.findings);
         self.omissions.extend(&others.omissions);
@@ -69,7 +69,7 @@ impl<'a> BlockEvaluator<'a> {
         walk: &'a mut dyn ModuleWalk,
         owner: Option<&'a Declaration>,
         check: impl FnOnce(&mut Self) -> T,
-    ) -> (T, EvaluationProblems) {
+    ) -> (T, EvaluationReport) {
         let mut evaluator = Self {
             facts,
             values,
@@ -78,7 +78,7 @@ impl<'a> BlockEvaluator<'a> {
             current_file: owner.map_or(FileId::FIRST, |owner| owner.file),
             context: ValueContext::default(),
             reference_counts: ReferenceCounts::default(),
-            report: EvaluationProblems::default(),
+            report: EvaluationReport::default(),
         };
 
         let result = check(&mut evaluator);
@@ -245,7 +245,11 @@ impl BlockEvaluator<'_> {
 /// Reports of problems, and of values that cannot be checked.
 impl BlockEvaluator<'_> {
     /// Reports that the current value fails when it is evaluated.
-    pub(crate) fn fail(&mut self, certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) {
+    pub(crate) fn report_failure(
+        &mut self,
+        certainty: Certainty,
+        diagnostic: impl Into<FullDiagnostic>,
+    ) {
         self.report_problem(TypeProblem::failure(certainty, diagnostic));
     }
 
@@ -268,7 +272,7 @@ impl BlockEvaluator<'_> {
             if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
         let diagnostic =
             wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
-        self.fail(Certainty::of(value).min(max_certainty), diagnostic);
+        self.report_failure(Certainty::of(value).min(max_certainty), diagnostic);
     }
 
     /// Reports code that is only a mistake in a root module, such as an ephemeral output.

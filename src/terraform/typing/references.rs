@@ -40,12 +40,12 @@ pub(super) fn resolve_reference(
     }
 
     let (kind, form) = match root {
-        "var" => (SymbolKind::Variable, AddressForm::KeywordName),
-        "local" => (SymbolKind::Local, AddressForm::KeywordName),
-        "module" => (SymbolKind::Module, AddressForm::KeywordName),
-        "data" => (SymbolKind::Data, AddressForm::KeywordTypeName),
-        "ephemeral" => (SymbolKind::Ephemeral, AddressForm::KeywordTypeName),
-        "resource" => (SymbolKind::Resource, AddressForm::KeywordTypeName),
+        "var" => (SymbolKind::Variable, AddressForm::Prefixed),
+        "local" => (SymbolKind::Local, AddressForm::Prefixed),
+        "module" => (SymbolKind::Module, AddressForm::Prefixed),
+        "data" => (SymbolKind::Data, AddressForm::PrefixedResource),
+        "ephemeral" => (SymbolKind::Ephemeral, AddressForm::PrefixedResource),
+        "resource" => (SymbolKind::Resource, AddressForm::PrefixedResource),
         "caller" | "self" if evaluator.context.is_in_action => return ResolvedSymbol::UNKNOWN,
         // The values from a `symbols` block of OpenTofu, such as `symbols.library.name`, are not known.
         "symbols" if reference.name(1).is_some() => return ResolvedSymbol::UNKNOWN,
@@ -59,7 +59,7 @@ pub(super) fn resolve_reference(
             return ResolvedSymbol::new(resolve_built_in(evaluator, reference), 1);
         }
         // Any other root is the type of a resource, as in `aws_vpc.main`.
-        _ => (SymbolKind::Resource, AddressForm::TypeName),
+        _ => (SymbolKind::Resource, AddressForm::Resource),
     };
     let address_steps = form.step_count();
 
@@ -86,19 +86,19 @@ pub(super) fn resolve_reference(
 #[derive(Clone, Copy)]
 enum AddressForm {
     /// `var.size`
-    KeywordName,
+    Prefixed,
     /// `aws_vpc.main`
-    TypeName,
+    Resource,
     /// `data.aws_ami.main`
-    KeywordTypeName,
+    PrefixedResource,
 }
 
 impl AddressForm {
     /// Returns the number of steps that the address has after its root.
     const fn step_count(self) -> usize {
         match self {
-            Self::KeywordName | Self::TypeName => 1,
-            Self::KeywordTypeName => 2,
+            Self::Prefixed | Self::Resource => 1,
+            Self::PrefixedResource => 2,
         }
     }
 }
@@ -134,11 +134,11 @@ fn resolve_symbol(
     problems: &mut Vec<TypeProblem>,
 ) -> Option<Type> {
     let declaration = match (form, reference.name(0), reference.name(1)) {
-        (AddressForm::KeywordName, Some(name), _) => evaluator.declaration(kind, &[name])?,
-        (AddressForm::TypeName, Some(name), _) => {
+        (AddressForm::Prefixed, Some(name), _) => evaluator.declaration(kind, &[name])?,
+        (AddressForm::Resource, Some(name), _) => {
             evaluator.declaration(kind, &[reference.root, name])?
         }
-        (AddressForm::KeywordTypeName, Some(type_name), Some(name)) => {
+        (AddressForm::PrefixedResource, Some(type_name), Some(name)) => {
             evaluator.declaration(kind, &[type_name, name])?
         }
         _ => {
@@ -206,7 +206,7 @@ fn report_self_reference(evaluator: &mut BlockEvaluator<'_>, resource: &Declarat
     );
     if is_cycle {
         let diagnostic = reference_cycle::cycle(span, &[resource.symbol.address.to_string()]);
-        evaluator.fail(Certainty::Evaluated, diagnostic);
+        evaluator.report_failure(Certainty::Evaluated, diagnostic);
     }
 }
 
@@ -242,9 +242,9 @@ fn diagnose_incomplete_address(
     reference: &ValueReference<'_>,
 ) -> Diagnostic {
     let missing_steps = match form {
-        AddressForm::KeywordName => "NAME",
-        AddressForm::KeywordTypeName => "TYPE.NAME",
-        AddressForm::TypeName => return diagnose_bare_name(evaluator, reference),
+        AddressForm::Prefixed => "NAME",
+        AddressForm::PrefixedResource => "TYPE.NAME",
+        AddressForm::Resource => return diagnose_bare_name(evaluator, reference),
     };
     invalid_reference::incomplete(reference.span, reference.root, missing_steps)
 }

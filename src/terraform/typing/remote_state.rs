@@ -45,7 +45,7 @@ fn expect_object(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) {
     let reason = value.hidden().instead_of("an object");
     let diagnostic = wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
     evaluator.enter_file(attribute.file);
-    evaluator.fail(Certainty::of(&value), diagnostic);
+    evaluator.report_failure(Certainty::of(&value), diagnostic);
 }
 
 /// Reports a backend or a setting that no known release has. These are warnings, since a later release may add them.
@@ -60,13 +60,13 @@ fn check_backend(evaluator: &mut BlockEvaluator<'_>, backend: Node<'_>, config: 
         return;
     }
 
-    let Some((schema, body_id)) = backends.named(name) else {
-        if let Some(suggestion) = similar_name(name, &backends.names()) {
+    let Some((schema, body_id)) = backends.block_body(name) else {
+        if let Some(suggestion) = similar_name(name, &backends.block_types()) {
             let accepted = AcceptedWords::Words(&[suggestion]);
             let diagnostic =
                 invalid_value::unknown_word(backend.value_span(), "backend", name, accepted);
             evaluator.enter_file(backend.file);
-            evaluator.fail(Certainty::of(&value), diagnostic.warning());
+            evaluator.report_failure(Certainty::of(&value), diagnostic.warning());
         }
         return;
     };
@@ -103,6 +103,6 @@ fn check_config(
             unknown_attribute::missing_in_type(config.name_span(), backend, &field.name, settings);
         // The diagnostic points at `config` and not at the key, so a suggested name cannot replace it.
         diagnostic.fix = None;
-        evaluator.fail(Certainty::of(&value), diagnostic.warning());
+        evaluator.report_failure(Certainty::of(&value), diagnostic.warning());
     }
 }

@@ -63,7 +63,7 @@ pub(crate) fn check_count(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_
         Ok(count) => return count,
     };
 
-    evaluator.fail(evaluator.values.certainty(&value), diagnostic);
+    evaluator.report_failure(evaluator.values.certainty(&value), diagnostic);
     Type::UNKNOWN
 }
 
@@ -87,7 +87,7 @@ pub(crate) fn check_for_each(evaluator: &mut BlockEvaluator<'_>, attribute: Node
     let Some(problem) = find_for_each_problem(evaluator, attribute, &value) else { return value };
 
     let certainty = problem.certainty.min(evaluator.values.certainty(&value));
-    evaluator.fail(certainty, problem.diagnostic);
+    evaluator.report_failure(certainty, problem.diagnostic);
     Type::UNKNOWN
 }
 
@@ -161,7 +161,7 @@ pub(crate) fn check_collection(evaluator: &mut BlockEvaluator<'_>, for_each: Nod
     if value.is_null() || value.is_primitive() {
         let reason = value.instead_of("a collection");
         let diagnostic = invalid_repetition::iteration(for_each.value_span(), &reason);
-        evaluator.fail(Certainty::of(&value), diagnostic);
+        evaluator.report_failure(Certainty::of(&value), diagnostic);
     }
     value
 }

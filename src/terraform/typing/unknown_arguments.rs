@@ -40,7 +40,7 @@ pub(super) fn check_unknown_argument(evaluator: &mut BlockEvaluator<'_>, argumen
     };
 
     let place = "an argument that is not write-only";
-    evaluator.fail(certainty, exposed_value::ephemeral(argument.value_span(), place));
+    evaluator.report_failure(certainty, exposed_value::ephemeral(argument.value_span(), place));
 }
 
 /// Checks whether the name of an argument has the word `wo`, as `password_wo` does. That is the convention for

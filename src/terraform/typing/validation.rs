@@ -2,7 +2,7 @@
 
 use super::bodies::{OutputValue, check_other_blocks, check_output};
 use super::calls::check_call;
-use super::evaluator::{BlockEvaluator, EvaluationProblems};
+use super::evaluator::{BlockEvaluator, EvaluationReport};
 use super::facts::{ModuleFacts, ModuleValues};
 use super::input::VariableInput;
 use super::inputs::GivenValue;
@@ -20,7 +20,7 @@ use std::rc::Rc;
 /// The result of validating a module.
 pub(super) struct ValidatedModule {
     pub(super) values: ModuleValues,
-    pub(super) problems: EvaluationProblems,
+    pub(super) problems: EvaluationReport,
     /// For each declaration of a variable, the requirements for its value.
     pub(super) inputs: Vec<Option<Box<VariableInput>>>,
     pub(super) given: GivenValues,
@@ -46,7 +46,7 @@ pub(super) fn validate(facts: &ModuleFacts<'_>, walk: &mut dyn ModuleWalk) -> Va
     let budget = Rc::new(StepBudget::for_size(facts.sources.size()));
     let result = ValidatedModule {
         values: ModuleValues::new(vec![None; declaration_count], budget),
-        problems: EvaluationProblems::default(),
+        problems: EvaluationReport::default(),
         inputs: vec![None; declaration_count],
         given: GivenValues::default(),
         unmarked_sensitive_outputs: Vec::new(),

@@ -58,14 +58,14 @@ pub(crate) fn find_broken_rules(
 /// The result of checking a string or a number against its rules.
 enum RuleVerdict {
     Accepted,
-    Rejected(Diagnostic),
+    Rejected(Box<Diagnostic>),
     /// The value breaks a rule that the provider version in use may not have.
     Uncertain,
 }
 
 impl From<Option<Diagnostic>> for RuleVerdict {
     fn from(diagnostic: Option<Diagnostic>) -> Self {
-        diagnostic.map_or(Self::Accepted, Self::Rejected)
+        diagnostic.map(Box::new).map_or(Self::Accepted, Self::Rejected)
     }
 }
 
@@ -92,7 +92,7 @@ impl RuleChecker<'_> {
         if value.is_primitive() {
             match self.check_primitive(value, member) {
                 RuleVerdict::Accepted => {}
-                RuleVerdict::Rejected(diagnostic) => self.report(diagnostic, value),
+                RuleVerdict::Rejected(diagnostic) => self.report(*diagnostic, value),
                 RuleVerdict::Uncertain => self.result.has_unchecked_rule = true,
             }
             return;
@@ -206,14 +206,14 @@ impl RuleChecker<'_> {
             .or_else(|| string.check_characters())
             .or_else(|| string.check_format());
         if let Some(diagnostic) = diagnostic {
-            return RuleVerdict::Rejected(diagnostic);
+            return RuleVerdict::Rejected(diagnostic.into());
         }
 
         let Some(mismatch) = string.check_pattern() else { return RuleVerdict::Accepted };
 
         // Patterns change between versions more often than the other rules.
         if self.schema_fit.has_certain_rules() || self.is_stable(ChangeableRule::Pattern) {
-            RuleVerdict::Rejected(mismatch)
+            RuleVerdict::Rejected(mismatch.into())
         } else {
             RuleVerdict::Uncertain
         }
@@ -242,7 +242,7 @@ impl RuleChecker<'_> {
             return RuleVerdict::Uncertain;
         }
 
-        RuleVerdict::Rejected(self.diagnose_unlisted_value(primitive, &allowed_values))
+        RuleVerdict::Rejected(self.diagnose_unlisted_value(primitive, &allowed_values).into())
     }
 
     /// Returns the diagnostic for a value that is not one of the `allowed_values`.

@@ -38,8 +38,7 @@ pub(super) fn resolve<'a>(
             Some(resolved)
         }
         root if is_in_stack => return resolve_in_stack(attribute, root),
-        "values" => read_values_file(attribute.path(), checker.files)
-            .map(|values| ResolvedSymbol::root(values)),
+        "values" => read_values_file(attribute.path(), checker.files).map(ResolvedSymbol::root),
         // An `expansion` repeats its block, and defines these names.
         "each" | "count" if !attribute.top().select("expansion").is_empty() => None,
         "dependency" if attribute.top().name() == "locals" => {

@@ -29,7 +29,7 @@ pub(super) fn check_import(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) 
         && let Some(diagnostic) = check_target_key(evaluator, target)
     {
         evaluator.enter_file(target.file);
-        evaluator.fail(Certainty::Possible, diagnostic);
+        evaluator.report_failure(Certainty::Possible, diagnostic);
     }
 
     if let Some(id) = block.attribute("id") {
@@ -50,9 +50,9 @@ fn check_import_id(evaluator: &mut BlockEvaluator<'_>, id: Node<'_>) {
     if value.as_str() == Some("") {
         let diagnostic = invalid_value::expected(span, "id", "a string that is not empty")
             .given(Assumptions::TERRAFORM_1_7);
-        evaluator.fail(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
+        evaluator.report_failure(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
     } else if value.marks().has(Marks::LATE) && !has_state(evaluator.facts) {
-        evaluator.fail(Certainty::Possible, late_repetition::import_id(span));
+        evaluator.report_failure(Certainty::Possible, late_repetition::import_id(span));
     }
 }
 

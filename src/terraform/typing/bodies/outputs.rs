@@ -95,7 +95,7 @@ fn report_exposed_output(
     // The ephemeral value comes first, since it is a mistake in any module, not only in a root module.
     if marks.has(Marks::EPHEMERAL) && !flags.ephemeral.may_be_true() {
         let place = "an output without `ephemeral = true`";
-        evaluator.fail(Certainty::of(value), exposed_value::ephemeral(span, place));
+        evaluator.report_failure(Certainty::of(value), exposed_value::ephemeral(span, place));
     } else if flags.ephemeral.is_true() {
         evaluator.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
     } else if marks.has(Marks::SENSITIVE) && !flags.sensitive.may_be_true() {

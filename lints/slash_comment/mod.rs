@@ -32,15 +32,35 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
     check_line_comments(text, tokens, out);
 }
 
-/// Reports each `/* … */` comment that has several lines.
+/// Reports each `/* … */` comment that has several lines, except for the header of the file.
 fn check_block_comments(text: &str, tokens: &[Token], out: &mut Vec<Diagnostic>) {
-    for token in tokens {
+    let has_header = tokens.first().is_some_and(|first| is_docs_header(first, text));
+
+    for token in tokens.iter().skip(usize::from(has_header)) {
         if token.kind == TokenKind::BlockComment && token.text(text).contains('\n') {
             let opening = Span { start: token.span.start, end: token.span.start + 2 };
             let diagnostic = Diagnostic::new(NAME, opening, "comment starts with `/*`");
             out.push(diagnostic.help("start each line with `#`"));
         }
     }
+}
+
+/// Checks whether terraform-docs can read the first token of a file as the header of a module:
+///
+/// ```hcl
+/// /**
+///  * Creates a queue.
+///  */
+/// ```
+fn is_docs_header(first_token: &Token, text: &str) -> bool {
+    if first_token.kind != TokenKind::BlockComment {
+        return false;
+    }
+
+    // terraform-docs skips the opening line, and then reads the lines that start with `*`.
+    let Some(second_line) = first_token.text(text).lines().nth(1) else { return false };
+    let second_line = second_line.trim_start();
+    second_line.starts_with('*') && !second_line.starts_with("*/")
 }
 
 /// Reports each comment that starts with `//`.

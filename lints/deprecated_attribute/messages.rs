@@ -4,7 +4,7 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
-use crate::text::{listed, on_one_line};
+use crate::text::on_one_line;
 
 /// Reports a deprecated attribute. `text` is the deprecation message of the schema.
 pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
@@ -36,11 +36,4 @@ pub(crate) fn deprecated(kind: &str, name: &str, text: &str) -> String {
 /// Returns "use `replacement` instead", or an empty text if the provider names no replacement.
 pub(crate) fn advice(replacement: Option<&str>) -> String {
     replacement.map(|name| format!("use `{name}` instead")).unwrap_or_default()
-}
-
-/// Reports an output that exports a whole resource, including the deprecated attributes `names`.
-pub(crate) fn exported_by_output(span: Span, names: &[&str]) -> Diagnostic {
-    let names = listed(names, "and");
-    Diagnostic::new(NAME, span, format!("this output contains deprecated attributes: {names}"))
-        .help("export only the attributes that are needed")
 }

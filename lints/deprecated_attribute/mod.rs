@@ -9,9 +9,13 @@
 //!   timeout = 30 # the variable `timeout` has `deprecated = "Use idle_timeout."`
 //! }
 //! ```
+//!
+//! The pass also reports the attributes of providers that are read through another value.
 
+mod indirect_reads;
 pub(crate) mod messages;
 mod modules;
+mod passed_resources;
 
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::lint::declare_lint;
@@ -32,6 +36,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
+    indirect_reads::check(context);
 
     let mut diagnostics = migration::custom_deprecations(context, NAME);
     diagnostics.extend(modules::deprecated_uses(context));

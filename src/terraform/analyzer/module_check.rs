@@ -181,6 +181,7 @@ impl<'a> ModuleCheck<'a> {
         context.migrations = &settings.migrations;
         check(&context);
 
+        self.omissions.extend(context.omissions.get_mut());
         if let Some(fixer) = context.fixer() {
             self.fixers.push((enabled, fixer));
         }

@@ -191,7 +191,7 @@ impl<'f> OriginSearch<'f> {
         };
 
         let wanted_in_map = match key.as_str() {
-            Some(name) => wanted.with_quoted_key(value, name, value.tree.span_of(key)),
+            Some(name) => wanted.with_key(value, name, value.tree.span_of(key)),
             // A computed key selects any element, like an index.
             None => wanted.clone(),
         };

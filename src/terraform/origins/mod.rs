@@ -107,6 +107,27 @@ pub(crate) fn origins_of_part(
     search.origins
 }
 
+/// Like [`origins_of_part`], for the attribute `name` of the part, which is selected at `span`. The search does not go
+/// up into the callers of the module, so it does not search the repository.
+pub(crate) fn origins_of_selection(
+    (attribute, tree): (Node<'_>, &ValueTree<'_>),
+    (start, steps): (&Expression, &[Decorated<TraversalOperator>]),
+    (name, span): (&str, Span),
+    sources: &ModuleSources<'_>,
+    files: Files<'_>,
+) -> Vec<ValueOrigin> {
+    let value = EnteredValue {
+        module: EnteredModule { sources, caller: ModuleCaller::Ignored },
+        attribute,
+        tree,
+    };
+    let wanted = WantedPart::WHOLE.with_key(value, name, span).with_steps(value, steps);
+
+    let mut search = OriginSearch::new(files);
+    search.follow(value, start, &wanted);
+    search.origins
+}
+
 /// A module, with the call through which the search has entered it.
 #[derive(Clone, Copy)]
 struct EnteredModule<'a> {
@@ -119,6 +140,8 @@ struct EnteredModule<'a> {
 enum ModuleCaller<'a> {
     /// The search has started in the module or gone up into it, so any caller may run the module.
     Any,
+    /// The search has started in the module, and ends at its variables.
+    Ignored,
     /// The search has followed an output of this `call` down from the `parent` module.
     Call { parent: &'a EnteredModule<'a>, call: &'a Declaration },
 }

@@ -93,6 +93,7 @@ impl OriginSearch<'_> {
                 self.follow_argument(*parent, call, module, variable, &wanted);
             }
             ModuleCaller::Any => self.follow_all_calls(module, variable, &wanted),
+            ModuleCaller::Ignored => self.origins.push(ValueOrigin::Other),
         }
     }
 

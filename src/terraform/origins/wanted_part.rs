@@ -46,8 +46,8 @@ impl WantedPart {
         Self { path, ..*self }
     }
 
-    /// Returns what is wanted of `map` in `lookup(map, "name")`. The `span` of the key includes its quotes.
-    pub(super) fn with_quoted_key(&self, value: EnteredValue<'_>, name: &str, span: Span) -> Self {
+    /// Returns what is wanted of `map` in `lookup(map, "name")`. The `span` of the key may include quotes.
+    pub(super) fn with_key(&self, value: EnteredValue<'_>, name: &str, span: Span) -> Self {
         let file = value.module.sources.module.files[value.attribute.file].path.clone();
         let key = SelectedName { name: name.to_owned(), file, span, is_uneditable: true };
 

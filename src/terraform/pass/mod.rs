@@ -25,6 +25,7 @@ use super::typing::{ModuleInterface, Typing};
 use crate::analysis::{LintOptions, Pass};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::{Location, RelatedFile, Severity};
 use crate::id::FileId;
 use crate::lint_files::migrations::Migration;
@@ -105,6 +106,8 @@ pub(crate) struct ModuleContext<'a> {
     /// The source of the answers that the context offers through `Deref`.
     queries: &'a dyn ModuleQueries,
     reporter: RefCell<ModuleReporter>,
+    /// The code that the pass could not check.
+    pub(crate) omissions: RefCell<Omissions>,
     /// The function that the pass has given to [`Self::fix_with`].
     fixer: Cell<Option<ModuleFixer>>,
 }
@@ -129,6 +132,7 @@ impl<'a> ModuleContext<'a> {
             migrations: &[],
             queries,
             reporter: RefCell::default(),
+            omissions: RefCell::default(),
             fixer: Cell::new(None),
         }
     }

@@ -18,7 +18,7 @@ impl SchemaFit {
 
     /// Returns what to use in place of the member at `path`. A migration takes precedence over the
     /// advice of the provider.
-    pub(super) fn replacement(
+    pub(crate) fn replacement(
         &self,
         path: &[&str],
         old_member: Option<&SchemaMember>,
@@ -32,7 +32,7 @@ impl SchemaFit {
 
     /// Checks whether the deprecation of the `member` at `path` should be reported. It is not reported if a pin
     /// or a lock file selects a version that may lack the replacement.
-    pub(super) fn should_report_deprecation(&self, path: &[&str], member: &SchemaMember) -> bool {
+    pub(crate) fn should_report_deprecation(&self, path: &[&str], member: &SchemaMember) -> bool {
         if !member.is(flag::DEPRECATED) {
             return false;
         }
@@ -72,28 +72,6 @@ impl SchemaFit {
             replacement.as_deref(),
         );
         Some(self.with_newest_schema(diagnostic))
-    }
-
-    /// Returns the diagnostic for an output of a whole resource, as in `value = aws_instance.web`, if the
-    /// resource has deprecated attributes.
-    pub(crate) fn diagnose_output(
-        &self,
-        span: Span,
-        definition: &SchemaMember,
-    ) -> Option<FullDiagnostic> {
-        let names: Vec<&str> = definition
-            .members()
-            .iter()
-            .filter(|member| {
-                self.should_report_deprecation(&[&definition.name, &member.name], member)
-            })
-            .map(|member| &*member.name)
-            .collect();
-        if names.is_empty() {
-            return None;
-        }
-
-        Some(self.with_newest_schema(deprecated_attribute::exported_by_output(span, &names)))
     }
 
     /// Returns the diagnostic for a deprecated attribute.

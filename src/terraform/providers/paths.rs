@@ -23,6 +23,8 @@ pub(crate) struct PathOutcome {
     pub(crate) deprecation: Option<FullDiagnostic>,
     /// The path up to a deprecated name whose replacement the version in use may lack.
     pub(crate) unchecked_deprecation: Option<String>,
+    /// Whether the path ends at an object that has deprecated members at any depth.
+    pub(crate) has_deprecated_members: bool,
 }
 
 impl PathOutcome {
@@ -135,6 +137,8 @@ impl SchemaFit {
             end,
             deprecation: cursor.deprecation,
             unchecked_deprecation: cursor.unchecked_deprecation,
+            has_deprecated_members: !cursor.member.is(flag::DEPRECATED)
+                && cursor.member.contains(flag::DEPRECATED),
         }
     }
 }

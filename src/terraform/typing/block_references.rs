@@ -12,6 +12,7 @@ use super::facts::ModuleFacts;
 use super::instance_keys::{check_index_range, check_instance_key};
 use super::instance_types::{mark_as_created, open_object};
 use super::references::report_invalid;
+use super::walk::WalkEvent;
 use crate::diagnostic::omission::OmissionKind;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::terraform::providers::{BoundMember, PathEnd};
@@ -140,15 +141,11 @@ pub(super) fn resolve_resource_instance(
     let collection = if is_self { None } else { resource.repetition.map(collection_of) };
     let steps = &reference.steps[address_steps..];
     let address = reference.span_to(address_steps);
-    let mut outcome = schema_fit.follow_path(resource, member, collection, Some(address), steps);
+    let outcome = schema_fit.follow_path(resource, member, collection, Some(address), steps);
 
-    // An output with the whole resource also exports its deprecated attributes.
-    let is_exported_whole =
-        collection.is_none() && steps.is_empty() && evaluator.context.output_value == Some(address);
-    if is_exported_whole && outcome.deprecation.is_none() {
-        outcome.deprecation = schema_fit.diagnose_output(address, member);
+    if outcome.has_deprecated_members {
+        evaluator.walk.on_event(WalkEvent::PassedResource(resource.id));
     }
-
     if let PathEnd::Unchecked { reference } = &outcome.end {
         evaluator.omissions().add(
             OmissionKind::Arguments,

@@ -1,7 +1,6 @@
 //! The place of a value in a module, which decides what it can refer to and when it is evaluated.
 
 use super::cycles::ReferringPart;
-use crate::span::Span;
 use crate::types::Type;
 use std::rc::Rc;
 
@@ -26,8 +25,6 @@ pub(crate) struct ValueContext {
     pub(crate) iterators: Vec<BlockIterator>,
     /// The number of nested blocks around the value.
     pub(crate) depth: usize,
-    /// The span of the `value` argument, while an output is checked.
-    pub(crate) output_value: Option<Span>,
 }
 
 impl ValueContext {

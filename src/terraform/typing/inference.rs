@@ -11,7 +11,7 @@ use super::inputs::check_own_files;
 use super::recorder::validate_and_record;
 use super::secrets::ModuleSecrets;
 use super::validation::ValidatedModule;
-use super::{ModuleInterface, Typing};
+use super::{ModuleInterface, PassedResource, Typing};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::UnitDiagnostic;
@@ -100,11 +100,17 @@ fn infer_for_versions(
         given: mut given_values,
         unmarked_sensitive_outputs,
     } = validated;
+    let passed_resources = records
+        .passed_resources
+        .iter()
+        .filter_map(|&id| PassedResource::new(&module.declarations[id], facts.schemas))
+        .collect();
     let interface = ModuleInterface::new(
         Arc::clone(module),
         inputs,
         &values.by_declaration,
         unmarked_sensitive_outputs,
+        passed_resources,
         DeclarationGraph::new(&records.edges, records.workspace_uses, interfaces.clone()),
         secrets.declarations.clone(),
     );

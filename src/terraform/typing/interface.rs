@@ -7,8 +7,9 @@ use super::input::VariableInput;
 use super::instance_types::open_object;
 use crate::db::{Derived, Files};
 use crate::id::DeclarationId;
-use crate::providers::is_misspelled;
+use crate::providers::{SchemaMember, is_misspelled};
 use crate::terraform::model::{Declaration, Module, SymbolKind, ToolFlavor};
+use crate::terraform::providers::{BoundMember, SchemaBindings, SchemaFit};
 use crate::types::{Marks, ObjectField, Type};
 use foldhash::HashSet;
 use std::path::Path;
@@ -25,10 +26,32 @@ pub(crate) struct ModuleInterface {
     /// The ids of the outputs that have a sensitive value, but no `sensitive = true`. Callers only see them
     /// as sensitive in a plan.
     pub(crate) unmarked_sensitive_outputs: Vec<DeclarationId>,
+    /// The resources whose deprecated attributes other code may read without naming the resource.
+    pub(crate) passed_resources: Vec<PassedResource>,
     /// The ids of the variables and local values that are [secret](super::secrets).
     pub(super) secrets: HashSet<DeclarationId>,
     /// The cached result of [`Self::instance`].
     instance: OnceLock<Type>,
+}
+
+/// A resource with deprecated attributes that is used as a whole, as in `value = aws_s3_bucket.site`.
+pub(crate) struct PassedResource {
+    pub(crate) id: DeclarationId,
+    /// The definition of the type of the resource.
+    pub(crate) definition: Arc<SchemaMember>,
+    pub(crate) schema_fit: SchemaFit,
+}
+
+impl PassedResource {
+    /// Returns `None` if the schema of the resource is not known.
+    pub(super) fn new(resource: &Declaration, schemas: &SchemaBindings) -> Option<Self> {
+        let BoundMember { schema_fit, member } = schemas.resource_member(resource)?;
+        Some(Self {
+            id: resource.id,
+            definition: Arc::clone(member),
+            schema_fit: schema_fit.clone(),
+        })
+    }
 }
 
 /// The cache entry for the interface of a module, which outlives its temporary [`Typing`].
@@ -60,6 +83,7 @@ impl ModuleInterface {
         inputs: Vec<Option<Box<VariableInput>>>,
         values: &[Option<Type>],
         unmarked_sensitive_outputs: Vec<DeclarationId>,
+        passed_resources: Vec<PassedResource>,
         graph: DeclarationGraph,
         secrets: HashSet<DeclarationId>,
     ) -> Self {
@@ -75,6 +99,7 @@ impl ModuleInterface {
             inputs,
             outputs,
             unmarked_sensitive_outputs,
+            passed_resources,
             secrets,
             instance: OnceLock::new(),
         }

@@ -58,7 +58,7 @@ pub(super) mod walk;
 
 pub(crate) use functions::{FUNCTIONS, OLDER_FUNCTIONS};
 pub(crate) use inputs::ValueSite;
-pub(crate) use interface::ModuleInterface;
+pub(crate) use interface::{ModuleInterface, PassedResource};
 pub(crate) use query::{ModulePosition, type_at_position, type_of_source};
 pub(crate) use value_rules::find_broken_rules;
 

@@ -12,6 +12,7 @@ use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::SymbolKind;
 use crate::types::{Type, TypeTable};
 use foldhash::{HashMap, HashSet};
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 /// Validates a module, and records the types and the events.
@@ -45,6 +46,8 @@ pub(super) struct ValidationRecords {
     /// For each declaration, the references in it.
     pub(super) edges: Vec<Vec<DependencyEdge>>,
     pub(super) workspace_uses: WorkspaceUses,
+    /// The resources whose deprecated attributes a reference passes on.
+    pub(super) passed_resources: BTreeSet<DeclarationId>,
     /// The data files and templates, each with the declaration that reads it.
     pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
     /// For each file, the values that Terraform may never look at.
@@ -85,6 +88,9 @@ impl ModuleWalk for RecordingWalk<'_> {
             }
             WalkEvent::Workspace { owner, file, span } => {
                 records.workspace_uses.entry(owner).or_default().push((file, span));
+            }
+            WalkEvent::PassedResource(resource) => {
+                records.passed_resources.insert(resource);
             }
             WalkEvent::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
             WalkEvent::OptionalValue(item) => {

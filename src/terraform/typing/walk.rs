@@ -76,6 +76,8 @@ pub(crate) enum WalkEvent<'a> {
     Dependency(&'a DeclarationUse<'a>),
     /// A declaration refers to `terraform.workspace`.
     Workspace { owner: DeclarationId, file: FileId, span: Span },
+    /// A reference uses a resource or a nested block as a whole, and so passes on its deprecated attributes.
+    PassedResource(DeclarationId),
     /// The value of the current attribute is secret.
     Secret,
     /// A declaration reads a data file or a template.

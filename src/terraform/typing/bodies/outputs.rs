@@ -52,7 +52,6 @@ pub(crate) fn infer_output_value(
 ) -> Option<OutputValue> {
     let attribute = item_named(items, "value")?;
     let constraint = item_named(items, "type").map(|item| read_constraint(evaluator, item));
-    evaluator.context.output_value = Some(attribute.value_span());
     let value = evaluator.infer(attribute);
 
     let flags = OutputFlags {

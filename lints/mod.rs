@@ -69,6 +69,7 @@ pub mod legacy_lookup;
 pub mod legacy_provider_requirement;
 pub mod legacy_syntax;
 pub mod limit_exceeded;
+pub mod loose_required_version;
 pub mod lost_leading_zero;
 pub mod malformed_argument;
 pub mod mismatched_comparison;
@@ -331,5 +332,6 @@ catalogue! {
     nonstandard_layout
     unused_provider
     full_module_clone
+    loose_required_version
     unportable_schema
 }

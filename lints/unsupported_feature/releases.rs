@@ -6,22 +6,9 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::span::Span;
-use crate::terraform::model::ModuleFile;
+use crate::terraform::feature_uses::{Feature, is_read_by};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::{self, FirstReleases};
-
-/// Reports a `feature`, such as "the backend `oci`", unless a release that has it is allowed.
-pub(super) fn report_if_unavailable(
-    since: FirstReleases,
-    feature: &str,
-    file: FileId,
-    span: Span,
-    context: &ModuleContext<'_>,
-) {
-    if is_unavailable(since, context) {
-        report_with_cause(unsupported_feature(since, feature, span, context), since, file, context);
-    }
-}
 
 /// Checks whether no release that can run the module has a feature.
 pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) -> bool {
@@ -48,7 +35,7 @@ pub(super) fn is_unavailable(since: FirstReleases, context: &ModuleContext<'_>) 
 /// Creates the diagnostic for a `feature` that needs a newer release, or the other tool.
 pub(super) fn unsupported_feature(
     since: FirstReleases,
-    feature: &str,
+    feature: &Feature,
     span: Span,
     context: &ModuleContext<'_>,
 ) -> Diagnostic {
@@ -75,7 +62,7 @@ pub(super) fn unsupported_feature(
 
 /// Reports a diagnostic together with the setting that rules out the feature, unless the tool does not read the file.
 pub(super) fn report_with_cause(
-    diagnostic: impl Into<FullDiagnostic>,
+    mut diagnostic: FullDiagnostic,
     since: FirstReleases,
     file_id: FileId,
     context: &ModuleContext<'_>,
@@ -94,19 +81,10 @@ pub(super) fn report_with_cause(
         (selection, format!("this selects {tool}"))
     };
 
-    let mut diagnostic = diagnostic.into();
     if let Some(mut cause) = cause {
         // A location only names its file if that is not the file of the diagnostic.
         cause.file.take_if(|cause_file| cause_file.path == context.files().shown(&file.path));
         diagnostic.text_mut().add_related(cause, &label);
     }
     context.report(file_id, diagnostic);
-}
-
-fn is_read_by(tool: TerraformTool, file: &ModuleFile) -> bool {
-    match tool {
-        // `main.tofu`, `main.tofu.json` and `main.tofutest.hcl`
-        TerraformTool::Terraform => !file.name().contains(".tofu"),
-        TerraformTool::OpenTofu => !file.is_replaced,
-    }
 }

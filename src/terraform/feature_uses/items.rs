@@ -8,27 +8,27 @@
 //! }
 //! ```
 
-use super::releases::report_if_unavailable;
+use super::{Feature, FeatureSearch};
 use crate::syntax::document::Node;
 use crate::terraform::grammar::find_non_constant;
 use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::{FeatureKind, FeatureRow};
 
-/// Reports the blocks or arguments at a `path` from a `row` of the table.
-pub(super) fn check(row: &FeatureRow, path: &'static str, context: &ModuleContext<'_>) {
+/// Finds the blocks or arguments at a `path` from a `row` of the table.
+pub(super) fn find(row: &FeatureRow, path: &'static str, search: &mut FeatureSearch<'_>) {
     let names: Vec<&str> = path.split('.').collect();
     let Some((&outermost, inner_names)) = names.split_first() else { return };
 
-    for block in outermost_blocks(row.kind, outermost, context) {
+    for block in outermost_blocks(row.kind, outermost, search.context) {
         let Some(item) = find_nested(block, inner_names) else { continue };
         if row.kind == FeatureKind::Computed && !is_computed(item) {
             continue;
         }
 
-        let feature = describe(row.kind, outermost, inner_names.last().copied());
+        let feature = Feature::Named(describe(row.kind, outermost, inner_names.last().copied()));
         let span = if inner_names.is_empty() { block.header() } else { item.name_span() };
-        report_if_unavailable(row.since, &feature, block.file, span, context);
+        search.add(feature, row.since, block.file, span);
     }
 }
 

@@ -7,10 +7,8 @@
 //!
 //! A *chain* is a sequence of operands with the same logical operator, such as `a || b || c`.
 
-use super::NAME;
 use super::null_reference::TestedReference;
-use super::releases::report_with_cause;
-use crate::diagnostic::Diagnostic;
+use super::{Feature, FeatureSearch};
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
@@ -23,19 +21,16 @@ use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOperator, Expression};
 use std::rc::Rc;
 
-pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
-    let tool = context.toolchain().tool();
-    let Some(release) = SHORT_CIRCUIT.for_tool(tool) else { return };
-
-    let tests = collect_tests(context, file, document);
+/// Finds the operands in a file that fail for `null` unless the release ignores their failure.
+pub(super) fn find(file: FileId, document: Document<'_>, search: &mut FeatureSearch<'_>) {
+    let tests = collect_tests(search.context, file, document);
     for test in &tests.ineffective {
         // Another test in the same block, such as one in its `count`, may already rule out `null`.
         if tests.outside_of_chains.iter().any(|other| other.may_be_same_as(&test.tested_value)) {
             continue;
         }
 
-        let label = format!("before {tool} {release}, both operands are evaluated");
-        report_with_cause(test.diagnostic().label(label), SHORT_CIRCUIT, file, context);
+        search.add(test.feature(), SHORT_CIRCUIT, file, test.failing_operand);
     }
 }
 
@@ -78,15 +73,11 @@ struct IneffectiveTest {
 }
 
 impl IneffectiveTest {
-    fn diagnostic(&self) -> Diagnostic {
-        let path = &self.path;
-        let result_for_null = match self.operator {
-            ChainOperator::Or => "true",
-            ChainOperator::And => "false",
-        };
-
-        Diagnostic::new(NAME, self.failing_operand, format!("this fails if `{path}` is `null`"))
-            .help(format!("write `{path} == null ? {result_for_null} : …`"))
+    fn feature(&self) -> Feature {
+        Feature::ShortCircuit {
+            reference: self.path.clone(),
+            result_for_null: self.operator == ChainOperator::Or,
+        }
     }
 }
 

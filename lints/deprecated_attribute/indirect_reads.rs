@@ -36,6 +36,14 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         if attribute.is_json() {
             continue;
         }
+
+        // This search only saves the parsing of the values without a deprecated name.
+        let source = attribute.text(attribute.value_span());
+        let mut words = source.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+        if !words.any(|word| resources.may_deprecate(word)) {
+            continue;
+        }
+
         let Some(tree) = attribute.tree() else { continue };
 
         let checker = ReadChecker { context, resources: &resources, attribute, tree: &tree };

@@ -105,6 +105,7 @@ pub mod pattern_mismatch;
 pub mod prefix_without_match;
 pub mod quoted_reference;
 pub mod redundant_comparison;
+pub mod redundant_conditional;
 pub mod redundant_default;
 pub mod redundant_ignore_changes;
 pub mod redundant_parentheses;
@@ -310,6 +311,7 @@ catalogue! {
     interpolation_only + messages
     redundant_parentheses + messages
     double_negation
+    redundant_conditional
     mixed_logical_operators
     unexplained_external
     undocumented_disclosure

@@ -33,6 +33,7 @@ mod baseline;
 #[cfg(not(target_family = "wasm"))]
 pub mod cli;
 mod compat;
+mod condition;
 pub mod config;
 mod db;
 pub mod diagnostic;

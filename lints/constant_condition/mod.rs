@@ -56,7 +56,7 @@ fn removable_operand(source: &Source, expr: &Expr, value: bool, operand: &Part) 
     };
 
     let diagnostic = Diagnostic::new(NAME, expr.span, message);
-    source.without(diagnostic, operand, "remove it".to_owned(), removal_safety(expr))
+    source.text().with_removal(diagnostic, operand, "remove it", removal_safety(expr))
 }
 
 /// Reports a constant that is the whole condition, or a part that cannot be removed from it.
@@ -108,13 +108,13 @@ fn always_true(source: &Source, whole: &Expr, comparisons: &[Term]) -> Diagnosti
 
     match comparisons {
         [comparison] => {
-            let comparison = source.said(comparison);
+            let comparison = source.text().quote_term(comparison);
             let message = format!("`{comparison}` is always true, as integers have 64 bits");
             with_literal_fix(source, Diagnostic::new(NAME, whole.span, message), whole, "true")
         }
         [first, second] => {
-            let first = source.said(first);
-            let second = source.said(second);
+            let first = source.text().quote_term(first);
+            let second = source.text().quote_term(second);
             let message = format!("`{first}` or `{second}` is true for every known value");
             Diagnostic::new(NAME, whole.span, message).help(HELP)
         }
@@ -131,7 +131,10 @@ fn always_true(source: &Source, whole: &Expr, comparisons: &[Term]) -> Diagnosti
 
 /// Reports a comparison that no integer satisfies, such as `source.port > 9223372036854775807`.
 fn never_true(source: &Source, comparison: &Term) -> Diagnostic {
-    let message = format!("`{}` is never true, as integers have 64 bits", source.said(comparison));
+    let message = format!(
+        "`{}` is never true, as integers have 64 bits",
+        source.text().quote_term(comparison)
+    );
     let diagnostic = Diagnostic::new(NAME, comparison.expr.span, message);
     with_literal_fix(source, diagnostic, comparison.expr, "false")
 }
@@ -144,7 +147,7 @@ fn with_literal_fix(
     literal: &str,
 ) -> Diagnostic {
     let title = format!("replace it with `{literal}`");
-    source.replaced(diagnostic, expr.span, literal, title, Safety::Unsafe)
+    source.text().with_replacements(diagnostic, &[(expr.span, literal)], &title, Safety::Unsafe)
 }
 
 /// Returns `Safe` for `true` and `false`. Any other constant was probably meant to test something.

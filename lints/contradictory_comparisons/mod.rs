@@ -1,41 +1,47 @@
 //! `contradictory-comparisons`: comparisons in a condition that are never true together.
 //!
 //! ```hcl
-//! where = source.tier == "gold" && source.tier == "silver"
+//! count = var.tier == "gold" && var.tier == "silver" ? 1 : 0
 //! ```
 
+use crate::analysis::DocumentPass;
+use crate::condition::{ConditionText, LOGICAL_OPERATORS, Observation, visit_observations};
 use crate::diagnostic::Diagnostic;
+use crate::languages::Language;
 use crate::lint::declare_lint;
-use crate::rootform::condition::{Observation, Term};
 use crate::rootform::passes::{Source, SourcePass};
+use crate::syntax::document::Document;
 
 declare_lint! {
     name: "contradictory-comparisons",
     group: Suspicious,
     summary: "comparisons joined with `&&` that are never true together",
-    languages: [Rootform],
-    passes: [SourcePass(check)],
+    languages: [All],
+    passes: [SourcePass(check_rootform), DocumentPass(check_document)],
 }
 
-fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    for condition in source.conditions() {
-        for observation in &condition.observations {
-            // A single comparison that is never true is reported by `constant-condition`.
-            if let Observation::Never { of: comparisons } = observation
-                && let [earlier @ .., last] = &comparisons[..]
-                && !earlier.is_empty()
-            {
-                out.push(contradiction(source, earlier, last));
-            }
-        }
+fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    for observation in source.observations() {
+        out.extend(check(source.text(), observation));
     }
 }
 
-/// Reports the `last` comparison, which contradicts the `earlier` comparisons.
-fn contradiction(source: &Source, earlier: &[Term], last: &Term) -> Diagnostic {
-    let quoted = source.said(last);
+fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    visit_observations(document, language, LOGICAL_OPERATORS, |observation| {
+        out.extend(check(ConditionText::new(document), observation));
+    });
+}
+
+/// Reports the last of several comparisons that contradict each other.
+fn check(text: ConditionText<'_>, observation: &Observation) -> Option<Diagnostic> {
+    let Observation::Never { of: comparisons } = observation else { return None };
+    let (last, earlier) = comparisons.split_last()?;
+
+    let quoted = text.quote_term(last);
     let message = match earlier {
-        [first] => format!("`{}` and `{quoted}` are never true together", source.said(first)),
+        // A single comparison that is never true is reported by `constant-condition`.
+        [] => return None,
+        [first] => format!("`{}` and `{quoted}` are never true together", text.quote_term(first)),
         _ => format!("`{quoted}` is never true together with the other comparisons"),
     };
 
@@ -43,5 +49,5 @@ fn contradiction(source: &Source, earlier: &[Term], last: &Term) -> Diagnostic {
     for comparison in earlier {
         diagnostic = diagnostic.related(comparison.expr.span, "other comparison");
     }
-    diagnostic.help("use `||` if one of them is enough")
+    Some(diagnostic.help("use `||` if one of them is enough"))
 }

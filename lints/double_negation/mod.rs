@@ -1,28 +1,89 @@
 //! `double-negation`: a negated negation, such as `!!x`.
 //!
 //! ```hcl
-//! where = !!(source.tier == "gold")
-//! where = !(!(source.tier == "gold"))
+//! a = !!(var.tier == "gold")
+//! b = !(!var.is_enabled)
 //! ```
+//!
+//! Outside of Rootform, `!!x` converts the string `"true"` to a bool. So it is only reported if `x` is a bool, or if
+//! another operator converts `x` anyway.
 
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
-use crate::lint::declare_lint;
-use crate::rootform::condition_syntax::{
+use crate::analysis::{DocumentPass, UnitContext, UnitPass};
+use crate::condition::expr::{Expr, Kind};
+use crate::condition::signs::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
-use crate::rootform::expression::{Expr, Kind};
-use crate::rootform::passes::{Condition, Source, SourcePass};
+use crate::condition::visit_conditions;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::languages::{Language, Semantics};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Source, SourcePass};
 use crate::span::Span;
+use crate::syntax::document::Document;
 use std::ptr;
 
 declare_lint! {
     name: "double-negation",
     group: Style,
     summary: "double negation: `!!x`",
-    languages: [Rootform],
-    fix: Safe,
-    passes: [SourcePass(check)],
+    languages: [All],
+    fix: Either,
+    passes: [SourcePass(check_rootform), DocumentPass(check_document), UnitPass(check_with_types)],
+}
+
+fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    // This search only saves time.
+    if !source.document.may_hold("!") {
+        return;
+    }
+
+    for condition in source.conditions() {
+        for negation in double_negations(&condition.parsed.expr) {
+            out.push(negation.diagnostic(source.document, Safety::Safe));
+        }
+    }
+}
+
+/// Reports the double negations that are redundant whatever the type of their operand is.
+fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    if language.semantics == Semantics::Rootform {
+        return;
+    }
+
+    document.visit_trees_with(&["!"], |tree| {
+        visit_conditions(tree, &mut |condition, _| {
+            for negation in double_negations(condition) {
+                if let Some(safety) = negation.safety_for_any_type() {
+                    out.push(negation.diagnostic(document, safety));
+                }
+            }
+        });
+    });
+}
+
+/// Reports the remaining double negations, if their operand is a bool.
+fn check_with_types(context: &UnitContext<'_>) {
+    context.visit_values(&["!"], |file, tree| {
+        visit_conditions(tree, &mut |condition, _| {
+            for negation in double_negations(condition) {
+                if negation.safety_for_any_type().is_none()
+                    && let Some(safety) = context.safety_as_bool(file, negation.operand.span)
+                {
+                    context.report(file, negation.diagnostic(context.document(file), safety));
+                }
+            }
+        });
+    });
+}
+
+/// Two or more nested negations.
+struct DoubleNegation<'e, 't> {
+    /// The negations, from the outside to the inside.
+    chain: Vec<ChainedNegation<'e, 't>>,
+    /// The operand of the innermost negation.
+    operand: &'e Expr<'t>,
+    parent: Parent<'e, 't>,
 }
 
 /// One `!` in a chain of nested negations.
@@ -30,38 +91,53 @@ struct ChainedNegation<'e, 't> {
     expr: &'e Expr<'t>,
     /// The parentheses between the `!` and its operand.
     parentheses: Vec<Span>,
+    /// The operand, without these parentheses.
+    operand: &'e Expr<'t>,
 }
 
-fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    // This search only saves time.
-    if !source.document.may_hold("!") {
-        return;
+impl DoubleNegation<'_, '_> {
+    /// Returns the safety of the fix if the type of the operand does not matter. Returns `None` if the negations may be
+    /// all that converts the operand to a bool.
+    fn safety_for_any_type(&self) -> Option<Safety> {
+        let is_operation = matches!(self.operand.kind, Kind::Binary(_));
+        let keeps_one_negation = self.chain.len() % 2 == 1;
+        if is_operation || keeps_one_negation {
+            return Some(Safety::Safe);
+        }
+
+        // `&&` and `||` convert their operands too. But unlike `!`, they accept `null` since Terraform 1.12.
+        if matches!(self.parent, Parent::Operator(_)) {
+            return Some(Safety::Unsafe);
+        }
+        None
     }
 
-    for condition in source.conditions() {
-        // A chain is reported once, at its outermost negation.
-        let mut inner_negations: Vec<&Expr<'_>> = Vec::new();
-
-        walk(&condition.parsed.expr, Parent::None, &mut |expr, _| {
-            if !matches!(expr.kind, Kind::Not(_)) {
-                return;
-            }
-            if inner_negations.iter().any(|inner| ptr::eq(*inner, expr)) {
-                return;
-            }
-
-            let chain = chain_of_negations(expr);
-            if chain.len() < 2 {
-                return;
-            }
-            inner_negations.extend(chain[1..].iter().map(|negation| negation.expr));
-
-            let edits = remove_pairs(&chain, condition, source.document.text());
-            let diagnostic = Diagnostic::new(NAME, expr.span, "redundant double negation")
-                .fix(Fix::safe("remove both operators", edits));
-            out.push(diagnostic);
-        });
+    fn diagnostic(&self, document: Document<'_>, safety: Safety) -> Diagnostic {
+        let edits = remove_pairs(&self.chain, document);
+        Diagnostic::new(NAME, self.chain[0].expr.span, "redundant double negation").fix(Fix {
+            message: "remove both operators".to_owned(),
+            safety,
+            edits,
+        })
     }
+}
+
+/// Returns the double negations in a condition. A longer chain counts once.
+fn double_negations<'e, 't>(condition: &'e Expr<'t>) -> Vec<DoubleNegation<'e, 't>> {
+    let mut negations: Vec<DoubleNegation<'e, 't>> = Vec::new();
+
+    walk(condition, Parent::None, &mut |expr, parent| {
+        let mut earlier_links = negations.iter().flat_map(|negation| &negation.chain);
+        if earlier_links.any(|link| ptr::eq(link.expr, expr)) {
+            return;
+        }
+
+        let chain = chain_of_negations(expr);
+        if let [_, .., ChainedNegation { operand, .. }] = chain[..] {
+            negations.push(DoubleNegation { chain, operand, parent });
+        }
+    });
+    negations
 }
 
 /// Returns the nested negations that `expr` starts with, from the outside to the inside.
@@ -69,14 +145,15 @@ fn chain_of_negations<'e, 't>(mut expr: &'e Expr<'t>) -> Vec<ChainedNegation<'e,
     let mut chain = Vec::new();
     while let Kind::Not(operand) = &expr.kind {
         let (parentheses, inner) = parentheses(operand);
-        chain.push(ChainedNegation { expr, parentheses });
+        chain.push(ChainedNegation { expr, parentheses, operand: inner });
         expr = inner;
     }
     chain
 }
 
 /// Returns the edits that remove the negations in pairs, so that `!!!x` becomes `!x`.
-fn remove_pairs(chain: &[ChainedNegation<'_, '_>], condition: &Condition, text: &str) -> Vec<Edit> {
+fn remove_pairs(chain: &[ChainedNegation<'_, '_>], document: Document<'_>) -> Vec<Edit> {
+    let text = document.text();
     let (pairs, _unpaired) = chain.as_chunks();
 
     let mut edits = Vec::new();
@@ -86,7 +163,7 @@ fn remove_pairs(chain: &[ChainedNegation<'_, '_>], condition: &Condition, text: 
         // Only the parentheses between the two operators are removed. The operand may need its own.
         for &span in &outer.parentheses {
             // In native syntax, parentheses let an expression continue on the next line.
-            if condition.parsed.json || !spans_lines(text, span) {
+            if document.is_json() || !spans_lines(text, span) {
                 edits.extend(without_parentheses(text, span));
             }
         }

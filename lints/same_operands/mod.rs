@@ -1,62 +1,72 @@
 //! `same-operands`: both sides of an operator are the same expression.
 //!
 //! ```hcl
-//! where = source.size == source.size
-//! where = source.size == 1 && source.size == 1
+//! is_same  = var.size == var.size
+//! is_small = var.size == 1 && var.size == 1
 //! ```
 
+use crate::analysis::DocumentPass;
+use crate::condition::expr::{Expr, Kind};
+use crate::condition::{ConditionText, OPERATORS, Observation, visit_observations};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
+use crate::languages::Language;
 use crate::lint::declare_lint;
-use crate::rootform::condition::{Observation, Part};
-use crate::rootform::expression::{Binary, Expr, Operator};
 use crate::rootform::passes::{Source, SourcePass};
+use crate::syntax::document::Document;
 
 declare_lint! {
     name: "same-operands",
     group: Suspicious,
     summary: "operator with the same expression on both sides",
-    languages: [Rootform],
-    fix: Safe,
-    passes: [SourcePass(check)],
+    languages: [All],
+    fix: Either,
+    passes: [SourcePass(check_rootform), DocumentPass(check_document)],
 }
 
-fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    for condition in source.conditions() {
-        for observation in &condition.observations {
-            match observation {
-                Observation::SameOperands { expr, binary } => {
-                    out.push(self_comparison(source, expr, binary));
-                }
-                Observation::Repeated { first, part, operator } => {
-                    out.push(repeated_operand(source, first, part, *operator));
-                }
-                _ => {}
-            }
-        }
+fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    for observation in source.observations() {
+        out.extend(check(source.text(), observation));
     }
 }
 
-/// Creates the diagnostic for `a == a`. There is no fix, since the intended operand is not known.
-fn self_comparison(source: &Source, expr: &Expr, binary: &Binary) -> Diagnostic {
-    let operator = binary.operator.as_str();
-    let operand = source.quote(&binary.left);
-    let message = format!("both operands of `{operator}` are `{operand}`");
-    Diagnostic::new(NAME, expr.span, message).help("compare it with another value")
+fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    visit_observations(document, language, OPERATORS, |observation| {
+        out.extend(check(ConditionText::new(document), observation));
+    });
 }
 
-/// Creates the diagnostic for the second `a` in `a && b && a`.
-fn repeated_operand(
-    source: &Source,
-    first: &Expr,
-    repetition: &Part,
-    operator: Operator,
-) -> Diagnostic {
-    let operand = source.quote(repetition.expr);
-    let operator = operator.as_str();
-    let message = format!("operand `{operand}` of `{operator}` is repeated");
+fn check(text: ConditionText<'_>, observation: &Observation) -> Option<Diagnostic> {
+    match observation {
+        // `a == a` has no fix, since the intended operand is not known.
+        Observation::SameOperands { expr, binary } => {
+            let operator = binary.operator.as_str();
+            let operand = text.quote(&binary.left);
+            let message = format!("both operands of `{operator}` are `{operand}`");
+            Some(Diagnostic::new(NAME, expr.span, message).help("compare it with another value"))
+        }
+        // The second `a` in `a && b && a`.
+        Observation::Repeated { first, part: repetition, operator } => {
+            let operator = operator.as_str();
+            let operand = text.quote(repetition.expr);
+            let message = format!("operand `{operand}` of `{operator}` is repeated");
 
-    let diagnostic = Diagnostic::new(NAME, repetition.expr.span, message)
-        .related(first.span, "first occurrence");
-    source.without(diagnostic, repetition, "remove the repeated operand".to_owned(), Safety::Safe)
+            let diagnostic = Diagnostic::new(NAME, repetition.expr.span, message)
+                .related(first.span, "first occurrence");
+            let safety = removal_safety(first);
+            Some(text.with_removal(diagnostic, repetition, "remove the repeated operand", safety))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the safety of removing the repetition of an `operand`.
+///
+/// `var.a && var.a` converts a string to a bool, which `var.a` alone does not.
+const fn removal_safety(operand: &Expr) -> Safety {
+    match &operand.kind {
+        Kind::Paren(inner) => removal_safety(inner),
+        Kind::Traversal(_) => Safety::Unsafe,
+        _ => Safety::Safe,
+    }
 }

@@ -2,13 +2,14 @@
 
 use super::{EnabledPasses, Pass};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::FileId;
 use crate::languages::Family;
 use crate::languages::literal_json::literal_values;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::types::Type;
+use crate::types::{Marks, Type, TypeShape};
 use hcl_edit::expr::Expression;
 use std::cell::RefCell;
 use std::path::Path;
@@ -68,6 +69,23 @@ impl UnitContext<'_> {
         self.type_at(file, span).is_never_null() || self.unit.is_never_null(file, span, expression)
     }
 
+    /// Returns the safety of a fix that uses the value at a span in place of its conversion to a bool. Returns `None`
+    /// unless the value is a bool. The fix is unsafe if the value can be `null`, for which the conversion fails.
+    pub(crate) fn safety_as_bool(&self, file: FileId, span: Span) -> Option<Safety> {
+        let value = self.type_at(file, span);
+        // A deferred type, such as that of `each.value`, is only settled in a plan.
+        if !matches!(value.shape(), TypeShape::Bool(_)) || value.marks().has(Marks::DEFERRED) {
+            return None;
+        }
+        Some(if value.is_never_null() { Safety::Safe } else { Safety::Unsafe })
+    }
+
+    /// Returns the document of a file that [`Self::visit_values`] has visited.
+    pub(crate) fn document(&self, file: FileId) -> Document<'_> {
+        let file = self.files.iter().find(|member| member.index == file);
+        file.expect("only the files of the unit are visited").document
+    }
+
     /// See [`TypedUnit::is_single_instance`].
     pub(crate) fn is_single_instance(&self, address: &str) -> Option<bool> {
         self.unit.is_single_instance(address)
@@ -119,7 +137,9 @@ impl EnabledPasses {
         unit: &dyn TypedUnit,
     ) -> Vec<UnitDiagnostic> {
         self.of_type::<UnitPass>()
-            .filter(|(lint, _)| lint.languages.contains(&language))
+            .filter(|(lint, _)| {
+                lint.languages == [Family::All] || lint.languages.contains(&language)
+            })
             .flat_map(|(_, pass)| pass.run(files, unit))
             .collect()
     }

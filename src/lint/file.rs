@@ -6,7 +6,10 @@ use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::languages::literal_json::literal_values;
-use crate::lints::{constant_conditional, legacy_index};
+use crate::lints::{
+    constant_conditional, contradictory_comparisons, double_negation, legacy_index,
+    redundant_comparison, redundant_conditional, same_operands,
+};
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
 use crate::source::text::BOM;
@@ -191,7 +194,15 @@ fn remove_diagnostics_in_literals(
     path: &Path,
     diagnostics: &mut Vec<Diagnostic>,
 ) {
-    const ABOUT_EXPRESSIONS: [&str; 2] = [constant_conditional::NAME, legacy_index::NAME];
+    const ABOUT_EXPRESSIONS: [&str; 7] = [
+        constant_conditional::NAME,
+        contradictory_comparisons::NAME,
+        double_negation::NAME,
+        legacy_index::NAME,
+        redundant_comparison::NAME,
+        redundant_conditional::NAME,
+        same_operands::NAME,
+    ];
 
     if !document.is_json() {
         return;

@@ -2,7 +2,7 @@
 
 use super::lexer::lex;
 use super::literal::{decimal, is_trivia};
-use super::parse::unwrapped;
+use super::parse::{unwrapped, without_parentheses};
 use super::reach::visit_for_template_expr;
 use hcl_edit::expr::{
     BinaryOperator, Expression, ForExpr, FuncArgs, TraversalOperator, UnaryOperator,
@@ -148,13 +148,6 @@ impl Visit for FingerprintWriter<'_> {
     fn visit_binary_operator(&mut self, node: &Decorated<BinaryOperator>) {
         self.add(discriminant(node.value()));
     }
-}
-
-fn without_parentheses(mut expression: &Expression) -> &Expression {
-    while let Expression::Parenthesis(parenthesis) = expression {
-        expression = parenthesis.inner();
-    }
-    expression
 }
 
 /// Returns the strip markers (`~`) of the tags of an element, of which there are at most three.

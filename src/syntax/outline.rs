@@ -225,6 +225,8 @@ fn marks_word(kind: TokenKind) -> bool {
             | TokenKind::OpenDirective
             | TokenKind::DoubleColon
             | TokenKind::Question
+            | TokenKind::Colon
+            | TokenKind::Bang
     ) || kind.is_binary_operator()
 }
 

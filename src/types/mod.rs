@@ -16,6 +16,7 @@ mod constant;
 mod constraint;
 mod convert;
 mod display;
+mod failures;
 mod functions;
 mod index;
 mod infer;
@@ -47,6 +48,7 @@ pub(crate) use budget::StepBudget;
 pub(crate) use causes::{AnswerSettings, CauseTable, UnknownCause};
 pub(crate) use constraint::{TypeConstructor, declared_type};
 pub(crate) use convert::{PathKey, TypeMismatch, convert, is_known_to_fit};
+pub(crate) use failures::{FailureSearch, UnknownTypes};
 pub(crate) use functions::{
     FunctionProperty, FunctionSignature, FunctionTable, IpNetwork, STANDARD_FUNCTIONS,
     STANDARD_TABLE, TemplateSpans, check_template_file, decode_yaml, encode_json,

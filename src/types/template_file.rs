@@ -8,6 +8,7 @@ use super::infer::Inference;
 use super::scope::InferenceScope;
 use super::source::InferredValue;
 use crate::span::Span;
+use crate::syntax::document::ValueTree;
 use crate::syntax::duplicates::ObjectKeys;
 use crate::syntax::literal::span_of;
 use crate::syntax::recent_trees;
@@ -67,6 +68,17 @@ impl TemplateFile {
         let is_one_interpolation = only_interpolation.is_some();
         let start_in_heredoc = heredoc.tokens.first().map_or(0, |opening| opening.span.end);
         Self { text, start_in_heredoc, excerpt, is_one_interpolation, tree }
+    }
+
+    /// Returns the tree of its directives and interpolations, unless it has a syntax error or is not read.
+    pub(crate) fn tree(&self) -> Option<ValueTree<'_>> {
+        let Ok(Some(expression)) = &self.tree else { return None };
+        Some(ValueTree::of_parsed(self.source(), expression))
+    }
+
+    /// Returns `LINE:COLUMN` in the file for a span in [`Self::tree`].
+    pub(crate) fn position_of(&self, span: Span) -> String {
+        self.line_and_column(self.span_in_heredoc(span))
     }
 
     /// Infers its expressions, for a scope that observes them.

@@ -2,17 +2,15 @@
 //! Shared by the lints about conditions.
 
 use super::{Source, removal};
+use crate::condition::ConditionText;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
-use crate::rootform::condition::{Observation, Part, Term, is_independent, review};
+use crate::rootform::condition::{Observation, is_independent, review};
 use crate::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
 use crate::rootform::model::{Field, File};
 use crate::rootform::typing::MAX_BYTES;
 use crate::schema::removal::removal as without_item;
 use crate::span::Span;
-use crate::syntax::document::Document;
-use crate::syntax::json::JsonString;
-use crate::text::shorten;
 use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
 
@@ -39,18 +37,6 @@ pub struct Condition<'a, 't> {
     pub parsed: &'a ParsedExpr<'t>,
     /// The suspicious parts.
     pub observations: Vec<Observation<'a, 't>>,
-}
-
-/// Returns the source at `span` for a message: on one line, shortened, and without the escapes of a
-/// JSON string.
-pub fn quote(document: Document<'_>, span: Span) -> String {
-    let text = document.text();
-    let source = text.get(span.range()).unwrap_or_default();
-    if document.is_json() && source.contains('\\') && span.start > 0 {
-        let string = Span { start: span.start - 1, end: span.end + 1 };
-        return shorten(&JsonString { span: string, escaped: true }.value(text));
-    }
-    shorten(source)
 }
 
 impl<'a, 't> Condition<'a, 't> {
@@ -95,56 +81,22 @@ impl<'a, 't> Source<'a, 't> {
         self.conditions.0.get_or_init(|| valid_conditions(self.file))
     }
 
+    /// Returns the suspicious parts of all conditions.
+    pub(crate) fn observations(&self) -> impl Iterator<Item = &Observation<'a, 't>> {
+        self.conditions().iter().flat_map(|condition| &condition.observations)
+    }
+
+    /// Returns the text of the source, to quote and edit its conditions.
+    pub(crate) const fn text(&self) -> ConditionText<'t> {
+        ConditionText::new(self.document)
+    }
+
     /// Returns the source of `expr` for a message.
     pub fn quote(&self, expr: &Expr) -> String {
-        quote(self.document, expr.span)
+        self.text().quote(expr)
     }
 
-    /// Returns a part of a condition for a message, with the negation that applies to it.
-    pub fn said(&self, term: &Term) -> String {
-        let text = self.quote(term.expr);
-        if !term.negated {
-            return text;
-        }
-
-        match term.expr.kind {
-            Kind::Binary(_) => format!("!({text})"),
-            _ => format!("!{text}"),
-        }
-    }
-
-    /// Adds a fix to `diagnostic` that removes a part of its condition, with this `title`. It
-    /// is unsafe if the part contains comments, which are preserved. If they cannot be, the title
-    /// becomes the help.
-    pub fn without(
-        &self,
-        diagnostic: Diagnostic,
-        part: &Part,
-        title: String,
-        safety: Safety,
-    ) -> Diagnostic {
-        self.replaced(diagnostic, part.removal, "", title, safety)
-    }
-
-    /// Like [`Source::without`], but replaces the source at `span` with `text`.
-    pub fn replaced(
-        &self,
-        diagnostic: Diagnostic,
-        span: Span,
-        text: &str,
-        title: String,
-        safety: Safety,
-    ) -> Diagnostic {
-        let Some((edit, moves_comments)) = removal::keeping_comments(self.document, span, text)
-        else {
-            return diagnostic.help(title);
-        };
-
-        let safety = if moves_comments { Safety::Unsafe } else { safety };
-        diagnostic.fix(Fix { message: title, safety, edits: vec![edit] })
-    }
-
-    /// Like [`Source::without`], but removes a whole attribute. It is also unsafe if comments
+    /// Adds a fix to `diagnostic` that removes a whole attribute. It is unsafe if comments
     /// around the attribute could end up next to another attribute.
     pub fn without_attribute(
         &self,

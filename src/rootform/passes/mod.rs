@@ -7,7 +7,8 @@ mod explanation;
 mod one_line;
 pub mod removal;
 
-pub use condition::{Condition, ConditionKind, Conditions, quote};
+pub use crate::condition::quote;
+pub use condition::{Condition, ConditionKind, Conditions};
 pub use explanation::without_comment;
 
 use super::bodies::{SourceBody, bodies};

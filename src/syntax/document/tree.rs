@@ -68,6 +68,12 @@ impl<'t> ValueTree<'t> {
         }
     }
 
+    /// Returns the tree of an `expression` that was parsed from `source`, which is not in a file.
+    pub(crate) const fn of_parsed(source: &'t str, expression: &'t Expression) -> Self {
+        let origin = TreeOrigin::File { source: Cow::Borrowed(source), start: 0 };
+        Self { expression: TreeStorage::Cached(expression), origin }
+    }
+
     /// Parses an expression that is not in a file.
     pub(crate) fn of_text(source: &'t str) -> Option<Self> {
         Self::parse(TreeOrigin::File { source: source.into(), start: 0 })

@@ -18,6 +18,14 @@ pub fn unwrapped(expr: &Expression) -> &Expression {
     }
 }
 
+/// Removes the parentheses around a whole expression.
+pub(crate) fn without_parentheses(expr: &Expression) -> &Expression {
+    match expr {
+        Expression::Parenthesis(inner) => without_parentheses(inner.inner()),
+        _ => expr,
+    }
+}
+
 /// Returns the name that `.name` or `["name"]` selects.
 pub(crate) fn step_name(step: &TraversalOperator) -> Option<&str> {
     match step {

@@ -13,7 +13,7 @@ mod limits;
 mod simplify;
 
 pub use accessors::unwrapped;
-pub(crate) use accessors::{calls_any, key_name, keys, step_name};
+pub(crate) use accessors::{calls_any, key_name, keys, step_name, without_parentheses};
 
 use hcl_edit::expr::Expression;
 use hcl_edit::parser::{self, parse_expr};

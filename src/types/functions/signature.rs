@@ -58,6 +58,11 @@ impl FunctionSignature {
         self.is(FunctionProperty::Evaluated)
     }
 
+    /// Checks whether the result is always `true` or `false`. `tobool` is no test, since it passes `null` on.
+    pub(crate) fn is_test(&self) -> bool {
+        self.result == Type::BOOL && self.name != "tobool"
+    }
+
     pub(crate) fn is(&self, property: FunctionProperty) -> bool {
         self.properties.contains(&property)
     }

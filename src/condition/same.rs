@@ -1,8 +1,8 @@
 //! Comparison of expressions, independent of their layout.
 
+use super::expr::{Binary, Call, Expr, Kind, Step, StepKind, Traversal};
 use super::junction::direct_operands;
 use super::verdict::is_literal;
-use crate::rootform::expression::{Binary, Call, Expr, Kind, Step, StepKind, Traversal};
 use crate::syntax::escape::in_quotes;
 
 /// Checks whether `a` and `b` are the same expression, ignoring whitespace, comments, parentheses

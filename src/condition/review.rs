@@ -10,12 +10,12 @@
 //! tests, such as `source.a`, and its *verdict* says for which values of the subject it is true and false.
 
 use super::conjunction::Conjunction;
+use super::expr::{Binary, Expr, Kind, Operator};
 use super::junction::{ChainOperand, Part, chain_operands};
 use super::observation::{Observation, Term};
 use super::scope::ConditionScope;
 use super::verdict::{Verdict, known_values, verdict};
 use super::{constant, same};
-use crate::rootform::expression::{Binary, Expr, Kind, Operator};
 
 /// Returns the suspicious parts of the condition `expr`.
 ///

@@ -1,8 +1,8 @@
 //! Implications between conditions of different rules.
 
+use super::expr::{Expr, Kind, Operator};
 use super::junction::direct_operands;
 use super::{same, verdict};
-use crate::rootform::expression::{Expr, Kind, Operator};
 
 /// Checks whether `b` is true whenever `a` is true. Returns `false` if that is not certain.
 pub fn implies(a: &Expr, b: &Expr) -> bool {

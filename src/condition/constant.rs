@@ -1,7 +1,7 @@
 //! Conditions with the same result for all evidence.
 
+use super::expr::{Binary, Expr, Kind, Operator};
 use super::verdict::{is_length, verdict};
-use crate::rootform::expression::{Binary, Expr, Kind, Operator};
 
 /// Returns the value of `expr` if it is the same for all evidence.
 ///

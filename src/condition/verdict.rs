@@ -1,7 +1,7 @@
 //! Conditions on a single subject, described by the values for which they are true or false.
 
+use super::expr::{Binary, Call, Expr, Kind, Operator};
 use super::{Booleans, Integers, Strings, Values, same, spelling};
-use crate::rootform::expression::{Binary, Call, Expr, Kind, Operator};
 use std::mem;
 
 /// Returns the subject and the verdict of `expr`, or `None` if it has several subjects or a
@@ -13,6 +13,11 @@ pub fn verdict<'e, 't>(expr: &'e Expr<'t>) -> Option<(Subject<'e, 't>, Verdict<'
         Kind::Binary(binary) if binary.operator.is_logical() => junction_verdict(binary),
         Kind::Binary(binary) => comparison_verdict(binary),
         Kind::Call(call) if is_exists(call) => Some((Subject::Value(expr), Verdict::of_exists())),
+        // A value that is used as a condition, such as `var.enabled`. Rootform does not allow this.
+        Kind::Traversal(_) => {
+            let verdict = Verdict { holds: Values::boolean(true), fails: Values::boolean(false) };
+            Some((Subject::Value(expr), verdict))
+        }
         _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! Conditions of different rules that are true for the same resource.
 
+use super::expr::{Expr, Kind, Operator};
 use super::{Subject, Values, verdict};
-use crate::rootform::expression::{Expr, Kind, Operator};
 
 /// Maximum number of cases of a condition. Further cases are dropped, which can only hide an overlap.
 const MAX_CASES: usize = 16;

@@ -1,7 +1,7 @@
 //! Fast path for the most common conditions, which need no analysis.
 
+use super::expr::{Expr, Kind};
 use super::same;
-use crate::rootform::expression::{Expr, Kind};
 use smallvec::SmallVec;
 
 /// Checks whether `expr` only compares different paths with literals, as in

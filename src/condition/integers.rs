@@ -1,6 +1,6 @@
 //! Sets of 64-bit integers, stored as intervals.
 
-use crate::rootform::expression::Operator;
+use super::expr::Operator;
 
 /// Set of integers.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]

@@ -11,11 +11,11 @@
 //! `a || b` is `!(!a && !b)`. The operands and the scope of `||` are therefore negated, so that one set of
 //! rules is enough for both operators.
 
+use super::expr::{Expr, Operator};
 use super::junction::{ChainOperand, Part, Polarity};
 use super::observation::{Observation, Term};
 use super::scope::{ConditionScope, TermVerdict};
 use super::verdict::{Subject, Verdict};
-use crate::rootform::expression::{Expr, Operator};
 
 /// The operands of a chain that have a single subject each, negated if necessary so that `&&` joins them.
 pub(super) struct Conjunction<'e, 't> {

@@ -1,6 +1,6 @@
 //! Operands of chains of `&&` or `||`, also inside of parentheses and negations.
 
-use crate::rootform::expression::{Binary, Expr, Kind, Operator};
+use super::expr::{Binary, Expr, Kind, Operator};
 use crate::span::Span;
 
 /// Operand that can be removed from its expression.

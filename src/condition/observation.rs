@@ -1,7 +1,7 @@
 //! The problems that [`review`](super::review()) finds in a condition.
 
+use super::expr::{Binary, Expr, Operator};
 use super::junction::Part;
-use crate::rootform::expression::{Binary, Expr, Operator};
 
 /// Problem in a condition. Each problem is reported once.
 #[derive(Clone, Debug)]

@@ -1,0 +1,254 @@
+//! The fixes that replace a conditional, a directive or a filter with the code that is used.
+
+use super::places::{ConstantCondition, DecidedConditional, ExpressionPosition};
+use super::template_edits;
+use crate::condition::{ConditionText, exact_span, quote};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Safety;
+use crate::eval::{Constant, Type, Value, evaluate};
+use crate::span::Span;
+use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::parse::without_parentheses;
+use crate::syntax::reach::visit_parts;
+use hcl_edit::expr::{Expression, ForExpr};
+use hcl_edit::template::IfDirective;
+
+/// Adds the fix for one constant condition. All spans are in the source of the tree, and each fix only deletes code.
+pub(super) struct ConditionFixer<'a> {
+    pub(super) document: Document<'a>,
+    pub(super) tree: &'a ValueTree<'a>,
+    pub(super) condition: &'a ConstantCondition<'a>,
+}
+
+impl ConditionFixer<'_> {
+    /// Replaces `true ? a : b` with `a`.
+    pub(super) fn keep_branch(
+        &self,
+        diagnostic: Diagnostic,
+        decided: &DecidedConditional<'_>,
+    ) -> Diagnostic {
+        let title = replacement_title(&quote(
+            self.document,
+            self.tree.span_in_file(self.span(decided.taken)),
+        ));
+        let safety =
+            if self.is_equivalent_to_branch(decided) { Safety::Safe } else { Safety::Unsafe };
+
+        // `"a-${true ? "b" : "c"}"` becomes `"a-b"`.
+        if let ExpressionPosition::Interpolated { template, interpolation } = decided.position
+            && let Some(deletions) =
+                template_edits::inline_string(self.tree, template, interpolation, decided.taken)
+        {
+            return self.with_deletions(diagnostic, &deletions, &title, safety);
+        }
+        if let Some(deletions) = self.unwrap_json_string(decided) {
+            return with_deletions_in_file(self.document, diagnostic, &deletions, &title, safety);
+        }
+
+        let bare_branch = without_parentheses(decided.taken);
+        let (whole, kept) = if self.needs_no_parentheses(bare_branch, decided.position) {
+            (self.span(decided.enclosed), self.span(bare_branch))
+        } else {
+            (self.span(decided.conditional), self.span(decided.taken))
+        };
+
+        // A heredoc must be followed by a line break.
+        let after = &self.tree.source()[whole.end as usize..];
+        if has_heredoc(decided.taken) && !after.is_empty() && !after.starts_with(['\n', '\r']) {
+            return diagnostic.help(title);
+        }
+        self.with_deletions(diagnostic, &around(whole, kept), &title, safety)
+    }
+
+    /// Replaces `%{ if true }a%{ else }b%{ endif }` with `a`.
+    pub(super) fn keep_text(
+        &self,
+        diagnostic: Diagnostic,
+        template: &Expression,
+        directive: &IfDirective,
+    ) -> Diagnostic {
+        const TITLE: &str = "replace the directive with the text that it produces";
+
+        let (taken, skipped) = template_edits::branches(directive, self.condition);
+        let Some(deletions) =
+            template_edits::resolve_directive(self.tree, template, directive, taken)
+        else {
+            return diagnostic.help(TITLE);
+        };
+
+        // A reference is a dependency and can make the text sensitive, even in a branch that is not taken.
+        let skips_code =
+            skipped.is_some_and(|branch| !branch.iter().all(|element| element.is_literal()));
+        let safety = if skips_code { Safety::Unsafe } else { self.safety_without_condition() };
+        self.with_deletions(diagnostic, &deletions, TITLE, safety)
+    }
+
+    /// Removes `if true` from a `for` expression. There is no fix for `if false`, which empties the result.
+    pub(super) fn remove_filter(&self, diagnostic: Diagnostic, for_expr: &ForExpr) -> Diagnostic {
+        if !self.condition.value {
+            return diagnostic.label("the result is always empty");
+        }
+
+        // The filter starts after the value, or after the `...` that groups the values.
+        let mut start = self.span(&for_expr.value_expr).end;
+        if for_expr.grouping {
+            let between = Span { start, end: self.condition.span.start };
+            let Some(position) = self.tree.source()[between.range()].find("...") else {
+                return diagnostic;
+            };
+            start += (position + "...".len()) as u32;
+        }
+
+        let filter = Span { start, end: self.condition.span.end };
+        self.with_deletions(
+            diagnostic,
+            &[filter],
+            "remove the condition",
+            self.safety_without_condition(),
+        )
+    }
+
+    /// For the JSON string `"${true ? \"a\" : \"b\"}"`, returns the spans in the file around `a`.
+    fn unwrap_json_string(&self, decided: &DecidedConditional<'_>) -> Option<[Span; 2]> {
+        if !self.document.is_json() || !matches!(decided.position, ExpressionPosition::Value) {
+            return None;
+        }
+
+        // With these characters, the content would mean something else outside of the quotes.
+        let string = without_parentheses(decided.taken);
+        let quoted = self.span(string);
+        if !string.is_str() || self.tree.source()[quoted.range()].contains(['\\', '$', '%']) {
+            return None;
+        }
+
+        let text = self.document.text();
+        let expression = self.tree.span_in_file(self.span(decided.enclosed));
+        let start = text[..expression.start as usize].trim_end().strip_suffix("${")?.len();
+        let rest = text[expression.end as usize..].trim_start().strip_prefix('}')?;
+
+        let content = self.tree.span_in_file(Span { start: quoted.start + 1, end: quoted.end - 1 });
+        Some(around(Span::new(start, text.len() - rest.len()), content))
+    }
+
+    /// Checks whether a branch can take the place of a conditional with all of its parentheses.
+    fn needs_no_parentheses(&self, branch: &Expression, position: ExpressionPosition<'_>) -> bool {
+        // Parentheses let an expression continue on the next line. Brackets do that themselves.
+        let has_brackets = branch.is_array() || branch.is_object() || branch.is_func_call();
+        if !has_brackets && self.tree.source()[self.span(branch).range()].contains('\n') {
+            return false;
+        }
+
+        let is_operation = branch.is_binary_op() || branch.is_unary_op() || branch.is_conditional();
+        match position {
+            ExpressionPosition::Value | ExpressionPosition::Interpolated { .. } => true,
+            ExpressionPosition::Key => branch.is_str(),
+            // `(a[*].b)[0]` is not `a[*].b[0]`.
+            ExpressionPosition::BeforeSteps => has_brackets || branch.is_variable(),
+            ExpressionPosition::Other => !is_operation,
+        }
+    }
+
+    /// Checks whether the branch that is taken has the same value, type, sensitivity and errors as the conditional.
+    fn is_equivalent_to_branch(&self, decided: &DecidedConditional<'_>) -> bool {
+        // Without parentheses, a name in a key is a string, and a longer reference is an error.
+        if matches!(decided.position, ExpressionPosition::Key) && !decided.enclosed.is_parenthesis()
+        {
+            return false;
+        }
+
+        // A reference gives its type and sensitivity to the result, and is a dependency, even in a branch that is
+        // not taken.
+        if has_names(self.condition.expression) || has_names(decided.skipped) {
+            return false;
+        }
+
+        // The result has a type to which both branches convert.
+        match self.value_of(decided.skipped) {
+            None => false,
+            Some(Value::Null(Type::Dynamic)) => true,
+            Some(Value::Bool(_) | Value::Number(_) | Value::String(_))
+                if is_string(decided.taken) =>
+            {
+                true
+            }
+            Some(_) if has_names(decided.taken) => false,
+            Some(_) => {
+                let branch_value = self.value_of(decided.taken);
+                branch_value.is_some() && branch_value == self.value_of(decided.enclosed)
+            }
+        }
+    }
+
+    /// Returns the safety of removing the condition. `false && var.enabled` still depends on the variable.
+    fn safety_without_condition(&self) -> Safety {
+        if has_names(self.condition.expression) { Safety::Unsafe } else { Safety::Safe }
+    }
+
+    fn with_deletions(
+        &self,
+        diagnostic: Diagnostic,
+        spans: &[Span],
+        title: &str,
+        safety: Safety,
+    ) -> Diagnostic {
+        let spans: Vec<Span> = spans.iter().map(|span| self.tree.span_in_file(*span)).collect();
+        with_deletions_in_file(self.document, diagnostic, &spans, title, safety)
+    }
+
+    fn value_of(&self, expression: &Expression) -> Option<Value> {
+        match evaluate(expression, self.tree.source()) {
+            Constant::Known(value) => Some(value),
+            Constant::NotConstant(_) | Constant::Error(_) => None,
+        }
+    }
+
+    fn span(&self, node: &impl hcl_edit::Span) -> Span {
+        exact_span(self.tree, node)
+    }
+}
+
+/// Returns the title of a fix that replaces a conditional with some `code`.
+pub(super) fn replacement_title(code: &str) -> String {
+    format!("replace the conditional with `{code}`")
+}
+
+/// Returns the parts of `whole` before and after `kept`.
+pub(super) const fn around(whole: Span, kept: Span) -> [Span; 2] {
+    [Span { start: whole.start, end: kept.start }, Span { start: kept.end, end: whole.end }]
+}
+
+fn with_deletions_in_file(
+    document: Document<'_>,
+    diagnostic: Diagnostic,
+    spans: &[Span],
+    title: &str,
+    safety: Safety,
+) -> Diagnostic {
+    let replacements: Vec<(Span, &str)> = spans.iter().map(|span| (*span, "")).collect();
+    ConditionText::new(document).with_replacements(diagnostic, &replacements, title, safety)
+}
+
+/// Checks whether an expression contains a reference or a call.
+fn has_names(expression: &Expression) -> bool {
+    has_part(expression, |part| part.is_variable() || part.is_func_call())
+}
+
+fn has_heredoc(expression: &Expression) -> bool {
+    has_part(expression, Expression::is_heredoc_template)
+}
+
+fn has_part(expression: &Expression, is_wanted: fn(&Expression) -> bool) -> bool {
+    let mut has_part = false;
+    visit_parts(expression, &mut |part, _| has_part |= is_wanted(part));
+    has_part
+}
+
+/// Checks whether an expression is a string, whatever it interpolates.
+fn is_string(expression: &Expression) -> bool {
+    match without_parentheses(expression) {
+        Expression::String(_) => true,
+        Expression::StringTemplate(template) => template.as_single_element().is_none(),
+        Expression::HeredocTemplate(heredoc) => heredoc.template.as_single_element().is_none(),
+        _ => false,
+    }
+}

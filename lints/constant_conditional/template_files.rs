@@ -1,0 +1,92 @@
+//! Conditions in the files that `templatefile` reads.
+//!
+//! A template is not a file of the run, and its text may have secrets. So a diagnostic is at the call, and only names
+//! the position of the condition.
+
+use super::places::visit_constant_conditions;
+use super::{NAME, useless_tests};
+use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
+use crate::span::Span;
+use crate::syntax::document::ValueTree;
+use crate::syntax::reach::visit_parts;
+use crate::terraform::pass::ModuleContext;
+use crate::types::TemplateFile;
+use foldhash::HashSet;
+use hcl_edit::expr::Expression;
+use std::path::Path;
+
+pub(super) fn check(context: &ModuleContext<'_>) {
+    // Several calls can read the same template.
+    let mut checked_templates = HashSet::default();
+
+    for (file, _) in context.module.configuration_files() {
+        let Some(document) = context.sources().valid_document(file) else { continue };
+
+        document.visit_trees_with(&["templatefile"], |tree| {
+            visit_parts(tree.expression(), &mut |part, _| {
+                let Some(argument) = path_argument(part) else { return };
+                let span = tree.span_of(argument);
+
+                if let Some(path) = find_template(context, file, span)
+                    && checked_templates.insert(path)
+                {
+                    for diagnostic in check_template(&context.files().get(path), path, span) {
+                        context.report(file, diagnostic);
+                    }
+                }
+            });
+        });
+    }
+}
+
+/// Returns `path` for `templatefile(path, variables)`.
+fn path_argument(expression: &Expression) -> Option<&Expression> {
+    let call = expression.as_func_call()?;
+    if call.name.is_namespaced() || call.name.name.as_str() != "templatefile" {
+        return None;
+    }
+    call.args.get(0)
+}
+
+/// Returns the file that inference has read for the path at `span`, unless that path depends on the inputs.
+fn find_template<'a>(context: &ModuleContext<'a>, file: FileId, span: Span) -> Option<&'a Path> {
+    let declaration = context.declaration_at(file, span)?;
+    let value = context.type_at(file, span);
+    let name = Path::new(value.as_path()?).file_name()?;
+
+    let mut paths = context
+        .typing()
+        .read_files
+        .iter()
+        .filter(|(reader, path)| *reader == declaration.id && path.ends_with(name))
+        .map(|(_, path)| path.as_path());
+
+    // One declaration can read several files with the same name.
+    let first_path = paths.next()?;
+    if paths.all(|path| path == first_path) { Some(first_path) } else { None }
+}
+
+/// Returns a diagnostic at `argument` for each constant condition in the template at `path`.
+fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<Diagnostic> {
+    let Some(tree) = template.tree() else { return Vec::new() };
+    let name = path.file_name().unwrap_or_default().display();
+
+    let mut diagnostics = Vec::new();
+    for (span, value) in constant_conditions(&tree) {
+        let position = template.position_of(span);
+        let message = format!("the condition at `{name}:{position}` is always {value}");
+        diagnostics.push(Diagnostic::new(NAME, argument, message));
+    }
+    diagnostics
+}
+
+/// Returns the span and the value of each constant condition in a tree.
+fn constant_conditions(tree: &ValueTree<'_>) -> Vec<(Span, bool)> {
+    let mut conditions = Vec::new();
+    visit_constant_conditions(tree, &mut |condition| {
+        conditions.push((condition.span, condition.value))
+    });
+    conditions.extend(useless_tests::find(tree).iter().map(|test| (test.span, test.value)));
+    conditions
+}

@@ -1,0 +1,126 @@
+//! Tests of a value that have the same result for every value. They get no fix, since another test was meant.
+//!
+//! ```hcl
+//! a = var.stage != "dev" || var.stage != "prod"
+//! b = length(var.zones) >= 0
+//! c = can(contains(["dev", "prod"], var.stage))
+//! ```
+
+use super::places::constant_comparisons;
+use super::{NAME, always};
+use crate::analysis::UnitContext;
+use crate::condition::expr::{Kind, Operator};
+use crate::condition::{Observation, Term, is_boolean, is_independent, review, visit_conditions};
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use crate::syntax::document::ValueTree;
+use crate::syntax::reach::visit_parts;
+use crate::types::{FailureSearch, STANDARD_FUNCTIONS, UnknownTypes};
+use hcl_edit::expr::Expression;
+
+/// A comparison or a chain of `||` that has the same result for every value.
+pub(super) struct UselessTest {
+    pub(super) span: Span,
+    pub(super) value: bool,
+    kind: UselessTestKind,
+}
+
+enum UselessTestKind {
+    /// `length(x) >= 0`
+    NegativeLength,
+    /// `x != "a" || x != "b"`
+    Inequalities,
+    /// `x > 3 || x < 5`
+    OtherAlternatives,
+}
+
+impl UselessTest {
+    pub(super) fn diagnostic(&self) -> Diagnostic {
+        let diagnostic = Diagnostic::new(NAME, self.span, always(self.value));
+        match self.kind {
+            UselessTestKind::NegativeLength => diagnostic
+                .label("a length is never negative")
+                .help("to test for elements, write `length(…) > 0`"),
+            UselessTestKind::Inequalities => diagnostic
+                .label("a value cannot be equal to two different values")
+                .help("to exclude each of the values, write `&&` in place of `||`"),
+            UselessTestKind::OtherAlternatives => diagnostic
+                .label("one of the operands is true for every value")
+                .help("compare with other values, or write `&&` in place of `||`"),
+        }
+    }
+}
+
+/// Returns the useless tests in a tree, apart from the calls of `can`.
+pub(super) fn find(tree: &ValueTree<'_>) -> Vec<UselessTest> {
+    let mut tests = Vec::new();
+
+    visit_conditions(tree, &mut |condition, reach| {
+        // `can(length(x) >= 0)` is a way to test whether `x` has a length at all.
+        if reach.is_caught || is_independent(condition) {
+            return;
+        }
+
+        for (comparison, value) in constant_comparisons(condition) {
+            tests.push(UselessTest {
+                span: comparison.span,
+                value,
+                kind: UselessTestKind::NegativeLength,
+            });
+        }
+
+        for observation in review(condition) {
+            let Observation::Always { whole, of: alternatives } = observation else { continue };
+            let kind = if alternatives.iter().all(is_inequality) {
+                UselessTestKind::Inequalities
+            } else {
+                UselessTestKind::OtherAlternatives
+            };
+            tests.push(UselessTest { span: whole.span, value: true, kind });
+        }
+    });
+    tests
+}
+
+fn is_inequality(term: &Term) -> bool {
+    let Kind::Binary(comparison) = &term.expr.kind else { return false };
+    comparison.operator == if term.negated { Operator::Equal } else { Operator::NotEqual }
+}
+
+/// Reports each `can(test)` whose test only fails for `null`. It is true even if the test is false.
+pub(super) fn check_calls_of_can(context: &UnitContext<'_>) {
+    context.visit_values(&["can"], |file, tree| {
+        let search = FailureSearch {
+            tree,
+            functions: &STANDARD_FUNCTIONS,
+            type_at: &|span| context.type_at(file, span),
+            // `can(aws_vpc.main.id != "")` may test whether the resource has the attribute.
+            is_resource: &|_, _| false,
+            unknown_types: UnknownTypes::MayNotFit,
+        };
+
+        visit_parts(tree.expression(), &mut |part, _| {
+            if let Some(test) = argument_of_can(part)
+                && is_boolean(test)
+                && !search.may_fail(test)
+            {
+                let diagnostic = Diagnostic::new(
+                    NAME,
+                    tree.span_of(part),
+                    "`can` ignores the result of this test",
+                )
+                .label("this is true even if the test is false")
+                .help("remove `can`, or write `try(…, false)` if the value can be `null`");
+                context.report(file, diagnostic);
+            }
+        });
+    });
+}
+
+fn argument_of_can(expression: &Expression) -> Option<&Expression> {
+    let call = expression.as_func_call()?;
+    if call.name.is_namespaced() || call.name.name.as_str() != "can" {
+        return None;
+    }
+    call.args.get(0)
+}

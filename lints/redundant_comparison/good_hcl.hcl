@@ -1,0 +1,2 @@
+is_gold  = var.tier != null && var.tier == "gold"
+is_small = var.size > 0 && var.size < 10

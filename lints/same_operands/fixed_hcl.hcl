@@ -1,0 +1,2 @@
+is_same   = var.size == var.size
+is_single = var.size == 1

@@ -53,20 +53,18 @@ fn check(text: ConditionText<'_>, observation: &Observation) -> Option<Diagnosti
 
             let diagnostic = Diagnostic::new(NAME, repetition.expr.span, message)
                 .related(first.span, "first occurrence");
-            let safety = removal_safety(first);
+
+            // `var.a && var.a` converts a string to a bool, which `var.a` alone does not. And in `!!var.a && var.a`,
+            // only the second operand accepts `null`.
+            let has_plain_value = is_plain_value(first) || is_plain_value(repetition.expr);
+            let safety = if has_plain_value { Safety::Unsafe } else { Safety::Safe };
             Some(text.with_removal(diagnostic, repetition, "remove the repeated operand", safety))
         }
         _ => None,
     }
 }
 
-/// Returns the safety of removing the repetition of an `operand`.
-///
-/// `var.a && var.a` converts a string to a bool, which `var.a` alone does not.
-const fn removal_safety(operand: &Expr) -> Safety {
-    match &operand.kind {
-        Kind::Paren(inner) => removal_safety(inner),
-        Kind::Traversal(_) => Safety::Unsafe,
-        _ => Safety::Safe,
-    }
+/// Checks whether an operand is a value such as `var.a`, and not the result of an operator.
+fn is_plain_value(operand: &Expr) -> bool {
+    matches!(operand.bare().kind, Kind::Traversal(_))
 }

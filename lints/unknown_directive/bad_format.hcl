@@ -2,12 +2,12 @@
 ports = [80,  8080]
 
 # rf-fmt: off
-hosts = ["a",  "b"] # rf-fmt: skip the columns
+hosts = ["a",  "b", /* rf-fmt: skip */ "c"]
 
 service "web" {
   tags = {
-    # rf-fmt: skip
     team  = "network"
+    # rf-fmt: skip
   }
   # rf-fmt:
 

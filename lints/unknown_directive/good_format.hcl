@@ -10,3 +10,9 @@ service "web" {
   /* rf-fmt: skip */
   name =  "b"
 }
+
+limits = {
+  # rf-fmt: skip
+  cpu    = [  1,   2]
+  memory = [256, 512] # rf-fmt: skip
+}

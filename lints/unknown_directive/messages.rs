@@ -84,10 +84,10 @@ pub(crate) fn too_late(span: Span, directive: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, message).help(help)
 }
 
-/// Reports a `rf-fmt: skip` that is not directly above an item.
+/// Reports a `rf-fmt: skip` that is neither directly above code nor at the end of its line.
 pub(crate) fn misplaced_skip(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`rf-fmt: skip` has no effect here")
-        .help("move it to the line above an attribute or a block")
+        .help("move it directly above an attribute, a block or a key, or to the end of its line")
         .warning()
 }
 

@@ -6,6 +6,7 @@ use crate::syntax::literal::{is_trivia, trimmed};
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
+use std::cell::OnceCell;
 use std::ops::Range;
 
 /// A text with its tokens and its outline.
@@ -17,6 +18,8 @@ pub(super) struct TokenDocument<'a> {
     pub(super) outline: &'a Outline,
     /// The line break of the first line, which new lines also get.
     pub(super) line_break: &'static str,
+    /// See [`Self::skipped_lines`].
+    skipped_lines: OnceCell<Vec<Range<usize>>>,
 }
 
 impl<'a> TokenDocument<'a> {
@@ -27,6 +30,7 @@ impl<'a> TokenDocument<'a> {
             tokens: &reader.tokens,
             outline: &reader.outline,
             line_break: line_break(text),
+            skipped_lines: OnceCell::new(),
         }
     }
 
@@ -69,13 +73,38 @@ impl<'a> TokenDocument<'a> {
         item.is_block() && self.tokens[item.tokens()].iter().any(has_line_break)
     }
 
+    /// Returns the tokens of each run of lines that `rf-fmt: skip` keeps unchanged, in the order of the text.
+    pub(super) fn skipped_lines(&self) -> &[Range<usize>] {
+        self.skipped_lines.get_or_init(|| skip::find_skipped_lines(self.text, self.tokens))
+    }
+
+    /// Checks whether all lines of an item are skipped.
+    #[inline]
+    pub(super) fn is_skipped(&self, item: usize) -> bool {
+        let item = self.outline.item(item);
+        self.skipped_lines_from(item.name)
+            .is_some_and(|lines| lines.start <= item.name && item.end <= lines.end)
+    }
+
+    /// Checks whether one of `tokens` is in a skipped line.
+    pub(super) fn has_skipped_token(&self, tokens: Range<usize>) -> bool {
+        self.skipped_lines_from(tokens.start).is_some_and(|lines| lines.start < tokens.end)
+    }
+
+    /// Returns the first run of skipped lines that contains `token` or comes after it.
+    #[inline]
+    fn skipped_lines_from(&self, token: usize) -> Option<&Range<usize>> {
+        let runs = self.skipped_lines();
+        runs.get(runs.partition_point(|lines| lines.end <= token))
+    }
+
     /// Returns the `items` that are neither skipped nor inside of a skipped block.
     pub(super) fn unskipped(&self, items: Range<usize>) -> impl Iterator<Item = usize> {
         let mut next = items.start;
         std::iter::from_fn(move || {
             while next < items.end {
                 let item = next;
-                if !skip::is_skipped(self, item) {
+                if !self.is_skipped(item) {
                     next += 1;
                     return Some(item);
                 }

@@ -4,17 +4,25 @@
 //! # rf-fmt: skip
 //! matrix = [1, 0,
 //!           0, 1]
+//!
+//! ports = {
+//!   http  = [  80, 8080] # rf-fmt: skip
+//!   https = [443, 8443]
+//! }
 //! ```
 //!
-//! `rf-fmt: skip` in the comment lines directly above an item keeps the lines of the item unchanged.
+//! `rf-fmt: skip` applies to a line of code: the line that it ends, or else the line directly below its comment
+//! lines. That line stays unchanged, and so does everything in the brackets that it opens or closes. So the directive
+//! keeps a whole attribute, a whole block, or a key of an object with its value.
+//!
 //! `rf-fmt: skip-file` before the first item keeps the whole file unchanged.
 
 use super::document::TokenDocument;
 use super::layout::{Scratch, layout};
-use crate::syntax::comments;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::file_contains;
 use std::ops::Range;
 
 /// The prefix of all directives for the formatter.
@@ -61,45 +69,114 @@ pub(crate) fn skips_file(text: &str, tokens: &[Token]) -> bool {
         .any(|token| directive_in(*token, text) == Some(SkipScope::File))
 }
 
-/// Checks whether an item has `rf-fmt: skip` above it.
-#[inline]
-pub(super) fn is_skipped(doc: &TokenDocument, item: usize) -> bool {
-    let name = doc.outline.item(item).name;
+/// A `rf-fmt: skip` that has an effect.
+pub(crate) struct AppliedSkip {
+    /// The token of the comment.
+    pub(crate) comment: usize,
+    /// The first token of the line that it applies to.
+    line_start: usize,
+}
 
-    // Most items have no comment above them.
-    let follows_comment = match &doc.tokens[..name] {
-        [.., comment, Token { kind: TokenKind::Newline, .. }] | [.., comment] => {
-            comment.kind.is_comment()
+/// Returns each `rf-fmt: skip` that applies to a line of code, in the order of the text.
+pub(crate) fn applied_skips(text: &str, tokens: &[Token]) -> Vec<AppliedSkip> {
+    let is_skip = |token: usize| directive_in(tokens[token], text) == Some(SkipScope::Item);
+
+    let mut skips = Vec::new();
+    // The directives in the comment lines directly above the current line.
+    let mut comments_above = Vec::new();
+    let mut next_line = 0;
+    for line in tokens.split_inclusive(|token| token.kind.ends_line()) {
+        let line_start = next_line;
+        next_line += line.len();
+
+        let mut code = (line_start..next_line).filter(|&token| !is_trivia(tokens[token].kind));
+        let Some(first_code) = code.next() else {
+            if line[0].kind == TokenKind::Newline {
+                comments_above.clear();
+            } else if is_skip(line_start) {
+                comments_above.push(line_start);
+            }
+            continue;
+        };
+
+        // A comment above a closing bracket is not above an item or an element.
+        if tokens[first_code].kind.closes() {
+            comments_above.clear();
         }
-        [] => false,
-    };
-    follows_comment && has_directive_above(doc, name)
+
+        let last_code = code.next_back().unwrap_or(first_code);
+        let comments_after = (last_code + 1..next_line).filter(|&token| is_skip(token));
+        for comment in comments_above.drain(..).chain(comments_after) {
+            skips.push(AppliedSkip { comment, line_start });
+        }
+    }
+    skips
 }
 
-fn has_directive_above(doc: &TokenDocument, name: usize) -> bool {
-    let above = comments::above(doc.tokens, name)..name;
-    above.clone().any(|token| {
-        directive_in(doc.tokens[token], doc.text) == Some(SkipScope::Item)
-            && applies_to_item(doc.tokens, token, above.clone())
-    })
-}
-
-/// Checks whether a directive in the token `comment` applies to an item: the comment has to start a line above the
-/// item. `above` has all tokens from the comment lines directly above the item up to its name.
-pub(crate) fn applies_to_item(tokens: &[Token], comment: usize, above: Range<usize>) -> bool {
-    let starts_line = comment == 0 || tokens[comment - 1].kind.ends_line();
-    if !starts_line || !above.contains(&comment) {
-        return false;
+/// Returns the tokens of each run of skipped lines. The ranges are sorted, and do not overlap.
+pub(super) fn find_skipped_lines(text: &str, tokens: &[Token]) -> Vec<Range<usize>> {
+    // This only saves time: most files have no directive.
+    if !file_contains(text, MARK) {
+        return Vec::new();
     }
 
-    // A comment in the line of the item may follow the end of another item.
-    tokens[comment..above.end].iter().any(|token| token.kind.ends_line())
+    let mut runs: Vec<Range<usize>> = Vec::new();
+    for AppliedSkip { line_start, .. } in applied_skips(text, tokens) {
+        if runs.last().is_some_and(|run| run.contains(&line_start)) {
+            continue;
+        }
+
+        // A directive after a closing bracket also covers the earlier directives in the brackets.
+        let mut lines = with_bracketed_lines(tokens, line_start);
+        while let Some(earlier) = runs.last()
+            && lines.start < earlier.end
+        {
+            lines.start = lines.start.min(earlier.start);
+            runs.pop();
+        }
+        runs.push(lines);
+    }
+    runs
 }
 
-/// Applies the layout to all lines except the lines of skipped items. Returns `None` if that changes nothing.
+/// Returns the tokens of the line at `line_start`, and of all lines of the brackets that it opens or closes.
+fn with_bracketed_lines(tokens: &[Token], line_start: usize) -> Range<usize> {
+    let mut unclosed = 0_usize;
+    let mut unopened = 0_usize;
+
+    let mut end = line_start;
+    for token in &tokens[line_start..] {
+        match token.kind {
+            TokenKind::Newline if unclosed == 0 => break,
+            TokenKind::LineComment if unclosed == 0 => {
+                end += 1;
+                break;
+            }
+            kind if kind.opens_group() => unclosed += 1,
+            kind if kind.closes_group() && unclosed > 0 => unclosed -= 1,
+            kind if kind.closes_group() => unopened += 1,
+            _ => {}
+        }
+        end += 1;
+    }
+
+    let mut start = line_start;
+    for token in tokens[..line_start].iter().rev() {
+        match token.kind {
+            kind if kind.ends_line() && unopened == 0 => break,
+            kind if kind.closes_group() => unopened += 1,
+            kind if kind.opens_group() => unopened = unopened.saturating_sub(1),
+            _ => {}
+        }
+        start -= 1;
+    }
+    start..end
+}
+
+/// Applies the layout to all lines except the skipped lines. Returns `None` if that changes nothing.
 pub(super) fn lay_out_unskipped(doc: &TokenDocument, scratch: &mut Scratch) -> Option<String> {
     let laid_out = layout(doc.text, doc.tokens, scratch)?;
-    let skipped = skipped_lines(doc);
+    let skipped = doc.skipped_lines();
     if skipped.is_empty() {
         return Some(laid_out);
     }
@@ -114,7 +191,7 @@ pub(super) fn lay_out_unskipped(doc: &TokenDocument, scratch: &mut Scratch) -> O
     let laid_out_doc = TokenDocument::new(&laid_out, &reader);
     let mut out = String::with_capacity(laid_out.len());
     let mut copied_end = 0;
-    for lines in &skipped {
+    for lines in skipped {
         let replaced = line_bytes(&laid_out_doc, lines);
         out.push_str(&laid_out[copied_end..replaced.start]);
         out.push_str(&doc.text[line_bytes(doc, lines)]);
@@ -123,37 +200,6 @@ pub(super) fn lay_out_unskipped(doc: &TokenDocument, scratch: &mut Scratch) -> O
     out.push_str(&laid_out[copied_end..]);
 
     if out == doc.text { None } else { Some(out) }
-}
-
-/// Returns the tokens of the lines of each skipped item. An item inside of a skipped block is not listed again.
-pub(super) fn skipped_lines(doc: &TokenDocument) -> Vec<Range<usize>> {
-    let mut lines = Vec::new();
-    let mut item = 0;
-    while item < doc.outline.len() {
-        if is_skipped(doc, item) {
-            lines.push(with_comments_beside(doc.tokens, doc.outline.item(item).tokens()));
-            item = doc.outline.after(item);
-        } else {
-            item += 1;
-        }
-    }
-    lines
-}
-
-/// Extends the tokens of an `item` by the comments in its first and last line: `/* a */ b = 1 # c`.
-fn with_comments_beside(tokens: &[Token], item: Range<usize>) -> Range<usize> {
-    let Range { mut start, mut end } = item;
-    while start > 0 && tokens[start - 1].kind == TokenKind::BlockComment {
-        start -= 1;
-    }
-
-    for comment in tokens[item.end..].iter().take_while(|token| token.kind.is_comment()) {
-        end += 1;
-        if comment.kind.ends_line() {
-            break;
-        }
-    }
-    start..end
 }
 
 /// Returns the bytes of the tokens of some `lines`, with the first indentation and without the last line break.
@@ -175,7 +221,7 @@ mod tests {
         assert_eq!(reader.read(text), []);
 
         let doc = TokenDocument::new(text, &reader);
-        skipped_lines(&doc).iter().map(|lines| text[line_bytes(&doc, lines)].to_owned()).collect()
+        doc.skipped_lines().iter().map(|lines| text[line_bytes(&doc, lines)].to_owned()).collect()
     }
 
     #[test]
@@ -201,18 +247,27 @@ mod tests {
     }
 
     #[test]
+    fn skip_after_code_covers_the_brackets_of_its_line() {
+        for skipped in [
+            "a=1 # rf-fmt: skip",
+            "b {} /* more */ /* rf-fmt: skip */ # d",
+            "b { # rf-fmt: skip\n  a=1\n}",
+            "a = f([\n1, # rf-fmt: skip\n], [\n2\n]) # rf-fmt: skip",
+        ] {
+            assert_eq!(lines(&format!("x=1\n{skipped}\ny=1\n")), [skipped]);
+        }
+    }
+
+    #[test]
     fn misplaced_skip_has_no_effect() {
         for text in [
             "# rf-fmt: skip\n\na=1\n",
-            "a=1 # rf-fmt: skip\nb=1\n",
-            "a=1 # rf-fmt: skip\n",
-            "b { # rf-fmt: skip\n  a=1\n}\n",
+            "a = /* rf-fmt: skip */ 1\n",
+            "a = [\n  1,\n  # rf-fmt: skip\n]\n",
             "/* rf-fmt: skip */ a=1\n",
             "# rf-fmt: skipped\na=1\n",
             "# rf-fmt: skip\n\n# more\na=1\n",
             "/* more */ # rf-fmt: skip\na=1\n",
-            "b {} /* more */ /* rf-fmt: skip */ # d\na=1\n",
-            "c=1 /* rf-fmt: skip */\na=1\n",
         ] {
             assert_eq!(lines(text), Vec::<String>::new(), "{text:?}");
         }

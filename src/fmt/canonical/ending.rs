@@ -2,7 +2,7 @@
 //! order mark.
 
 use crate::fmt::document::TokenDocument;
-use crate::fmt::skip::{line_bytes, skipped_lines};
+use crate::fmt::skip::line_bytes;
 use crate::sort;
 use crate::source::text::{LineEnding, has_bom, line_endings};
 use crate::syntax::token::TokenKind;
@@ -11,7 +11,7 @@ use std::ops::Range;
 
 /// Corrects the line breaks and the end of the text. Returns `None` if that changes nothing.
 ///
-/// Skipped items keep their line breaks. So do heredocs, whose line breaks are a part of their value.
+/// Skipped lines keep their line breaks. So do heredocs, whose line breaks are a part of their value.
 pub(super) fn normalize(doc: &TokenDocument) -> Option<String> {
     let normalized = if has_bom(doc.text) || has_mixed_line_breaks(doc.text) {
         let converted = convert_line_breaks(doc);
@@ -63,15 +63,19 @@ fn convert_line_breaks(doc: &TokenDocument) -> String {
 
 /// Returns the ranges of bytes whose line breaks stay. They are sorted, and do not overlap.
 fn verbatim_ranges(doc: &TokenDocument) -> Vec<Range<usize>> {
-    let skipped: Vec<_> = skipped_lines(doc).iter().map(|lines| line_bytes(doc, lines)).collect();
-
     let mut ranges = heredocs(doc);
-    ranges.retain(|heredoc| {
-        !skipped.iter().any(|item| item.start <= heredoc.start && heredoc.end <= item.end)
-    });
-    ranges.extend(skipped);
+    ranges.extend(doc.skipped_lines().iter().map(|lines| line_bytes(doc, lines)));
     sort::by_key(&mut ranges, |range| range.start);
-    ranges
+
+    // Skipped lines can contain a heredoc, and an interpolation in a heredoc can contain skipped lines.
+    let mut merged: Vec<Range<usize>> = Vec::new();
+    for range in ranges {
+        match merged.last_mut() {
+            Some(last) if range.start < last.end => last.end = last.end.max(range.end),
+            _ => merged.push(range),
+        }
+    }
+    merged
 }
 
 /// Returns the texts of the outermost heredocs, from the line after `<<EOT` up to the closing line.

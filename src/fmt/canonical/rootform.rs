@@ -9,7 +9,6 @@ use super::value::{AttributeValue, LineJoining};
 use crate::config::FmtStyle;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
-use crate::fmt::skip::is_skipped;
 use crate::rootform::grammar::STRUCTURE;
 use crate::schema::{BodyId, Value};
 use crate::syntax::literal::is_trivia;
@@ -41,7 +40,7 @@ impl ValuePasses<'_> {
             let name = doc.name(item);
             if doc.is_block(item) {
                 if let Some(inner) = declared.block(name)
-                    && !is_skipped(doc, item)
+                    && !doc.is_skipped(item)
                 {
                     self.edit_body(Some(item), inner.body, edits);
                 }
@@ -56,7 +55,7 @@ impl ValuePasses<'_> {
         if !self.may_change(doc.value(attribute), kind) {
             return;
         }
-        if is_skipped(doc, attribute) || self.suppressed.contains(doc, attribute) {
+        if self.suppressed.contains(doc, attribute) {
             return;
         }
 

@@ -1,6 +1,6 @@
 //! Values of attributes: runs passes over their trees, joins lines, and checks the meaning.
 //!
-//! A value stays unchanged if hcl-edit rejects it, or if its meaning would change.
+//! A value stays unchanged if one of its lines is skipped, if hcl-edit rejects it, or if its meaning would change.
 
 use super::meaning::{ParsedValue, ValueMeaning};
 use crate::diagnostic::edit::Edit;
@@ -39,6 +39,11 @@ impl AttributeValue<'_> {
         pass: impl FnOnce(&ParsedValue, &mut Vec<Edit>),
         edits: &mut Vec<Edit>,
     ) {
+        // A pass can join lines, which would change the code that a `rf-fmt: skip` in the value applies to.
+        if self.doc.has_skipped_token(self.doc.outline.item(self.attribute).tokens()) {
+            return;
+        }
+
         let Some(span) = span_if_any(self.doc.value(self.attribute)) else { return };
         let Some(value) = ParsedValue::parse(&self.doc.text[span.range()]) else { return };
 

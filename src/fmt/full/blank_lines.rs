@@ -4,7 +4,6 @@ use super::lines::CodeLine;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems};
-use crate::fmt::skip::skipped_lines;
 use crate::syntax::literal::is_trivia;
 
 pub(super) fn edits(doc: &TokenDocument, lines: &[CodeLine]) -> Vec<Edit> {
@@ -14,19 +13,11 @@ pub(super) fn edits(doc: &TokenDocument, lines: &[CodeLine]) -> Vec<Edit> {
     edits
 }
 
-/// Removes the surplus blank lines that are not in a skipped item.
+/// Removes the surplus blank lines that are not skipped.
 fn remove_surplus(doc: &TokenDocument, lines: &[CodeLine], edits: &mut Vec<Edit>) {
-    let surplus = surplus_lines(doc, lines);
-    if surplus.is_empty() {
-        return;
-    }
-
-    let skipped = skipped_lines(doc);
-    for line in surplus {
-        let line_break = line.tokens.start;
-        let next_skipped = skipped.get(skipped.partition_point(|item| item.end <= line_break));
-        if !next_skipped.is_some_and(|item| item.contains(&line_break)) {
-            edits.push(Edit::delete(doc.tokens[line_break].span));
+    for line in surplus_lines(doc, lines) {
+        if !doc.has_skipped_token(line.tokens.clone()) {
+            edits.push(Edit::delete(doc.tokens[line.tokens.start].span));
         }
     }
 }

@@ -14,7 +14,7 @@ pub(super) struct CodeLine {
     /// Its tokens, including the line break.
     pub(super) tokens: Range<usize>,
     /// Whether no line break may be added to it, because it has a comment, a heredoc or a string over
-    /// several lines, or because a directive applies to it.
+    /// several lines, or because it is skipped or another directive applies to it.
     pub(super) is_pinned: bool,
     /// Whether one of the [`NEXT_LINE_DIRECTIVES`] applies to the line after it.
     pub(super) pins_next: bool,
@@ -71,6 +71,8 @@ fn read_line(doc: &TokenDocument, start: usize) -> CodeLine {
             break;
         }
     }
+
+    is_pinned |= doc.has_skipped_token(start..end);
     CodeLine { tokens: start..end, is_pinned, pins_next }
 }
 

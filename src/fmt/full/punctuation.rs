@@ -29,7 +29,15 @@ pub(super) fn edits(attribute: &StyledAttribute) -> Vec<Edit> {
             _ => {}
         }
     }
+
+    edits.retain(|edit| !is_in_skipped_line(doc, edit));
     edits
+}
+
+/// Checks whether an edit changes a token of a skipped line, or adds a comma after such a token.
+fn is_in_skipped_line(doc: &TokenDocument, edit: &Edit) -> bool {
+    let token = doc.tokens.partition_point(|token| token.span.end < edit.span.end);
+    doc.has_skipped_token(token..token + 1)
 }
 
 /// Replaces each `:` with `=`, and removes the commas that do not separate two items in one line.

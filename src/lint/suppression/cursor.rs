@@ -6,9 +6,7 @@
 //! *Code* is any token but a comment or a line break. An *element* is an entry in brackets, such as `f(1, 2)` in
 //! `[f(1, 2), 3]`. Tokens are identified by their indexes.
 
-use crate::syntax::comments;
 use crate::syntax::token::{Token, TokenKind};
-use std::ops::Range;
 
 /// A cursor that moves forward through the tokens of a file.
 pub(super) struct TokenCursor<'a> {
@@ -72,8 +70,6 @@ struct SearchCache {
     end: Option<CachedCall<u32>>,
     /// The last call of [`TokenCursor::end_of_line_with_brackets`].
     line_end: Option<CachedCall<usize>>,
-    /// The last result of [`TokenCursor::comments_above`].
-    comments_above: Range<usize>,
 }
 
 /// The result of a search that has started at a token.
@@ -171,15 +167,6 @@ impl<'a> TokenCursor<'a> {
         let offset = self.tokens.get(last).map_or(text.len() as u32, |token| token.span.end);
         self.cache.end = Some(CachedCall { token: end, result: offset });
         offset
-    }
-
-    /// Returns the indexes of the tokens from the comment lines directly above an item up to its name.
-    /// `name` is the index of the name, and must not be 0.
-    pub(super) fn comments_above(&mut self, name: usize) -> Range<usize> {
-        if self.cache.comments_above.end != name {
-            self.cache.comments_above = comments::above(self.tokens, name)..name;
-        }
-        self.cache.comments_above.clone()
     }
 
     /// Checks whether the next code starts an element of the innermost open bracket.

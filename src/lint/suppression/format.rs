@@ -10,9 +10,9 @@ use crate::suggest::similar_name;
 /// The position of a `rf-fmt: skip`, which decides whether it has an effect.
 #[derive(Clone, Copy)]
 pub(super) enum SkipPlacement {
-    /// It applies to an item, or this is not known.
+    /// It applies to code, or this is not known.
     Valid,
-    /// It has no effect: it is after code on its line, in a value, or not directly above an item.
+    /// It has no effect: it is neither at the end of a line of code nor directly above one.
     Misplaced,
     /// It is in JSON.
     InJson,

@@ -23,7 +23,7 @@ use super::format::{self, SkipPlacement};
 use super::parse::AllowScope;
 use super::removal::remove_comment;
 use super::{Cover, Directives, parse, tflint};
-use crate::fmt::skip::{SkipScope, applies_to_item};
+use crate::fmt::skip::{AppliedSkip, SkipScope, applied_skips};
 use crate::span::Span;
 use crate::syntax::directives::CommentPosition;
 use crate::syntax::outline::{Item, Outline};
@@ -113,6 +113,8 @@ struct CoverLocator<'a> {
     cursor: TokenCursor<'a>,
     /// The offsets of all `\n`, which are computed on demand.
     line_breaks: OnceCell<Vec<usize>>,
+    /// The `rf-fmt: skip` comments that have an effect, which are computed on demand.
+    applied_skips: OnceCell<Vec<AppliedSkip>>,
 }
 
 impl<'a> CoverLocator<'a> {
@@ -123,6 +125,7 @@ impl<'a> CoverLocator<'a> {
             items: ItemCursor { outline, next: 0, stack: Vec::new() },
             cursor: TokenCursor::new(tokens),
             line_breaks: OnceCell::new(),
+            applied_skips: OnceCell::new(),
         }
     }
 
@@ -210,25 +213,16 @@ impl<'a> CoverLocator<'a> {
     }
 
     /// Returns whether a comment for the formatter has an effect.
-    fn skip_placement(&mut self, skip: SkipScope, comment: usize) -> SkipPlacement {
-        if skip == SkipScope::File {
-            let is_late = matches!(self.file_cover(comment), Cover::TooLate);
-            return if is_late { SkipPlacement::Misplaced } else { SkipPlacement::Valid };
-        }
-
-        let Some(next) = self.cursor.next_code(comment) else { return SkipPlacement::Misplaced };
-        if self.cursor.previous_code_on_line().is_some() || self.tokens[next].kind.closes() {
-            return SkipPlacement::Misplaced;
-        }
-
-        let is_valid = match self.items.starting_at(next) {
-            Some(item) => {
-                applies_to_item(self.tokens, comment, self.cursor.comments_above(item.name))
+    fn skip_placement(&self, skip: SkipScope, comment: usize) -> SkipPlacement {
+        let has_effect = match skip {
+            SkipScope::File => !matches!(self.file_cover(comment), Cover::TooLate),
+            SkipScope::Item => {
+                let skips =
+                    self.applied_skips.get_or_init(|| applied_skips(self.text, self.tokens));
+                skips.binary_search_by_key(&comment, |skip| skip.comment).is_ok()
             }
-            // Outside of attributes, code that does not start an item is a syntax error.
-            None => !self.items.is_in_attribute(comment),
         };
-        if is_valid { SkipPlacement::Valid } else { SkipPlacement::Misplaced }
+        if has_effect { SkipPlacement::Valid } else { SkipPlacement::Misplaced }
     }
 
     /// Returns the index of the line in which the token with the index `token` starts.

@@ -13,7 +13,6 @@ pub(super) use writer::sort_blocks;
 
 use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
-use crate::fmt::skip::is_skipped;
 
 /// The order of the items in one kind of body.
 pub(super) trait BodyOrder: Copy {
@@ -68,7 +67,7 @@ impl<O: BodyOrder> OrderedBlock<O> {
             return None;
         }
         let order = parent_order.inside(doc, index)?;
-        if is_skipped(doc, index) { None } else { Some(Self { index, order }) }
+        if doc.is_skipped(index) { None } else { Some(Self { index, order }) }
     }
 }
 
@@ -89,7 +88,7 @@ fn has_sorted_body(doc: &TokenDocument, block: OrderedBlock<impl BodyOrder>) -> 
     let mut previous = SortKey::default();
     for item in doc.outline.body(Some(block.index)) {
         let key = key_of(item);
-        if is_skipped(doc, item) {
+        if doc.is_skipped(item) {
             // The items after a skipped item are sorted on their own.
             previous = SortKey::default();
         } else if key < previous {

@@ -4,7 +4,6 @@ use super::{BodyOrder, OrderedBlock, SortKey};
 use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
-use crate::fmt::skip::is_skipped;
 use crate::sort;
 use std::ops::Range;
 
@@ -123,7 +122,7 @@ impl SortingWriter<'_> {
             items.push(MovableItem {
                 index,
                 key: key_of(index),
-                is_pinned: is_skipped(doc, index),
+                is_pinned: doc.is_skipped(index),
                 tokens: start..end,
                 blank_lines,
             });

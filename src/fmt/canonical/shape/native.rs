@@ -5,7 +5,6 @@ use crate::fmt::canonical::meaning::ValueMeaning;
 use crate::fmt::canonical::value::span_if_any;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, line_end};
-use crate::fmt::skip::is_skipped;
 use crate::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
 use crate::syntax::literal::is_trivia;
@@ -74,7 +73,7 @@ fn item_shape(
         ..ItemShape::default()
     };
 
-    if is_skipped(doc, index) {
+    if doc.is_skipped(index) {
         let source = &doc.text[item.span(doc.tokens).range()];
         shape.value.push(ValueMeaning::Code(source.to_owned()));
     } else if item.is_block() {

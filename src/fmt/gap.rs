@@ -2,14 +2,16 @@
 //!
 //! ```hcl
 //! a = 1 # This comment is in the last line of `a`, and not in a gap.
+//! # This comment is in the gap before `b`, but belongs to `a`.
 //!
-//! # This comment is in the gap before `b`.
+//! # This comment is in the same gap, and stands alone.
 //!
 //! # This comment is in the same gap, and attached to `b`.
 //! b = 2
 //! ```
 
 use super::document::TokenDocument;
+use crate::syntax::directives::applies_to_next_item;
 use crate::syntax::token::TokenKind;
 use std::ops::Range;
 
@@ -64,6 +66,14 @@ impl<'a> BodyItems<'a> {
         ItemGap { ends_body: true, ..self.gap_up_to(self.body.end) }
     }
 
+    /// Returns the gap after the item that was visited last.
+    pub(super) fn next_gap(&self) -> ItemGap {
+        match self.remaining.clone().next() {
+            Some(next) => self.gap_up_to(self.doc.outline.item(next).name),
+            None => self.last_gap(),
+        }
+    }
+
     fn gap_up_to(&self, end: usize) -> ItemGap {
         let starts_body = self.gap_start == self.body.start;
         ItemGap { tokens: self.gap_start..end, starts_body, ends_body: false }
@@ -113,6 +123,40 @@ impl ItemGap {
     /// Returns the token after the last blank line, where the comments start that are attached to the next item.
     pub(super) fn attached_start(&self, doc: &TokenDocument) -> usize {
         self.blank_lines(doc).last().map_or(self.tokens.start, |blank_line| blank_line + 1)
+    }
+
+    /// Returns the first token of the comments that must stay with the next item. These are its attached comments, or
+    /// everything from the paragraph of the first suppression, since a suppression applies across blank lines.
+    pub(super) fn bound_start(&self, doc: &TokenDocument) -> usize {
+        self.before(self.first_suppression(doc).unwrap_or(self.tokens.end)).attached_start(doc)
+    }
+
+    /// Returns the token after the comments that belong to the item above the gap: they touch that item, and have a
+    /// blank line or the end of the file below them. Without such comments, this is the start of the gap.
+    pub(super) fn trailing_end(&self, doc: &TokenDocument) -> usize {
+        let end = match self.blank_lines(doc).next() {
+            Some(blank_line) => blank_line,
+            None if self.tokens.end == doc.tokens.len() => self.tokens.end,
+            None => return self.tokens.start,
+        };
+
+        if self.starts_body || self.before(end).first_suppression(doc).is_some() {
+            return self.tokens.start;
+        }
+        end
+    }
+
+    pub(super) fn has_trailing_comments(&self, doc: &TokenDocument) -> bool {
+        self.trailing_end(doc) > self.tokens.start
+    }
+
+    /// Returns the gap without the comments that belong to the item above it.
+    pub(super) fn without_trailing_comments(&self, doc: &TokenDocument) -> Self {
+        Self { tokens: self.trailing_end(doc)..self.tokens.end, ..*self }
+    }
+
+    fn first_suppression(&self, doc: &TokenDocument) -> Option<usize> {
+        self.comments(doc).find(|&comment| applies_to_next_item(doc.tokens[comment].text(doc.text)))
     }
 
     /// Returns the part of the gap before `token`.

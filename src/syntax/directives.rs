@@ -16,6 +16,9 @@ use std::ops::Range;
 /// The prefix of all directives for the linter.
 pub(crate) const MARK: &str = "rf-lint:";
 
+/// The directives for the linter that apply to a whole file.
+const FILE_KEYWORDS: [&str; 2] = ["allow-file", "schema"];
+
 /// The starts of the directives of other tools, in lower case.
 const OTHER_PREFIXES: [&str; 11] = [
     "cspell:",
@@ -86,6 +89,15 @@ pub(crate) fn has_other_directive(comment: &str) -> bool {
     pieces(comment)
         .map(|word| word.trim_start_matches(['#', '/', '*']))
         .any(|word| CommentPartKind::starting_with(word) == CommentPartKind::OtherDirective)
+}
+
+/// Checks whether a comment may suppress diagnostics of `rf` or `tflint` in the next item. The directives for a whole
+/// file do not count.
+pub(crate) fn applies_to_next_item(comment: &str) -> bool {
+    let is_for_file = |directive: &str| {
+        FILE_KEYWORDS.iter().any(|keyword| directive.trim_start().starts_with(keyword))
+    };
+    comment.contains("tflint-ignore:") || !comment.split(MARK).skip(1).all(is_for_file)
 }
 
 /// A part of a comment. A new part starts at each directive, delimiter and line.

@@ -34,7 +34,8 @@ fn edit_body(doc: &TokenDocument, mut body: BodyItems, edits: &mut Vec<Edit>) {
     for BodyItem { index, gap, .. } in &mut body {
         let is_block = doc.is_multiline_block(index);
         let lacks_blank_line = if follows_block {
-            !gap.starts_with_blank_line(doc)
+            // The comments that belong to the block come before the blank line.
+            !gap.starts_with_blank_line(doc) && !gap.has_trailing_comments(doc)
         } else {
             // Before a block, a blank line anywhere among the comments is enough.
             is_block && !gap.starts_body && !gap.has_blank_line(doc)

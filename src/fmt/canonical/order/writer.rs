@@ -7,9 +7,6 @@ use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::sort;
 use std::ops::Range;
 
-/// Parts of the comments that suppress diagnostics in the next item, even across a blank line.
-const SUPPRESSIONS: [&str; 2] = ["rf-lint:", "tflint-ignore:"];
-
 /// Returns the text with these top-level `blocks` sorted, at any depth. `blank_lines` is the setting of the step
 /// that runs afterwards.
 pub(in crate::fmt::canonical) fn sort_blocks(
@@ -47,10 +44,12 @@ struct MovableItem {
     key: SortKey,
     /// Whether it is skipped, and so stays where it is.
     is_pinned: bool,
-    /// Its tokens, from the first comment that moves with it to the end of its last line.
+    /// Its tokens, from the first comment that moves with it to the end of its last line or its last comment.
     tokens: Range<usize>,
     /// The number of blank lines above `tokens` that move with it.
     blank_lines: usize,
+    /// Whether `tokens` end with comment lines. Without a blank line below, they would belong to the next item.
+    has_trailing_comments: bool,
 }
 
 impl SortingWriter<'_> {
@@ -63,25 +62,32 @@ impl SortingWriter<'_> {
         let mut items = self.movable_items(body, block.order);
         let (Some(first), Some(last)) = (items.first(), items.last()) else { return };
         let start = doc.line_start(first.tokens.start);
-        let end = doc.line_start(last.tokens.end);
+        let end_token = last.tokens.end;
 
         for run in items.split_mut(|item| item.is_pinned) {
             sort::by_key(run, |item| item.key);
         }
 
         self.copy_up_to(start);
-        let mut previous_group = None;
+        let mut previous: Option<&MovableItem> = None;
         for item in &items {
-            let blank_lines = match previous_group {
+            let blank_lines = match previous {
                 None => 0,
-                Some(group) if group == item.key.group => item.blank_lines,
-                Some(_) => 1,
+                Some(above) if above.key.group != item.key.group => 1,
+                Some(above) if above.has_trailing_comments => item.blank_lines.max(1),
+                Some(_) => item.blank_lines,
             };
             self.out.push_str(&doc.line_break.repeat(blank_lines));
             self.write_item(item, block.order);
-            previous_group = Some(item.key.group);
+            previous = Some(item);
         }
-        self.offset = end;
+
+        // The comments of the last item must not run into the comments at the end of the body.
+        let ends_with_comments = previous.is_some_and(|last| last.has_trailing_comments);
+        if ends_with_comments && doc.tokens[end_token].kind.is_comment() {
+            self.out.push_str(doc.line_break);
+        }
+        self.offset = doc.line_start(end_token);
     }
 
     fn write_item(&mut self, item: &MovableItem, parent_order: impl BodyOrder) {
@@ -97,13 +103,14 @@ impl SortingWriter<'_> {
         self.offset = end;
     }
 
-    fn movable_items(&self, body: BodyItems, order: impl BodyOrder) -> Vec<MovableItem> {
+    fn movable_items(&self, mut body: BodyItems, order: impl BodyOrder) -> Vec<MovableItem> {
         let doc = self.doc;
         let mut key_of = order.sort_keys(doc);
 
         let mut items = Vec::new();
         let mut follows_block = false;
-        for BodyItem { index, gap, end } in body {
+        while let Some(BodyItem { index, gap, end }) = body.next() {
+            let gap = gap.without_trailing_comments(doc);
             let start = first_moved_token(doc, &gap);
             let above = gap.before(start);
 
@@ -119,12 +126,14 @@ impl SortingWriter<'_> {
                 above.blank_lines(doc).count()
             };
 
+            let trailing_end = body.next_gap().trailing_end(doc);
             items.push(MovableItem {
                 index,
                 key: key_of(index),
                 is_pinned: doc.is_skipped(index),
-                tokens: start..end,
+                tokens: start..trailing_end,
                 blank_lines,
+                has_trailing_comments: trailing_end > end,
             });
             follows_block = doc.is_multiline_block(index);
         }
@@ -134,8 +143,8 @@ impl SortingWriter<'_> {
 
 /// Returns the first token of `gap` that moves with the item after it.
 ///
-/// All comments between two items move with the second item. At the start of a body, the comments above a blank line
-/// belong to the body, up to the first suppression:
+/// Between two items, all comments move with the second item, unless they belong to the first item. At the start of a
+/// body, the comments above a blank line belong to the body, up to the first suppression:
 ///
 /// ```hcl
 /// resource "aws_instance" "web" {
@@ -146,13 +155,8 @@ impl SortingWriter<'_> {
 /// }
 /// ```
 fn first_moved_token(doc: &TokenDocument, gap: &ItemGap) -> usize {
-    if !gap.starts_body {
-        return gap.comments(doc).next().unwrap_or(gap.tokens.end);
+    if gap.starts_body {
+        return gap.bound_start(doc);
     }
-
-    let suppression = gap.comments(doc).find(|&comment| {
-        let text = doc.tokens[comment].text(doc.text);
-        SUPPRESSIONS.iter().any(|mark| text.contains(mark))
-    });
-    gap.before(suppression.unwrap_or(gap.tokens.end)).attached_start(doc)
+    gap.comments(doc).next().unwrap_or(gap.tokens.end)
 }

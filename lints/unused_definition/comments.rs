@@ -12,14 +12,10 @@
 //! ```
 
 use crate::span::Span;
-use crate::syntax::comments::{looks_like_code, with_comments};
+use crate::syntax::comments::{FILE_HEADER_WORDS, is_ruler, looks_like_code, with_comments};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
-
-/// Words which show that the first comments of a file are about the whole file, in lower case.
-const FILE_HEADER_WORDS: [&str; 7] =
-    ["allow-file", "copyright", "ignore-file", "licence", "license", "schema(", "spdx"];
 
 /// Parts of the comments that tell a tool to ignore the next item. Such a comment must be removed with its
 /// item, or it would apply to the item after it.
@@ -226,11 +222,4 @@ fn next_item(tokens: &[Token], end: usize) -> Option<NextItem> {
         1 => NextItem::Adjacent,
         _ => NextItem::AfterBlankLine(*next),
     })
-}
-
-/// Checks whether a comment is a line that sets off the heading of a section, such as `# -----`.
-fn is_ruler(comment: &str) -> bool {
-    let comment = comment.trim_end();
-    let is_only_signs = comment.len() > 2 && comment.chars().all(|c| " #*-/=".contains(c));
-    is_only_signs || ["#####", "-----", "=====", "*****"].iter().any(|line| comment.contains(line))
 }

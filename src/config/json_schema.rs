@@ -3,7 +3,7 @@
 
 use super::decode::ALL_LANGUAGES;
 use super::lints::FIX;
-use super::style::{DEFAULT_LINE_WIDTH, LINE_WIDTHS, STYLE_NAMES};
+use super::style::{DEFAULT_LINE_WIDTH, LINE_WIDTHS, SORTABLE_BLOCKS, STYLE_NAMES};
 use super::{FmtSettings, LinkSettings, OptionDefault, OptionEntry};
 use crate::diagnostic::Level;
 use crate::languages;
@@ -105,6 +105,11 @@ fn fmt() -> Value {
         },
         "canonical-json": boolean("Give Rootform files in JSON the canonical form.", false),
         "terraform-order": boolean("Sort the items in Terraform blocks.", false),
+        "sort-blocks": described("The types of top-level Terraform blocks to sort by name.", json!({
+            "type": "array",
+            "items": {"enum": SORTABLE_BLOCKS},
+            "default": [],
+        })),
     });
     table("What `rf fmt` does beyond layout.", properties)
 }

@@ -25,7 +25,7 @@ pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind,
 
 pub(crate) use lints::LintTable;
 pub(crate) use loaded::{LintFile, LoadedConfig};
-pub(crate) use style::{BlankLines, FmtStyle};
+pub(crate) use style::{BlankLines, FmtStyle, SortedBlockTypes};
 
 use crate::languages::Language;
 use crate::span::Span;

@@ -11,6 +11,11 @@ pub(super) const LINE_WIDTHS: RangeInclusive<usize> = 10..=1000;
 /// The values that `style` can have.
 pub(super) const STYLE_NAMES: [&str; 2] = ["standard", "full"];
 
+/// The values that `sort-blocks` can contain: the top-level blocks of Terraform that have a name, and whose order has
+/// no meaning.
+pub(super) const SORTABLE_BLOCKS: [&str; 8] =
+    ["check", "data", "ephemeral", "module", "output", "provider", "resource", "variable"];
+
 /// All settings of the formatter, of which the public [`FmtSettings`] only have a part.
 #[derive(Clone, Copy)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
@@ -24,6 +29,8 @@ pub(crate) struct FmtStyle {
     pub(crate) canonical_json: bool,
     /// Whether the items in the blocks of Terraform are sorted.
     pub(crate) terraform_order: bool,
+    /// The types of the top-level blocks of Terraform that are sorted by name.
+    pub(crate) sort_blocks: SortedBlockTypes,
     /// Whether line breaks, commas and blank lines are formatted too.
     pub(crate) is_full: bool,
     /// The width above which the full style splits a line.
@@ -37,6 +44,26 @@ pub(crate) enum BlankLines {
     /// In each top-level block in which it moves an item, since the old blank lines no longer fit there.
     InSortedBlocks,
     Everywhere,
+}
+
+/// A set of the [`SORTABLE_BLOCKS`], with a flag for each of them.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct SortedBlockTypes([bool; SORTABLE_BLOCKS.len()]);
+
+impl SortedBlockTypes {
+    /// Returns the set of the [`SORTABLE_BLOCKS`] that are among `names`.
+    pub(super) fn new(names: &[&str]) -> Self {
+        Self(SORTABLE_BLOCKS.map(|block_type| names.contains(&block_type)))
+    }
+
+    pub(crate) fn is_empty(self) -> bool {
+        !self.0.contains(&true)
+    }
+
+    pub(crate) fn contains(self, block_type: &str) -> bool {
+        let position = SORTABLE_BLOCKS.iter().position(|name| *name == block_type);
+        position.is_some_and(|position| self.0[position])
+    }
 }
 
 impl Default for FmtStyle {
@@ -68,6 +95,7 @@ pub(super) struct FmtTable {
     pub(super) blank_lines: Option<bool>,
     pub(super) canonical_json: Option<bool>,
     pub(super) terraform_order: Option<bool>,
+    pub(super) sort_blocks: Option<SortedBlockTypes>,
 }
 
 /// The `fmt` of an override.
@@ -88,6 +116,7 @@ impl FmtTable {
             blank_lines: self.blank_lines.or(base.blank_lines),
             canonical_json: self.canonical_json.or(base.canonical_json),
             terraform_order: self.terraform_order.or(base.terraform_order),
+            sort_blocks: self.sort_blocks.or(base.sort_blocks),
         }
     }
 
@@ -107,6 +136,7 @@ impl FmtTable {
             blank_lines,
             canonical_json: self.canonical_json.unwrap_or(false),
             terraform_order: self.terraform_order.unwrap_or(false),
+            sort_blocks: self.sort_blocks.unwrap_or_default(),
             is_full,
             line_width: self.line_width.unwrap_or(DEFAULT_LINE_WIDTH),
         }

@@ -138,7 +138,7 @@ impl Formatter {
         Err(Rejection::Unstable)
     }
 
-    /// Applies what `terraform fmt` does to files of this form, and `terraform-order`.
+    /// Applies what `terraform fmt` does to files of this form, and then `terraform-order` and `sort-blocks`.
     fn format_standard(
         &mut self,
         text: &str,
@@ -150,8 +150,13 @@ impl Formatter {
             edited = terraform::format(text, &mut self.reader)?;
 
             if style.terraform_order {
-                let sorted = terraform::sort(edited.as_deref().unwrap_or(text), &mut self.reader)?;
-                edited = sorted.or(edited);
+                let current = edited.as_deref().unwrap_or(text);
+                edited = terraform::sort_items(current, &mut self.reader)?.or(edited);
+            }
+            if !style.sort_blocks.is_empty() {
+                let current = edited.as_deref().unwrap_or(text);
+                edited = terraform::sort_blocks(current, &mut self.reader, style.sort_blocks)?
+                    .or(edited);
             }
         }
 

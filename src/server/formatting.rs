@@ -31,7 +31,7 @@ pub(super) fn format_range(
     let document = session.document(&params.text_document)?;
     let span = document.positions.span(params.range);
     format_items(&document, span, |lines| {
-        document.project.formatted_text(&document.path, &document.text[lines], None)
+        document.project.formatted_items(&document.path, &document.text[lines])
     })
 }
 

@@ -5,6 +5,10 @@ use super::token::{Token, TokenKind};
 use crate::span::Span;
 use std::ops::Range;
 
+/// Words which show that the first comments of a file are about the whole file, in lower case.
+pub(crate) const FILE_HEADER_WORDS: [&str; 7] =
+    ["allow-file", "copyright", "ignore-file", "licence", "license", "schema(", "spdx"];
+
 /// Returns a text in native syntax without its comments. It may have syntax errors.
 pub(crate) fn without_comments(text: &str) -> String {
     // A text without these characters has no comments, and does not have to be lexed.
@@ -75,6 +79,18 @@ fn skip_block_comments_backwards(tokens: &[Token], mut index: usize) -> usize {
         index -= 1;
     }
     index
+}
+
+/// Checks whether a comment is a line that sets off the heading of a section, such as `# -----`.
+pub(crate) fn is_ruler(comment: &str) -> bool {
+    let comment = comment.trim_end();
+    (comment.len() > 2 && has_only_signs(comment))
+        || ["#####", "-----", "=====", "*****"].iter().any(|line| comment.contains(line))
+}
+
+/// Checks whether a comment has no text, such as `#` or `# ===`.
+pub(crate) fn has_only_signs(comment: &str) -> bool {
+    comment.trim_end().chars().all(|c| " #*-/=".contains(c))
 }
 
 /// Checks whether a comment has a line that looks like HCL, such as `# port = 80`, `# locals {` or `# ]`.

@@ -94,10 +94,17 @@ pub(crate) fn has_other_directive(comment: &str) -> bool {
 /// Checks whether a comment may suppress diagnostics of `rf` or `tflint` in the next item. The directives for a whole
 /// file do not count.
 pub(crate) fn applies_to_next_item(comment: &str) -> bool {
-    let is_for_file = |directive: &str| {
-        FILE_KEYWORDS.iter().any(|keyword| directive.trim_start().starts_with(keyword))
-    };
-    comment.contains("tflint-ignore:") || !comment.split(MARK).skip(1).all(is_for_file)
+    comment.contains("tflint-ignore:") || !comment.split(MARK).skip(1).all(starts_with_file_keyword)
+}
+
+/// Checks whether a comment may have a directive of `rf` or `tflint` for the whole file.
+pub(crate) fn applies_to_file(comment: &str) -> bool {
+    comment.contains("tflint-ignore-file:")
+        || comment.split(MARK).skip(1).any(starts_with_file_keyword)
+}
+
+fn starts_with_file_keyword(directive: &str) -> bool {
+    FILE_KEYWORDS.iter().any(|keyword| directive.trim_start().starts_with(keyword))
 }
 
 /// A part of a comment. A new part starts at each directive, delimiter and line.

@@ -1,10 +1,12 @@
 //! Decodes the settings of the formatter.
 
 use super::{ConfigDecoder, TomlValue};
-use crate::config::style::{DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, STYLE_NAMES};
+use crate::config::style::{
+    DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, SORTABLE_BLOCKS, STYLE_NAMES, SortedBlockTypes,
+};
 use toml::de::DeValue;
 
-const KEYS: [&str; 7] = [
+const KEYS: [&str; 8] = [
     "style",
     "line-width",
     "order",
@@ -12,6 +14,7 @@ const KEYS: [&str; 7] = [
     "blank-lines",
     "canonical-json",
     "terraform-order",
+    "sort-blocks",
 ];
 
 impl ConfigDecoder<'_> {
@@ -28,6 +31,7 @@ impl ConfigDecoder<'_> {
                 "blank-lines" => table.blank_lines = self.boolean(name, value),
                 "canonical-json" => table.canonical_json = self.boolean(name, value),
                 "terraform-order" => table.terraform_order = self.boolean(name, value),
+                "sort-blocks" => table.sort_blocks = Some(self.sorted_block_types(value)),
                 _ => self.report_unknown_key(key, place, &KEYS),
             }
         }
@@ -43,6 +47,25 @@ impl ConfigDecoder<'_> {
 
         self.report_unknown_word("style", &name.value, name.span, &STYLE_NAMES);
         None
+    }
+
+    fn sorted_block_types(&mut self, value: &TomlValue<'_>) -> SortedBlockTypes {
+        let strings = self.strings("sort-blocks", value);
+
+        let mut names = Vec::new();
+        for name in &strings {
+            if SORTABLE_BLOCKS.contains(&name.value.as_str()) {
+                names.push(name.value.as_str());
+            } else {
+                let message = format!("`sort-blocks` cannot sort `{}` blocks", name.value);
+                let help = format!(
+                    "use blocks of Terraform that have a name and can be in any order: `{}`",
+                    SORTABLE_BLOCKS.join("`, `")
+                );
+                self.report_with_help(name.span, message, help);
+            }
+        }
+        SortedBlockTypes::new(&names)
     }
 
     fn line_width(&mut self, value: &TomlValue<'_>) -> Option<usize> {

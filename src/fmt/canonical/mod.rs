@@ -197,7 +197,7 @@ impl RootformSteps<'_> {
         }
 
         self.sorted_blocks.extend(unsorted.iter().map(|block| block.index));
-        Some(order::sort_blocks(doc, &unsorted, self.style.blank_lines))
+        Some(order::sort_bodies(doc, &unsorted, self.style.blank_lines))
     }
 
     fn blank_line_edits(&self, doc: &TokenDocument) -> Vec<Edit> {

@@ -9,10 +9,12 @@ use super::passes::remove_wrapper;
 use super::suppressed::SuppressedValues;
 use super::value::{AttributeValue, LineJoining, gets_parentheses_in_terraform, span_if_any};
 use super::{Rejection, label};
+use crate::config::SortedBlockTypes;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::{apply_if_any, read_result};
 use crate::schema::Value;
+use crate::source::text::strip_bom;
 use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind};
@@ -35,8 +37,26 @@ pub(crate) fn format(text: &str, reader: &mut Reader) -> Result<Option<String>, 
 }
 
 /// Like [`format()`], for the order of the items in blocks.
-pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
-    let sorted = order::sort_file(&TokenDocument::new(text, reader), TerraformOrder::TopLevel);
+pub(crate) fn sort_items(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
+    sort_and_verify(text, reader, &|doc| order::sort_file(doc, TerraformOrder::TopLevel))
+}
+
+/// Like [`format()`], for the order of the top-level blocks of these `types`.
+pub(crate) fn sort_blocks(
+    text: &str,
+    reader: &mut Reader,
+    types: SortedBlockTypes,
+) -> Result<Option<String>, Rejection> {
+    sort_and_verify(text, reader, &|doc| order::sort_top_level(doc, types))
+}
+
+/// Applies `sort`, and checks that it has only moved lines, and that its result is stable.
+fn sort_and_verify(
+    text: &str,
+    reader: &mut Reader,
+    sort: &dyn Fn(&TokenDocument) -> String,
+) -> Result<Option<String>, Rejection> {
+    let sorted = sort(&TokenDocument::new(text, reader));
     if sorted == text {
         return Ok(None);
     }
@@ -47,7 +67,7 @@ pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Re
         return Err(Rejection::Meaning { item: String::new() });
     }
 
-    if order::sort_file(&TokenDocument::new(&sorted, reader), TerraformOrder::TopLevel) != sorted {
+    if sort(&TokenDocument::new(&sorted, reader)) != sorted {
         return Err(Rejection::Unstable);
     }
     Ok(Some(sorted))
@@ -55,7 +75,8 @@ pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Re
 
 /// Returns the lines that are not blank, which sorting only moves.
 fn sorted_lines(text: &str) -> Vec<&str> {
-    let mut lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
+    let mut lines: Vec<&str> =
+        strip_bom(text).lines().filter(|line| !line.trim().is_empty()).collect();
     lines.sort_unstable();
     lines
 }

@@ -15,7 +15,7 @@ use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
-use crate::config::{FILE_NAME, FmtSettings, FmtStyle};
+use crate::config::{FILE_NAME, FmtSettings, FmtStyle, SortedBlockTypes};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
@@ -110,7 +110,23 @@ impl Project {
     ) -> Option<String> {
         let file = self.file_at(path)?;
         let style = settings.map_or(file.style, FmtStyle::from);
+        self.formatted_in_style(file, text, style)
+    }
 
+    /// Like [`Self::formatted_text`], for some top-level items of the file. They keep their order, since `text` may
+    /// lack comments that have to move with them.
+    pub(crate) fn formatted_items(&self, path: &Path, text: &str) -> Option<String> {
+        let file = self.file_at(path)?;
+        let style = FmtStyle { sort_blocks: SortedBlockTypes::default(), ..file.style };
+        self.formatted_in_style(file, text, style)
+    }
+
+    fn formatted_in_style(
+        &self,
+        file: &ProjectFile,
+        text: &str,
+        style: FmtStyle,
+    ) -> Option<String> {
         let result = Formatter::default().format_in_style(text, file.entry.file_type, style);
         if self.skip_cause(file, text, &result).is_some() {
             return None;

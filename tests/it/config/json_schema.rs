@@ -48,6 +48,8 @@ fn json_schema_agrees_with_the_configuration_parser() {
         ("[fmt]\norder = false\nliterals = true", true),
         ("[fmt]\norder = 1", false),
         ("[fmt]\nstyle = \"full\"\nline-width = 10", true),
+        ("[fmt]\nsort-blocks = [\"variable\", \"output\"]", true),
+        ("[fmt]\nsort-blocks = [\"run\"]", false),
         ("[fmt]\nstyle = \"wide\"", false),
         ("[fmt]\nline-width = 9", false),
         ("[[overrides]]\nfiles = [\"a\"]\nfmt = { style = \"full\" }", true),

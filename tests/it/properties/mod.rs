@@ -25,6 +25,7 @@ mod report;
 mod repositories;
 mod schema_bundle;
 mod schema_json;
+mod sort_blocks;
 mod spelling;
 mod terraform_order;
 #[cfg(unix)]

@@ -89,6 +89,24 @@ fn only_the_items_in_a_range_are_formatted() {
 }
 
 #[test]
+fn blocks_in_a_range_are_not_sorted() {
+    let mut client = Client::new(&[("rf-lint.toml", "[fmt]\nsort-blocks = [\"variable\"]\n")]);
+    let text = "# rf-lint: allow(style)\n\nvariable \"b\" {}\nvariable   \"a\" {}\n";
+    client.open("a.tf", text);
+
+    let start = client.at("a.tf", "", "variable \"b\"")["position"].clone();
+    let end = client.at("a.tf", "\"a\" {}", "")["position"].clone();
+    let params = json!({
+        "textDocument": client.document("a.tf"),
+        "range": {"start": start, "end": end},
+        "options": {"tabSize": 2, "insertSpaces": true},
+    });
+    let edits = client.request("textDocument/rangeFormatting", params);
+    client.apply("a.tf", &edits);
+    assert_eq!(client.texts["a.tf"], text.replace("   ", " "));
+}
+
+#[test]
 fn the_outline_is_flat_unless_the_client_supports_trees() {
     let mut client = Client::new(&[]);
     client.open("a.hcl", TEXT);

@@ -1,15 +1,18 @@
 //! Sorts the items of bodies. Comments and blank lines move with their item.
 //!
-//! The [`BodyOrder`] of a language gives each item a key. Top-level items stay where they are. Skipped items also
-//! stay, and no other item moves past them.
+//! The [`BodyOrder`] of a language gives each item a key. Skipped items stay where they are, and no other item
+//! moves past them. Top-level items only move in [`top_level`], which sorts blocks by name.
 
+mod heading;
 mod rootform;
 mod terraform;
+mod top_level;
 mod writer;
 
 pub(super) use rootform::{RankAssigner, RootformOrder};
 pub(super) use terraform::TerraformOrder;
-pub(super) use writer::sort_blocks;
+pub(super) use top_level::sort_top_level;
+pub(super) use writer::sort_bodies;
 
 use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
@@ -43,7 +46,7 @@ pub(super) struct OrderedBlock<O> {
 /// Returns the text with all bodies sorted. `order` is the order of the top level.
 pub(super) fn sort_file(doc: &TokenDocument, order: impl BodyOrder) -> String {
     let blocks: Vec<_> = ordered_blocks(doc, None, order).collect();
-    sort_blocks(doc, &blocks, BlankLines::Nowhere)
+    sort_bodies(doc, &blocks, BlankLines::Nowhere)
 }
 
 /// Returns the top-level blocks in which an item has to move. `order` is the order of the top level.

@@ -20,6 +20,9 @@ use std::path::Path;
 /// The number of steps after `dependency` in `dependency.vpc.outputs.id`.
 const OUTPUT_STEPS: usize = 3;
 
+/// The release that removed `dependency.NAME.inputs`.
+const INPUTS_REMOVAL: MinorRelease = MinorRelease::new(0, 91);
+
 /// Checks a reference such as `dependency.vpc.outputs.id`. Resolves the reference if the type of the
 /// output is known.
 pub(super) fn check<'a>(
@@ -53,8 +56,8 @@ pub(super) fn check<'a>(
 
 /// Returns the diagnostic for the step `inputs` in `dependency.vpc.inputs`, in the file at `path`.
 fn unavailable_inputs(step: NamedStep<'_>, path: &Path, files: Files<'_>) -> Diagnostic {
-    let help = "Terragrunt 1.0 cannot read the inputs of a dependency; use an output";
-    let is_removed = required_version(path, files).is_at_least(MinorRelease::new(1, 0));
+    let help = "Terragrunt 0.91 and later cannot read the inputs of a dependency; use an output";
+    let is_removed = required_version(path, files).is_at_least(INPUTS_REMOVAL);
     unknown_symbol::unavailable(step.span, "inputs", help).at_most(Severity::error_if(is_removed))
 }
 

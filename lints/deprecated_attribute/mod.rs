@@ -21,6 +21,7 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::lint::declare_lint;
 use crate::migration;
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::tool::deprecations::check_backends;
 use foldhash::HashSet;
 
 declare_lint! {
@@ -37,6 +38,7 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
     indirect_reads::check(context);
+    check_backends(context, NAME);
 
     let mut diagnostics = migration::custom_deprecations(context, NAME);
     diagnostics.extend(modules::deprecated_uses(context));

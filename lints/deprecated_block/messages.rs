@@ -3,12 +3,17 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::messages::deprecated_attribute::{advice, deprecated};
-use crate::span::Span;
+use crate::span::{Name, Span};
 
 /// Reports a deprecated block. `text` is the deprecation message of the schema.
 pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {
     // The message is set afterwards, since `Diagnostic::new` would escape its line breaks.
     Diagnostic { message: deprecated("block", block_type, text), ..Diagnostic::new(NAME, span, "") }
+}
+
+/// Reports a label that selects a deprecated `noun`, as in `backend "swift"`.
+pub(crate) fn label(label: &Name<'_>, noun: &str, text: &str) -> Diagnostic {
+    Diagnostic::new(NAME, label.span, deprecated(noun, &label.text, text))
 }
 
 /// Reports a `noun`, such as "resource type", that a provider deprecates.

@@ -5,7 +5,7 @@
 //! ```
 //!
 //! The engine reports the deprecations in schemas, with the functions in `messages.rs`. For Terraform, the pass
-//! adds the fixes, and the migrations of the configuration.
+//! adds the fixes, the backends, and the migrations of the configuration.
 
 pub(crate) mod messages;
 
@@ -13,12 +13,13 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::lint::declare_lint;
 use crate::migration;
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::tool::deprecations::check_backends;
 
 declare_lint! {
     name: "deprecated-block",
     group: Deprecated,
     summary: "block that is marked as deprecated in the schema",
-    languages: [Terraform, Nomad, WithSchema],
+    languages: [Terraform, Nomad, Packer, WithSchema],
     fix: Unsafe,
     no_fix: "no replacement is known to be equivalent here",
     reported_for: File,
@@ -27,6 +28,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
+    check_backends(context, NAME);
 
     for UnitDiagnostic { file, diagnostic } in migration::custom_deprecations(context, NAME) {
         context.report(file, diagnostic);

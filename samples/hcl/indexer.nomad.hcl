@@ -140,7 +140,7 @@ job "search-indexer" {
       }
 
       vault {
-        policies = ["search-read"]
+        role = "search-read"
       }
 
       resources {

@@ -404,8 +404,12 @@ body {
             type        = bool
           }
           attribute "cron" {
-            description = "Single cron expression."
-            type        = string
+            description      = "Single cron expression."
+            deprecated       = "use `crons` instead"
+            deprecated_since = ["Nomad 1.6.2"]
+            replaced_by      = "crons"
+            converted_to     = "list"
+            type             = string
           }
           attribute "crons" {
             description = "Cron expressions."
@@ -473,6 +477,7 @@ body {
         body {
           attribute "policies" {
             description = "Policies of the token, before workload identities."
+            deprecated  = "Nomad 1.10 only has workload identities, whose policies come from a role in Vault"
             type        = list(string)
           }
           attribute "role" {
@@ -1395,8 +1400,11 @@ body {
                             type        = bool
                           }
                           attribute "enabled" {
-                            deprecated = "set the opposite value as disabled"
-                            type       = bool
+                            deprecated       = "set the opposite value as disabled"
+                            deprecated_since = ["Nomad 1.5.5"]
+                            replaced_by      = "disabled"
+                            converted_to     = "negation"
+                            type             = bool
                           }
                         }
                       }

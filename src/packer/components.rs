@@ -2,10 +2,12 @@
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{
-    attribute_group, conflicting_attributes, invalid_label, missing_attribute, wrong_type,
+    attribute_group, conflicting_attributes, deprecated_block, invalid_label, missing_attribute,
+    wrong_type,
 };
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
+use crate::schema::tool_deprecation::AffectedReleases;
 use crate::schema::{Body, BodyId};
 use crate::span::Name;
 use crate::table_checker::{TableChecker, TableItem};
@@ -33,6 +35,9 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
         report_misspelled_component(checker, block, label);
         return;
     };
+
+    report_deprecated_component(checker, block, label);
+    checker.check_deprecations_in(block, body(settings));
 
     let mut diagnostics = check_against_schema(checker, block, settings);
     diagnostics.extend(check_values(checker, block, settings));
@@ -82,6 +87,23 @@ fn report_misspelled_component(
     {
         let diagnostic = invalid_label::unknown_type(label, block.name(), Some(suggestion));
         checker.report_structure(block, diagnostic.warning());
+    }
+}
+
+/// Reports a component such as `data "hcp-packer-image"`, unless the template only allows releases that need it.
+fn report_deprecated_component(
+    checker: &mut TableChecker<'_>,
+    block: TableItem<'_>,
+    label: &Name<'_>,
+) {
+    if let Some(components) = components_for(block.name())
+        && let Some(deprecation) = components.tool_deprecation(&label.text)
+        && checker.affected_releases(deprecation) != AffectedReleases::None
+    {
+        checker.report_structure(
+            block,
+            deprecated_block::label(label, "component", &deprecation.text),
+        );
     }
 }
 

@@ -36,8 +36,16 @@ body {
           attribute "sbom_name" { type = string }
           attribute "auto_generate" { type = bool }
           attribute "scanner_args" { type = list(string) }
-          attribute "scanner_url" { type = string }
-          attribute "scanner_checksum" { type = string }
+          attribute "scanner_url" {
+            deprecated       = "it has no effect since Packer 1.15.4"
+            deprecated_since = ["Packer 1.15.4"]
+            type             = string
+          }
+          attribute "scanner_checksum" {
+            deprecated       = "it has no effect since Packer 1.15.4"
+            deprecated_since = ["Packer 1.15.4"]
+            type             = string
+          }
           attribute "scan_path" { type = string }
           attribute "execute_command" { type = string }
           attribute "elevated_user" { type = string }
@@ -259,7 +267,10 @@ body {
           attribute "ssh_certificate_file" { type = string }
           attribute "ssh_pty" { type = bool }
           attribute "ssh_timeout" { type = string }
-          attribute "ssh_wait_timeout" { type = string }
+          attribute "ssh_wait_timeout" {
+            deprecated = "use `ssh_timeout` instead"
+            type       = string
+          }
           attribute "ssh_agent_auth" { type = bool }
           attribute "ssh_disable_agent_forwarding" { type = bool }
           attribute "ssh_handshake_attempts" { type = number }
@@ -319,6 +330,8 @@ body {
       }
 
       block_header "hcp-packer-image" {
+        deprecated       = "use `hcp-packer-artifact` instead, which has other arguments and results"
+        deprecated_since = ["Packer 1.10.1"]
         body {
           attribute "bucket_name" {
             type     = string
@@ -333,6 +346,8 @@ body {
       }
 
       block_header "hcp-packer-iteration" {
+        deprecated       = "use `hcp-packer-version` instead, which has other arguments and results"
+        deprecated_since = ["Packer 1.10.1"]
         body {
           attribute "bucket_name" {
             type     = string

@@ -21,7 +21,7 @@ use crate::table_checker::{
     VARIABLE, failure, functions, is_default, uniform_object,
 };
 use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
-use crate::version::MinorRelease;
+use crate::version::{MinorRelease, VersionConstraint};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
@@ -143,8 +143,12 @@ impl ToolRules for PackerRules {
         files.aliases(item.path()).len() > 1
     }
 
+    fn allowed_versions(&self, paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
+        requirements::required_version(paths, files)
+    }
+
     fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {
-        requirements::required_version(paths, files).is_at_least(NEWEST.next())
+        self.allowed_versions(paths, files).is_at_least(NEWEST.next())
     }
 
     fn check(&self, checker: &mut TableChecker<'_>) {

@@ -92,8 +92,10 @@ body {
         max         = 255
       }
       attribute "labels" {
-        deprecated = "use `bucket_labels` instead"
-        type       = map(string)
+        deprecated       = "use `bucket_labels` instead"
+        deprecated_since = ["Packer 1.7.9"]
+        replaced_by      = "bucket_labels"
+        type             = map(string)
       }
       attribute "bucket_labels" {
         description = "Labels of the bucket."
@@ -126,9 +128,11 @@ body {
         type        = list(string)
       }
       block_header "hcp_packer_registry" {
-        description = "Where metadata of the build is published."
-        max_items   = 1
-        ref         = block_header.hcp_packer_registry
+        description      = "Where metadata of the build is published."
+        deprecated       = "move it out of `build`, to the top level"
+        deprecated_since = ["Packer 1.13"]
+        max_items        = 1
+        ref              = block_header.hcp_packer_registry
       }
       block_header "source" {
         description = "Source to build, with further settings."

@@ -1,6 +1,7 @@
 //! The schema of a single body, and the attributes and blocks that it declares.
 
 use super::rules::{AttributeRules, BlockRules, Group, Located, Origin, Variant};
+use super::tool_deprecation::ToolDeprecation;
 use super::{BodyId, Name};
 use crate::syntax::document::Document;
 use foldhash::HashMap;
@@ -21,6 +22,8 @@ pub struct Body {
     pub groups: Vec<Group>,
     /// Location of the declaration.
     pub origin: Option<Origin>,
+    /// The deprecations of items that depend on the release of a tool. Only built-in schemas have any.
+    pub(crate) tool_deprecations: Vec<ToolDeprecation>,
     /// Positions of the items by name. Only filled if there are more than [`MAX_UNINDEXED_ITEMS`].
     pub(crate) index: ItemsByName,
 }

@@ -48,6 +48,12 @@ impl BuiltIn {
         (schema, *root)
     }
 
+    /// Returns the body of a whole file.
+    pub(crate) fn top_level(&self) -> &Body {
+        let (schema, root) = self.root();
+        schema.body(root)
+    }
+
     /// Returns the schema and the body of its top-level block `name`.
     pub(crate) fn block_body(&self, name: &str) -> Option<(&Schema, BodyId)> {
         let (schema, root) = self.root();
@@ -56,8 +62,7 @@ impl BuiltIn {
 
     /// Returns the types of the top-level blocks.
     pub(crate) fn block_types(&self) -> Vec<&str> {
-        let (schema, root) = self.root();
-        schema.body(root).names(SchemaItemKind::Block)
+        self.top_level().names(SchemaItemKind::Block)
     }
 
     /// Checks a whole file, and calls `check_body` for each of its bodies.

@@ -22,6 +22,7 @@ pub(crate) mod misspellings;
 pub mod recover;
 pub mod removal;
 pub mod rules;
+pub(crate) mod tool_deprecation;
 pub mod types;
 pub mod validate;
 

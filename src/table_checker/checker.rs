@@ -122,6 +122,7 @@ impl<'a> TableChecker<'a> {
 
     fn run(&mut self) {
         self.check_structure();
+        self.check_deprecations();
 
         for item in self.unit.all() {
             self.check_value(item);

@@ -7,6 +7,7 @@ mod analyzer;
 mod checker;
 mod definitions;
 mod dependencies;
+mod deprecations;
 mod editor;
 mod functions;
 mod inference;
@@ -45,6 +46,7 @@ use crate::languages::Family;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
 use crate::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
+use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -72,8 +74,7 @@ impl ToolLanguage {
 
     /// Returns the body of a whole file.
     pub(crate) fn top_level(&'static self) -> &'static Body {
-        let (schema, root) = self.schema.root();
-        schema.body(root)
+        self.schema.top_level()
     }
 
     /// Returns the kind of the names whose references start with `root`, such as `var`.
@@ -145,6 +146,11 @@ pub(crate) trait ToolRules: Sync {
     /// Checks whether a file outside of the unit may use a name that `item` defines.
     fn is_used_elsewhere(&self, _item: TableItem<'_>, _name: &str, _: Files<'_>) -> bool {
         false
+    }
+
+    /// Returns the versions of the tool that the unit with these files allows.
+    fn allowed_versions(&self, _paths: &[PathBuf], _: Files<'_>) -> VersionConstraint {
+        VersionConstraint::default()
     }
 
     /// Checks whether the unit with these files only works with releases that are newer than the tables.

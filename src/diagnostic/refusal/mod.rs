@@ -71,6 +71,12 @@ pub(crate) enum Refusal {
     Published(PublicationSign),
     #[error("the policy would never fail")]
     PolicyNeverFails,
+    #[error("the replacement needs {release}, and `required_version` allows older releases")]
+    OlderReleaseAllowed { release: String },
+    #[error("`{name}` is already set")]
+    ReplacementIsSet { name: String },
+    #[error("`{name}` has to move with it, and is not in this block")]
+    CompanionIsElsewhere { name: String },
 
     /// The lint has not given a reason for this diagnostic, so the `no_fix` of its declaration applies.
     #[error("{0}")]

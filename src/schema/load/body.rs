@@ -2,11 +2,12 @@
 
 use super::settings::ParsedSchemaFile;
 use super::variants::RawVariant;
-use super::{Draft, SchemaLoader};
+use super::{Draft, SchemaAuthor, SchemaLoader, tool_deprecation};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_schema;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Group, Located, Origin};
+use crate::schema::tool_deprecation::ToolDeprecation;
 use crate::schema::{BodyId, Item, SchemaItemKind};
 use crate::span::Span;
 use crate::syntax::document::BodyRef;
@@ -21,6 +22,7 @@ pub(super) struct RawBody {
     pub(super) items: Vec<Item>,
     pub(super) open: bool,
     pub(super) groups: Vec<Group>,
+    pub(super) tool_deprecations: Vec<ToolDeprecation>,
     /// Variants of each `one_of` block.
     pub(super) one_ofs: Vec<Vec<RawVariant>>,
     /// Names of siblings that rules refer to. They are checked after all items have been read.
@@ -89,6 +91,9 @@ impl SchemaLoader<'_> {
                     Item::Block(self.read_block_header(file, block, name, depth))
                 }
             };
+            if self.author == SchemaAuthor::BuiltIn {
+                body.tool_deprecations.extend(tool_deprecation::read(file, block, &item));
+            }
             body.items.push(item);
         }
         body

@@ -19,6 +19,7 @@ mod labels;
 mod pattern;
 mod refs;
 mod settings;
+mod tool_deprecation;
 mod variants;
 
 pub use files::{beside, digest};

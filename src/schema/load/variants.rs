@@ -102,8 +102,16 @@ impl SchemaLoader<'_> {
             .map(|combination| self.add_combination(file, combination))
             .collect();
 
-        let RawBody { items, open, groups, origin, .. } = body;
-        self.schema.add(Body { items, open, variants, groups, origin, ..Body::default() })
+        let RawBody { items, open, groups, tool_deprecations, origin, .. } = body;
+        self.schema.add(Body {
+            items,
+            open,
+            variants,
+            groups,
+            origin,
+            tool_deprecations,
+            ..Body::default()
+        })
     }
 
     /// Returns all combinations of variants, or reports that there are too many.

@@ -4,6 +4,8 @@
 //! `deprecated = "Use listener instead."`. The item is only renamed if it passes a *trial*: a check as if
 //! it had the name of the successor. The diagnostics of a trial are dropped. The sensitive values that
 //! it finds stay hidden, because the item is probably meant to be the successor.
+//!
+//! A deprecation that depends on the release of a tool is left to [`crate::schema::tool_deprecation`].
 
 use super::block::label_texts;
 use super::successors::{mentioned_attribute, mentioned_block, states_replacement};
@@ -34,6 +36,10 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         diagnostics: &mut Vec<Diagnostic>,
     ) {
         let Some(message) = declared.deprecation() else { return };
+        if contents.declared.tool_deprecation(&declared.name).is_some() {
+            return;
+        }
+
         let span = attribute.name.span;
         let mut diagnostic = deprecated_attribute::attribute(span, &declared.name, &message.value);
 
@@ -56,6 +62,10 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         diagnostics: &mut Vec<Diagnostic>,
     ) {
         let Some(message) = declared.deprecation() else { return };
+        if contents.declared.tool_deprecation(&declared.block_type).is_some() {
+            return;
+        }
+
         let mut diagnostic =
             deprecated_block::block(block.header, &declared.block_type, &message.value);
 

@@ -29,10 +29,30 @@ body {
       attribute "key" { type = string }
       attribute "region" { type = string }
       attribute "endpoints" {}
-      attribute "dynamodb_endpoint" { type = string }
-      attribute "endpoint" { type = string }
-      attribute "iam_endpoint" { type = string }
-      attribute "sts_endpoint" { type = string }
+      attribute "dynamodb_endpoint" {
+        deprecated       = "use `endpoints.dynamodb` instead"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "endpoints.dynamodb"
+        type             = string
+      }
+      attribute "endpoint" {
+        deprecated       = "use `endpoints.s3` instead"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "endpoints.s3"
+        type             = string
+      }
+      attribute "iam_endpoint" {
+        deprecated       = "use `endpoints.iam` instead"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "endpoints.iam"
+        type             = string
+      }
+      attribute "sts_endpoint" {
+        deprecated       = "use `endpoints.sts` instead"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "endpoints.sts"
+        type             = string
+      }
       attribute "sts_region" { type = string }
       attribute "encrypt" { type = bool }
       attribute "acl" { type = string }
@@ -41,9 +61,19 @@ body {
       attribute "access_key" { type = string }
       attribute "secret_key" { type = string }
       attribute "kms_key_id" { type = string }
-      attribute "dynamodb_table" { type = string }
+      attribute "dynamodb_table" {
+        deprecated       = "Terraform 1.11 locks in the bucket with `use_lockfile = true`; keep both until everyone who uses the state has switched"
+        deprecated_since = ["Terraform 1.11"]
+        type             = string
+      }
       attribute "profile" { type = string }
-      attribute "shared_credentials_file" { type = string }
+      attribute "shared_credentials_file" {
+        deprecated       = "use `shared_credentials_files` instead"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "shared_credentials_files"
+        converted_to     = "list"
+        type             = string
+      }
       attribute "shared_credentials_files" { type = list(string) }
       attribute "shared_config_files" { type = list(string) }
       attribute "token" { type = string }
@@ -52,16 +82,69 @@ body {
       attribute "skip_region_validation" { type = bool }
       attribute "skip_requesting_account_id" { type = bool }
       attribute "sse_customer_key" { type = string }
-      attribute "role_arn" { type = string }
-      attribute "session_name" { type = string }
-      attribute "external_id" { type = string }
-      attribute "assume_role_duration_seconds" { type = number }
-      attribute "assume_role_policy" { type = string }
-      attribute "assume_role_policy_arns" { type = list(string) }
-      attribute "assume_role_tags" { type = map(string) }
-      attribute "assume_role_transitive_tag_keys" { type = list(string) }
+      attribute "role_arn" {
+        deprecated       = "use `assume_role.role_arn` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.role_arn"
+        type             = string
+      }
+      attribute "session_name" {
+        deprecated       = "use `assume_role.session_name` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.session_name"
+        moves_with       = "role_arn"
+        type             = string
+      }
+      attribute "external_id" {
+        deprecated       = "use `assume_role.external_id` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.external_id"
+        moves_with       = "role_arn"
+        type             = string
+      }
+      attribute "assume_role_duration_seconds" {
+        deprecated       = "use `assume_role.duration` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.duration"
+        converted_to     = "seconds"
+        moves_with       = "role_arn"
+        type             = number
+      }
+      attribute "assume_role_policy" {
+        deprecated       = "use `assume_role.policy` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.policy"
+        moves_with       = "role_arn"
+        type             = string
+      }
+      attribute "assume_role_policy_arns" {
+        deprecated       = "use `assume_role.policy_arns` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.policy_arns"
+        moves_with       = "role_arn"
+        type             = list(string)
+      }
+      attribute "assume_role_tags" {
+        deprecated       = "use `assume_role.tags` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.tags"
+        moves_with       = "role_arn"
+        type             = map(string)
+      }
+      attribute "assume_role_transitive_tag_keys" {
+        deprecated       = "use `assume_role.transitive_tag_keys` instead; Terraform 1.10 and later reject it"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "assume_role.transitive_tag_keys"
+        moves_with       = "role_arn"
+        type             = list(string)
+      }
       attribute "workspace_key_prefix" { type = string }
-      attribute "force_path_style" { type = bool }
+      attribute "force_path_style" {
+        deprecated       = "use `use_path_style` instead"
+        deprecated_since = ["Terraform 1.6", "OpenTofu 1.6"]
+        replaced_by      = "use_path_style"
+        type             = bool
+      }
       attribute "use_path_style" { type = bool }
       attribute "retry_mode" { type = string }
       attribute "max_retries" { type = number }
@@ -80,7 +163,11 @@ body {
       attribute "use_fips_endpoint" { type = bool }
       attribute "skip_s3_checksum" { type = bool }
       attribute "use_lockfile" { type = bool }
-      attribute "use_legacy_workflow" { type = bool }
+      attribute "use_legacy_workflow" {
+        deprecated       = "Terraform and OpenTofu reject it since 1.8"
+        deprecated_since = ["Terraform 1.7", "OpenTofu 1.7"]
+        type             = bool
+      }
     }
   }
 
@@ -112,7 +199,11 @@ body {
       attribute "resource_group_name" { type = string }
       attribute "client_id" { type = string }
       attribute "client_id_file_path" { type = string }
-      attribute "endpoint" { type = string }
+      attribute "endpoint" {
+        deprecated       = "Terraform and OpenTofu ignore it since 1.11; select the cloud with `environment` or `metadata_host`"
+        deprecated_since = ["Terraform 1.11", "OpenTofu 1.11"]
+        type             = string
+      }
       attribute "timeout_seconds" { type = number }
       attribute "subscription_id" { type = string }
       attribute "tenant_id" { type = string }
@@ -122,7 +213,11 @@ body {
       attribute "client_secret" { type = string }
       attribute "client_secret_file_path" { type = string }
       attribute "use_msi" { type = bool }
-      attribute "msi_endpoint" { type = string }
+      attribute "msi_endpoint" {
+        deprecated       = "set the environment variable `MSI_ENDPOINT` instead"
+        deprecated_since = ["OpenTofu 1.11"]
+        type             = string
+      }
       attribute "use_oidc" { type = bool }
       attribute "oidc_token" { type = string }
       attribute "oidc_token_file_path" { type = string }
@@ -134,7 +229,11 @@ body {
       attribute "use_aks_workload_identity" { type = bool }
       attribute "use_azuread_auth" { type = bool }
       attribute "use_cli" { type = bool }
-      attribute "use_microsoft_graph" { type = bool }
+      attribute "use_microsoft_graph" {
+        deprecated       = "Terraform 1.3 and later reject it, and so does OpenTofu"
+        deprecated_since = ["Terraform 1.2", "OpenTofu 1.6"]
+        type             = bool
+      }
       attribute "customer_provided_key" { type = string }
       attribute "encryption_scope" { type = string }
     }
@@ -192,11 +291,36 @@ body {
   block_header "kubernetes" {}
   block_header "cos" {}
   block_header "oci" {}
-  block_header "oss" {}
   block_header "inmem" {}
-  block_header "artifactory" {}
-  block_header "etcd" {}
-  block_header "etcdv3" {}
-  block_header "manta" {}
-  block_header "swift" {}
+
+  block_header "oss" {
+    body {
+      open = true
+      block_header "assume_role" {
+        deprecated       = "use `assume_role_role_arn` and the other attributes that start with `assume_role_` instead"
+        deprecated_since = ["Terraform 1.1", "OpenTofu 1.6"]
+      }
+    }
+  }
+
+  block_header "artifactory" {
+    deprecated       = "Terraform 1.3 and later reject it, and so does OpenTofu"
+    deprecated_since = ["Terraform 1.2", "OpenTofu 1.6"]
+  }
+  block_header "etcd" {
+    deprecated       = "Terraform 1.3 and later reject it, and so does OpenTofu"
+    deprecated_since = ["Terraform 1.2", "OpenTofu 1.6"]
+  }
+  block_header "etcdv3" {
+    deprecated       = "Terraform 1.3 and later reject it, and so does OpenTofu"
+    deprecated_since = ["Terraform 1.2", "OpenTofu 1.6"]
+  }
+  block_header "manta" {
+    deprecated       = "Terraform 1.3 and later reject it, and so does OpenTofu"
+    deprecated_since = ["Terraform 1.2", "OpenTofu 1.6"]
+  }
+  block_header "swift" {
+    deprecated       = "Terraform 1.3 and later reject it, and so does OpenTofu"
+    deprecated_since = ["Terraform 1.2", "OpenTofu 1.6"]
+  }
 }

@@ -3,6 +3,7 @@
 //! A *pin* selects a tool and possibly its version, in the configuration of `rf` or in a version file such as
 //! `.terraform-version`. The *roots* of a module are the root modules that run it.
 
+pub(crate) mod deprecations;
 pub(crate) mod features;
 mod opentofu;
 

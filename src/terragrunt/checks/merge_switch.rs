@@ -5,11 +5,14 @@
 //! mock_outputs_merge_strategy_with_state = "shallow" # after
 //! ```
 
+use super::TERRAGRUNT;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::schema::tool_deprecation::AffectedReleases;
 use crate::table_checker::TableItem;
 use crate::terragrunt::ConfigReaders;
 use crate::terragrunt::merge_strategy::may_merge_deeply;
+use crate::terragrunt::settings::required_version;
 use crate::types::constant_bool;
 use std::path::Path;
 
@@ -23,6 +26,10 @@ pub(super) const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state"
 pub(super) fn fix(switch: TableItem<'_>, files: Files<'_>) -> Option<Fix> {
     let strategy = if constant_bool(switch.node)? { "\"shallow\"" } else { "\"no_merge\"" };
 
+    if !all_releases_have_strategy(switch, files) {
+        return None;
+    }
+
     // A strategy takes precedence over the switch. If the block already has a strategy, or gets one
     // from another file, the switch may have no effect.
     if may_merge_with_strategy(switch.path(), files)
@@ -34,6 +41,15 @@ pub(super) fn fix(switch: TableItem<'_>, files: Files<'_>) -> Option<Fix> {
     let edits =
         [Edit::replace(switch.key().span, MERGE_STRATEGY), Edit::replace(switch.span(), strategy)];
     Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
+}
+
+/// Checks whether the version constraint only allows releases that have [`MERGE_STRATEGY`].
+fn all_releases_have_strategy(switch: TableItem<'_>, files: Files<'_>) -> bool {
+    let Some(body) = switch.parent().and_then(|block| block.body) else { return false };
+    let Some(deprecation) = TERRAGRUNT.body(body).tool_deprecation(MERGE_SWITCH) else {
+        return false;
+    };
+    deprecation.affected_among(&required_version(switch.path(), files)) == AffectedReleases::All
 }
 
 /// Checks whether a unit may deeply merge the file at `path` with another file that sets [`MERGE_STRATEGY`].

@@ -48,7 +48,7 @@ use crate::table_checker::{
     ToolNameKind, ToolRules, failure, functions,
 };
 use crate::types::{ResolvedSymbol, TypeProblem, ValueReference};
-use crate::version::MinorRelease;
+use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
@@ -172,8 +172,12 @@ impl ToolRules for TerragruntRules {
         may_be_read_by_atlantis(name) || files.get::<ExportedLocals>(item.path()).contains(name)
     }
 
+    fn allowed_versions(&self, paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
+        required_version(&paths[CHECKED_FILE], files)
+    }
+
     fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {
-        required_version(&paths[CHECKED_FILE], files).is_at_least(NEWEST_RELEASE.next())
+        self.allowed_versions(paths, files).is_at_least(NEWEST_RELEASE.next())
     }
 
     fn check(&self, checker: &mut TableChecker<'_>) {

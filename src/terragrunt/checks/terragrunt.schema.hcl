@@ -50,23 +50,27 @@ body {
   }
 
   attribute "skip" {
-    deprecated = "Terragrunt 1.0 needs an `exclude` block instead"
-    type       = bool
+    deprecated       = "Terragrunt 0.93 needs an `exclude` block instead"
+    deprecated_since = ["Terragrunt 0.69.10"]
+    type             = bool
   }
 
   attribute "retryable_errors" {
-    deprecated = "Terragrunt 1.0 needs a `retry` block in `errors` instead"
-    type       = list(string)
+    deprecated       = "Terragrunt 0.93 needs a `retry` block in `errors` instead"
+    deprecated_since = ["Terragrunt 0.69.10"]
+    type             = list(string)
   }
 
   attribute "retry_max_attempts" {
-    deprecated = "Terragrunt 1.0 needs a `retry` block in `errors` instead"
-    type       = number
+    deprecated       = "Terragrunt 0.93 needs a `retry` block in `errors` instead"
+    deprecated_since = ["Terragrunt 0.69.10"]
+    type             = number
   }
 
   attribute "retry_sleep_interval_sec" {
-    deprecated = "Terragrunt 1.0 needs a `retry` block in `errors` instead"
-    type       = number
+    deprecated       = "Terragrunt 0.93 needs a `retry` block in `errors` instead"
+    deprecated_since = ["Terragrunt 0.69.10"]
+    type             = number
   }
 
   attribute "remote_state" { description = "The `remote_state` block as an object." }
@@ -286,8 +290,9 @@ body {
         type        = list(string)
       }
       attribute "mock_outputs_merge_with_state" {
-        deprecated = "set mock_outputs_merge_strategy_with_state to \"shallow\" or \"no_merge\""
-        type       = bool
+        deprecated       = "set mock_outputs_merge_strategy_with_state to \"shallow\" or \"no_merge\""
+        deprecated_since = ["Terragrunt 0.36.2"]
+        type             = bool
       }
       attribute "mock_outputs_merge_strategy_with_state" {
         description = "How mocks and state are combined."

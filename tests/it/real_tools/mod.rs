@@ -2,6 +2,7 @@
 //! fail if a program is not on `PATH`. `.ci/run long-tests` installs the programs and runs them.
 
 mod cases;
+mod deprecations;
 mod full_style;
 mod installed;
 mod migrations;

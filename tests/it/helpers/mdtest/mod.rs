@@ -80,6 +80,8 @@ pub(crate) enum Judge {
     Bake,
     Terragrunt,
     TerragruntStack,
+    /// Asks this program for its deprecations instead; see `real_tools/deprecations.rs`.
+    Warnings(&'static str),
 }
 
 /// What is wrong at a line of a document.

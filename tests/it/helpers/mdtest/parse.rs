@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 /// The line of a file that each variant replaces.
 const GAP: &str = "…";
 
-const JUDGES: [(&str, Judge); 7] = [
+const JUDGES: [(&str, Judge); 11] = [
     ("`terraform plan`", Judge::TerraformPlan),
     ("Terraform or OpenTofu", Judge::TerraformOrOpenTofu),
     ("Nomad", Judge::Nomad),
@@ -14,6 +14,10 @@ const JUDGES: [(&str, Judge); 7] = [
     ("Bake", Judge::Bake),
     ("Terragrunt", Judge::Terragrunt),
     ("`terragrunt stack generate`", Judge::TerragruntStack),
+    ("the warnings of Terraform", Judge::Warnings("terraform")),
+    ("the warnings of OpenTofu", Judge::Warnings("tofu")),
+    ("the warnings of Nomad", Judge::Warnings("nomad")),
+    ("the warnings of Packer", Judge::Warnings("packer")),
 ];
 
 /// A heading and the lines up to the next one.

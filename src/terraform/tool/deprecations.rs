@@ -1,0 +1,121 @@
+//! The backends, and the settings of backends, that the tool of a module deprecates.
+//!
+//! ```hcl
+//! terraform {
+//!   required_version = ">= 1.6"
+//!
+//!   backend "s3" {
+//!     force_path_style = true # `use_path_style` exists in all allowed releases, so there is a fix
+//!   }
+//! }
+//! ```
+
+use super::Toolchain;
+use crate::config::terraform::TerraformTool;
+use crate::diagnostic::edit::Fix;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::{OrRefusal, Refusal};
+use crate::id::FileId;
+use crate::messages::deprecated_block;
+use crate::schema::tool_deprecation::{
+    DeprecatedItem, EquivalentAttribute, ToolDeprecation, ToolRelease,
+};
+use crate::syntax::document::Node;
+use crate::terraform::grammar;
+use crate::terraform::model::ModuleFile;
+use crate::terraform::pass::ModuleContext;
+use crate::version::MinorRelease;
+
+const FIRST_OPENTOFU: MinorRelease = MinorRelease::new(1, 6);
+
+/// Reports the deprecations in the `backend` blocks of a module that belong to `lint`.
+pub(crate) fn check_backends(context: &ModuleContext<'_>, lint: &str) {
+    let has_backend = |file: &ModuleFile| file.backend.is_some() && !file.is_replaced;
+
+    for settings in context.sources().blocks("terraform", has_backend) {
+        for backend in settings.items().blocks("backend", 1) {
+            for diagnostic in check_backend(backend, context) {
+                if diagnostic.lint == lint {
+                    context.report(backend.file, diagnostic);
+                }
+            }
+        }
+    }
+}
+
+fn check_backend(backend: Node<'_>, context: &ModuleContext<'_>) -> Vec<FullDiagnostic> {
+    let mut diagnostics = Vec::new();
+    let Some(backends) = grammar::schemas_by_label("backend") else { return diagnostics };
+    let Some(label) = backend.label() else { return diagnostics };
+    let Some((schema, body)) = backends.block_body(&label.text) else { return diagnostics };
+
+    if let Some(deprecation) = backends.top_level().tool_deprecation(&label.text)
+        && deprecating_release(deprecation, context.toolchain()).is_some()
+    {
+        diagnostics.push(deprecated_block::label(&label, "backend", &deprecation.text).into());
+    }
+
+    for setting in schema.body(body).deprecated_items(backend.items()) {
+        let Some(since) = deprecating_release(setting.deprecation, context.toolchain()) else {
+            continue;
+        };
+
+        let mut diagnostic = FullDiagnostic::from(setting.diagnostic());
+        if let Some(replacement) = &setting.deprecation.replacement {
+            match fix(setting, replacement, since, backend.file, context) {
+                Ok(fix) => diagnostic.set_fix_in(None, fix),
+                Err(refusal) => diagnostic.refuse_fix(refusal),
+            }
+        }
+        diagnostics.push(diagnostic);
+    }
+    diagnostics
+}
+
+/// Returns the first release with a deprecation, unless the module only runs with older releases, or with a tool that
+/// does not have the deprecation.
+fn deprecating_release<'d>(
+    deprecation: &'d ToolDeprecation,
+    toolchain: &Toolchain<'_>,
+) -> Option<&'d ToolRelease> {
+    let tool = likely_tool(toolchain).to_string();
+    let since = deprecation.since.iter().find(|release| release.tool == tool)?;
+
+    if toolchain.is_before(MinorRelease::of(&since.version)) {
+        return None;
+    }
+    Some(since)
+}
+
+/// Returns the fix for a setting in `file`, whose replacement exists from the release `since` on.
+fn fix(
+    setting: DeprecatedItem<'_>,
+    replacement: &EquivalentAttribute,
+    since: &ToolRelease,
+    file: FileId,
+    context: &ModuleContext<'_>,
+) -> OrRefusal<Fix> {
+    if let Some(refusal) = context.why_not_rewritable(file) {
+        return Err(refusal);
+    }
+
+    let toolchain = context.toolchain();
+    let release = MinorRelease::of(&since.version);
+    let is_in_every_release =
+        toolchain.tool() == TerraformTool::OpenTofu && release <= FIRST_OPENTOFU;
+    if !is_in_every_release && !toolchain.is_at_least(release) {
+        return Err(Refusal::OlderReleaseAllowed { release: since.to_string() });
+    }
+
+    let program = match likely_tool(toolchain) {
+        TerraformTool::Terraform => "terraform",
+        TerraformTool::OpenTofu => "tofu",
+    };
+    let mut fix = setting.fix(replacement)?;
+    fix.message = format!("{}, and run `{program} init -reconfigure`", fix.message);
+    Ok(fix)
+}
+
+fn likely_tool(toolchain: &Toolchain<'_>) -> TerraformTool {
+    if toolchain.is_opentofu() { TerraformTool::OpenTofu } else { TerraformTool::Terraform }
+}

@@ -6,6 +6,12 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::on_one_line;
 
+/// Reports a search of Terragrunt for a root configuration named `terragrunt.hcl`.
+pub(crate) fn root_configuration_name(call: Span) -> Diagnostic {
+    Diagnostic::new(NAME, call, "the name `terragrunt.hcl` is deprecated for a root configuration")
+        .help("rename that file to `root.hcl`, and write `find_in_parent_folders(\"root.hcl\")`")
+}
+
 /// Reports a deprecated attribute. `text` is the deprecation message of the schema.
 pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
     // The message is set afterwards, since `Diagnostic::new` would escape its line breaks.

@@ -7,6 +7,7 @@ mod cycles;
 mod decoding;
 mod dependencies;
 mod dependency_references;
+mod deprecations;
 mod exported_locals;
 mod file_calls;
 mod generate_labels;
@@ -139,6 +140,9 @@ impl ToolRules for TerragruntRules {
     ) -> bool {
         if let Some(diagnostic) = file_calls::check(call, checker.files) {
             problems.push(failure(diagnostic));
+        }
+        if let Some(diagnostic) = deprecations::check_root_search(call, checker.files) {
+            checker.report(call.attribute, diagnostic);
         }
 
         // The table of functions still applies to the call.

@@ -1,6 +1,6 @@
 //! Checks the items at the top level of a configuration, as far as the schema cannot describe them.
 
-use super::CHECKED_FILE;
+use super::{CHECKED_FILE, deprecations};
 use crate::messages::unknown_block;
 use crate::table_checker::TableChecker;
 use crate::terragrunt::{ConfigReaders, TerragruntUnit};
@@ -14,6 +14,9 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit
 
     for item in checker.unit.top_level() {
         match item.name() {
+            "remote_state" if item.node.is_block() => {
+                deprecations::check_remote_state(checker, item)
+            }
             "inputs" | "generate" | "remote_state" => {
                 checker.expect_kind(item, Type::is_keyed, "an object");
             }

@@ -16,7 +16,7 @@ fn assert_same_warnings(program: &'static str, args: &[&str]) {
             let is_expected = markers.any(|marker| marker.lint.starts_with("deprecated-"));
 
             let output = output_without_network(program, args, variant);
-            if output.to_lowercase().contains("deprecated") != is_expected {
+            if has_deprecation(&output) != is_expected {
                 wrong.push(format!("{}:{}\n{output}", case.document, variant.line));
             }
             compared += 1;
@@ -25,6 +25,11 @@ fn assert_same_warnings(program: &'static str, args: &[&str]) {
 
     assert!(compared > 0);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Checks for a warning about a deprecation. Terragrunt calls one of them an anti-pattern.
+fn has_deprecation(output: &str) -> bool {
+    output.to_lowercase().contains("deprecated") || output.contains("anti-pattern")
 }
 
 /// Runs `program` in an empty network namespace. A backend prints its warnings before it fails to connect.
@@ -59,4 +64,10 @@ fn nomad_has_the_same_warnings() {
 #[ignore = "needs packer and unshare"]
 fn packer_has_the_same_warnings() {
     assert_same_warnings("packer", &["validate", "."]);
+}
+
+#[test]
+#[ignore = "needs terragrunt and unshare"]
+fn terragrunt_has_the_same_warnings() {
+    assert_same_warnings("terragrunt", &["hcl", "validate", "--no-color", "--working-dir=app"]);
 }

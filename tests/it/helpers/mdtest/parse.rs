@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 /// The line of a file that each variant replaces.
 const GAP: &str = "…";
 
-const JUDGES: [(&str, Judge); 11] = [
+const JUDGES: [(&str, Judge); 12] = [
     ("`terraform plan`", Judge::TerraformPlan),
     ("Terraform or OpenTofu", Judge::TerraformOrOpenTofu),
     ("Nomad", Judge::Nomad),
@@ -18,6 +18,7 @@ const JUDGES: [(&str, Judge); 11] = [
     ("the warnings of OpenTofu", Judge::Warnings("tofu")),
     ("the warnings of Nomad", Judge::Warnings("nomad")),
     ("the warnings of Packer", Judge::Warnings("packer")),
+    ("the warnings of Terragrunt", Judge::Warnings("terragrunt")),
 ];
 
 /// A heading and the lines up to the next one.

@@ -92,3 +92,9 @@ pub(crate) fn no_built_ins(span: Span, kind: &str, dialect: &str) -> Diagnostic 
         .code(CODE)
         .help(format!("use a {kind} of {dialect}"))
 }
+
+/// Reports a single name that is compared with a path, as in `source.mode == ACTIVE`.
+pub(crate) fn unquoted_string(name: &Name<'_>) -> Diagnostic {
+    mismatch(name.span, "a literal or a path", &format!("`{}`", name.text))
+        .help(format!("if it is a string, write `\"{}\"`", name.text))
+}

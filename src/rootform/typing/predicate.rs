@@ -7,13 +7,15 @@
 use super::assertion::FUNCTIONS;
 use super::chain::{as_comparison, unchained};
 use super::operand::noun;
-use super::path::{PathPosition, check_path, corrected_root};
-use super::{Report, fits, form, limits};
+use super::path::{PATH_ROOTS, PathPosition, check_path, corrected_root};
+use super::{Report, SymbolKind, fits, form, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_expression::{self, CODE};
-use crate::messages::unresolved_predicate;
-use crate::rootform::expression::{Binary, Expr, Kind, Operator, ParsedExpr, Size, Traversal};
+use crate::messages::{invalid_reference, unresolved_predicate};
+use crate::rootform::expression::{
+    Binary, Call, Expr, Kind, Operator, ParsedExpr, Size, Step, StepKind, Traversal,
+};
 use crate::span::Span;
 
 /// Reports errors in a condition. Returns its size if it is within the limits, and whether Rootform
@@ -85,6 +87,8 @@ impl PredicateChecker<'_, '_> {
             Kind::Traversal(traversal) => {
                 if let Some(boolean) = boolean_in_other_case(traversal) {
                     self.report.push(invalid_expression::boolean_case(&traversal.root, boolean));
+                } else if is_unquoted_string(traversal, comparison) {
+                    self.report.push(invalid_reference::unquoted_string(&traversal.root));
                 } else {
                     check_path(operand.span, traversal, PathPosition::Where, self.report);
                 }
@@ -112,7 +116,7 @@ impl PredicateChecker<'_, '_> {
     /// Reports an expression that a condition cannot contain.
     fn report_unsupported(&mut self, expr: &Expr) {
         match &expr.kind {
-            Kind::Call(call) if FUNCTIONS.contains(&&*call.name.text) => {
+            Kind::Call(call) if is_query(call) => {
                 self.report.push(invalid_expression::query(expr.span));
             }
             Kind::Call(_) => self.report.push(invalid_expression::call(expr.span)),
@@ -265,6 +269,38 @@ fn boolean_in_other_case(traversal: &Traversal) -> Option<&'static str> {
         return None;
     }
     ["true", "false"].into_iter().find(|literal| traversal.root.text.eq_ignore_ascii_case(literal))
+}
+
+/// Checks for `ACTIVE` in `source.mode == ACTIVE`: a single name whose equality with a path is tested.
+fn is_unquoted_string(operand: &Traversal, comparison: &Binary) -> bool {
+    let is_single_name = operand.steps.is_empty() && !PATH_ROOTS.contains(&&*operand.root.text);
+    let tests_equality = matches!(comparison.operator, Operator::Equal | Operator::NotEqual);
+    let is_path =
+        |side: &Expr| matches!(&side.kind, Kind::Traversal(path) if !path.steps.is_empty());
+
+    is_single_name && tests_equality && (is_path(&comparison.left) || is_path(&comparison.right))
+}
+
+/// Checks for a call that belongs in an `assert`, such as `exists(contexts(rf.context.network))`. An `assert` cannot
+/// read a resource, so `length(source.zones)` is not such a call.
+fn is_query(call: &Call) -> bool {
+    if !FUNCTIONS.contains(&&*call.name.text) {
+        return false;
+    }
+
+    match call.arguments.first().map(|argument| &argument.inside_parentheses().kind) {
+        Some(Kind::Call(inner)) => is_query(inner),
+        Some(Kind::Traversal(traversal)) => is_symbol(traversal),
+        _ => false,
+    }
+}
+
+/// Checks for a reference such as `rf.context.network`.
+fn is_symbol(traversal: &Traversal) -> bool {
+    let [Step { kind: StepKind::Attribute(kind), .. }, _name] = &traversal.steps[..] else {
+        return false;
+    };
+    !PATH_ROOTS.contains(&&*traversal.root.text) && SymbolKind::from_word(&kind.text).is_some()
 }
 
 /// Checks whether `expr` is a literal or a traversal.

@@ -42,6 +42,9 @@ fn helps_for_predicates() {
         ("!!source.a == true", "write `source.a == true`"),
         ("!(source.a) == true", "write `!(source.a == true)`"),
         ("(source.a == 1) == (source.b == 2)", "write `(a && b) || (!a && !b)`"),
+        ("source.a == ACTIVE", "if it is a string, write `\"ACTIVE\"`"),
+        ("length(source.a) > 1", "compare attributes of `source` with literals"),
+        ("exists(contexts(rf.context.network))", "call it in the `assert` of a policy"),
         ("source.a[-1] == 1", "select one element by its index, such as `x[0]`"),
     ] {
         assert_eq!(help_for_predicate(text), expected, "{text}");

@@ -15,13 +15,16 @@
 //! }
 //! ```
 //!
-//! This file compares the rules of one dialect. `peers` compares them with the rules of other dialects.
+//! This file compares the rules of one dialect. `peers` compares them with the rules of other dialects, and
+//! `built_in` with the rules of the dialects that are built into Rootform.
 
+mod built_in;
 mod peers;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
+use crate::rootform::built_in_dialects::BuiltInPeerPass;
 use crate::rootform::condition::{Cases, implies};
 use crate::rootform::expression::{Expr, ParsedExpr};
 use crate::rootform::passes::{RootContext, RootPass};
@@ -37,7 +40,7 @@ declare_lint! {
     summary: "rules that match the same resources",
     languages: [Rootform],
     codes: [CODE],
-    passes: [RootPass(check), RootPass(peers::check)],
+    passes: [RootPass(check), RootPass(peers::check), BuiltInPeerPass(built_in::check)],
 }
 
 /// Rootform's diagnostic code for this problem.

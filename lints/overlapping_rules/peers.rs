@@ -60,7 +60,7 @@ fn can_both_match(ours: &Matched, theirs: &Matched) -> bool {
 }
 
 /// Checks whether a type may belong to the same provider in two dialects.
-fn share_provider(type_name: &str, root: &Root, peer: &Root) -> bool {
+pub(super) fn share_provider(type_name: &str, root: &Root, peer: &Root) -> bool {
     providers_of(type_name, root)
         .any(|ours| providers_of(type_name, peer).any(|theirs| ours.address == theirs.address))
 }

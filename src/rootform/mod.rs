@@ -2,6 +2,7 @@
 
 pub(crate) mod analyzer;
 pub mod bodies;
+pub(crate) mod built_in_dialects;
 pub mod builtins;
 pub mod condition;
 pub mod condition_syntax;
@@ -10,7 +11,6 @@ pub mod expression;
 pub mod grammar;
 pub mod graph;
 pub mod model;
-pub(crate) mod official_dialects;
 pub(crate) mod passes;
 pub(crate) mod presentation;
 pub(crate) mod regroup;

@@ -49,6 +49,8 @@ pub(crate) enum OmissionKind {
     Rules,
     /// The references of a policy pack to a dialect that is not known.
     Dialect,
+    /// What the known facts about a dialect that is built into Rootform cannot decide.
+    BuiltInDialect,
     /// Values whose types were not inferred.
     Values,
     /// A custom lint that no block can match.
@@ -75,6 +77,7 @@ impl OmissionKind {
             Self::Arguments => "arguments",
             Self::Rules => "rules",
             Self::Dialect => "dialect",
+            Self::BuiltInDialect => "built-in-dialect",
             Self::Values => "values",
             Self::CustomLint => "custom-lint",
             Self::Setting => "setting",
@@ -95,6 +98,7 @@ impl OmissionKind {
             Self::Arguments => format!("{} without a schema", counted(count, "argument")),
             Self::Rules => format!("{} without a schema", counted(count, "rule")),
             Self::Dialect => counted(count, "missing dialect"),
+            Self::BuiltInDialect => format!("{} of built-in dialects", counted(count, "use")),
             Self::Values => format!("values in {}", counted(count, "place")),
             Self::CustomLint => counted(count, "custom lint"),
             Self::Setting => format!("{} without an effect", counted(count, "setting")),

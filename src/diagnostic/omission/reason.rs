@@ -105,20 +105,29 @@ fn hint(suggestion: Option<&str>) -> String {
     suggestion.map(|name| format!("; {}", did_you_mean(name))).unwrap_or_default()
 }
 
-/// Reason why the symbols of a Rootform dialect are not known.
+/// Reason why a Rootform dialect, or a part of it, is not known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownDialect {
-    #[error("it is built into Rootform; to check its symbols, add a copy to `[link] dialects`")]
-    BuiltIn,
     #[error("it is not in the repository; add its directory to `[link] dialects`")]
     NotInRepository,
+    #[error("`rootform.lock` excludes or replaces it; add its directory to `[link] dialects`")]
+    Deselected,
+    #[error("{release} does not have it; a later release may have it")]
+    NotInRelease { release: &'static str },
+    #[error("the links of its rules are not known; add a copy of it to `[link] dialects`")]
+    UnknownLinks,
+    #[error("`rootform.lock` cannot be read; unless it excludes this dialect, rules overlap")]
+    UnreadableLock,
 }
 
 impl UnknownDialect {
     fn short_cause(self) -> String {
         match self {
-            Self::BuiltIn => "it is built into Rootform".to_owned(),
             Self::NotInRepository => "it is not in the repository".to_owned(),
+            Self::Deselected => "`rootform.lock` excludes or replaces it".to_owned(),
+            Self::NotInRelease { release } => format!("{release} does not have it"),
+            Self::UnknownLinks => "the links of its rules are not known".to_owned(),
+            Self::UnreadableLock => "`rootform.lock` cannot be read".to_owned(),
         }
     }
 }
@@ -157,7 +166,10 @@ mod tests {
             },
             OmissionReason::Setting { setting: cancelled, suggestion: None },
             OmissionReason::Setting { setting: absent, suggestion: Some("prod.tfvars".to_owned()) },
-            UnknownDialect::BuiltIn.into(),
+            UnknownDialect::Deselected.into(),
+            UnknownDialect::NotInRelease { release: "Rootform 0.2.0" }.into(),
+            UnknownDialect::UnknownLinks.into(),
+            UnknownDialect::UnreadableLock.into(),
             UnknownDialect::NotInRepository.into(),
             UnknownTarget::MissingSubmodule.into(),
             UnknownTarget::NotInstalled.into(),

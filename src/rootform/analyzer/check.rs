@@ -7,6 +7,7 @@
 //! block assume that the file is in a dialect, for example. This check records which assumptions are *refuted*, so that
 //! the diagnostics that depend on them are dropped.
 
+use super::built_in_peers::check_built_in_peers;
 use super::dialects::DialectSet;
 use super::link::link_pack;
 use super::policies::PolicyReferences;
@@ -14,7 +15,7 @@ use super::roots::{EnclosingRoot, SourceRoot};
 use super::{Rootform, presentation_path};
 use crate::analysis::{Analyzer, UnitReport};
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, OmissionReason};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::diagnostic::{Assumptions, FileDiagnostic};
 use crate::languages::FileType;
 use crate::messages::{missing_manifest, nested_root};
@@ -78,7 +79,7 @@ fn check_with_manifest(
         report.omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
     }
 
-    let mut diagnostics = run_passes(unit, source, files);
+    let mut diagnostics = run_passes(unit, source, files, &mut report.omissions);
     diagnostics.extend(check_manifest_extension(source));
     diagnostics.extend(check_nesting(unit, &source.root, files));
 
@@ -87,14 +88,19 @@ fn check_with_manifest(
             check_dialect(unit, source, files, &mut diagnostics, report);
             Assumptions::NONE
         }
-        RootKind::Pack => link_pack(source, files, &mut diagnostics, report),
+        RootKind::Pack => link_pack(unit, source, files, &mut diagnostics, report),
     };
     record_refuted_assumptions(source, refuted_by_dialects, &diagnostics, files, report);
     diagnostics
 }
 
 /// Runs the lints that see a whole root, with the configuration of its manifest first.
-fn run_passes(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Vec<FileDiagnostic> {
+fn run_passes(
+    unit: &Path,
+    source: &SourceRoot,
+    files: Files<'_>,
+    omissions: &mut Omissions,
+) -> Vec<FileDiagnostic> {
     let SourceRoot { root, paths, .. } = source;
     let manifest_path = match root.manifest() {
         Some((file, _)) => &paths[file],
@@ -117,7 +123,10 @@ fn run_passes(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Vec<FileDia
             references.may_include(owner, kind, name, files)
         },
     };
-    check_root(root, &context, &passes)
+
+    let mut diagnostics = check_root(root, &context, &passes);
+    diagnostics.extend(check_built_in_peers(unit, source, &passes, files, omissions));
+    diagnostics
 }
 
 /// Reports a manifest in a file with the legacy extension `.rf`, which Rootform does not read.

@@ -107,6 +107,11 @@ impl DialectSet {
         dialects
     }
 
+    /// Checks whether a dialect with this name is linked with the file at `path`, or is in its repository.
+    pub(super) fn defines(path: &Path, name: &str, files: Files<'_>) -> bool {
+        Self::including(path, std::iter::once(name), files).contains(name)
+    }
+
     /// Returns the dialects of the run, the dialects that are configured for the file at `path`, and the dialects
     /// that are vendored at or above the directory `project`.
     fn linked(path: &Path, project: &Path, files: Files<'_>) -> Arc<Self> {

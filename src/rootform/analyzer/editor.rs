@@ -1,7 +1,7 @@
 //! Completion and hover in rules and policies. The model cannot be used for them, since it leaves out
 //! blocks with syntax errors.
 
-use super::Rootform;
+use super::{Rootform, built_in_hover};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{EditorCursor, LanguageEditor};
 use crate::analysis::symbols::occurrences;
@@ -11,7 +11,7 @@ use crate::rootform::builtins::OWNER;
 use crate::rootform::evidence::{DialectProviders, type_at, type_kind};
 use crate::rootform::typing::SymbolKind;
 use crate::span::Span;
-use crate::symbol::Occurrence;
+use crate::symbol::{Occurrence, Symbol};
 use crate::syntax::document::{Block, BodyRef, Document, Item, Node};
 use crate::text::listed;
 use crate::types::{FunctionTable, ObjectField, Type, infer_constant};
@@ -33,31 +33,17 @@ impl LanguageEditor for Rootform {
         if cursor.block_types() == ["policy"] { Some(&FUNCTIONS) } else { None }
     }
 
-    /// Describes a built-in symbol, such as `rf.concept.subnet`.
+    /// Describes a symbol of `rf` or of a built-in dialect.
     fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
         let Occurrence { symbol, name: span, .. } = occurrences(&cursor.path, cursor.files)
             .into_iter()
             .find(|occurrence| occurrence.name.contains(cursor.offset))?;
 
-        let kind = SymbolKind::from_word(symbol.kind)?;
-        if symbol.owner.as_deref() != Some(OWNER)
-            || !kind.built_in().contains(&symbol.name.as_str())
-        {
-            return None;
-        }
-
-        let reference = format!("{OWNER}.{}.{}", symbol.kind, symbol.name);
-        let mut text = format!(
-            "```hcl\n{reference}\n```\n\nBuilt-in {}, which all dialects and policies share.",
-            symbol.kind
-        );
-
-        let mut rule_names = Vec::new();
-        visit_rules_for(cursor, &reference, |rule| rule_names.extend(label_of(rule)));
-        if !rule_names.is_empty() {
-            text.push_str("\n\nRules for it in this dialect: ");
-            text.push_str(&listed(&rule_names, "and"));
-        }
+        let text = if symbol.owner.as_deref() == Some(OWNER) {
+            describe_shared_symbol(&symbol, cursor)?
+        } else {
+            built_in_hover::describe_symbol(&symbol, cursor)?
+        };
         Some((text, span))
     }
 
@@ -96,6 +82,28 @@ impl LanguageEditor for Rootform {
             _ => None,
         }
     }
+}
+
+/// Describes a symbol of `rf`, such as `rf.concept.subnet`.
+fn describe_shared_symbol(symbol: &Symbol, cursor: &EditorCursor<'_>) -> Option<String> {
+    let kind = SymbolKind::from_word(symbol.kind)?;
+    if !kind.built_in().contains(&symbol.name.as_str()) {
+        return None;
+    }
+
+    let reference = format!("{OWNER}.{}.{}", symbol.kind, symbol.name);
+    let mut text = format!(
+        "```hcl\n{reference}\n```\n\nBuilt-in {}, which all dialects and policies share.",
+        symbol.kind
+    );
+
+    let mut rule_names = Vec::new();
+    visit_rules_for(cursor, &reference, |rule| rule_names.extend(label_of(rule)));
+    if !rule_names.is_empty() {
+        text.push_str("\n\nRules for it in this dialect: ");
+        text.push_str(&listed(&rule_names, "and"));
+    }
+    Some(text)
 }
 
 /// Splits `a.b.c` into `a` and `b.c`.

@@ -1,18 +1,22 @@
 //! Checks the policies of a pack against the dialects that they refer to.
 
 use super::dialects::DialectSet;
+use super::lock_file::RootformLock;
 use super::qualify::report_unqualified_references;
 use super::roots::SourceRoot;
 use crate::analysis::UnitReport;
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, OmissionReason, UnknownDialect};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UnknownDialect};
 use crate::diagnostic::{Assumptions, FileDiagnostic};
-use crate::rootform::official_dialects::is_official;
+use crate::rootform::built_in_dialects::{BuiltInDialect, RELEASE};
 use crate::rootform::root::{Linked, Root};
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::Arc;
 
-/// Checks the policies of a pack, and returns the assumptions that the dialects refute.
+/// Checks the policies of the pack in the directory `unit`, and returns the assumptions that the dialects refute.
 pub(super) fn link_pack(
+    unit: &Path,
     pack: &SourceRoot,
     files: Files<'_>,
     diagnostics: &mut Vec<FileDiagnostic>,
@@ -22,22 +26,6 @@ pub(super) fn link_pack(
     let available = DialectSet::for_pack(path, &pack.root, files);
     let is_complete = available.is_complete(path, files);
     report.unread.extend_from_slice(&available.missing_directories);
-
-    // If all dialects are available, an unknown name is an error and not an omission.
-    for name in pack.root.used_dialects() {
-        if available.contains(name) {
-            continue;
-        }
-        if is_official(name) {
-            report.omissions.add(OmissionKind::Dialect, UnknownDialect::BuiltIn, [name.to_owned()]);
-        } else if !is_complete {
-            report.omissions.add(
-                OmissionKind::Dialect,
-                UnknownDialect::NotInRepository,
-                [name.to_owned()],
-            );
-        }
-    }
 
     let dialects: Vec<Arc<SourceRoot>> = available
         .needed_by(&pack.root, path, files)
@@ -54,10 +42,48 @@ pub(super) fn link_pack(
         dialect.manifest_location(files)
     };
     let linked =
-        Linked::new(dialects.iter().map(|dialect| &*dialect.root), is_complete, &locate_manifest);
+        Linked::new(dialects.iter().map(|dialect| &*dialect.root), is_complete, &locate_manifest)
+            .without_built_in(deselected_dialects(unit, &pack.root, files));
     diagnostics.extend(linked.check(&pack.root));
+
+    for name in pack.root.used_dialects() {
+        if available.contains(name) || linked.is_available(name) {
+            continue;
+        }
+        let reason = if BuiltInDialect::named(name).is_some() {
+            UnknownDialect::Deselected
+        } else if is_complete {
+            // If all dialects are available, an unknown name is an error and not an omission.
+            continue;
+        } else {
+            UnknownDialect::NotInRepository
+        };
+        report.omissions.add(OmissionKind::Dialect, reason, [name.to_owned()]);
+    }
+    record_gaps_in_tables(&pack.root, &linked, &mut report.omissions);
 
     // These diagnostics replace the diagnostics of the single files, which assume that the owner is not known.
     report_unqualified_references(pack, files, diagnostics);
     linked.refuted.and(Assumptions::UNKNOWN_OWNER)
+}
+
+/// Returns the names of the built-in dialects that the project of a pack excludes or replaces.
+fn deselected_dialects(unit: &Path, pack: &Root, files: Files<'_>) -> BTreeSet<String> {
+    if !pack.used_dialects().into_iter().any(|name| BuiltInDialect::named(name).is_some()) {
+        return BTreeSet::new();
+    }
+
+    // The pack names a built-in dialect, so a lock file that cannot be read probably selects it.
+    RootformLock::nearest(unit, files).unwrap_or_default().deselected_dialects()
+}
+
+/// Records the references and the queries that the tables of the built-in dialects cannot answer.
+fn record_gaps_in_tables(pack: &Root, linked: &Linked<'_>, omissions: &mut Omissions) {
+    let kind = OmissionKind::BuiltInDialect;
+    for reference in linked.unchecked_references(pack) {
+        omissions.add(kind, UnknownDialect::NotInRelease { release: RELEASE }, [reference]);
+    }
+    for name in linked.dialects_with_unchecked_links(pack) {
+        omissions.add(kind, UnknownDialect::UnknownLinks, [name.to_owned()]);
+    }
 }

@@ -1,10 +1,13 @@
 //! Rootform: checks each source root, and the policies of a pack against the dialects.
 
+mod built_in_hover;
+mod built_in_peers;
 mod check;
 mod dialects;
 mod editor;
 mod json_files;
 mod link;
+mod lock_file;
 mod policies;
 mod qualify;
 mod roots;
@@ -25,6 +28,7 @@ use crate::rootform::passes::check_source;
 use crate::rootform::root::{Root, RootKind};
 use crate::schema::{BodyId, Schema};
 use dialects::DialectSet;
+use lock_file::RootformLock;
 use roots::{EnclosingRoot, RootManifest, SourceRoot, is_rootform_path};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -87,7 +91,7 @@ impl Analyzer for Rootform {
         let source = files.get::<SourceRoot>(unit);
         let Some(path) = source.paths.first() else { return Vec::new() };
 
-        match source.root.kind {
+        let mut edges = match source.root.kind {
             RootKind::Pack => UnitEdge::all(
                 EdgeReason::Uses,
                 DialectSet::for_pack(path, &source.root, files).roots.keys(),
@@ -95,7 +99,9 @@ impl Analyzer for Rootform {
             RootKind::Dialect => {
                 UnitEdge::all(EdgeReason::Overlaps, DialectSet::peers(unit, path, files))
             }
-        }
+        };
+        edges.extend(UnitEdge::all(EdgeReason::Reads, RootformLock::possible_paths(unit, files)));
+        edges
     }
 
     fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {

@@ -6,8 +6,8 @@ use super::roots::EnclosingRoot;
 use crate::analysis::Analyzer;
 use crate::analysis::symbols::{SymbolResolver, occurrences};
 use crate::db::{Files, ParsedFile};
+use crate::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::rootform::model::decode;
-use crate::rootform::official_dialects::{OFFICIAL_DIALECTS, official_rules};
 use crate::rootform::symbols::{self, DIALECT, expected_kinds};
 use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::{MAX_NAME, identifier_fault};
@@ -120,7 +120,8 @@ fn local_references(path: &Path, kinds: &[SymbolKind], files: Files<'_>) -> BTre
 /// Returns references such as `aws.concept.bucket`, to the symbols of the dialects that the policies at `path` are
 /// linked with.
 fn qualified_references(path: &Path, kinds: &[SymbolKind], files: Files<'_>) -> BTreeSet<String> {
-    let dialects = DialectSet::including(path, std::iter::empty(), files);
+    let built_in_names = BUILT_IN_DIALECTS.iter().map(|dialect| dialect.name);
+    let dialects = DialectSet::including(path, built_in_names, files);
     let mut references = BTreeSet::new();
 
     for (owner, directory) in dialects.named_roots() {
@@ -129,11 +130,11 @@ fn qualified_references(path: &Path, kinds: &[SymbolKind], files: Files<'_>) -> 
         }
     }
 
-    if kinds.contains(&SymbolKind::Rule) {
-        // A copy of a dialect in the repository replaces the built-in dialect.
-        for dialect in OFFICIAL_DIALECTS.iter().filter(|dialect| !dialects.contains(dialect.name)) {
-            for rule in official_rules(dialect.name) {
-                references.insert(format!("{}.rule.{rule}", dialect.name));
+    // A copy of a dialect in the repository replaces the built-in dialect.
+    for dialect in BUILT_IN_DIALECTS.iter().filter(|dialect| !dialects.contains(dialect.name)) {
+        for &kind in kinds {
+            for name in dialect.root().names.of_kind(kind) {
+                references.insert(format!("{}.{}.{name}", dialect.name, kind.word()));
             }
         }
     }

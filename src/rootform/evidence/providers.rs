@@ -47,6 +47,11 @@ impl ProviderBinding {
         Some(bindings.into())
     }
 
+    /// Returns a binding that accepts all versions of the provider at `address`.
+    pub(crate) fn in_any_version(address: &str) -> Self {
+        Self { address: address.to_owned(), versions: VersionConstraint::default() }
+    }
+
     fn read(document: Document<'_>, block: &Block<'_>, provider_schema: BodyId) -> Option<Self> {
         let source = &block.labels.first()?.text;
         if provider_fault(source).is_some() {

@@ -20,8 +20,8 @@ use super::{Emitted, FileSpan, Key, Root, RootChecker, RuleIndex, SpannedName};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::messages::{undeclared_identity, unmatched_identity};
+use crate::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::rootform::builtins;
-use crate::rootform::official_dialects::OFFICIAL_DIALECTS;
 use crate::rootform::typing::SymbolKind;
 use crate::source::text::line_break;
 use crate::span::Span;
@@ -176,7 +176,7 @@ impl Root {
             if !self.is_resolved() {
                 continue;
             }
-            if compares_any(paths, &self.official_identities(to)) {
+            if compares_any(paths, &self.attributes_in_built_in_dialects(to)) {
                 continue;
             }
             // This comes last, because it reads the other dialects.
@@ -223,16 +223,13 @@ impl Root {
         Some(paths)
     }
 
-    /// Returns the attributes of the dialects in Rootform that a link from this one to `concept` can compare.
-    fn official_identities(&self, concept: &Key) -> Vec<&'static str> {
-        let is_bound =
-            |address: &str| self.bindings().iter().any(|binding| binding.address == address);
-
+    /// Returns the identity attributes in the built-in dialects that a link from this dialect to `concept` can compare.
+    fn attributes_in_built_in_dialects(&self, concept: &Key) -> Vec<&'static str> {
         let mut attributes = Vec::new();
-        for dialect in &OFFICIAL_DIALECTS {
+        for dialect in &BUILT_IN_DIALECTS {
             // A dialect replaces the built-in one with its name.
             if self.names.owner.as_deref() != Some(dialect.name) {
-                attributes.extend(dialect.comparable_attributes(&concept.name.name, is_bound));
+                attributes.extend(dialect.comparable_attributes(&concept.name.name, self));
             }
         }
         attributes

@@ -5,15 +5,15 @@
 //! ```
 //!
 //! This reference is stored as a [`Key`], whose *owner* is the dialect `cloud`. A pack is *linked* with the available
-//! dialects: those that `rf` has found for it. An *official* dialect, such as `aws`, is built into Rootform.
+//! dialects: those that `rf` has found for it, and the *built-in* dialects of Rootform, such as `aws`. A dialect that
+//! was found replaces the built-in dialect with its name.
 
 use super::policy_index::PolicyIndex;
 use super::{Key, Root, RootKind, SpannedName};
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
 use crate::messages::{legacy_syntax, unlinked_reference};
+use crate::rootform::built_in_dialects::{BuiltInDialect, as_of_release};
 use crate::rootform::builtins;
-use crate::rootform::official_dialects::{is_official, official_rules};
-use crate::rootform::typing::SymbolKind;
 use crate::suggest::{are_siblings, similar_name};
 use foldhash::{HashMap, HashMapExt};
 use std::cell::OnceCell;
@@ -32,6 +32,8 @@ pub struct Linked<'a> {
     pub(super) dialects: HashMap<&'a str, Vec<LinkedDialect<'a>>>,
     /// Whether all dialects are available, so that an unknown owner is an error.
     pub(super) complete: bool,
+    /// The names of the built-in dialects that the project excludes or replaces.
+    deselected: BTreeSet<String>,
     /// Assumptions made when checking packs that do not hold.
     pub refuted: Assumptions,
     locate: Locate<'a>,
@@ -52,8 +54,13 @@ impl<'a> Linked<'a> {
         complete: bool,
         locate: Locate<'a>,
     ) -> Self {
-        let mut linked =
-            Self { dialects: HashMap::new(), complete, refuted: Assumptions::UNLINKED, locate };
+        let mut linked = Self {
+            dialects: HashMap::new(),
+            complete,
+            deselected: BTreeSet::new(),
+            refuted: Assumptions::UNLINKED,
+            locate,
+        };
 
         for root in roots {
             if root.names.has_reserved_owner {
@@ -69,6 +76,11 @@ impl<'a> Linked<'a> {
         }
 
         linked
+    }
+
+    /// Makes the built-in dialects with these names unavailable.
+    pub(crate) fn without_built_in(self, deselected: BTreeSet<String>) -> Self {
+        Self { deselected, ..self }
     }
 
     /// Reports references in `pack` to symbols that the dialects do not define, targets that
@@ -87,12 +99,51 @@ impl<'a> Linked<'a> {
         diagnostics
     }
 
-    /// Returns all dialects with the name `owner`.
-    pub(super) fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
-        self.dialects.get(owner).into_iter().flatten().map(|dialect| dialect.root)
+    /// Returns the references in `pack` that [`Self::check`] neither accepts nor reports, because a later release of a
+    /// built-in dialect may define them.
+    pub(crate) fn unchecked_references(&self, pack: &Root) -> BTreeSet<String> {
+        let mut references = BTreeSet::new();
+        for key in pack.policies().flat_map(PolicyIndex::references) {
+            if let Some(owner) = key.owner()
+                && self.is_missing_from_table(key)
+                && self.check_reference(key).is_none()
+            {
+                references.insert(format!("{owner}.{}.{}", key.kind.word(), key.name.name));
+            }
+        }
+        references
     }
 
-    /// Returns the sorted names of the dialects of which any copy satisfies `predicate`.
+    /// Checks whether a dialect with the name `owner` was found or is built in.
+    pub(crate) fn is_available(&self, owner: &str) -> bool {
+        self.dialects.contains_key(owner) || self.is_built_in(owner)
+    }
+
+    /// Returns all dialects with the name `owner`.
+    pub(super) fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
+        let found = self.dialects.get(owner).into_iter().flatten().map(|dialect| dialect.root);
+        found.chain(self.built_in(owner).map(BuiltInDialect::root))
+    }
+
+    /// Returns the built-in dialect that the name `owner` stands for, unless it is replaced or excluded.
+    fn built_in(&self, owner: &str) -> Option<&'static BuiltInDialect> {
+        if self.dialects.contains_key(owner) || self.deselected.contains(owner) {
+            return None;
+        }
+        BuiltInDialect::named(owner)
+    }
+
+    pub(super) fn is_built_in(&self, owner: &str) -> bool {
+        self.built_in(owner).is_some()
+    }
+
+    /// Checks whether `key` refers to a built-in dialect whose table does not have that symbol.
+    pub(super) fn is_missing_from_table(&self, key: &Key) -> bool {
+        let dialect = key.owner().and_then(|owner| self.built_in(owner));
+        dialect.is_some_and(|dialect| !dialect.root().names.may_define(key.kind, &key.name.name))
+    }
+
+    /// Returns the sorted names of the found dialects of which any copy satisfies `predicate`.
     pub(super) fn owners_where(&self, predicate: impl Fn(&Root) -> bool) -> Vec<&str> {
         let mut owners: Vec<&str> = self.dialects.keys().copied().collect();
         owners.retain(|owner| self.copies(owner).any(&predicate));
@@ -133,6 +184,10 @@ impl<'a> Linked<'a> {
             ));
         }
 
+        if let Some(dialect) = self.built_in(&owner.name) {
+            return check_built_in_symbol(key, dialect).map(as_of_release);
+        }
+
         let Some(dialects) = self.dialects.get(&*owner.name) else {
             return self.check_unknown_owner(key, owner);
         };
@@ -163,8 +218,9 @@ impl<'a> Linked<'a> {
     fn check_unknown_owner(&self, key: &Key, owner: &SpannedName) -> Option<Diagnostic> {
         if key.is_formerly_built_in() {
             Some(legacy_syntax::former_owner(owner.span, "POLICY_OWNER_UNKNOWN"))
-        } else if is_official(&owner.name) {
-            check_official_symbol(key, &owner.name)
+        } else if BuiltInDialect::named(&owner.name).is_some() {
+            // The project has deselected it, so the run lists it as a missing dialect.
+            None
         } else if self.complete {
             Some(self.unknown_dialect(owner, ""))
         } else {
@@ -179,19 +235,21 @@ impl<'a> Linked<'a> {
 
 /// Checks a reference to a dialect that is built into Rootform. An unknown name is only reported if
 /// it is close to a known name, since any other may be from a later release.
-fn check_official_symbol(key: &Key, owner: &str) -> Option<Diagnostic> {
-    if let Some(fix) = key.to_built_in() {
-        return Some(unknown_symbol(key, owner, &[]).fix(fix).warning());
-    }
-
+fn check_built_in_symbol(key: &Key, dialect: &BuiltInDialect) -> Option<Diagnostic> {
     let name = &*key.name.name;
-    let rules = official_rules(owner);
-    if key.kind != SymbolKind::Rule || rules.contains(&name) {
+    let names = &dialect.root().names;
+    if names.may_define(key.kind, name) {
         return None;
     }
+    if let Some(fix) = key.to_built_in() {
+        return Some(unknown_symbol(key, dialect.name, &[]).fix(fix));
+    }
 
-    let similar = similar_name(name, rules).filter(|similar| !are_siblings(name, similar))?;
-    Some(unknown_symbol(key, owner, &[similar]).warning())
+    let similar = similar_name(name, &names.of_kind(key.kind))?;
+    if are_siblings(name, similar) {
+        return None;
+    }
+    Some(unknown_symbol(key, dialect.name, &[similar]))
 }
 
 /// Reports that the dialect `owner` does not define a symbol, which may be one of the `candidates`.
@@ -203,14 +261,7 @@ fn unknown_symbol(key: &Key, owner: &str, candidates: &[&str]) -> Diagnostic {
 impl Root {
     /// Returns the names of the dialects that the policies refer to.
     pub(crate) fn used_dialects(&self) -> BTreeSet<&str> {
-        let mut names = BTreeSet::new();
-        for policy in self.policies() {
-            names.extend(policy.references().filter_map(Key::owner));
-            names.extend(policy.dialects.iter().flatten().map(|dialect| &*dialect.name));
-        }
-
-        names.remove(builtins::OWNER);
-        names
+        self.policies().flat_map(PolicyIndex::named_dialects).collect()
     }
 
     /// Checks whether a policy applies to dialects that the pack does not name.
@@ -218,7 +269,7 @@ impl Root {
         self.policies().any(|policy| policy.targets_built_in_concept() && policy.dialects.is_none())
     }
 
-    fn policies(&self) -> impl Iterator<Item = &PolicyIndex> {
+    pub(super) fn policies(&self) -> impl Iterator<Item = &PolicyIndex> {
         self.files.iter().flat_map(|index| &index.policies)
     }
 }

@@ -5,6 +5,7 @@
 //! [`Linked::check`] then resolve all references. The running time is linear in the number of
 //! names.
 
+mod built_in;
 mod duplicates;
 mod file_index;
 mod group;
@@ -75,6 +76,8 @@ pub struct Root {
     pub incomplete: bool,
     /// Whether the root contains rules that could not be read.
     has_broken_rules: bool,
+    /// Whether this is a built-in dialect whose table does not have the links of its rules.
+    lacks_links: bool,
     /// The cached result of [`Root::is_resolved`].
     is_resolved: OnceLock<bool>,
 }
@@ -93,6 +96,7 @@ impl Root {
             names: Names::of(&files, kind),
             incomplete: files.iter().any(|file| file.incomplete),
             has_broken_rules: files.iter().any(|file| file.has_broken("rule")),
+            lacks_links: false,
             is_resolved: OnceLock::new(),
             files,
         }

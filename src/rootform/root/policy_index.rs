@@ -65,6 +65,13 @@ impl PolicyIndex {
         self.concept.iter().chain(&self.rules).chain(&self.query_arguments)
     }
 
+    /// Returns the names of the dialects in the references and in `dialects`. A name can be repeated.
+    pub(super) fn named_dialects(&self) -> impl Iterator<Item = &str> {
+        let owners = self.references().filter_map(Key::owner);
+        let listed = self.dialects.iter().flatten().map(|dialect| &*dialect.name);
+        owners.chain(listed).filter(|name| *name != builtins::OWNER)
+    }
+
     /// Checks whether `dialects` lets rules of the dialect `owner` through.
     pub(super) fn allows(&self, owner: &str) -> bool {
         let Some(dialects) = &self.dialects else { return true };

@@ -11,6 +11,7 @@ use super::policy_index::PolicyIndex;
 use super::{Key, Linked, Root};
 use crate::diagnostic::Diagnostic;
 use crate::messages::contradictory_target;
+use crate::rootform::built_in_dialects::as_of_release;
 use crate::rootform::builtins;
 
 /// Maximum number of rules for which a diagnostic gives a reason.
@@ -38,7 +39,12 @@ impl Linked<'_> {
         }
 
         reasons.truncate(MAX_REASONS);
-        Some(contradictory_target::contradictory(span, filters, reasons))
+        let diagnostic = contradictory_target::contradictory(span, filters, reasons);
+
+        // A rule that `dialects` excludes is not looked up.
+        let mut owners = policy.rules.iter().filter_map(Key::owner);
+        let rests_on_table = owners.any(|owner| policy.allows(owner) && self.is_built_in(owner));
+        Some(if rests_on_table { as_of_release(diagnostic) } else { diagnostic })
     }
 
     /// Returns why a listed rule cannot pass the other filters of its target, or `None` if it may
@@ -49,7 +55,11 @@ impl Linked<'_> {
             return Some(contradictory_target::other_dialect());
         }
 
+        // A later release may give a built-in rule a concept that is not known yet.
         let concept = policy.concept.as_ref()?;
+        if self.is_built_in(owner) && self.is_missing_from_table(concept) {
+            return None;
+        }
 
         // The rule has to lack the concept in each copy of the dialect.
         let mut reason = None;
@@ -83,12 +93,15 @@ impl Linked<'_> {
         if candidates.is_empty() || candidates.iter().any(|name| self.may_assign(name, concept)) {
             return None;
         }
-        Some(contradictory_target::unassigned(concept.span, &name, &candidates))
+
+        let diagnostic = contradictory_target::unassigned(concept.span, &name, &candidates);
+        let rests_on_table = candidates.iter().any(|name| self.is_built_in(name));
+        Some(if rests_on_table { as_of_release(diagnostic) } else { diagnostic })
     }
 
     /// Checks whether the dialect `owner` may have a rule with this concept.
     fn may_assign(&self, owner: &str, concept: &Key) -> bool {
-        if !self.dialects.contains_key(owner) {
+        if !self.is_available(owner) || self.is_missing_from_table(concept) {
             return true;
         }
         self.copies(owner).any(|root| !root.is_resolved() || !root.rules_of(concept).is_empty())

@@ -13,10 +13,13 @@ use super::policy_index::PolicyIndex;
 use super::{Key, Link, Linked, Root, RuleIndex};
 use crate::diagnostic::Diagnostic;
 use crate::messages::undecidable_query::{self, QueryRemedy};
+use crate::rootform::built_in_dialects::as_of_release;
 use crate::rootform::builtins;
 use crate::rootform::model::EmissionKind;
 use crate::rootform::typing::SymbolKind;
 use crate::sort;
+use crate::span::Span;
+use std::collections::BTreeSet;
 use std::fmt::{self, Display, Formatter};
 
 impl Linked<'_> {
@@ -25,10 +28,7 @@ impl Linked<'_> {
         let owners = self.targeted_dialects(policy);
         let mut diagnostics = Vec::new();
 
-        for call in &policy.queries {
-            let arguments = &policy.query_arguments[call.arguments.clone()];
-            let Some(query) = self.read_query(arguments) else { continue };
-
+        for (span, query) in self.queries(policy) {
             let rules = self.undecided_rules(policy, &owners, query);
             if rules.is_empty() {
                 continue;
@@ -36,18 +36,42 @@ impl Linked<'_> {
 
             let names: Vec<String> = rules.iter().map(|rule| rule.name().to_string()).collect();
             let help = self.help(policy, &owners, query, &rules);
-            diagnostics.push(
-                undecidable_query::unknown(call.span, &names, policy.queries.len()).help(help),
-            );
+            let diagnostic =
+                undecidable_query::unknown(span, &names, policy.queries.len()).help(help);
+
+            let mut link_owners =
+                rules.iter().map(|rule| rule.owner).chain(query.contributor_owner());
+            let rests_on_table = link_owners.any(|owner| self.is_built_in(owner));
+            diagnostics.push(if rests_on_table { as_of_release(diagnostic) } else { diagnostic });
         }
 
         diagnostics
     }
 
+    /// Returns the names of the built-in dialects whose tables lack the links that the queries in `pack` ask for.
+    pub(crate) fn dialects_with_unchecked_links<'a>(&'a self, pack: &'a Root) -> BTreeSet<&'a str> {
+        let mut owners = BTreeSet::new();
+        for policy in pack.policies() {
+            let mut targeted = self.targeted_dialects(policy);
+            targeted.retain(|owner| {
+                self.copies(owner).any(|root| !targeted_rules(policy, root, owner).is_empty())
+            });
+
+            for (_, query) in self.queries(policy) {
+                owners.extend(&targeted);
+                owners.extend(query.contributor_owner());
+            }
+        }
+
+        owners.retain(|owner| self.copies(owner).any(|root| root.lacks_links));
+        owners
+    }
+
     /// Returns the sorted names of the dialects whose rules a policy can select.
     fn targeted_dialects<'a>(&'a self, policy: &'a PolicyIndex) -> Vec<&'a str> {
         let mut owners: Vec<&str> = if policy.targets_built_in_concept() {
-            self.dialects.keys().copied().collect()
+            // A built-in dialect only counts if the policy names it, since no plan has the resources of all providers.
+            self.dialects.keys().copied().chain(policy.named_dialects()).collect()
         } else {
             policy.selectors().iter().filter_map(Key::owner).collect()
         };
@@ -58,13 +82,23 @@ impl Linked<'_> {
         owners
     }
 
-    /// Returns the query with these `arguments`, unless they refer to a dialect that is not available.
+    /// Returns the queries of a policy whose arguments are all known, each with its span.
+    fn queries<'k>(&self, policy: &'k PolicyIndex) -> impl Iterator<Item = (Span, LinkQuery<'k>)> {
+        policy.queries.iter().filter_map(move |call| {
+            let arguments = &policy.query_arguments[call.arguments.clone()];
+            Some((call.span, self.read_query(arguments)?))
+        })
+    }
+
+    /// Returns the query with these `arguments`, unless they refer to a dialect or a symbol that is not known.
     fn read_query<'k>(&self, arguments: &'k [Key]) -> Option<LinkQuery<'k>> {
         let subject = arguments.first()?;
 
-        let is_available =
-            |owner: &str| owner == builtins::OWNER || self.dialects.contains_key(owner);
+        let is_available = |owner: &str| owner == builtins::OWNER || self.is_available(owner);
         if !arguments.iter().filter_map(Key::owner).all(is_available) {
+            return None;
+        }
+        if arguments.iter().any(|key| self.is_missing_from_table(key)) {
             return None;
         }
         Some(LinkQuery { subject, to: arguments.get(1).map(QualifiedName::in_policy) })
@@ -101,8 +135,7 @@ impl Linked<'_> {
             if rules.is_empty() {
                 return Vec::new();
             }
-            // A mistake in the dialect may hide the link.
-            if !root.is_resolved() {
+            if root.may_have_unknown_links() {
                 return Vec::new();
             }
 
@@ -140,6 +173,7 @@ impl Linked<'_> {
 
         // Any dialect can have rules for a built-in contributor, even a dialect that is not available.
         !self.complete
+            || receives_from(rule.root)
             || self.dialects.values().flatten().any(|dialect| receives_from(dialect.root))
     }
 
@@ -199,6 +233,13 @@ impl Linked<'_> {
     }
 }
 
+impl Root {
+    /// Checks whether a link may be hidden by a mistake in the dialect, or be missing from its table.
+    fn may_have_unknown_links(&self) -> bool {
+        self.lacks_links || !self.is_resolved()
+    }
+}
+
 /// The arguments of a query such as `relations(cloud.relation.reads, cloud.concept.topic)`.
 #[derive(Clone, Copy)]
 struct LinkQuery<'a> {
@@ -206,6 +247,14 @@ struct LinkQuery<'a> {
     subject: &'a Key,
     /// The destination that the link must have.
     to: Option<QualifiedName<'a>>,
+}
+
+impl<'a> LinkQuery<'a> {
+    /// Returns `cloud` for `contributions(cloud.rule.policy)`, and `None` for a context or a relation.
+    fn contributor_owner(self) -> Option<&'a str> {
+        let subject = QualifiedName::in_policy(self.subject);
+        if subject.is_context_or_relation() { None } else { Some(subject.owner) }
+    }
 }
 
 /// A symbol with its owner, such as `aws.rule.subnet`.
@@ -314,6 +363,6 @@ impl<'a> TargetedRule<'a> {
             .filter_map(|link| Some(QualifiedName::in_dialect(link.to.as_ref()?, owner)))
             .any(|to| to == self.name() || Some(to) == self.concept());
 
-        has_contribution || !root.is_resolved()
+        has_contribution || root.may_have_unknown_links()
     }
 }

@@ -4,8 +4,8 @@ use super::policy_index::PolicyIndex;
 use super::{Key, Linked, Root, SpannedName};
 use crate::diagnostic::Diagnostic;
 use crate::messages::unlinked_reference;
+use crate::rootform::built_in_dialects::{BUILT_IN_DIALECTS, BuiltInDialect};
 use crate::rootform::builtins;
-use crate::rootform::official_dialects::{OFFICIAL_DIALECTS, is_official};
 use crate::suggest::similar_name;
 use std::collections::BTreeSet;
 
@@ -27,7 +27,7 @@ impl Linked<'_> {
         owners.sort_unstable();
 
         let intended =
-            similar_name(&name.name, &owners).or_else(|| intended_official_dialect(&name.name));
+            similar_name(&name.name, &owners).or_else(|| intended_built_in_dialect(&name.name));
         unlinked_reference::unknown_dialect(&name.as_name(), &owners, intended, quote)
     }
 
@@ -48,11 +48,11 @@ impl Linked<'_> {
         if key.kind.built_in().contains(&name) && is_typo(owner, builtins::OWNER) {
             return Some(builtins::OWNER);
         }
-        intended_official_dialect(owner)
+        intended_built_in_dialect(owner)
     }
 
     fn check_listed_dialect(&self, name: &SpannedName, policy: &PolicyIndex) -> Option<Diagnostic> {
-        if self.dialects.contains_key(&*name.name) || is_official(&name.name) {
+        if self.dialects.contains_key(&*name.name) || BuiltInDialect::named(&name.name).is_some() {
             return None;
         }
         if self.complete {
@@ -63,7 +63,7 @@ impl Linked<'_> {
         // Other dialects may exist, so the name is only reported if it is close to a likely one.
         let excluded_owners = self.owners_where(|root| is_only_excluded_by_list(root, policy));
         let intended = similar_dialect(&name.name, &excluded_owners)
-            .or_else(|| intended_official_dialect(&name.name))?;
+            .or_else(|| intended_built_in_dialect(&name.name))?;
 
         let replacement = format!("\"{intended}\"");
         Some(unlinked_reference::misspelled_dialect(&name.as_name(), intended, &replacement))
@@ -77,15 +77,15 @@ fn is_only_excluded_by_list(dialect: &Root, policy: &PolicyIndex) -> bool {
         && policy.concept.iter().chain(&policy.rules).any(|key| !dialect.rules_of(key).is_empty())
 }
 
-/// Returns the dialect in Rootform that `name` is probably meant to be: a dialect with a similar name, or with a
+/// Returns the built-in dialect that `name` is probably meant to be: a dialect with a similar name, or with a
 /// provider of that name, as `azure` has `azurerm`.
-fn intended_official_dialect(name: &str) -> Option<&'static str> {
-    if let Some(dialect) = OFFICIAL_DIALECTS.iter().find(|dialect| dialect.has_provider_named(name))
+fn intended_built_in_dialect(name: &str) -> Option<&'static str> {
+    if let Some(dialect) = BUILT_IN_DIALECTS.iter().find(|dialect| dialect.has_provider_named(name))
     {
         return Some(dialect.name);
     }
 
-    let names: Vec<&str> = OFFICIAL_DIALECTS.iter().map(|dialect| dialect.name).collect();
+    let names: Vec<&str> = BUILT_IN_DIALECTS.iter().map(|dialect| dialect.name).collect();
     similar_dialect(name, &names)
 }
 

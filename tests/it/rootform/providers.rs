@@ -27,6 +27,7 @@ fn dialect(providers: &[(&str, &str)]) -> TestDir {
         ("d.rf.hcl", &format!("dialect \"d\" {{\nversion = \"1.0.0\"\n{blocks}}}\n")),
         ("rf-lint.toml", "[terraform]\nprovider-schemas = [\"shop.json\"]\n"),
         ("shop.json", EXPORT),
+        ("rootform.lock", r#"{"excluded_owners": ["aws"]}"#),
     ])
 }
 

@@ -97,6 +97,19 @@ fn roots_identities_and_functions_of_rootform_are_proposed() {
 }
 
 #[test]
+fn symbols_of_built_in_dialects_are_proposed_and_described() {
+    let policy = "policy \"a\" {\n  target {\n    rules = [aws.rule.subnet]\n  }\n}\n";
+    let mut client = Client::new(&[("policy.rf.hcl", policy)]);
+    let text = "policy \"b\" {\n  target {\n    concept = |";
+    assert_proposed(&mut client, "b.rf.hcl", &[(text, "aws.concept.load-balancer", "aws.rule.lb")]);
+
+    client.open_file("policy.rf.hcl");
+    let hover =
+        client.request("textDocument/hover", client.at("policy.rf.hcl", "aws.rule.", "subnet"));
+    assert!(hover.to_string().contains("Assigns `rf.concept.subnet`"), "{hover}");
+}
+
+#[test]
 fn rename_reaches_the_presentation() {
     let shown = r#"{"concepts": {"OLD": "a/b"}, "rules": {"old": "a/b"}, "concept_labels": {"OLD": "old"}}"#;
     let files = [("a.rf.hcl", "concept \"OLD\" {}\n"), DIALECT, ("presentation.json", shown)];

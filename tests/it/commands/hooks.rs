@@ -7,7 +7,7 @@ const HOOKS: &str = include_str!("../../../.pre-commit-hooks.yaml");
 const README: &str = include_str!("../../../README.md");
 
 /// A file of each kind that can break HCL code, and is not HCL itself.
-const OTHER_FILES: [&str; 32] = [
+const OTHER_FILES: [&str; 33] = [
     ".gitignore",
     ".gitmodules",
     ".ignore",
@@ -40,6 +40,7 @@ const OTHER_FILES: [&str; 32] = [
     "a.xml",
     "a.yaml",
     "a.yml",
+    "rootform.lock",
 ];
 
 /// Returns the `files` of each hook in `text` whose command contains `command`.

@@ -20,6 +20,8 @@ pub(super) struct TokenDocument<'a> {
     pub(super) line_break: &'static str,
     /// See [`Self::skipped_lines`].
     skipped_lines: OnceCell<Vec<Range<usize>>>,
+    /// See [`Self::has_skip_comment`].
+    skip_comments: OnceCell<Vec<usize>>,
 }
 
 impl<'a> TokenDocument<'a> {
@@ -31,6 +33,7 @@ impl<'a> TokenDocument<'a> {
             outline: &reader.outline,
             line_break: line_break(text),
             skipped_lines: OnceCell::new(),
+            skip_comments: OnceCell::new(),
         }
     }
 
@@ -89,6 +92,14 @@ impl<'a> TokenDocument<'a> {
     /// Checks whether one of `tokens` is in a skipped line.
     pub(super) fn has_skipped_token(&self, tokens: Range<usize>) -> bool {
         self.skipped_lines_from(tokens.start).is_some_and(|lines| lines.start < tokens.end)
+    }
+
+    /// Checks whether one of `tokens` is a `rf-fmt: skip`, whether it has an effect in its place or not.
+    pub(super) fn has_skip_comment(&self, tokens: Range<usize>) -> bool {
+        let comments =
+            self.skip_comments.get_or_init(|| skip::find_skip_comments(self.text, self.tokens));
+        let first = comments.partition_point(|&comment| comment < tokens.start);
+        comments.get(first).is_some_and(|comment| tokens.contains(comment))
     }
 
     /// Returns the first run of skipped lines that contains `token` or comes after it.

@@ -113,6 +113,17 @@ pub(crate) fn applied_skips(text: &str, tokens: &[Token]) -> Vec<AppliedSkip> {
     skips
 }
 
+/// Returns the index of each `rf-fmt: skip` among the `tokens`.
+pub(super) fn find_skip_comments(text: &str, tokens: &[Token]) -> Vec<usize> {
+    // This only saves time: most files have no directive.
+    if !file_contains(text, MARK) {
+        return Vec::new();
+    }
+    (0..tokens.len())
+        .filter(|&token| directive_in(tokens[token], text) == Some(SkipScope::Item))
+        .collect()
+}
+
 /// Returns the tokens of each run of skipped lines. The ranges are sorted, and do not overlap.
 pub(super) fn find_skipped_lines(text: &str, tokens: &[Token]) -> Vec<Range<usize>> {
     // This only saves time: most files have no directive.

@@ -40,7 +40,8 @@ impl AttributeValue<'_> {
         edits: &mut Vec<Edit>,
     ) {
         // A pass can join lines, which would change the code that a `rf-fmt: skip` in the value applies to.
-        if self.doc.has_skipped_token(self.doc.outline.item(self.attribute).tokens()) {
+        let tokens = self.doc.outline.item(self.attribute).tokens();
+        if self.doc.has_skipped_token(tokens.clone()) || self.doc.has_skip_comment(tokens) {
             return;
         }
 

@@ -105,11 +105,13 @@ fn file_header_role(doc: &TokenDocument, comment: usize, block: usize) -> Option
         return None;
     }
 
-    // `# The license key.` is about `variable "license_key"`, and not about the file.
     let text = doc.tokens[comment].text(doc.text).to_lowercase();
     let names = doc.text[doc.outline.item(block).header(doc.tokens).range()].to_lowercase();
+
+    // `# The license key.` is about a variable. In a header, no other word follows: `# MIT License`, `# License: MIT`.
+    let text_of_header = text.replace("license ", "").replace("licence ", "");
     let is_about_file =
-        FILE_HEADER_WORDS.iter().any(|word| text.contains(word) && !names.contains(word));
+        FILE_HEADER_WORDS.iter().any(|word| text_of_header.contains(word) && !names.contains(word));
     let is_documentation = comment == 0 && (text.starts_with("/**") || text.contains('\n'));
 
     match doc.tokens[comment].kind {

@@ -16,6 +16,7 @@ use crate::span::{Span, overlapping};
 use crate::terraform::analyzer::{
     may_concern_other_units, may_lack_values, spans_depending_on_inputs,
 };
+use crate::terraform::model::Role;
 use std::cell::OnceCell;
 use std::path::Path;
 
@@ -164,7 +165,11 @@ impl<'p> LintCoverage<'p> {
         match files.file_type(broken).semantics() {
             Semantics::Rootform => language == Semantics::Rootform,
             Semantics::Terraform => {
-                language != Semantics::Rootform && may_concern_other_units(broken, files)
+                // The environments of a module can load a variable file from any directory.
+                let may_load_file = language == Semantics::Terraform
+                    && Role::of_file(&self.file.key) == Role::Values;
+                may_load_file
+                    || (language != Semantics::Rootform && may_concern_other_units(broken, files))
             }
             _ => language != Semantics::Rootform,
         }

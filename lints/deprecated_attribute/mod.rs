@@ -21,7 +21,7 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::lint::declare_lint;
 use crate::migration;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::tool::deprecations::check_backends;
+use crate::terraform::tool::deprecations::{check_backends, check_remote_states};
 use foldhash::HashSet;
 
 declare_lint! {
@@ -39,6 +39,7 @@ fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
     indirect_reads::check(context);
     check_backends(context, NAME);
+    check_remote_states(context);
 
     let mut diagnostics = migration::custom_deprecations(context, NAME);
     diagnostics.extend(modules::deprecated_uses(context));

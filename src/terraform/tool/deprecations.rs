@@ -16,13 +16,13 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::id::FileId;
-use crate::messages::deprecated_block;
+use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::schema::tool_deprecation::{
     DeprecatedItem, EquivalentAttribute, ToolDeprecation, ToolRelease,
 };
 use crate::syntax::document::Node;
 use crate::terraform::grammar;
-use crate::terraform::model::ModuleFile;
+use crate::terraform::model::{ModuleFile, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::version::MinorRelease;
 
@@ -70,6 +70,31 @@ fn check_backend(backend: Node<'_>, context: &ModuleContext<'_>) -> Vec<FullDiag
         diagnostics.push(diagnostic);
     }
     diagnostics
+}
+
+/// Reports the deprecated settings in the `config` of each `terraform_remote_state`. There is no fix.
+pub(crate) fn check_remote_states(context: &ModuleContext<'_>) {
+    let data_sources = context.module.symbols(SymbolKind::Data);
+    for state in
+        data_sources.filter(|data| data.symbol.type_name() == Some("terraform_remote_state"))
+    {
+        let Some(backend) = context.argument(state, "backend").and_then(Node::literal) else {
+            continue;
+        };
+        let Some(config) = context.argument(state, "config") else { continue };
+        let Some(backends) = grammar::schemas_by_label("backend") else { continue };
+        let Some((schema, body)) = backends.block_body(&backend.text) else { continue };
+
+        for (key, _) in config.entries().unwrap_or_default() {
+            if let Some(deprecation) = schema.body(body).tool_deprecation(&key.text)
+                && deprecating_release(deprecation, context.toolchain()).is_some()
+            {
+                let diagnostic =
+                    deprecated_attribute::attribute(key.span, &key.text, &deprecation.text);
+                context.report(config.file, diagnostic.quoting_no_secret());
+            }
+        }
+    }
 }
 
 /// Returns the first release with a deprecation, unless the module only runs with older releases, or with a tool that

@@ -29,7 +29,12 @@ pub(crate) fn unknown(span: Span, rules: &[String], query_count: usize) -> Diagn
 
 /// Returns the help for a context or relation that the rules do not have.
 pub(crate) fn no_link(name: &str) -> String {
-    format!("only target rules that have a link for `{name}`, or add the link")
+    format!("{}, or add the link", no_built_in_link(name))
+}
+
+/// Like [`no_link`], for built-in rules, to which users cannot add a link.
+pub(crate) fn no_built_in_link(name: &str) -> String {
+    format!("only target rules that have a link for `{name}`")
 }
 
 /// Returns the help for a query with another target than the `to` of the link in `rule`. `unlinked`

@@ -7,7 +7,7 @@ use crate::rootform::evidence::type_kind;
 use crate::rootform::typing::SymbolKind;
 
 /// The types that Rootform lists and the built-in schemas lack, in the order of the tables. There is no schema of
-/// `google-beta`, and Rootform may bind a newer release of a provider than `rf` has.
+/// `google-beta`, and Rootform binds other releases than `rf` has: databricks 1.129, grafana 4.45 and vault 5.11.
 const TYPES_WITHOUT_SCHEMA: &[&str] = &[
     "databricks_feature_engineering_kafka_config",
     "databricks_feature_engineering_materialized_feature",

@@ -194,6 +194,9 @@ impl Linked<'_> {
         let linked_rule =
             rules.iter().find_map(|rule| Some((rule, rule.destinations(subject).next()?)));
         let Some((linked_rule, destination)) = linked_rule else {
+            if rules.iter().all(|rule| self.is_built_in(rule.owner)) {
+                return undecidable_query::no_built_in_link(&subject.to_string());
+            }
             return undecidable_query::no_link(&subject.to_string());
         };
 

@@ -274,11 +274,17 @@ fn boolean_in_other_case(traversal: &Traversal) -> Option<&'static str> {
 /// Checks for `ACTIVE` in `source.mode == ACTIVE`: a single name whose equality with a path is tested.
 fn is_unquoted_string(operand: &Traversal, comparison: &Binary) -> bool {
     let is_single_name = operand.steps.is_empty() && !PATH_ROOTS.contains(&&*operand.root.text);
+    // `NULL` is probably meant as the keyword.
+    let is_keyword =
+        ["null", "true", "false"].iter().any(|word| operand.root.text.eq_ignore_ascii_case(word));
     let tests_equality = matches!(comparison.operator, Operator::Equal | Operator::NotEqual);
     let is_path =
         |side: &Expr| matches!(&side.kind, Kind::Traversal(path) if !path.steps.is_empty());
 
-    is_single_name && tests_equality && (is_path(&comparison.left) || is_path(&comparison.right))
+    is_single_name
+        && !is_keyword
+        && tests_equality
+        && (is_path(&comparison.left) || is_path(&comparison.right))
 }
 
 /// Checks for a call that belongs in an `assert`, such as `exists(contexts(rf.context.network))`. An `assert` cannot

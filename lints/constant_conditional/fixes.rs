@@ -144,7 +144,7 @@ impl ConditionFixer<'_> {
             ExpressionPosition::Key => branch.is_str(),
             // `(a[*].b)[0]` is not `a[*].b[0]`.
             ExpressionPosition::BeforeSteps => has_brackets || branch.is_variable(),
-            ExpressionPosition::Other => !is_operation,
+            ExpressionPosition::IndexInKey | ExpressionPosition::Other => !is_operation,
         }
     }
 
@@ -153,6 +153,10 @@ impl ConditionFixer<'_> {
         // Without parentheses, a name in a key is a string, and a longer reference is an error.
         if matches!(decided.position, ExpressionPosition::Key) && !decided.enclosed.is_parenthesis()
         {
+            return false;
+        }
+
+        if matches!(decided.position, ExpressionPosition::IndexInKey) {
             return false;
         }
 

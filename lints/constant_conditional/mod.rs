@@ -41,6 +41,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     no_fix: "the condition was probably meant to test something",
+    reads_only_names: true,
     passes: [
         SourcePass(rootform::check),
         DocumentPass(check),

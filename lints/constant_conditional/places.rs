@@ -6,7 +6,7 @@ use crate::condition::{constant, exact_span, lower};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::without_parentheses;
-use hcl_edit::expr::{Conditional, Expression, ForExpr, ObjectKey, Traversal};
+use hcl_edit::expr::{Conditional, Expression, ForExpr, ObjectKey, Traversal, TraversalOperator};
 use hcl_edit::template::{Directive, Element, IfDirective, Interpolation, Template};
 use hcl_edit::visit::{self, Visit};
 
@@ -46,6 +46,8 @@ pub(super) enum ExpressionPosition<'e> {
     Value,
     /// The key of an object, where `name` is a string and `(name)` is a reference.
     Key,
+    /// An index in the key of an object. `{ a[b ? 0 : 1] = 2 }` is valid, but `{ a[0] = 2 }` is ambiguous.
+    IndexInKey,
     /// The expression that steps such as `.id` or `[0]` follow.
     BeforeSteps,
     /// All of an `${…}` in the string or heredoc `template`.
@@ -141,6 +143,19 @@ impl ConditionFinder<'_> {
         }
     }
 
+    fn search_traversal(
+        &mut self,
+        traversal: &Traversal,
+        position_of_indexes: ExpressionPosition<'_>,
+    ) {
+        self.search(&traversal.expr, ExpressionPosition::BeforeSteps);
+        for step in &traversal.operators {
+            if let TraversalOperator::Index(index) = step.value() {
+                self.search(index, position_of_indexes);
+            }
+        }
+    }
+
     /// Searches the `elements` of the string or heredoc `template`, or those of a directive in it.
     fn search_template(&mut self, template: &Expression, elements: &Template) {
         for element in elements {
@@ -195,15 +210,16 @@ impl Visit for ConditionFinder<'_> {
     }
 
     fn visit_object_key(&mut self, key: &ObjectKey) {
-        if let ObjectKey::Expression(key) = key {
-            self.search(key, ExpressionPosition::Key);
+        match key {
+            ObjectKey::Ident(_) => {}
+            ObjectKey::Expression(Expression::Traversal(traversal)) => {
+                self.search_traversal(traversal, ExpressionPosition::IndexInKey);
+            }
+            ObjectKey::Expression(key) => self.search(key, ExpressionPosition::Key),
         }
     }
 
     fn visit_traversal(&mut self, traversal: &Traversal) {
-        self.search(&traversal.expr, ExpressionPosition::BeforeSteps);
-        for step in &traversal.operators {
-            self.visit_traversal_operator(step);
-        }
+        self.search_traversal(traversal, ExpressionPosition::Other);
     }
 }

@@ -16,6 +16,7 @@ use crate::syntax::template_parts::{TemplatePart, heredoc_parts, quoted_parts};
 use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::{IfDirective, Interpolation, Template};
+use std::ops::Range;
 use std::ptr;
 
 /// Returns the branch of a directive that is taken, and the branch that is skipped. Only `else` can be missing.
@@ -47,7 +48,9 @@ pub(super) fn resolve_directive(
     // A tag with `~` is usually alone on its line, and strips that line from the text.
     let with_lines =
         deletions.iter().map(|span| with_blank_rest_of_lines(tree.source(), *span)).collect();
-    [deletions, with_lines]
+    let with_spaces =
+        deletions.iter().map(|span| with_stripped_spaces(tree.source(), *span)).collect();
+    [deletions, with_lines, with_spaces]
         .into_iter()
         .find(|deletions| keeps_text(tree, template, change, deletions))
 }
@@ -107,7 +110,9 @@ fn keeps_text(
         }
         _ => false,
     };
-    if is_one_value {
+    let was_one_value =
+        matches!(pieces_of(template, tree.source(), None)[..], [TemplatePiece::Value(_)]);
+    if is_one_value && !was_one_value {
         return false;
     }
 
@@ -232,5 +237,17 @@ fn with_blank_rest_of_lines(source: &str, span: Span) -> Span {
         Some(next_lines) => source.len() - next_lines.len(),
         None => span.end as usize,
     };
+    Span::new(start, end)
+}
+
+/// Extends a span over the spaces that the `~` of a tag at its start or its end strips.
+fn with_stripped_spaces(source: &str, span: Span) -> Span {
+    let Range { mut start, mut end } = span.range();
+    if source[span.range()].starts_with("%{~") {
+        start = source[..start].trim_end().len();
+    }
+    if source[span.range()].ends_with("~}") {
+        end = source.len() - source[end..].trim_start().len();
+    }
     Span::new(start, end)
 }

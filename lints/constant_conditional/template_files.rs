@@ -5,6 +5,7 @@
 
 use super::places::visit_constant_conditions;
 use super::{NAME, useless_tests};
+use crate::condition::{Observation, review, visit_conditions};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::span::Span;
@@ -88,5 +89,16 @@ fn constant_conditions(tree: &ValueTree<'_>) -> Vec<(Span, bool)> {
         conditions.push((condition.span, condition.value))
     });
     conditions.extend(useless_tests::find(tree).iter().map(|test| (test.span, test.value)));
+
+    // `contradictory-comparisons` does not read templates.
+    visit_conditions(tree, &mut |condition, _| {
+        for observation in review(condition) {
+            if let Observation::Never { of: comparisons } = observation
+                && let [first, _, ..] = &comparisons[..]
+            {
+                conditions.push((first.expr.span, false));
+            }
+        }
+    });
     conditions
 }

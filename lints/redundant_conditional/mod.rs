@@ -165,6 +165,15 @@ impl<'a> RepeatedCondition<'a> {
         let span = self.span(condition);
         let start = Span::at(span.start as usize);
 
+        // `!can(x)` becomes `can(x)`, and not `!!can(x)`.
+        if let Some(negation) = condition.as_unary_op()
+            && is_boolean(&negation.expr)
+        {
+            replacements
+                .push((Span { start: span.start, end: self.span(&negation.expr).start }, ""));
+            return;
+        }
+
         let Expression::BinaryOp(operation) = without_parentheses(condition) else {
             replacements.push((start, "!"));
             return;

@@ -1,0 +1,6 @@
+a = "on"
+b = <<-EOT
+  %{if false && var.x}
+  debug
+  %{endif}
+EOT

@@ -1,0 +1,1 @@
+is_pair = var.zones > 0 && var.zones == 2

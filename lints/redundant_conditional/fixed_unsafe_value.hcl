@@ -1,0 +1,1 @@
+is_private = !var.is_public

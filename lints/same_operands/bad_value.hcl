@@ -1,0 +1,1 @@
+is_open = var.public || var.public

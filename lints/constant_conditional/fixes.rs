@@ -11,7 +11,7 @@ use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::without_parentheses;
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{Expression, ForExpr};
-use hcl_edit::template::IfDirective;
+use hcl_edit::template::{Element, IfDirective};
 
 /// Adds the fix for one constant condition. All spans are in the source of the tree, and each fix only deletes code.
 pub(super) struct ConditionFixer<'a> {
@@ -77,8 +77,7 @@ impl ConditionFixer<'_> {
         };
 
         // A reference is a dependency and can make the text sensitive, even in a branch that is not taken.
-        let skips_code =
-            skipped.is_some_and(|branch| !branch.iter().all(|element| element.is_literal()));
+        let skips_code = skipped.is_some_and(|branch| !branch.iter().all(Element::is_literal));
         let safety = if skips_code { Safety::Unsafe } else { self.safety_without_condition() };
         self.with_deletions(diagnostic, &deletions, TITLE, safety)
     }

@@ -63,7 +63,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
     document.visit_trees_with(CONDITION_WORDS, |tree| {
         out.extend(check_condition_attribute(document, tree));
         visit_constant_conditions(tree, &mut |condition| {
-            out.push(diagnostic(document, tree, &condition))
+            out.push(diagnostic(document, tree, &condition));
         });
         out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });

@@ -101,13 +101,13 @@ impl ConditionFinder<'_> {
     fn search(&mut self, expression: &Expression, position: ExpressionPosition<'_>) {
         match without_parentheses(expression) {
             Expression::Conditional(conditional) => {
-                self.search_conditional(conditional, expression, position)
+                self.search_conditional(conditional, expression, position);
             }
             template @ Expression::StringTemplate(elements) => {
-                self.search_template(template, elements)
+                self.search_template(template, elements);
             }
             template @ Expression::HeredocTemplate(heredoc) => {
-                self.search_template(template, &heredoc.template)
+                self.search_template(template, &heredoc.template);
             }
             Expression::ForExpr(for_expr) => {
                 if let Some(filter) = &for_expr.cond {

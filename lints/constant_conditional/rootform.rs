@@ -65,7 +65,7 @@ fn check_json(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 
 fn check_condition(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
     visit_constant_conditions(tree, &mut |condition| {
-        out.push(diagnostic(document, tree, &condition))
+        out.push(diagnostic(document, tree, &condition));
     });
 }
 

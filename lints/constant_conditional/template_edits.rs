@@ -153,10 +153,10 @@ impl PieceCollector<'_> {
         match template {
             Expression::String(text) => self.add_text(text),
             Expression::StringTemplate(elements) => {
-                self.add_parts(&quoted_parts(elements, self.source))
+                self.add_parts(&quoted_parts(elements, self.source));
             }
             Expression::HeredocTemplate(heredoc) => {
-                self.add_parts(&heredoc_parts(heredoc, self.source))
+                self.add_parts(&heredoc_parts(heredoc, self.source));
             }
             other => self.pieces.push(TemplatePiece::Value(Fingerprint::of(other))),
         }

@@ -86,7 +86,7 @@ fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<D
 fn constant_conditions(tree: &ValueTree<'_>) -> Vec<(Span, bool)> {
     let mut conditions = Vec::new();
     visit_constant_conditions(tree, &mut |condition| {
-        conditions.push((condition.span, condition.value))
+        conditions.push((condition.span, condition.value));
     });
     conditions.extend(useless_tests::find(tree).iter().map(|test| (test.span, test.value)));
 

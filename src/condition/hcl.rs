@@ -2,7 +2,7 @@
 //!
 //! Any comparison, negation or chain of `&&` and `||` counts as a condition, wherever it is written.
 
-use super::expr::Expr;
+use super::expr::{Expr, Operator};
 use super::lower::{lower, operator_of};
 use super::{Observation, is_independent, review};
 use crate::languages::{Language, Semantics};
@@ -10,7 +10,7 @@ use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::{unwrapped, without_parentheses};
 use crate::syntax::reach::{ExpressionReach, visit_parts};
-use crate::types::STANDARD_FUNCTIONS;
+use crate::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use hcl_edit::expr::{Expression, UnaryOperator};
 use std::ptr;
 
@@ -70,7 +70,7 @@ pub(super) fn logical_operands(expression: &Expression) -> [Option<&Expression>;
             [Some(without_parentheses(&operation.expr)), None]
         }
         Expression::BinaryOp(operation)
-            if operator_of(operation).is_some_and(|operator| operator.is_logical()) =>
+            if operator_of(operation).is_some_and(Operator::is_logical) =>
         {
             [&operation.lhs_expr, &operation.rhs_expr]
                 .map(|operand| Some(without_parentheses(operand)))
@@ -93,7 +93,7 @@ pub(crate) fn is_boolean(expression: &Expression) -> bool {
     match unwrapped(expression) {
         Expression::Bool(_) => true,
         Expression::FuncCall(call) if !call.name.is_namespaced() => {
-            STANDARD_FUNCTIONS.get(&call.name.name).is_some_and(|function| function.is_test())
+            STANDARD_FUNCTIONS.get(&call.name.name).is_some_and(FunctionSignature::is_test)
         }
         other => is_condition(other),
     }

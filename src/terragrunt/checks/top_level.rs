@@ -15,7 +15,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit
     for item in checker.unit.top_level() {
         match item.name() {
             "remote_state" if item.node.is_block() => {
-                deprecations::check_remote_state(checker, item)
+                deprecations::check_remote_state(checker, item);
             }
             "inputs" | "generate" | "remote_state" => {
                 checker.expect_kind(item, Type::is_keyed, "an object");

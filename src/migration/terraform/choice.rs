@@ -248,7 +248,7 @@ fn accepts_item(
     if item.is_block() || !change.content.is_empty() {
         return member.is(flag::BLOCK);
     }
-    // The new value is another attribute of a resource, so the old values say nothing about it.
+    // The new value is another attribute of a resource, so the old values do not show what it is.
     if change.reference.is_some() {
         return true;
     }

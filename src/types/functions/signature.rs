@@ -58,7 +58,7 @@ impl FunctionSignature {
         self.is(FunctionProperty::Evaluated)
     }
 
-    /// Checks whether the result is always `true` or `false`. `tobool` is no test, since it passes `null` on.
+    /// Checks whether the result is always `true` or `false`. `tobool` is not a test, since it can return `null`.
     pub(crate) fn is_test(&self) -> bool {
         self.result == Type::BOOL && self.name != "tobool"
     }

@@ -5,7 +5,7 @@ use super::{Source, removal};
 use crate::condition::ConditionText;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, Safety};
-use crate::rootform::condition::{Observation, is_independent, review};
+use crate::rootform::condition::{Observation, Part, Term, is_independent, review};
 use crate::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
 use crate::rootform::model::{Field, File};
 use crate::rootform::typing::MAX_BYTES;
@@ -94,6 +94,37 @@ impl<'a, 't> Source<'a, 't> {
     /// Returns the source of `expr` for a message.
     pub fn quote(&self, expr: &Expr) -> String {
         self.text().quote(expr)
+    }
+
+    /// Returns a part of a condition for a message, with the negation that applies to it.
+    pub fn said(&self, term: &Term) -> String {
+        self.text().quote_term(term)
+    }
+
+    /// Adds a fix to `diagnostic` that removes a part of its condition, with this `title`. It
+    /// is unsafe if the part contains comments, which are preserved. If they cannot be, the title
+    /// becomes the help.
+    pub fn without(
+        &self,
+        diagnostic: Diagnostic,
+        part: &Part,
+        title: String,
+        safety: Safety,
+    ) -> Diagnostic {
+        self.replaced(diagnostic, part.removal, "", title, safety)
+    }
+
+    /// Like [`Source::without`], but replaces the source at `span` with `text`.
+    #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
+    pub fn replaced(
+        &self,
+        diagnostic: Diagnostic,
+        span: Span,
+        text: &str,
+        title: String,
+        safety: Safety,
+    ) -> Diagnostic {
+        self.text().with_replacements(diagnostic, &[(span, text)], &title, safety)
     }
 
     /// Adds a fix to `diagnostic` that removes a whole attribute. It is unsafe if comments

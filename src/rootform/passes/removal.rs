@@ -1,13 +1,24 @@
-//! The edit that removes an attribute of a source and keeps its comments.
+//! Edits that remove parts of a source and keep the comments.
 
-use crate::condition::comments::{comments_in, keeping_comments};
-use crate::diagnostic::edit::Edit;
+use crate::condition::comments::{self, comments_in};
+use crate::diagnostic::edit::{Edit, Safety};
 use crate::schema::removal::is_set_again;
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::token::{Token, TokenKind};
+
+/// Returns the edit that replaces a part of an expression and keeps the comments in it, and whether
+/// there are any. Returns `None` if they cannot be kept.
+pub fn keeping_comments(
+    document: Document<'_>,
+    span: Span,
+    replacement: &str,
+) -> Option<(Edit, bool)> {
+    let replacement = comments::keeping_comments(document, span, replacement)?;
+    Some((replacement.edit, replacement.safety == Safety::Unsafe))
+}
 
 /// Returns the edit that removes the attribute at `span` and keeps the comments next to and inside
 /// it. Its line is removed if nothing else is on it; in JSON, a comma is removed too. Returns `None` if the
@@ -23,7 +34,7 @@ pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
             Some(Edit::delete(with_spaces(text, tokens, span)))
         }
         Document::Native { .. } => {
-            keeping_comments(document, span, "").map(|replacement| replacement.edit)
+            comments::keeping_comments(document, span, "").map(|replacement| replacement.edit)
         }
     }
 }

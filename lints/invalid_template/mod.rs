@@ -8,6 +8,6 @@ declare_lint! {
     name: "invalid-template",
     group: Correctness,
     summary: "template file with a syntax error or a variable that is not set",
-    languages: [Terraform, Packer],
+    languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,
 }

@@ -39,7 +39,7 @@ pub(super) fn is_compose_service(directory: &Path, target: &str, files: Files<'_
 /// Checks whether the Compose file with this text may have a service that becomes this target.
 fn may_have_service(text: &str, target: &str) -> bool {
     // Included files can add services, and so can a part that is not understood.
-    let Some(compose) = decode_yaml(text) else { return true };
+    let Ok(compose) = decode_yaml(text) else { return true };
     if compose.is_unknown() || compose.field("include").is_some() {
         return true;
     }

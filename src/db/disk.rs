@@ -2,11 +2,13 @@
 
 use super::cache::lock;
 use super::{Derived, EntryKind, Files, Listing, Storage, parent};
-use crate::source::{ReadError, Source};
+use crate::source::{ReadError, ReadErrorKind, Source, raw_bytes};
 use crate::text::file_contains;
+use crate::types::{FileLookup, OtherEncoding};
+use std::borrow::Cow;
 use std::cell::Cell;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock};
 
 /// Maximum size in bytes of a file that is only read for what it says about HCL files, such as a script.
@@ -19,6 +21,8 @@ pub(crate) struct FileText {
     pub(crate) text: Option<Arc<str>>,
     /// Whether the file is encrypted with git-crypt.
     pub(crate) is_git_crypt: bool,
+    /// The encoding of the file, if that is the reason why it has no text.
+    other_encoding: Option<OtherEncoding>,
     /// The hash of the text, which is computed when equal files are searched.
     pub(super) hash: OnceLock<u64>,
     /// The reason why the file could not be read, until [`Self::take_error`] is called.
@@ -31,8 +35,11 @@ thread_local! {
 }
 
 impl Derived for FileText {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> =
-        Some(|old, new| old.text == new.text && old.is_git_crypt == new.is_git_crypt);
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| {
+        old.text == new.text
+            && old.is_git_crypt == new.is_git_crypt
+            && old.other_encoding == new.other_encoding
+    });
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let documents = &files.workspace.documents;
@@ -78,8 +85,15 @@ impl FileText {
     }
 
     fn unreadable(error: ReadError) -> Self {
+        let other_encoding = match error.kind {
+            ReadErrorKind::NotUtf8 { utf16: true, .. } => Some(OtherEncoding::Utf16),
+            ReadErrorKind::NotUtf8 { .. } => Some(OtherEncoding::Unknown),
+            _ => None,
+        };
+
         Self {
             text: None,
+            other_encoding,
             is_git_crypt: error.is_git_crypt(),
             hash: OnceLock::new(),
             error: Mutex::new(Some(Box::new(error))),
@@ -121,6 +135,28 @@ impl Files<'_> {
             return None;
         }
         self.text(path)
+    }
+
+    /// Returns the name of the last file among `paths` that has this text.
+    pub(crate) fn name_of_file_with_text(self, paths: &[PathBuf], text: &str) -> Option<String> {
+        let path = paths.iter().rfind(|path| self.text(path).as_deref() == Some(text))?;
+        Some(self.shown_name(path))
+    }
+
+    /// Returns the encoding of a file that a function such as `file` reads, if it is known not to be UTF-8.
+    pub(crate) fn other_encoding(self, path: &Path) -> Option<OtherEncoding> {
+        if self.size(path)? > FileLookup::MAX_TEXT_SIZE as u64 {
+            return None;
+        }
+
+        let file = self.get::<FileText>(path);
+        let Some(text) = &file.text else { return file.other_encoding };
+
+        // A text stands for other bytes if they are in what HCL would take as a comment.
+        match raw_bytes::encode(text) {
+            Cow::Owned(bytes) if str::from_utf8(&bytes).is_err() => Some(OtherEncoding::Unknown),
+            _ => None,
+        }
     }
 
     /// Returns the text of one of the [`Listing::scripts`] if it is small. The text is not kept.

@@ -22,6 +22,17 @@ use std::sync::Arc;
 #[derive(Default)]
 pub(crate) struct TableAnalyzer;
 
+impl TableAnalyzer {
+    /// Checks whether the tables and rules of a language report something at a span of the file at `path`.
+    pub(crate) fn has_mistake_at(path: &Path, span: Span, files: Files<'_>) -> bool {
+        let (analysis, file) = UnitAnalysis::containing(path, files);
+        analysis
+            .diagnostics
+            .iter()
+            .any(|mistake| mistake.file == file && mistake.diagnostic.span.overlaps(span))
+    }
+}
+
 impl Analyzer for TableAnalyzer {
     fn handles(&self, _: &Path, file_type: FileType, files: Files<'_>) -> bool {
         ToolRegistry::of(files).for_file_type(file_type).is_some()

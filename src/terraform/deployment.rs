@@ -26,8 +26,10 @@ pub(crate) struct Deployment {
     pub(crate) configs: Vec<PathBuf>,
     /// The directories of the local modules that the unit runs. There are several if `source` has a condition.
     pub(crate) modules: Vec<PathBuf>,
-    /// The files that the `generate` blocks of the unit write.
+    /// The Terraform files that the `generate` blocks of the unit write.
     pub(crate) generated: Vec<GeneratedSource>,
+    /// The paths of the generated files that are not Terraform code, relative to the module.
+    pub(crate) generated_data: Vec<PathBuf>,
     /// Whether the unit may generate files that are not in `generated`.
     pub(crate) may_generate_more: bool,
     /// The files whose text the unit reads, as with `file("provider.tf")`.

@@ -23,6 +23,7 @@ pub(crate) mod ignore_changes;
 pub(crate) mod model;
 pub(crate) mod nested_blocks;
 pub(crate) mod origins;
+mod overlay;
 pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod provider_functions;

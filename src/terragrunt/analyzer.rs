@@ -8,11 +8,13 @@ use crate::analysis::editor::LanguageEditor;
 use crate::analysis::{Analyzer, UnitEdge, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
-use crate::languages::{FileType, Semantics};
+use crate::languages::{Family, FileType, Semantics};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::analyzer::attach_broken_lock_file;
+use crate::terragrunt::checks::report_unit_failures;
+use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -72,6 +74,11 @@ impl Analyzer for Terragrunt {
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let mut report = TableAnalyzer.check(unit, files);
+
+        if files.engine().passes(&mut iter::once(unit), files).need_analysis_of(Family::Terragrunt)
+        {
+            report_unit_failures(unit, &mut report, files);
+        }
 
         if CopiedConfigs::find(unit, files).has_unresolved_source {
             let reason = UncheckedCall::UnknownSourceOfStack;

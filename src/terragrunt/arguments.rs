@@ -10,7 +10,7 @@
 //! }
 //! ```
 
-use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator, is_certainly_absent};
+use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
 use super::merge_strategy::may_skip_merge;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
@@ -217,4 +217,9 @@ fn parse_assignment(assignment: &str) -> Option<ValueSource> {
         text: text.to_owned(),
         is_expression: false,
     }))
+}
+
+/// Checks whether nothing is at `path`, which starts at the directory `from`, and no build creates it.
+fn is_certainly_absent(from: &Path, path: &str, files: Files<'_>) -> bool {
+    files.locate(from, path.as_ref()).is_none() && !files.is_build_product(from, path.as_ref())
 }

@@ -9,6 +9,7 @@ use super::value::{CollectionKind, Type};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_index;
 use crate::span::Span;
+use crate::types::functions::explain_missing_column;
 
 impl Inference<'_> {
     /// Infers `value[key]`, where `span` covers the index, and `value_span` the value if it is in the source.
@@ -120,5 +121,6 @@ fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
     let is_key_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
     let visible_name = if is_key_secret { None } else { key.as_str() };
     let visible_keys = if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
-    invalid_index::unknown_key(span, visible_name, &visible_keys)
+    let diagnostic = invalid_index::unknown_key(span, visible_name, &visible_keys);
+    explain_missing_column(diagnostic, value, key.as_str().unwrap_or_default())
 }

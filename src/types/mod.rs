@@ -58,8 +58,8 @@ pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use partial::{UNKNOWN_GAP, is_gap, known_parts, may_equal};
 pub(crate) use passed::{PassedReference, passed_references};
 pub(crate) use scope::{
-    Certainty, FileLookup, FileRequest, InferenceScope, NoScope, ResolvedSymbol, StepAccess,
-    TraversalStep, TypeProblem, ValueReference,
+    Certainty, FileLookup, FileRequest, InferenceScope, NoScope, OtherEncoding, ResolvedSymbol,
+    StepAccess, TraversalStep, TypeProblem, ValueReference,
 };
 pub(crate) use source::{
     InferredValue, constant_bool, infer, infer_attribute, infer_constant, infer_tree, infer_value,

@@ -11,6 +11,7 @@ use super::functions::FunctionTable;
 use super::marks::Marks;
 use super::template_file::TemplateFile;
 use super::value::Type;
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
@@ -43,7 +44,8 @@ impl ResolvedSymbol {
 /// Names, functions and files that an expression can use.
 ///
 /// Each call goes to [`Self::intercept_call`] first. Then a function that is not in the table goes to
-/// [`Self::check_unknown_call`], and any other to [`Self::evaluate_call`] before its built-in rule runs.
+/// [`Self::check_unknown_call`], and any other to [`Self::check_call`] and [`Self::evaluate_call`] before its built-in
+/// rule runs.
 pub(crate) trait InferenceScope {
     /// Returns the symbol that a reference starts with.
     ///
@@ -89,6 +91,16 @@ pub(crate) trait InferenceScope {
         false
     }
 
+    /// Returns the failure of the call at `span`, if only the scope knows that it fails for these arguments.
+    fn check_call(
+        &mut self,
+        _call: &FuncCall,
+        _arguments: &[Type],
+        _span: Span,
+    ) -> Option<Diagnostic> {
+        None
+    }
+
     /// Returns the result of a call of a function in the table, if only the scope can compute it.
     fn evaluate_call(&mut self, _call: &FuncCall, _arguments: &[Type]) -> Option<Type> {
         None
@@ -124,6 +136,11 @@ pub(crate) trait InferenceScope {
     /// Looks for the file that `path` [names](Type::as_path).
     fn file(&mut self, _path: &Type, _request: FileRequest) -> FileLookup {
         FileLookup::Unknown
+    }
+
+    /// Returns the file that the scope has read `text` from, so that a message can name a file that cannot be decoded.
+    fn file_with_text(&self, _text: &str) -> Option<String> {
+        None
     }
 
     /// Checks whether values are inferred as in a plan, which has all inputs. Known values are
@@ -179,10 +196,19 @@ pub(crate) enum FileLookup {
     /// The file was not read, or cannot be located.
     Unknown,
     Missing,
+    /// The file has an encoding that no function for text accepts.
+    NotUtf8(OtherEncoding),
     /// The content, with the marks that it gets.
     Text(Arc<str>, Marks),
     /// The parsed template, with the marks that its text gets.
     Template(Arc<TemplateFile>, Marks),
+}
+
+/// The encoding of a file that is not UTF-8.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OtherEncoding {
+    Utf16,
+    Unknown,
 }
 
 impl FileLookup {

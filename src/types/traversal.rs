@@ -18,6 +18,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_attribute;
 use crate::span::Span;
 use crate::syntax::parse::unwrapped;
+use crate::types::functions::explain_missing_column;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 use smallvec::SmallVec;
@@ -249,5 +250,5 @@ fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
     let is_secret =
         marks.has(Marks::HIDDEN) || (marks.has(Marks::CONFIDENTIAL) && value.is_present());
     let names = if is_secret { Vec::new() } else { value.names() };
-    unknown_attribute::missing_in_object(span, name, &names)
+    explain_missing_column(unknown_attribute::missing_in_object(span, name, &names), value, name)
 }

@@ -152,6 +152,7 @@ impl Planner<'_> {
             environment_path: caller_scenario.environment_path.clone(),
             declared_environment: caller_scenario.declared_environment.clone(),
             workspace,
+            overlay: caller_scenario.overlay.clone(),
             callers: caller_scenario.callers.iter().chain([&module.directory]).cloned().collect(),
             origin: caller_scenario.origin.clone(),
             run_names,

@@ -33,7 +33,7 @@ pub(super) struct Focus {
     pub(super) covers_all_items: bool,
     /// See [`Scenario::callers`].
     callers: Arc<[PathBuf]>,
-    /// Whether a value depends on the `callers`, which can differ between scenarios with the same inputs.
+    /// Whether a value depends on the `callers` or on the files of a unit, which can differ between scenarios with the same inputs.
     pub(super) depends_on_callers: bool,
 }
 
@@ -90,6 +90,7 @@ impl ModuleWalk for Focus {
         match event {
             WalkEvent::Secret => self.has_secret = true,
             WalkEvent::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
+            WalkEvent::ReplacedFile(_) => self.depends_on_callers = true,
             _ => {}
         }
     }

@@ -22,6 +22,7 @@ use super::visit::DeclarationVisit;
 use crate::analysis::cycles::TopologicalOrder;
 use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
+use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::block_references::{call_instance, unknown_instances};
 use crate::terraform::typing::directories::value_for_caller;
 use crate::terraform::typing::{ModuleInterface, Typing};
@@ -170,7 +171,12 @@ impl Planner<'_> {
 
         let order = needed_declarations(child, output_ids, ResourceParts::InstanceKeys);
         let has_workspace = scenarios.iter().any(|scenario| scenario.workspace.is_some());
-        if has_workspace || depends_on_scenario(child, &order) { Some(order) } else { None }
+        let has_overlay = matches!(self.values.overlay, FileOverlay::Unit(_));
+        if has_workspace || has_overlay || depends_on_scenario(child, &order) {
+            Some(order)
+        } else {
+            None
+        }
     }
 }
 

@@ -160,6 +160,9 @@ impl<'m> Planner<'m> {
         if self.values.workspace != scenario.workspace {
             self.switch_workspace(scenario);
         }
+        if self.values.overlay != scenario.overlay {
+            self.switch_overlay(scenario);
+        }
 
         for position in 0..self.order.vertices.len() {
             let declaration = &module.declarations[self.order.vertices[position]];
@@ -194,6 +197,17 @@ impl<'m> Planner<'m> {
         let graph = &self.typing.interface.graph;
         for &id in &self.order.vertices {
             if !graph.workspace_uses(id).is_empty() || graph.called_interfaces[id].is_some() {
+                self.states[id].is_evaluated = false;
+            }
+        }
+    }
+
+    /// Sets the files of a Terragrunt unit. The calls become outdated, since they pass these files on.
+    fn switch_overlay(&mut self, scenario: &Scenario) {
+        self.values.overlay.clone_from(&scenario.overlay);
+
+        for &id in &self.order.vertices {
+            if self.facts.called_interfaces[id].is_some() {
                 self.states[id].is_evaluated = false;
             }
         }
@@ -317,7 +331,8 @@ impl<'m> Planner<'m> {
         references: &[DependencyEdge],
         scenario: &Scenario,
     ) -> Focus {
-        if self.is_answering() || self.evaluates_all_code {
+        let reads_overlay = self.typing.overlay_readers.contains(&declaration.id);
+        if self.is_answering() || self.evaluates_all_code || reads_overlay {
             return Focus::on_all(scenario, self.has_secret(declaration));
         }
 

@@ -154,6 +154,7 @@ impl Planner<'_> {
             files: self.facts.files,
             scenario: visit.scenario,
             is_refined: &|id| self.states[id].is_refined,
+            overlay_readers: &self.typing.overlay_readers,
             has_secret: visit.focus.has_secret,
             keys,
         };

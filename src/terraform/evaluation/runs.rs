@@ -148,10 +148,7 @@ impl ModuleRun {
         let automatic_layers =
             reader.read_automatic_files(&EnvironmentGuess::of(&typing.interface.module, files));
 
-        let scenario = Scenario {
-            environment_path: unit.configs.first().cloned(),
-            ..scenario_of_unit(&values, &automatic_layers, &mut reader)
-        };
+        let scenario = scenario_of_unit(unit, &values, &automatic_layers, &mut reader);
         let scenario = with_flag_inputs(scenario, &mut reader);
 
         Self {

@@ -5,6 +5,7 @@ use crate::db::Files;
 use crate::diagnostic::run_names::RunNames;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::DeclaredEnvironment;
+use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::Marks;
 use std::path::PathBuf;
@@ -23,6 +24,8 @@ pub(crate) struct Scenario {
     pub(super) declared_environment: Option<Arc<DeclaredEnvironment>>,
     /// The value of `terraform.workspace`, if it is known.
     pub(crate) workspace: Option<Arc<str>>,
+    /// The files that a Terragrunt unit lays over the root module.
+    pub(super) overlay: FileOverlay,
     /// The directories of the modules whose calls lead to this run, starting with the outermost.
     pub(super) callers: Arc<[PathBuf]>,
     pub(super) origin: ScenarioOrigin,
@@ -120,6 +123,9 @@ impl Scenario {
         let [values, other_values] = [self, other].map(|scenario| {
             scenario.given_values().map(|given| (given.variable, &given.value, &given.rejection))
         });
-        self.unset == other.unset && self.workspace == other.workspace && values.eq(other_values)
+        self.unset == other.unset
+            && self.workspace == other.workspace
+            && self.overlay == other.overlay
+            && values.eq(other_values)
     }
 }

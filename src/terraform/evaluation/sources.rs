@@ -30,6 +30,7 @@ use crate::terraform::environments::declared::{
 };
 use crate::terraform::environments::guess::{EnvironmentGuess, MAX_ENVIRONMENTS};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::Typing;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -209,14 +210,18 @@ impl ModuleScenarios {
     ) {
         let files = reader.files;
         let module = &reader.typing.interface.module;
-        let environment = unit.configs.first().cloned();
 
         let scenario = match orchestrator(files).values_of(unit, EvaluationPurpose::Mistakes, files)
         {
-            Ok(values) => scenario_of_unit(&values, automatic_layers, reader),
+            Ok(values) => scenario_of_unit(unit, &values, automatic_layers, reader),
             Err(reason) => {
                 self.omissions.add(OmissionKind::Values, reason, None);
-                self.add(&Scenario { environment_path: environment, ..Scenario::default() }, files);
+                let without_inputs = Scenario {
+                    environment_path: unit.configs.first().cloned(),
+                    overlay: FileOverlay::of(unit, files),
+                    ..Scenario::default()
+                };
+                self.add(&without_inputs, files);
                 return;
             }
         };
@@ -229,7 +234,7 @@ impl ModuleScenarios {
             let unit_name = if directory.is_empty() { None } else { Some(directory) };
             self.omissions.add(OmissionKind::Values, UncheckedInputs::UnknownKeys, unit_name);
         }
-        self.add(&Scenario { environment_path: environment, ..scenario }, files);
+        self.add(&scenario, files);
     }
 }
 

@@ -4,8 +4,9 @@ use super::declared_environments::{has_type, parse_value};
 use super::layers::InputLayer;
 use super::scenario::{Scenario, UnsetVariables};
 use super::value_files::{FileAssociation, ValueReader};
-use crate::terraform::deployment::{InputsObject, UnitValues};
+use crate::terraform::deployment::{Deployment, InputsObject, UnitValues};
 use crate::terraform::model::{ModuleSources, SymbolKind};
+use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::ValueSite;
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::{Marks, Type, TypeShape, convert};
@@ -13,12 +14,19 @@ use std::borrow::Cow;
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
 pub(super) fn scenario_of_unit(
-    unit: &UnitValues,
+    unit: &Deployment,
+    values: &UnitValues,
     automatic_layers: &[InputLayer],
     reader: &mut ValueReader<'_>,
 ) -> Scenario {
-    let mut scenario = Scenario { unset: UnsetVariables::RealDefault, ..Scenario::default() };
-    for inputs in unit.inputs.iter() {
+    let mut scenario = Scenario {
+        unset: UnsetVariables::RealDefault,
+        environment_path: unit.configs.first().cloned(),
+        overlay: FileOverlay::of(unit, reader.files),
+        ..Scenario::default()
+    };
+
+    for inputs in values.inputs.iter() {
         // Inputs with unknown keys can set any variable, so the earlier layers are no longer certain.
         if !inputs.is_complete {
             scenario.layers.clear();
@@ -32,7 +40,7 @@ pub(super) fn scenario_of_unit(
 
     // Terragrunt passes its inputs as environment variables. Any variable file takes precedence over them.
     scenario.layers.extend_from_slice(automatic_layers);
-    scenario.layers.extend(reader.read_sources(&unit.arguments, FileAssociation::AdHoc));
+    scenario.layers.extend(reader.read_sources(&values.arguments, FileAssociation::AdHoc));
     scenario
 }
 

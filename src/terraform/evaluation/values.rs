@@ -301,6 +301,7 @@ impl ScenarioValues {
             scenario: inputs,
             // A declaration that Terragrunt adds is not in the list.
             is_refined: &|id| is_refined.get(id.index()) == Some(&true),
+            overlay_readers: &search.typing.overlay_readers,
             has_secret: evaluation.is_some_and(|evaluation| evaluation.has_secret),
             keys,
         };

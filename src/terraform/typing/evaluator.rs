@@ -24,6 +24,7 @@ use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::reporter::ValueFinding;
 use crate::types::{Certainty, InferredValue, Type, TypeProblem, convert, infer_attribute};
+use std::path::PathBuf;
 
 /// The evaluation of one declaration, or of one other top-level block.
 pub(crate) struct BlockEvaluator<'a> {
@@ -36,6 +37,8 @@ pub(crate) struct BlockEvaluator<'a> {
     current_file: FileId,
     pub(crate) context: ValueContext,
     pub(super) reference_counts: ReferenceCounts,
+    /// The data files that the current code has read.
+    pub(super) read_data_files: Vec<PathBuf>,
     report: EvaluationReport,
 }
 
@@ -78,6 +81,7 @@ impl<'a> BlockEvaluator<'a> {
             current_file: owner.map_or(FileId::FIRST, |owner| owner.file),
             context: ValueContext::default(),
             reference_counts: ReferenceCounts::default(),
+            read_data_files: Vec::new(),
             report: EvaluationReport::default(),
         };
 

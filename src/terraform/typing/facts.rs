@@ -8,6 +8,7 @@ use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::model::{
     Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, callers,
 };
+use crate::terraform::overlay::FileOverlay;
 use crate::terraform::providers::SchemaBindings;
 use crate::types::{CauseTable, Certainty, CollectionKind, StepBudget, Type};
 use foldhash::{HashMap, HashSet};
@@ -72,6 +73,8 @@ pub(crate) struct ModuleValues {
     pub(crate) witness: Option<Vec<(Fingerprint, bool)>>,
     /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<Arc<str>>,
+    /// The files that a Terragrunt unit lays over the root module.
+    pub(crate) overlay: FileOverlay,
     /// The steps that are left for computing values.
     pub(crate) budget: Rc<StepBudget>,
     /// Whether any value got its type from a schema that may not match the provider version in use.
@@ -86,6 +89,7 @@ impl ModuleValues {
             witness: None,
             replaced_values: HashMap::default(),
             workspace: None,
+            overlay: FileOverlay::Unknown,
             budget,
             has_guess: Cell::new(false),
         }

@@ -5,6 +5,8 @@ use super::directories::{AnchoredPath, resolve_gap, split_path};
 use super::evaluator::BlockEvaluator;
 use crate::db::{AllEntries, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
+use crate::terraform::overlay::Replacement;
+use crate::terraform::typing::read_files::find_replacement;
 use crate::types::{CollectionKind, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::{Path, PathBuf};
@@ -43,10 +45,21 @@ pub(super) fn evaluate_fileset(
 
     let AnchoredPath { gap, relative } = split_path(evaluator, directory)?;
     let start = resolve_gap(evaluator, gap)?;
-    let directory = evaluator.facts.files.directory(&start, relative)?;
     let pattern = FilePattern::parse(pattern.as_str()?)?;
 
-    let names = matching_files(evaluator, &directory, &pattern)?;
+    // The files of a Terragrunt unit are added to the files of the module.
+    let mut directories = Vec::from_iter(evaluator.facts.files.directory(&start, relative));
+    match find_replacement(evaluator, &start, relative) {
+        Some(Replacement::Copy(copied)) => directories.push(copied),
+        Some(Replacement::Unknown) => return None,
+        None if directories.is_empty() => return None,
+        None => {}
+    }
+
+    let mut names = Vec::new();
+    for directory in directories {
+        names.extend(matching_files(evaluator, &directory, &pattern)?);
+    }
 
     // If no file matches, lints assume that a build creates the files.
     if names.is_empty() && !evaluator.values.is_for_question() {

@@ -144,6 +144,7 @@ fn infer_for_versions(
         given_values,
         known_instance_blocks: records.known_instance_blocks,
         known_elements: records.known_elements,
+        overlay_readers: records.overlay_readers,
         schemas: binder.schema_bindings,
         confidential_files,
         steps_left: values.budget.remaining_steps(),

@@ -108,6 +108,8 @@ pub(crate) struct Typing {
     pub(crate) known_instance_blocks: HashSet<DeclarationId>,
     /// For each declaration, the `for_each` values of its `dynamic` blocks that are the same for all inputs.
     pub(crate) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
+    /// The declarations that read a file which some Terragrunt units replace.
+    pub(crate) overlay_readers: HashSet<DeclarationId>,
     /// The schemas of the resources and their arguments.
     schemas: SchemaBindings,
     /// For each file, whether all its values are secret.

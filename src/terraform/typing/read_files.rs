@@ -8,8 +8,10 @@ use super::facts::ModuleFacts;
 use super::walk::WalkEvent;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
+use crate::path::absolute;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::model::{Module, SymbolKind, callers, reachable_directories};
+use crate::terraform::overlay::{Replacement, Replacements};
 use crate::types::partial::ROOT_GAP;
 use crate::types::{FileLookup, FileRequest, Marks, Type};
 use serde::de::IgnoredAny;
@@ -48,26 +50,60 @@ pub(super) fn find_file(
     };
 
     let files = evaluator.facts.files;
-    let file = match files.locate(&directory, relative) {
-        Some((file, EntryKind::File)) => file,
-        Some(_) => return None,
-        None => return classify_absent_file(evaluator, &directory, relative, request),
+    let entry = files.locate(&directory, relative);
+
+    // The search for the files of units can be skipped if it cannot change the result.
+    if request == FileRequest::Existence && entry.is_some() {
+        return None;
+    }
+    let file = match (find_replacement(evaluator, &directory, relative), entry) {
+        (Some(Replacement::Copy(copied)), _) => files.file(&directory, copied)?,
+        (None, Some((file, EntryKind::File))) => file,
+        (None, None) => return classify_absent_file(evaluator, &directory, relative, request),
+        (Some(Replacement::Unknown), _) | (None, Some(_)) => return None,
     };
+    if request == FileRequest::Existence {
+        return None;
+    }
 
     let is_name_secret = path.marks().has(Marks::HIDDEN);
     if let Some(owner) = evaluator.owner
-        && request != FileRequest::Existence
         && !is_name_secret
     {
         evaluator.walk.on_event(WalkEvent::ReadFile(owner.id, &file));
     }
 
-    let marks = EvalRequest::marks_of_file(&file, files);
-    match request {
-        FileRequest::Text => Some(FileLookup::Text(read_text(evaluator, &file)?, marks)),
-        FileRequest::Template => Some(FileLookup::Template(files.get(&file), marks)),
-        FileRequest::Existence => None,
+    if let Some(encoding) = files.other_encoding(&file) {
+        return Some(FileLookup::NotUtf8(encoding));
     }
+
+    let marks = EvalRequest::marks_of_file(&file, files);
+    if request == FileRequest::Template {
+        return Some(FileLookup::Template(files.get(&file), marks));
+    }
+
+    let text = read_text(evaluator, &file)?;
+    if !is_name_secret {
+        evaluator.read_data_files.push(file);
+    }
+    Some(FileLookup::Text(text, marks))
+}
+
+/// Returns what the Terragrunt unit of the current run puts in place of a path, which is `relative` to `directory`.
+pub(super) fn find_replacement(
+    evaluator: &mut BlockEvaluator<'_>,
+    directory: &Path,
+    relative: &Path,
+) -> Option<Replacement> {
+    let replacements = evaluator.facts.files.get::<Replacements>(&absolute(directory, relative));
+    if replacements.is_empty() {
+        return None;
+    }
+
+    if let Some(owner) = evaluator.owner {
+        evaluator.walk.on_event(WalkEvent::ReplacedFile(owner.id));
+    }
+    replacements.in_run(&evaluator.values.overlay)
 }
 
 /// Returns [`FileLookup::Missing`] for a file that does not exist, unless the file may exist when Terraform runs.
@@ -148,7 +184,9 @@ fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> b
             || (module.is_deployed && *directory == module.directory)
     };
     let is_missing = |root: PathBuf| {
-        files.locate(&root, relative).is_none() && !is_created_later(&root, relative, files)
+        files.locate(&root, relative).is_none()
+            && !is_created_later(&root, relative, files)
+            && files.get::<Replacements>(&absolute(&root, relative)).is_empty()
     };
 
     reachable_directories(&module.directory, |directory| callers(directory, files))

@@ -58,6 +58,8 @@ pub(super) struct ValidationRecords {
     pub(super) known_instance_blocks: HashSet<DeclarationId>,
     /// For each declaration, the known `for_each` values of its `dynamic` blocks.
     pub(super) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
+    /// The declarations that read a file which some Terragrunt units replace.
+    pub(super) overlay_readers: HashSet<DeclarationId>,
 }
 
 /// The walk that fills the [`ValidationRecords`].
@@ -105,6 +107,9 @@ impl ModuleWalk for RecordingWalk<'_> {
             WalkEvent::KnownElements(block, for_each) => {
                 let place = (for_each.file, for_each.value_span());
                 records.known_elements.entry(block).or_default().push(place);
+            }
+            WalkEvent::ReplacedFile(reader) => {
+                records.overlay_readers.insert(reader);
             }
             WalkEvent::ForwardedArgument(argument, target) => {
                 if let Some(variable) = forwarded_variable(argument, facts) {

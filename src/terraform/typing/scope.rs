@@ -86,6 +86,10 @@ impl InferenceScope for BlockEvaluator<'_> {
         file
     }
 
+    fn file_with_text(&self, text: &str) -> Option<String> {
+        self.facts.files.name_of_file_with_text(&self.read_data_files, text)
+    }
+
     fn record_omission(&mut self, reason: UncheckedValues) {
         self.omit(reason);
     }

@@ -27,12 +27,15 @@ mod references;
 mod stack;
 mod stack_values;
 mod top_level;
+mod unit_failures;
 mod unit_module;
 mod unset_variables;
 
 pub(super) use dependencies::{UnitDependencies, dependency_outputs};
 pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
+pub(super) use paths::{has_certain_root, is_missing};
+pub(super) use unit_failures::report_unit_failures;
 
 use super::evaluation::native_tree;
 use super::settings::required_version;

@@ -111,7 +111,7 @@ fn is_plain_path(source: &str) -> bool {
 
 /// Checks whether nothing is at `path`, which starts at `directory`, and nothing suggests that the path
 /// is created later.
-pub(super) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool {
+pub(crate) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool {
     let absolute_path = absolute(directory, path.as_ref());
     if files.locate(directory, &absolute_path).is_some() {
         return false;
@@ -126,7 +126,7 @@ pub(super) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool
 
 /// Checks whether the file at `path` is in a Git repository. Outside Git, the project root is guessed, so a
 /// missing path is at most a warning.
-pub(super) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
+pub(crate) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
     files.is_git_root(&files.repository(parent(path)))
 }
 

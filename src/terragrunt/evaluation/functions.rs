@@ -11,8 +11,7 @@ use crate::terraform::evaluation::request::EvalRequest;
 use crate::terragrunt::UNIT_FILE;
 use crate::terragrunt::reads::{READ_CONFIG, resolve_config_path};
 use crate::types::{
-    FileLookup, FileRequest, InferenceScope, Marks, ObjectField, Type, decode_yaml, encode_json,
-    infer_constant,
+    FileLookup, InferenceScope, Marks, ObjectField, Type, decode_yaml, encode_json, infer_constant,
 };
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
@@ -24,13 +23,14 @@ const COMMANDS_WITH_VARIABLES: [&str; 7] =
 
 /// The value in a YAML file. Hundreds of units can decode the same file.
 struct DecodedYaml {
-    value: Type,
+    /// The value, unless the file cannot be decoded.
+    value: Option<Type>,
 }
 
 impl Derived for DecodedYaml {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let text = files.text_up_to(path, FileLookup::MAX_TEXT_SIZE);
-        Self { value: text.as_deref().and_then(decode_yaml).unwrap_or(Type::UNKNOWN) }
+        Self { value: text.and_then(|text| decode_yaml(&text).ok()) }
     }
 }
 
@@ -53,11 +53,7 @@ impl ConfigScope<'_, '_> {
     /// Like [`Self::call_function`], without the marks of the arguments.
     fn evaluate_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         Some(match (call.name.name.as_str(), arguments) {
-            (READ_CONFIG, [path, default])
-                if matches!(self.file(path, FileRequest::Existence), FileLookup::Missing) =>
-            {
-                default.clone()
-            }
+            (READ_CONFIG, [path, default]) if self.is_missing(path) => default.clone(),
             (READ_CONFIG, [path, ..]) => self.read_terragrunt_config(call, path)?,
             ("get_env", [_, default]) if self.has_empty_environment() => default.clone(),
             ("find_in_parent_folders", []) => Type::string(self.find_in_parents(UNIT_FILE)?),
@@ -80,6 +76,8 @@ impl ConfigScope<'_, '_> {
             ("get_terraform_commands_that_need_vars", []) => {
                 Type::tuple(COMMANDS_WITH_VARIABLES.map(Type::string))
             }
+            // The standard rule reports the failures in a template. The text that it gives is less complete.
+            ("templatefile", _) if self.config.evaluator.collects_failures() => return None,
             ("templatefile", [path, variables]) => {
                 self.render_template(path.as_str()?, variables)?
             }
@@ -110,7 +108,9 @@ impl ConfigScope<'_, '_> {
     fn read_terragrunt_config(&self, call: &FuncCall, path: &Type) -> Option<Type> {
         let UnitConfig { files, unit_directory, .. } = self.config;
         if let Some(path) = path.as_str() {
-            return self.evaluate_config(&resolve_config_path(unit_directory, path, files)?);
+            return Some(
+                self.evaluate_config(&resolve_config_path(unit_directory, path, files)?)?.value,
+            );
         }
 
         let mut state =
@@ -119,7 +119,7 @@ impl ConfigScope<'_, '_> {
             ConfigScope::new(self.config, &mut state).infer_in(self.source, call.args.get(0)?);
         let config =
             self.evaluate_config(&resolve_config_path(unit_directory, path.as_str()?, files)?)?;
-        Some(config.marked(Marks::GUARD))
+        Some(config.value.marked(Marks::GUARD))
     }
 
     /// Reads a file for `file` or `templatefile`. Records the file as read, which
@@ -127,7 +127,12 @@ impl ConfigScope<'_, '_> {
     fn read_text(&self, path: &str) -> Option<FileContent> {
         let UnitConfig { evaluator, files, .. } = self.config;
         let path = self.find_file(path)?;
+        if files.other_encoding(&path).is_some() {
+            return None;
+        }
+
         let text = files.text_up_to(&path, FileLookup::MAX_TEXT_SIZE)?;
+        evaluator.budget.allow_for_file(&path.to_string_lossy(), text.len());
         let marks = EvalRequest::marks_of_file(&path, files) & Marks::ORIGIN;
         evaluator.text_files.borrow_mut().push(path);
         Some(FileContent { text, marks })
@@ -149,20 +154,20 @@ impl ConfigScope<'_, '_> {
     }
 
     /// Resolves a path from the configuration that contains the call, or else from the unit.
-    fn find_file(&self, path: &str) -> Option<PathBuf> {
+    pub(super) fn find_file(&self, path: &str) -> Option<PathBuf> {
         let UnitConfig { files, unit_directory, file, .. } = self.config;
         files.file(parent(file), path).or_else(|| files.file(unit_directory, path))
     }
 
     /// Returns the cached result of `yamldecode(file(…))`, or `None` if `text` is not the content of the file
-    /// that was read last.
+    /// that was read last, or cannot be decoded.
     fn decode_last_file(&self, text: &str) -> Option<Type> {
         let UnitConfig { evaluator, files, .. } = self.config;
         let path = evaluator.text_files.borrow().last()?.clone();
         if files.text(&path).as_deref() != Some(text) {
             return None;
         }
-        Some(files.get::<DecodedYaml>(&path).value.clone())
+        files.get::<DecodedYaml>(&path).value.clone()
     }
 
     /// Returns the result of `templatefile`.

@@ -5,24 +5,29 @@
 
 mod choices;
 mod directories;
+mod failures;
 mod functions;
+mod missing_files;
 mod other_files;
 mod scope;
 mod texts;
 
 pub(super) use directories::takes_include_label;
+pub(super) use failures::{ConfigFailure, UnitFailures};
 pub(super) use texts::{
     CertainText, PossibleTexts, UNKNOWN, last_name, texts_of_values, unknown_texts,
 };
 
 use crate::analysis::{PathCollector, UnitEdge};
 use crate::db::Files;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::types::{CauseTable, ObjectField, StepBudget, Type};
 use choices::BranchChoices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use indexmap::IndexSet;
+use other_files::ReadConfig;
 use scope::{ConfigScope, EvaluationState};
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
@@ -39,11 +44,6 @@ pub(super) fn local_attributes(document: Document<'_>) -> impl Iterator<Item = N
     document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter())
 }
 
-/// Checks whether nothing is at `path`, which starts at the directory `from`, and no build creates it.
-pub(super) fn is_certainly_absent(from: &Path, path: &str, files: Files<'_>) -> bool {
-    files.locate(from, path.as_ref()).is_none() && !files.is_build_product(from, path.as_ref())
-}
-
 /// What an evaluation assumes about the environment variables that `get_env` reads.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum EnvVariables {
@@ -54,40 +54,82 @@ pub(super) enum EnvVariables {
     Unset,
 }
 
+/// The reason for which a unit is evaluated.
+enum EvaluationGoal {
+    /// Its includes, its source and its inputs are needed. The index of all units is built from these, so the
+    /// evaluation must not search the repository. It leaves a file unknown that is not there.
+    Structure,
+    /// The expressions that make Terragrunt fail are collected.
+    Failures { secrets: SecretValues },
+    /// A user asks for values, as with `rf eval`. The table gets the reasons why values are unknown.
+    Answer { causes: Arc<CauseTable> },
+}
+
+/// Whether secret values are marked as hidden. Finding them needs a search of the repository.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SecretValues {
+    Hidden,
+    Unmarked,
+}
+
 /// The state that the evaluations for one unit share.
 pub(super) struct UnitEvaluator<'a> {
     pub(super) files: Files<'a>,
-    /// The reasons why values are unknown. They are only recorded if a user asks for the values.
-    causes: Option<Arc<CauseTable>>,
+    goal: EvaluationGoal,
     env_variables: EnvVariables,
     /// The limit on the work of all evaluations together.
     budget: Rc<StepBudget>,
     /// The files that were read with `file` or `templatefile`.
     text_files: RefCell<Vec<PathBuf>>,
     /// The results of `read_terragrunt_config`.
-    config_cache: RefCell<HashMap<PathBuf, Type>>,
+    config_cache: RefCell<HashMap<PathBuf, ReadConfig>>,
+    /// The reasons why values are unknown although Terragrunt knows them.
+    omissions: RefCell<Vec<UncheckedValues>>,
 }
 
 impl<'a> UnitEvaluator<'a> {
     pub(super) fn new(files: Files<'a>) -> Self {
         Self {
             files,
-            causes: None,
+            goal: EvaluationGoal::Structure,
             env_variables: EnvVariables::Unknown,
             budget: Rc::new(StepBudget::for_size(0)),
             text_files: RefCell::default(),
             config_cache: RefCell::default(),
+            omissions: RefCell::default(),
         }
     }
 
     /// Returns an evaluator for an answer, which shows the values to a user, as `rf eval` does.
     pub(super) fn for_answer(env_variables: EnvVariables, files: Files<'a>) -> Self {
-        Self { causes: Some(files.get(Path::new(""))), env_variables, ..Self::new(files) }
+        let goal = EvaluationGoal::Answer { causes: files.get(Path::new("")) };
+        Self { goal, env_variables, ..Self::new(files) }
     }
 
-    /// Checks whether this is an evaluator [for an answer](Self::for_answer).
-    pub(super) const fn is_answering(&self) -> bool {
-        self.causes.is_some()
+    /// Returns the table for the reasons why values are unknown, if this is an evaluator for an answer.
+    const fn causes(&self) -> Option<&Arc<CauseTable>> {
+        match &self.goal {
+            EvaluationGoal::Answer { causes } => Some(causes),
+            _ => None,
+        }
+    }
+
+    /// Checks whether secret values are marked as hidden, since a message or an answer may show values.
+    pub(super) const fn hides_secrets(&self) -> bool {
+        matches!(
+            self.goal,
+            EvaluationGoal::Answer { .. }
+                | EvaluationGoal::Failures { secrets: SecretValues::Hidden }
+        )
+    }
+
+    /// Checks whether a file that is not there counts as missing, and not as unknown.
+    const fn knows_missing_files(&self) -> bool {
+        !matches!(self.goal, EvaluationGoal::Structure)
+    }
+
+    const fn collects_failures(&self) -> bool {
+        matches!(self.goal, EvaluationGoal::Failures { .. })
     }
 
     /// Returns the configuration in `file`, as a part of the unit in `unit_directory`.
@@ -97,8 +139,8 @@ impl<'a> UnitEvaluator<'a> {
 
     /// If `value` is the `locals` object of a file that `read_terragrunt_config` has read, returns that file.
     pub(super) fn file_with_locals(&self, value: &Type) -> Option<PathBuf> {
-        let has_same_locals = |config: &Type| {
-            config.field("locals").is_some_and(|locals| locals.shape() == value.shape())
+        let has_same_locals = |config: &ReadConfig| {
+            config.value.field("locals").is_some_and(|locals| locals.shape() == value.shape())
         };
 
         // Several files can have the same local values. The choice must not depend on the order of the map.

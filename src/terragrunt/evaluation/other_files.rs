@@ -4,9 +4,49 @@
 use super::scope::{ConfigScope, EvaluationState, step_name};
 use super::{EnvVariables, UnitConfig, native_tree};
 use crate::db::{ParsedFile, parent};
+use crate::syntax::document::Document;
 use crate::syntax::document::Node;
+use crate::terragrunt::evaluation::ConfigFailure;
+use crate::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
+use std::borrow::Cow;
 use std::path::{Path, PathBuf};
+
+/// The attributes and blocks that the result of `read_terragrunt_config` may have although the file does not set them.
+const IMPLIED_ITEMS: [&str; 10] = [
+    "download_dir",
+    "generate",
+    "iam_assume_role_duration",
+    "iam_assume_role_session_name",
+    "iam_role",
+    "iam_web_identity_token",
+    "skip",
+    "terraform_binary",
+    "terraform_version_constraint",
+    "terragrunt_version_constraint",
+];
+
+/// Like [`IMPLIED_ITEMS`], for a file that includes another file.
+const MERGED_ITEMS: [&str; 10] = [
+    "catalog",
+    "dependencies",
+    "dependency",
+    "engine",
+    "errors",
+    "exclude",
+    "feature",
+    "prevent_destroy",
+    "remote_state",
+    "terraform",
+];
+
+/// The result of `read_terragrunt_config` for one file.
+#[derive(Clone)]
+pub(super) struct ReadConfig {
+    pub(super) value: Type,
+    /// The expressions that make the call fail.
+    pub(super) failures: Vec<ConfigFailure>,
+}
 
 impl ConfigScope<'_, '_> {
     /// Returns the file of the `include` block with this label, or of the first such block.
@@ -42,10 +82,12 @@ impl ConfigScope<'_, '_> {
         match step_name(reference, section_index)? {
             "locals" => match step_name(reference, name_index) {
                 Some(name) => {
-                    Some(ResolvedSymbol::new(self.evaluate_local(&file, name)?, name_index + 1))
+                    let local = self.evaluate_local(&file, name)?;
+                    Some(ResolvedSymbol::new(through_json(&local), name_index + 1))
                 }
                 None => {
-                    Some(ResolvedSymbol::new(self.evaluate_all_locals(&file)?, section_index + 1))
+                    let locals = self.evaluate_all_locals(&file)?;
+                    Some(ResolvedSymbol::new(through_json(&locals), section_index + 1))
                 }
             },
             "inputs" => Some(ResolvedSymbol::new(self.evaluate_inputs(&file)?, section_index + 1)),
@@ -54,37 +96,53 @@ impl ConfigScope<'_, '_> {
     }
 
     /// Returns the result of `read_terragrunt_config`, which evaluates a file in its own directory.
-    pub(super) fn evaluate_config(&self, file: &Path) -> Option<Type> {
+    pub(super) fn evaluate_config(&self, file: &Path) -> Option<ReadConfig> {
         let evaluator = self.config.evaluator;
         if let Some(cached) = evaluator.config_cache.borrow().get(file) {
             return Some(cached.clone());
         }
 
-        // Files can read each other. This entry ends the recursion.
-        evaluator.config_cache.borrow_mut().insert(file.to_owned(), Type::UNKNOWN);
-
+        // A stack and a file of values give objects of other forms.
         let parsed = evaluator.files.get::<ParsedFile>(file);
         let document = parsed.valid_document()?;
-        if document.is_json() {
+        if document.is_json() || file.ends_with(STACK_FILE) || file.ends_with(VALUES_FILE) {
             return None;
         }
 
+        // Files can read each other. This entry ends the recursion.
+        let unknown = ReadConfig { value: Type::UNKNOWN, failures: Vec::new() };
+        evaluator.config_cache.borrow_mut().insert(file.to_owned(), unknown);
+
         let mut state = EvaluationState { is_in_read_config: true, ..self.nested_state() };
         let mut scope = ConfigScope::new(evaluator.config(file, parent(file)), &mut state);
+        let value = scope.evaluate_items(document);
+        if evaluator.collects_failures() {
+            scope.evaluate_all_attributes(file);
+        }
 
-        // Only `locals` and `inputs` are evaluated. The other items are unknown.
-        let mut fields: Vec<ObjectField> = document
-            .top_level()
-            .iter()
-            .map(|item| ObjectField::new(item.name(), Type::UNKNOWN))
-            .collect();
-        fields.push(ObjectField::new("locals", scope.evaluate_all_locals(file)?));
-        let inputs = scope.evaluate_inputs(file).unwrap_or(Type::UNKNOWN);
-        fields.push(ObjectField::new("inputs", inputs));
-
-        let config = Type::object(fields);
+        let config = ReadConfig { value, failures: state.failures };
         evaluator.config_cache.borrow_mut().insert(file.to_owned(), config.clone());
         Some(config)
+    }
+
+    /// Returns an object with the top-level items of the current file. Only `locals` and `inputs` have known values.
+    fn evaluate_items(&mut self, document: Document<'_>) -> Type {
+        let file = self.config.file;
+        let items = document.top_level();
+
+        let mut names: Vec<Cow<'_, str>> = items.iter().map(Node::name).collect();
+        names.extend(IMPLIED_ITEMS.map(Cow::from));
+        if items.find("include").is_some() {
+            names.extend(MERGED_ITEMS.map(Cow::from));
+        }
+        let mut fields: Vec<_> =
+            names.into_iter().map(|name| ObjectField::new(name, Type::UNKNOWN)).collect();
+
+        let locals = self.evaluate_all_locals(file).unwrap_or(Type::UNKNOWN);
+        fields.push(ObjectField::new("locals", through_json(&locals)));
+        let inputs = self.evaluate_inputs(file).unwrap_or(Type::UNKNOWN);
+        fields.push(ObjectField::new("inputs", inputs));
+        Type::object(fields)
     }
 
     /// Returns the `inputs` of a file, if they can be known.
@@ -96,6 +154,24 @@ impl ConfigScope<'_, '_> {
         if items.find("include").is_some() {
             return None;
         }
-        Some(self.evaluate_attribute(file, items.attribute("inputs")?))
+        Some(through_json(&self.evaluate_attribute(file, items.attribute("inputs")?)))
     }
+}
+
+/// Returns a value as another file sees it. Terragrunt passes it through JSON, so a set becomes a tuple, which can be
+/// indexed, and a map becomes an object.
+fn through_json(value: &Type) -> Type {
+    if !value.is_keyed() && !value.is_sequence() {
+        return value.clone();
+    }
+
+    let converted = match value.fields() {
+        Some(fields) if value.is_present() => {
+            Type::object(fields.iter().map(|field| field.with_value(through_json(&field.value))))
+        }
+        None if value.is_present() => Type::tuple(value.parts().map(through_json)),
+        _ if value.is_null() => Type::NULL,
+        _ => Type::UNKNOWN.due_to(value.first_cause()),
+    };
+    converted.marked(value.marks())
 }

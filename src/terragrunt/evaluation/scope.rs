@@ -3,23 +3,26 @@
 //! An answer is an evaluation that shows its values to a user, as `rf eval` does.
 
 use super::choices::BranchChoices;
-use super::{EnvVariables, UnitConfig, is_certainly_absent, local_attributes, native_tree};
-use crate::db::{ParsedFile, parent};
-use crate::messages::missing_file;
+use super::{EnvVariables, UnitConfig, local_attributes, native_tree};
+use crate::db::ParsedFile;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::table_checker::named_step;
-use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::TERRAGRUNT;
+use crate::terragrunt::evaluation::ConfigFailure;
+use crate::terragrunt::evaluation::failures::FailureTrace;
 use crate::terragrunt::secrets::secret_spans;
 use crate::types::{
-    AnswerSettings, Certainty, FileLookup, FileRequest, FunctionTable, InferenceScope, ObjectField,
-    ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, infer,
+    AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, InferredValue,
+    ObjectField, ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, infer,
 };
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Maximum length of a chain of local values and files that need each other.
 const MAX_DEPTH: usize = 24;
@@ -37,6 +40,8 @@ pub(super) struct EvaluationState {
     pub(super) locals: HashMap<LocalKey, Type>,
     /// The number of expressions that are waiting for the current expression. See [`MAX_DEPTH`].
     pub(super) depth: usize,
+    /// The expressions that have failed so far, if the evaluator collects them.
+    pub(super) failures: Vec<ConfigFailure>,
 }
 
 /// The file and the name of a local value.
@@ -54,28 +59,44 @@ pub(super) struct ConfigScope<'a, 'r> {
     pub(super) source: &'r str,
     /// The variables of the template, while `templatefile` renders one. A template can use no other names.
     pub(super) template_variables: Option<&'r Type>,
+    /// What explains the failures in the current expression.
+    pub(super) trace: FailureTrace,
 }
 
 impl<'a, 'r> ConfigScope<'a, 'r> {
     pub(super) fn new(config: UnitConfig<'a>, state: &'r mut EvaluationState) -> Self {
-        Self { config, state, source: "", template_variables: None }
+        Self { config, state, source: "", template_variables: None, trace: FailureTrace::default() }
     }
 
-    pub(super) fn infer(self, tree: &'r ValueTree<'_>, expression: &Expression) -> Type {
-        self.infer_in(tree.source(), expression)
+    pub(super) fn infer(mut self, tree: &'r ValueTree<'_>, expression: &Expression) -> Type {
+        let span_in_file = |span| tree.span_in_file(span);
+        let InferredValue { value, problems } =
+            self.infer_with_problems(tree.source(), expression, &span_in_file);
+        self.record_failures(problems);
+        value
     }
 
-    /// Infers an expression that was parsed from `source`. The check of its file reports the mistakes.
+    /// Like [`Self::infer`], for an expression that was parsed from `source`. Its failures are not recorded.
     pub(super) fn infer_in(mut self, source: &'r str, expression: &Expression) -> Type {
+        self.infer_with_problems(source, expression, &|span| span).value
+    }
+
+    fn infer_with_problems(
+        &mut self,
+        source: &'r str,
+        expression: &Expression,
+        span_in_file: &dyn Fn(Span) -> Span,
+    ) -> InferredValue {
         if self.state.depth == MAX_DEPTH {
-            return Type::UNKNOWN;
+            self.record_omission(UncheckedValues::TooLarge);
+            return Type::UNKNOWN.into();
         }
 
         self.source = source;
         self.state.depth += 1;
-        let value = infer(&mut self, expression, source, &|span| span).value;
+        let inferred = infer(self, expression, source, span_in_file);
         self.state.depth -= 1;
-        value
+        inferred
     }
 
     /// Returns a state without choices or cached local values, for a separate, nested evaluation.
@@ -127,7 +148,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     /// Returns the value of a reference that cannot be resolved. In an answer, it says why it is unknown.
     fn unknown_value(&self, reference: &ValueReference<'_>) -> Type {
         let UnitConfig { evaluator, files, file, .. } = self.config;
-        let Some(causes) = &evaluator.causes else { return Type::UNKNOWN };
+        let Some(causes) = evaluator.causes() else { return Type::UNKNOWN };
 
         causes.explain(Type::UNKNOWN, &|| {
             let name = step_name(reference, 0).unwrap_or_default();
@@ -142,7 +163,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 /// Checks whether the value of an attribute in the file of `config` must not be shown.
 fn must_hide(attribute: Node<'_>, config: UnitConfig<'_>) -> bool {
     // The values in `inputs` are not hidden as a whole because one of them is secret.
-    if config.evaluator.is_answering() && !attribute.is("inputs") {
+    if config.evaluator.hides_secrets() && !attribute.is("inputs") {
         let secrets = secret_spans(config.file, config.files);
         if secrets.iter().any(|secret| secret.overlaps(attribute.value_span())) {
             return true;
@@ -182,7 +203,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
     fn answering(&self) -> Option<AnswerSettings> {
         let UnitConfig { evaluator, files, file, .. } = self.config;
         Some(AnswerSettings {
-            causes: evaluator.causes.clone()?,
+            causes: Arc::clone(evaluator.causes()?),
             place: format!("`{}`", files.shown_name(file)),
             is_secret: self.template_variables.is_some()
                 || files.is_confidential(file)
@@ -190,20 +211,23 @@ impl InferenceScope for ConfigScope<'_, '_> {
         })
     }
 
-    /// Only says which files are missing, for `try` and `fileexists` in an answer. The files that exist are
-    /// read by [`Self::call_function`].
-    fn file(&mut self, path: &Type, _: FileRequest) -> FileLookup {
-        let UnitConfig { evaluator, files, unit_directory, file } = self.config;
+    fn file(&mut self, path: &Type, request: FileRequest) -> FileLookup {
+        self.look_up_file(path, request).unwrap_or(FileLookup::Unknown)
+    }
 
-        if evaluator.is_answering()
-            && let Some(path) = path.as_str()
-            && !path.starts_with('~')
-            && is_certainly_absent(parent(file), path, files)
-            && is_certainly_absent(unit_directory, path, files)
-        {
-            return FileLookup::Missing;
+    fn file_with_text(&self, text: &str) -> Option<String> {
+        let UnitConfig { evaluator, files, .. } = self.config;
+        files.name_of_file_with_text(&evaluator.text_files.borrow(), text)
+    }
+
+    fn record_omission(&mut self, reason: UncheckedValues) {
+        self.config.evaluator.omissions.borrow_mut().push(reason);
+    }
+
+    fn observe(&mut self, span: Span, value: &Type) {
+        if self.config.evaluator.collects_failures() {
+            self.trace.observe(span, value);
         }
-        FileLookup::Unknown
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {
@@ -214,44 +238,13 @@ impl InferenceScope for ConfigScope<'_, '_> {
         Some(&TERRAGRUNT.functions)
     }
 
-    /// In an answer, lets `find_in_parent_folders("NAME")` fail if there is no such file, so that `try` can
-    /// catch the failure.
-    fn intercept_call(
+    fn check_call(
         &mut self,
         call: &FuncCall,
+        arguments: &[Type],
         span: Span,
-        problems: &mut Vec<TypeProblem>,
-    ) -> bool {
-        let UnitConfig { evaluator, files, unit_directory, .. } = self.config;
-        if !evaluator.is_answering() {
-            return false;
-        }
-
-        if call.name.name.as_str() != "find_in_parent_folders" {
-            return false;
-        }
-
-        // A second argument is a fallback.
-        if call.args.len() != 1 {
-            return false;
-        }
-        let Some(name) = call.args.get(0).and_then(Expression::as_str) else { return false };
-
-        let may_exist = self.find_in_parents(name).is_some()
-            || files
-                .ancestors(unit_directory)
-                .any(|ancestor| files.is_build_product(ancestor, name.as_ref()));
-        if may_exist {
-            return false;
-        }
-
-        // The search may succeed in a copy of the unit.
-        if !orchestrator(files).is_planned_in_place(unit_directory, files) {
-            return false;
-        }
-
-        problems.push(TypeProblem::failure(Certainty::Always, missing_file::missing(span, name)));
-        true
+    ) -> Option<Diagnostic> {
+        self.find_call_failure(call, arguments, span)
     }
 
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {

@@ -113,7 +113,7 @@ fn evaluate_object(
 
     // An input can be secret for the module of another unit. Only a command that prints values, such as
     // `rf eval`, pays for the search for such inputs.
-    let secrets = if config.evaluator.is_answering() {
+    let secrets = if config.evaluator.hides_secrets() {
         secret_spans(&path, config.files)
     } else {
         Vec::new()

@@ -191,12 +191,13 @@ impl UnitReader<'_> {
         }
     }
 
-    /// Adds a file for each combination of a path and its contents, if the path names a Terraform file.
+    /// Adds a file for each combination of a path and its contents. Only Terraform files keep their contents.
     fn add_generated_files(&mut self, origin: &Path, generator: &FileGenerator) {
         for path in &generator.paths {
             // With an unknown extension, it may be a Terraform file.
             self.deployment.may_generate_more |= path.ends_with(UNKNOWN);
             if !is_terraform_file(path) {
+                self.deployment.generated_data.push(path.trim_start_matches("./").into());
                 continue;
             }
 

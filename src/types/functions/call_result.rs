@@ -40,6 +40,9 @@ impl Inference<'_> {
         {
             return element;
         }
+        if let Some(failure) = self.scope.check_call(call, arguments, self.span(call)) {
+            return self.fail(Certainty::Evaluated, failure);
+        }
         if let Some(result) = self.scope.evaluate_call(call, arguments) {
             return result;
         }
@@ -107,7 +110,20 @@ impl Inference<'_> {
                 invalid_call::argument(span, &subject, &failure.reason)
             }
         };
+        let diagnostic =
+            match arguments.get(failure.argument).and_then(|text| self.source_file(text)) {
+                Some(file) => diagnostic.label(format!("this is the text of `{file}`")),
+                None => diagnostic,
+            };
         self.fail(certainty_of_failure(failure, signature, arguments), diagnostic)
+    }
+
+    /// Returns the name of the file whose whole text is the `argument`.
+    fn source_file(&self, argument: &Type) -> Option<String> {
+        if !argument.marks().has(Marks::FROM_FILE) {
+            return None;
+        }
+        self.scope.file_with_text(argument.as_str()?)
     }
 }
 

@@ -1,18 +1,27 @@
 //! Decoding of CSV for `csvdecode`.
 
 use super::rule::{RuleResult, invalid_value, list_of};
+use crate::diagnostic::Diagnostic;
 use crate::types::value::{ObjectField, Type};
 use csv::{ReaderBuilder, StringRecord};
 
 /// Returns a list with one object for each line after the header.
 pub(super) fn decode(text: &str) -> RuleResult {
-    // The `csv` crate accepts stray quotes and a lone carriage return, and drops a byte order mark. Go does none
-    // of that, so the result for such a text is unknown.
+    // Unlike Go, the `csv` crate ends a line at a lone carriage return, and accepts stray quotes.
     let text = text.replace("\r\n", "\n");
-    if text.contains(['\r', '\u{feff}']) || has_stray_quote(&text) {
+    if text.contains('\r') {
         return Ok(None);
     }
+    if text.starts_with("\u{feff}\"") {
+        return invalid_value(0, "expected no byte order mark before a quoted column name");
+    }
+    if has_stray_quote(&text) {
+        return invalid_value(0, "expected quotes only around whole fields");
+    }
 
+    // In Go, a byte order mark becomes a part of the first name. The crate drops one at the very start, and skips
+    // empty lines.
+    let text = format!("\n{text}");
     let reader = ReaderBuilder::new().has_headers(false).from_reader(text.as_bytes());
     let Ok(records) = reader.into_records().collect::<Result<Vec<_>, _>>() else {
         return invalid_value(0, "expected the same number of fields in each line");
@@ -52,4 +61,19 @@ fn has_stray_quote(text: &str) -> bool {
         let after_quote = parts[1].chars().next();
         !is_boundary(before_quote) || !is_boundary(after_quote)
     })
+}
+
+/// Explains why a row from `csvdecode` lacks the column `name`, if the cause is a byte order mark.
+pub(in crate::types) fn explain_missing_column(
+    diagnostic: Diagnostic,
+    row: &Type,
+    name: &str,
+) -> Diagnostic {
+    if row.field(&format!("\u{feff}{name}")).is_none() {
+        return diagnostic;
+    }
+
+    Diagnostic { fix: None, ..diagnostic }
+        .label("a byte order mark is a part of the first column name")
+        .help("save the CSV file as UTF-8 without a byte order mark")
 }

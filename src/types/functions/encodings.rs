@@ -1,6 +1,7 @@
 //! Rules of the functions that encode and decode JSON, YAML, CSV, Base64 and URLs.
 
 use super::rule::{CallFailure, RuleResult, invalid_value};
+use super::yaml::YamlRefusal;
 use super::{csv, encode_json, yaml, yaml_writer};
 use crate::syntax::json;
 use crate::syntax::recent::RecentCache;
@@ -58,21 +59,22 @@ fn decode_json(text: &str) -> RuleResult {
 
     match json::parse(text) {
         Ok(document) => Ok(Some(infer_json(None, text, &document.value).value)),
-        Err(_) => invalid_value(0, "expected valid JSON"),
+        Err(errors) => {
+            let offset = errors.first().map_or(0, |error| error.span.start as usize);
+            let line = text[..offset].matches('\n').count() + 1;
+            invalid_value(0, &format!("expected valid JSON, found a syntax error in line {line}"))
+        }
     }
 }
 
 fn decode_yaml(text: &str) -> RuleResult {
     // Many modules and scenarios decode the same file.
-    static DECODED: RecentCache<Type> = RecentCache::new();
+    static DECODED: RecentCache<Result<Type, YamlRefusal>> = RecentCache::new();
 
-    if let Some(value) = DECODED.get(text, yaml::decode) {
-        return Ok(Some(value));
-    }
-
-    match yaml::find_error(text) {
-        Some(reason) => invalid_value(0, &reason),
-        None => Ok(None),
+    match DECODED.get(text, |text| Some(yaml::decode(text))) {
+        Some(Ok(value)) => Ok(Some(value)),
+        Some(Err(YamlRefusal::Invalid(mistake))) => invalid_value(0, &mistake.to_string()),
+        _ => Ok(None),
     }
 }
 

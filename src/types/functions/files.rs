@@ -8,7 +8,7 @@
 use super::FunctionSignature;
 use super::hashes::digest;
 use super::templates::TemplateSpans;
-use crate::messages::missing_file;
+use crate::messages::{invalid_call, missing_file};
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
 use crate::types::scope::{Certainty, FileLookup, FileRequest};
@@ -117,6 +117,16 @@ impl Inference<'_> {
                 let certainty = self.certainty_of_missing_file(reader, name);
                 let span = self.argument_span(call, 0);
                 self.fail(certainty, missing_file::missing(span, display_name(path)));
+                None
+            }
+            // A function such as `filemd5` takes any bytes.
+            FileLookup::NotUtf8(_) if matches!(reader, FileReader::Encoded { .. }) => None,
+            FileLookup::NotUtf8(encoding) => {
+                // Without inputs, the tool may never get to this call.
+                let certainty =
+                    if self.is_planning { Certainty::Evaluated } else { Certainty::Possible };
+                let span = self.argument_span(call, 0);
+                self.fail(certainty, invalid_call::not_utf8(span, display_name(path), encoding));
                 None
             }
             FileLookup::Text(text, marks) => {

@@ -40,8 +40,10 @@ mod strings;
 mod templates;
 mod try_can;
 mod yaml;
+mod yaml_mistakes;
 mod yaml_writer;
 
+pub(super) use csv::explain_missing_column;
 pub(crate) use json_writer::encode_json;
 pub(crate) use network::IpNetwork;
 pub(crate) use property::FunctionProperty;

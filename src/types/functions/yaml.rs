@@ -4,6 +4,7 @@
 //! differently is unknown, and so is a text that only the parser here may reject.
 
 use super::dates::{parse_time, timestamp};
+use super::yaml_mistakes::{YamlMistake, find_misplaced_tab};
 use crate::eval::Number;
 use crate::types::convert;
 use crate::types::value::{CollectionKind, ObjectField, Type};
@@ -23,56 +24,34 @@ const ENTRIES_PER_BYTE: usize = 1;
 /// The ID that the parser gives to a node without an anchor.
 const NO_ANCHOR: usize = 0;
 
-/// The errors of the parser for which Terraform rejects the text too. For most others, such as a wrong
-/// indentation inside of brackets or quotes, its parser is more lenient. These errors have no kind, only a message.
-const CERTAIN_ERRORS: [&str; 8] = [
-    "block sequence entries are not allowed in this context",
-    "mapping values are not allowed in this context",
-    "simple key expect ':'",
-    "simple key expected",
-    "while parsing a block collection, did not find expected '-' indicator",
-    "while parsing a block mapping, did not find expected key",
-    "while parsing node, found unknown anchor",
-    "while scanning a quoted scalar, found unexpected end of stream",
-];
+/// Returns the value of a text with one document and without tags. An alias shares the parts of its anchor.
+pub(crate) fn decode(text: &str) -> Result<Type, YamlRefusal> {
+    let text = text.trim_start_matches('\u{feff}');
+    if let Some(line) = find_misplaced_tab(text) {
+        return Err(YamlMistake::Tab { line }.into());
+    }
 
-/// Returns the value of a text with one document and without tags. An alias shares the parts of its
-/// anchor.
-pub(crate) fn decode(text: &str) -> Option<Type> {
     match YamlDecoder::new(text).decode() {
-        Ok(value) => Some(value),
-        Err(YamlRefusal::TooLarge) => Some(Type::TOO_LARGE),
-        Err(YamlRefusal::Unsupported) => None,
+        Err(YamlRefusal::TooLarge) => Ok(Type::TOO_LARGE),
+        result => result,
     }
-}
-
-/// Returns the reason why Terraform certainly cannot decode a text. It does not quote the text.
-pub(super) fn find_error(text: &str) -> Option<String> {
-    let mut document_count = 0;
-    for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
-        match event {
-            Ok((Event::DocumentStart(_), _)) => document_count += 1,
-            Ok(_) => {}
-            Err(error) if CERTAIN_ERRORS.contains(&error.info()) => {
-                let line = error.marker().line();
-                return Some(format!("expected valid YAML, found a syntax error in line {line}"));
-            }
-            Err(_) => return None,
-        }
-    }
-
-    if document_count == 1 {
-        return None;
-    }
-    Some(format!("expected one YAML document, found {document_count}"))
 }
 
 /// The reason why a text is not decoded.
-enum YamlRefusal {
-    /// The text is invalid, or uses a feature such as tags or several documents.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum YamlRefusal {
+    /// Terraform certainly rejects the text.
+    Invalid(YamlMistake),
+    /// Terraform may be able to decode the text, but `rf` is not.
     Unsupported,
     /// The value exceeds the limits of inference.
     TooLarge,
+}
+
+impl From<YamlMistake> for YamlRefusal {
+    fn from(mistake: YamlMistake) -> Self {
+        Self::Invalid(mistake)
+    }
 }
 
 /// Builds the value of a text from the events of the parser.
@@ -90,6 +69,8 @@ struct YamlDecoder<'t> {
 /// A sequence or a mapping whose end has not been read yet.
 struct OpenCollection {
     anchor: usize,
+    /// The line in which it starts.
+    line: usize,
     /// For a mapping, keys and values in turn.
     parts: Vec<Type>,
 }
@@ -107,13 +88,15 @@ impl<'t> YamlDecoder<'t> {
     }
 
     fn decode(mut self) -> Result<Type, YamlRefusal> {
-        for event in Parser::new_from_str(self.text.trim_start_matches('\u{feff}')) {
-            let (event, span) = event.map_err(|_| YamlRefusal::Unsupported)?;
+        for event in Parser::new_from_str(self.text) {
+            let (event, span) = event.map_err(|error| {
+                YamlMistake::of_syntax(&error).map_or(YamlRefusal::Unsupported, YamlRefusal::from)
+            })?;
             self.read_event(event, span)?;
         }
 
         if self.documents.len() != 1 {
-            return Err(YamlRefusal::Unsupported);
+            return Err(YamlMistake::DocumentCount { count: self.documents.len() }.into());
         }
         Ok(self.documents.swap_remove(0))
     }
@@ -126,10 +109,15 @@ impl<'t> YamlDecoder<'t> {
             {
                 self.add_node(anchor, Type::string(scalar))
             }
-            // The node has another tag, such as `!Ref`.
-            Event::Scalar(.., Some(_))
-            | Event::SequenceStart(_, Some(_))
-            | Event::MappingStart(_, Some(_)) => Err(YamlRefusal::Unsupported),
+            Event::Scalar(.., Some(tag))
+            | Event::SequenceStart(_, Some(tag))
+            | Event::MappingStart(_, Some(tag)) => {
+                // Terraform knows some standard tags such as `!!int`, but no others such as `!Ref`.
+                if tag.handle == "!" {
+                    return Err(YamlMistake::CustomTag { line: span.start.line() }.into());
+                }
+                Err(YamlRefusal::Unsupported)
+            }
 
             Event::Scalar(scalar, ScalarStyle::Plain, anchor, _) => {
                 self.add_node(anchor, plain_scalar(&scalar))
@@ -143,7 +131,7 @@ impl<'t> YamlDecoder<'t> {
             Event::Scalar(scalar, _, anchor, _) => self.add_node(anchor, Type::string(scalar)),
 
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
-                self.start_collection(anchor)
+                self.start_collection(anchor, span.start.line())
             }
             Event::SequenceEnd => self.end_sequence(),
             Event::MappingEnd => self.end_mapping(),
@@ -157,11 +145,11 @@ impl<'t> YamlDecoder<'t> {
         }
     }
 
-    fn start_collection(&mut self, anchor: usize) -> Result<(), YamlRefusal> {
+    fn start_collection(&mut self, anchor: usize, line: usize) -> Result<(), YamlRefusal> {
         if self.open_collections.len() == MAX_DEPTH {
             return Err(YamlRefusal::TooLarge);
         }
-        self.open_collections.push(OpenCollection { anchor, parts: Vec::new() });
+        self.open_collections.push(OpenCollection { anchor, line, parts: Vec::new() });
         Ok(())
     }
 
@@ -172,6 +160,12 @@ impl<'t> YamlDecoder<'t> {
 
     fn end_mapping(&mut self) -> Result<(), YamlRefusal> {
         let mapping = self.open_collections.pop().ok_or(YamlRefusal::Unsupported)?;
+
+        // `name: {{ placeholder }}` is a mapping whose key is another mapping.
+        let mut keys = mapping.parts.iter().step_by(2);
+        if keys.any(|key| key.is_null() || key.is_keyed() || key.is_sequence()) {
+            return Err(YamlMistake::InvalidKey { line: mapping.line }.into());
+        }
 
         let entry_count = count_entries(&mapping.parts);
         if entry_count > self.remaining_entries {
@@ -302,8 +296,8 @@ mod tests {
             type_of("[on, 'on', -1.5, 10.0.0.0/8, 1.2.3, y, 010, 512Mi, 1_000]"),
             "tuple([bool, string, number, string, string, bool, number, string, any])"
         );
-        assert_eq!(type_of("{[1]: a}"), "object");
-        assert_eq!(decode("|\n  a"), Some(Type::STRING));
+        assert_eq!(type_of("{1_000: a}"), "object");
+        assert_eq!(decode("|\n  a"), Ok(Type::STRING));
         for text in ["", "a: [", "a: !Ref b", "---\na: 1\n---\nb: 1", "&a [*a]"] {
             assert_eq!(type_of(text), "any", "{text}");
         }

@@ -13,6 +13,7 @@ use crate::span::Span;
 use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::terraform::typing::cycles::DeclarationGraph;
 use crate::types::{StepBudget, Type};
+use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -39,6 +40,8 @@ pub(super) struct CauseFinder<'a> {
     pub(super) scenario: &'a Scenario,
     /// Checks whether the declaration with an id is [refined](super#terms) in the scenario.
     pub(super) is_refined: &'a dyn Fn(DeclarationId) -> bool,
+    /// See [`Typing::overlay_readers`](crate::terraform::typing::Typing::overlay_readers).
+    pub(super) overlay_readers: &'a HashSet<DeclarationId>,
     /// Whether the declaration handles a secret. Any of its inputs may then be secret, so the excerpts of
     /// other files are shown without values.
     pub(super) has_secret: bool,
@@ -68,8 +71,17 @@ impl CauseFinder<'_> {
             notes.extend(self.note_on_environment());
         }
 
+        let reads_overlay = dependencies
+            .iter()
+            .chain([&declaration])
+            .any(|reader| self.overlay_readers.contains(&reader.id));
+        if reads_overlay {
+            notes.extend(self.note_on_overlay());
+        }
+
         // The environment is only named if the mistake may be absent in another environment.
         let depends_on_environment = uses_workspace
+            || reads_overlay
             || variables.iter().any(|variable| self.scenario.sets(variable.id))
             || (self.scenario.declared_environment.is_some() && !dependencies.is_empty());
         let environment =

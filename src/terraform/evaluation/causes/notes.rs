@@ -119,6 +119,24 @@ impl CauseFinder<'_> {
         Some(Related { file, span, message: format!("in environment `{}`", declared.name) })
     }
 
+    /// Returns the place of the Terragrunt unit whose files lie over the module.
+    pub(super) fn note_on_overlay(&self) -> Option<Related> {
+        let unit_file = self.scenario.environment_path.as_ref()?;
+        let first_item = self
+            .files
+            .get::<ParsedFile>(unit_file)
+            .document()?
+            .top_level()
+            .iter()
+            .next()?
+            .name_span();
+        Some(Related {
+            file: Some(self.related_file(unit_file)),
+            span: first_item,
+            message: "with the files of this unit".to_owned(),
+        })
+    }
+
     /// Returns the place of a call whose outputs or instances are a cause.
     pub(super) fn note_on_call(&self, call: &Declaration, diagnostic_file: FileId) -> Related {
         let path = &self.sources.module.files[call.file].path;

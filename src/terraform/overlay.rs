@@ -1,0 +1,128 @@
+//! The files that a Terragrunt unit lays over the files of its module.
+//!
+//! Terragrunt copies the module to a working directory, and then copies the directory of the unit to the same place:
+//!
+//! ```text
+//! modules/app/main.tf         file("${path.module}/settings.yaml")
+//! modules/app/settings.yaml   read in `live/dev`
+//! live/prod/settings.yaml     read in `live/prod`
+//! ```
+
+use super::deployment::{Deployment, orchestrator};
+use crate::db::{AllEntries, Derived, Files, parent};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The files that lie over the root module in one run.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(crate) enum FileOverlay {
+    /// The run is not tied to a unit, so it may have the files of any unit.
+    #[default]
+    Unknown,
+    /// The unit adds no files.
+    Empty,
+    /// The files of the unit in this directory.
+    Unit(Arc<Path>),
+}
+
+impl FileOverlay {
+    /// Returns the overlay of a unit. Units without files of their own are equal, so that they can share an evaluation.
+    pub(crate) fn of(unit: &Deployment, files: Files<'_>) -> Self {
+        if has_own_files(unit, files) || !unit.generated_data.is_empty() {
+            Self::Unit(unit.directory.as_path().into())
+        } else {
+            Self::Empty
+        }
+    }
+}
+
+/// Checks whether a unit copies anything into its module, besides the files of Terragrunt and Terraform themselves.
+fn has_own_files(unit: &Deployment, files: Files<'_>) -> bool {
+    if unit.modules.contains(&unit.directory) {
+        return false;
+    }
+
+    let AllEntries(entries) = &*files.get::<AllEntries>(&unit.directory);
+    entries.keys().map(|name| name.to_string_lossy()).any(|name| {
+        let is_of_tool = name.starts_with("terragrunt.hcl") || name.starts_with(".terra");
+        !is_of_tool
+    })
+}
+
+/// What a unit puts in place of a path in its module.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) enum Replacement {
+    /// The file or the directory at this path in the unit.
+    Copy(PathBuf),
+    /// Something that is not known, such as the result of a `generate` block.
+    Unknown,
+}
+
+/// The replacements for one path in a module, by the directories of their units. Searches the repository.
+#[derive(Default, PartialEq, Eq)]
+pub(crate) struct Replacements {
+    by_unit: Vec<(PathBuf, Replacement)>,
+}
+
+impl Derived for Replacements {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let repository = files.repository(parent(path));
+        let mut by_unit = Vec::new();
+
+        // Any directory around the path can be the module of a unit.
+        for module in path.ancestors().take_while(|ancestor| ancestor.starts_with(&repository)) {
+            let Ok(relative) = path.strip_prefix(module) else { continue };
+            if files.directory(&repository, module).is_none() {
+                continue;
+            }
+
+            for unit in orchestrator(files).deployments_of(module, files) {
+                // A unit that only may run the module can still be the reason why a file is not there.
+                let is_certain = unit.modules.iter().any(|source| source == module);
+                if !is_certain && files.locate(&repository, path).is_some() {
+                    continue;
+                }
+
+                if let Some(replacement) = replacement_by(&unit, relative, files) {
+                    by_unit.push((unit.directory.clone(), replacement));
+                }
+            }
+        }
+        Self { by_unit }
+    }
+}
+
+impl Replacements {
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.by_unit.is_empty()
+    }
+
+    /// Returns the replacement in a run with this `overlay`, or `None` if the path of the module stays as it is.
+    pub(crate) fn in_run(&self, overlay: &FileOverlay) -> Option<Replacement> {
+        match overlay {
+            FileOverlay::Unknown if !self.is_empty() => Some(Replacement::Unknown),
+            FileOverlay::Unknown | FileOverlay::Empty => None,
+            FileOverlay::Unit(directory) => {
+                let (_, replacement) =
+                    self.by_unit.iter().find(|(unit, _)| **unit == **directory)?;
+                Some(replacement.clone())
+            }
+        }
+    }
+}
+
+/// Returns what a unit puts at a path that is `relative` to its module.
+fn replacement_by(unit: &Deployment, relative: &Path, files: Files<'_>) -> Option<Replacement> {
+    // Files are generated after the copy.
+    if unit.generated_data.iter().any(|generated| generated.starts_with(relative)) {
+        return Some(Replacement::Unknown);
+    }
+    if !has_own_files(unit, files) {
+        return None;
+    }
+
+    let (copied, _) = files.locate(&unit.directory, relative)?;
+    Some(Replacement::Copy(copied))
+}

@@ -1,0 +1,107 @@
+//! Decides which calls fail because of a file, so that `try` can catch them and lints can report them.
+
+use super::UnitConfig;
+use super::scope::ConfigScope;
+use crate::db::parent;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::UncheckedValues;
+use crate::messages::invalid_source;
+use crate::span::Span;
+use crate::table_checker::has_placeholder;
+use crate::terraform::deployment::orchestrator;
+use crate::terragrunt::checks::{has_certain_root, is_missing};
+use crate::terragrunt::evaluation::last_name;
+use crate::terragrunt::reads::{READ_CONFIG, resolve_config_path};
+use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, Type};
+use hcl_edit::expr::FuncCall;
+
+impl ConfigScope<'_, '_> {
+    /// Returns the failure of a function of Terragrunt that needs a file and has no fallback.
+    pub(super) fn find_call_failure(
+        &mut self,
+        call: &FuncCall,
+        arguments: &[Type],
+        span: Span,
+    ) -> Option<Diagnostic> {
+        if !self.config.evaluator.knows_missing_files() {
+            return None;
+        }
+
+        let path = arguments.first()?;
+        let text = path.as_str()?;
+        let shown_text = if path.marks().has(Marks::SECRET) { "…" } else { text };
+        let has_fallback = arguments.len() > 1;
+
+        match call.name.name.as_str() {
+            "find_in_parent_folders" if !has_fallback && self.is_missing_in_parents(text) => {
+                Some(invalid_source::not_above(span, shown_text))
+            }
+            READ_CONFIG if !has_fallback && self.is_missing(path) => {
+                Some(invalid_source::not_found(span, last_name(shown_text)))
+            }
+            READ_CONFIG => {
+                let UnitConfig { files, unit_directory, .. } = self.config;
+                let config =
+                    self.evaluate_config(&resolve_config_path(unit_directory, text, files)?)?;
+                self.trace.pass_on(config.failures, span)
+            }
+            _ => None,
+        }
+    }
+
+    /// Looks for the file that a standard function reads. [`Self::call_function`] has already read most files.
+    pub(super) fn look_up_file(&mut self, path: &Type, request: FileRequest) -> Option<FileLookup> {
+        let UnitConfig { evaluator, files, .. } = self.config;
+        if !evaluator.knows_missing_files() {
+            return None;
+        }
+
+        let Some(file) = self.find_file(path.as_str()?) else {
+            return self.is_missing(path).then_some(FileLookup::Missing);
+        };
+        if request == FileRequest::Existence {
+            return None;
+        }
+        if let Some(encoding) = files.other_encoding(&file) {
+            return Some(FileLookup::NotUtf8(encoding));
+        }
+
+        if request == FileRequest::Template {
+            evaluator.text_files.borrow_mut().push(file.clone());
+            return Some(FileLookup::Template(files.get(&file), Marks::ORIGIN));
+        }
+        self.record_omission(UncheckedValues::UnreadableDataFile);
+        None
+    }
+
+    /// Checks whether nothing is at a path, whether it starts at the current file or at the unit.
+    pub(super) fn is_missing(&self, path: &Type) -> bool {
+        let UnitConfig { evaluator, files, unit_directory, file } = self.config;
+        let Some(path) = path.as_str() else { return false };
+
+        // Another program replaces a placeholder such as `{{ stage }}` before Terragrunt runs.
+        if !evaluator.knows_missing_files() || path.starts_with('~') || has_placeholder(path) {
+            return false;
+        }
+        [parent(file), unit_directory].iter().all(|start| is_missing(start, path, files))
+    }
+
+    /// Checks whether `find_in_parent_folders` fails for a name.
+    fn is_missing_in_parents(&self, name: &str) -> bool {
+        let UnitConfig { files, unit_directory, file, .. } = self.config;
+        if self.find_in_parents(name).is_some() || has_placeholder(name) {
+            return false;
+        }
+
+        // The file may be above a project root that is only guessed.
+        if !has_certain_root(file, files) {
+            return false;
+        }
+
+        // The search may succeed in a copy of the unit. A file that is read stays where it is.
+        let is_in_place = self.state.is_in_read_config
+            || orchestrator(files).is_planned_in_place(unit_directory, files);
+        is_in_place
+            && files.ancestors(unit_directory).skip(1).all(|parent| is_missing(parent, name, files))
+    }
+}

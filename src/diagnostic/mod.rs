@@ -12,6 +12,7 @@ pub(crate) mod redact;
 pub(crate) mod refusal;
 mod related;
 pub(crate) mod run_names;
+pub(crate) mod verdict;
 
 pub use assumptions::Assumptions;
 pub use level::Level;

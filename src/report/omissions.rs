@@ -146,9 +146,14 @@ fn largest_causes(omissions: &[&Omission]) -> String {
 }
 
 /// Returns what users can do about `omissions`, with a semicolon before each remedy.
-fn remedies<'a>(omissions: impl Iterator<Item = &'a Omission>) -> String {
-    let remedies: BTreeSet<_> = omissions.filter_map(OmissionRemedy::for_omission).collect();
-    remedies.into_iter().flat_map(|remedy| ["; ", remedy.sentence()]).collect()
+fn remedies<'a>(omissions: impl Iterator<Item = &'a Omission> + Clone) -> String {
+    let remedies: BTreeSet<_> =
+        omissions.clone().filter_map(OmissionRemedy::for_omission).collect();
+    let commands = remedies.into_iter().map(|remedy| remedy.sentence().to_owned());
+
+    // The line has to stay short, so one setting stands for all others of its kind.
+    let setting = omissions.filter_map(|omission| omission.reason.setting_to_add()).take(1);
+    commands.chain(setting).flat_map(|remedy| ["; ".to_owned(), remedy]).collect()
 }
 
 /// A command that removes or explains an omission. Remedies are listed in this order.

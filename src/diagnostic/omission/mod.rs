@@ -1,6 +1,7 @@
 //! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
 
 mod calls;
+mod conditions;
 mod gaps;
 mod inputs;
 mod reason;
@@ -12,6 +13,7 @@ mod upgrade;
 mod values;
 
 pub(crate) use calls::{UncheckedCall, UncheckedExample, UnknownTarget};
+pub(crate) use conditions::UndecidedCondition;
 pub(crate) use gaps::{GapReason, GapReasons};
 pub(crate) use inputs::{
     FileUnavailability, UncheckedEnvironment, UncheckedInputs, UnknownRunInputs, UnknownUnitInputs,
@@ -35,6 +37,8 @@ use std::sync::Arc;
 pub(crate) enum OmissionKind {
     /// A file that is not HCL 2.
     File,
+    /// A hidden directory with HCL files.
+    HiddenDirectory,
     /// The names in a module that can have definitions which are not known.
     Names,
     /// The arguments and outputs of a call whose module is not known.
@@ -45,6 +49,8 @@ pub(crate) enum OmissionKind {
     Resources,
     /// Arguments that a newer version of a provider may have.
     Arguments,
+    /// The settings of a driver of Nomad or a plugin of Packer.
+    Plugin,
     /// Rootform rules without a schema.
     Rules,
     /// The references of a policy pack to a dialect that is not known.
@@ -53,6 +59,8 @@ pub(crate) enum OmissionKind {
     BuiltInDialect,
     /// Values whose types were not inferred.
     Values,
+    /// A condition of a custom lint or a test that could not be decided.
+    Condition,
     /// A custom lint that no block can match.
     CustomLint,
     /// A flag or a setting that applies to nothing, and so is probably misspelled.
@@ -70,15 +78,18 @@ impl OmissionKind {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::File => "file",
+            Self::HiddenDirectory => "hidden-directory",
             Self::Names => "names",
             Self::ModuleCall => "module-call",
             Self::Example => "example",
             Self::Resources => "resources",
             Self::Arguments => "arguments",
+            Self::Plugin => "plugin",
             Self::Rules => "rules",
             Self::Dialect => "dialect",
             Self::BuiltInDialect => "built-in-dialect",
             Self::Values => "values",
+            Self::Condition => "condition",
             Self::CustomLint => "custom-lint",
             Self::Setting => "setting",
             Self::Stack => "stack",
@@ -91,15 +102,19 @@ impl OmissionKind {
     pub(crate) fn describe(self, count: usize) -> String {
         match self {
             Self::File => counted(count, "skipped file"),
+            Self::HiddenDirectory if count == 1 => "1 hidden directory".to_owned(),
+            Self::HiddenDirectory => format!("{count} hidden directories"),
             Self::Names => format!("names in {}", counted(count, "module")),
             Self::ModuleCall => counted(count, "module call"),
             Self::Example => counted(count, "example"),
             Self::Resources => format!("{} without a schema", counted(count, "resource")),
             Self::Arguments => format!("{} without a schema", counted(count, "argument")),
+            Self::Plugin => format!("the settings of {}", counted(count, "plugin block")),
             Self::Rules => format!("{} without a schema", counted(count, "rule")),
             Self::Dialect => counted(count, "missing dialect"),
             Self::BuiltInDialect => format!("{} of built-in dialects", counted(count, "use")),
             Self::Values => format!("values in {}", counted(count, "place")),
+            Self::Condition => counted(count, "undecided condition"),
             Self::CustomLint => counted(count, "custom lint"),
             Self::Setting => format!("{} without an effect", counted(count, "setting")),
             Self::Stack => format!("{} of stacks", counted(count, "file")),
@@ -166,6 +181,13 @@ impl Omissions {
         }
     }
 
+    /// Records that the condition in the block `name` could not be decided.
+    pub(crate) fn add_undecided(&mut self, reason: UndecidedCondition, name: String) {
+        if reason != UndecidedCondition::AfterApply {
+            self.add(OmissionKind::Condition, reason, [name]);
+        }
+    }
+
     /// Records that a file which the check needs has a syntax error or cannot be read.
     pub(crate) fn add_unreadable(&mut self, path: &Path) {
         let name = path.file_name().unwrap_or_default().display().to_string();
@@ -178,12 +200,15 @@ impl Omissions {
         }
     }
 
-    /// Frees the spare capacity, before they are kept. Also drops the repeats of arguments and values, which are checked
-    /// once for each instance and environment.
+    /// Frees the spare capacity, before they are kept. Also drops the repeats of arguments, values and conditions,
+    /// which are checked once for each instance and environment.
     pub(crate) fn shrink_to_fit(&mut self) {
         for omission in &mut self.0 {
             let names = Arc::make_mut(&mut omission.names);
-            if matches!(omission.kind, OmissionKind::Values | OmissionKind::Arguments) {
+            if matches!(
+                omission.kind,
+                OmissionKind::Values | OmissionKind::Arguments | OmissionKind::Condition
+            ) {
                 names.sort_unstable();
                 names.dedup();
             }

@@ -2,8 +2,8 @@
 
 use super::{
     GapReasons, SchemaLimit, SkipCause, UncheckedCall, UncheckedEnvironment, UncheckedExample,
-    UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UnknownTarget, UnknownUnitInputs,
-    UnusedSetting,
+    UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UndecidedCondition, UnknownTarget,
+    UnknownUnitInputs, UnusedSetting,
 };
 use crate::suggest::did_you_mean;
 use thiserror::Error;
@@ -21,6 +21,10 @@ pub(crate) enum OmissionReason {
     BrokenFile { name: String },
     #[error("only the syntax of Terraform Stacks is checked")]
     TerraformStack,
+    #[error(
+        "it is hidden; to check it, add `include = [\"{pattern}\"]` to `[files]` in `rf-lint.toml`"
+    )]
+    HiddenDirectory { pattern: String },
 
     // Files that are checked together.
     #[error("one of its files cannot be read as HCL")]
@@ -51,6 +55,8 @@ pub(crate) enum OmissionReason {
     Schema(#[from] SchemaLimit),
     #[error(transparent)]
     Upgrade(#[from] UncheckedUpgradeStep),
+    #[error("there is no schema for the settings of this plugin")]
+    Plugin,
 
     // Values.
     #[error(transparent)]
@@ -61,6 +67,8 @@ pub(crate) enum OmissionReason {
     Environment(#[from] UncheckedEnvironment),
     #[error(transparent)]
     UnitInputs(#[from] UnknownUnitInputs),
+    #[error(transparent)]
+    Condition(#[from] UndecidedCondition),
 
     // The configuration.
     #[error("{setting}{}", hint(.suggestion.as_deref()))]
@@ -74,12 +82,23 @@ pub(crate) enum OmissionReason {
 }
 
 impl OmissionReason {
+    /// Returns a hint with the setting that removes the omission, if there is such a setting.
+    pub(crate) fn setting_to_add(&self) -> Option<String> {
+        match self {
+            Self::HiddenDirectory { pattern } => {
+                Some(format!("`include = [\"{pattern}\"]` in `[files]` checks `{pattern}`"))
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the reason without its details and its advice. A summary counts the omissions under this text.
     pub(crate) fn short_cause(&self) -> String {
         match self {
             Self::SkippedFile { cause: SkipCause::LfsPointer } => {
                 "it is a Git LFS pointer".to_owned()
             }
+            Self::HiddenDirectory { .. } => "it is hidden".to_owned(),
             Self::RemovedTerragruntFile => "it is removed, so its module is not known".to_owned(),
             Self::IncompleteModule { gaps } => gaps.short_cause(),
             Self::Dialect(reason) => reason.short_cause(),
@@ -118,6 +137,8 @@ pub(crate) enum UnknownDialect {
     UnknownLinks,
     #[error("`rootform.lock` cannot be read; unless it excludes this dialect, rules overlap")]
     UnreadableLock,
+    #[error("one of its rules matches the same type, with a `where` that is not known")]
+    UnknownCondition,
 }
 
 impl UnknownDialect {
@@ -128,6 +149,7 @@ impl UnknownDialect {
             Self::NotInRelease { release } => format!("{release} does not have it"),
             Self::UnknownLinks => "the links of its rules are not known".to_owned(),
             Self::UnreadableLock => "`rootform.lock` cannot be read".to_owned(),
+            Self::UnknownCondition => self.to_string(),
         }
     }
 }
@@ -159,6 +181,7 @@ mod tests {
 
         for reason in [
             OmissionReason::SkippedFile { cause: SkipCause::LfsPointer },
+            OmissionReason::HiddenDirectory { pattern: ".ci".to_owned() },
             OmissionReason::RemovedTerragruntFile,
             OmissionReason::IncompleteModule { gaps: gaps(&[GapReason::StandardInput]) },
             OmissionReason::IncompleteModule {

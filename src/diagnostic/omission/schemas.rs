@@ -29,6 +29,12 @@ pub(crate) enum SchemaLimit {
     /// Like [`Self::UnknownName`], for a schema of the right version that is only known from bindings.
     #[error("it is not in the bindings of {}, which are incomplete", .schema.name_in_message())]
     UnknownNameInBindings { schema: SchemaLabel },
+    #[error("{schema} has it, but the version in use is older")]
+    MaybeTooNew { schema: SchemaLabel },
+    #[error("the bindings of {schema} do not show whether it can be written as a block")]
+    UncertainBlockSyntax { schema: SchemaLabel },
+    #[error("{schema} requires other items here, but the provider in use is only a variant of it")]
+    RequirementInVariant { schema: SchemaLabel },
     #[error("{schema} deprecates it, but the version in use may lack its replacement")]
     UncertainDeprecation { schema: SchemaLabel },
     #[error("a rule of {schema} is broken, but the version in use may accept it")]

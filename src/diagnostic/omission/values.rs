@@ -35,6 +35,8 @@ pub(crate) enum UncheckedValues {
     MissingSubmodule,
     #[error("a file that Git ignores is not there")]
     MissingIgnoredFile,
+    #[error("a Terragrunt unit may replace a file that the module reads")]
+    ReplacedFile,
     #[error("a data file is too large, or cannot be read")]
     UnreadableDataFile,
     #[error("a template is too large, or cannot be read")]

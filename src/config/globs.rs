@@ -81,6 +81,18 @@ impl Globs {
             || self.groups.iter().any(|group| group.matches(path))
     }
 
+    /// Checks whether a glob names the hidden directory at `path`, as `.ci` and `.ci/**/*.tf` do. A wildcard such as
+    /// `**` does not name a hidden directory.
+    pub(crate) fn names_hidden(&self, path: &Path) -> bool {
+        self.groups.iter().any(|group| {
+            let prefixes = group.patterns.iter().flat_map(hidden_prefixes).collect();
+            let Ok(Self { groups, .. }) = Self::new(prefixes) else { return false };
+            groups.into_iter().any(|prefixes| {
+                GlobGroup { relocation: group.relocation.clone(), ..prefixes }.matches(path)
+            })
+        })
+    }
+
     /// Returns the globs of [`Globs::new`] that match none of the relative `paths`, which are sorted by their bytes.
     /// The globs of an extended configuration are left out, since they may be for other directories.
     pub(crate) fn unmatched(&self, paths: &[String]) -> Vec<&str> {
@@ -282,6 +294,19 @@ fn compile_pattern(
         .map(|variant| GlobBuilder::new(variant).literal_separator(true).build())
         .collect::<Result<_, _>>()
         .map_err(|error| invalid("glob", original, &error.kind().to_string()))
+}
+
+/// Returns the starts of a pattern that end in a hidden name, such as `ops/.ci` for `ops/.ci/*.tf`.
+fn hidden_prefixes(pattern: &Located<String>) -> Vec<Located<String>> {
+    let parts: Vec<&str> = pattern.value.split('/').collect();
+
+    let mut prefixes = Vec::new();
+    for (index, part) in parts.iter().enumerate() {
+        if part.starts_with('.') && !matches!(*part, "." | "..") {
+            prefixes.push(Located { value: parts[..=index].join("/"), ..pattern.clone() });
+        }
+    }
+    prefixes
 }
 
 #[cfg(test)]

@@ -4,12 +4,11 @@ use super::{
     AllEntries, Derived, EntryKind, Files, Listing, ListingEntry, SMALL_FILE, Storage, parent,
 };
 use crate::languages::FileType;
-use crate::path::{by_path, file_name};
+use crate::path::{by_path, is_hidden};
 use crate::sort;
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
 use ignore::WalkBuilder;
-use std::ffi::OsStr;
 use std::mem;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -30,9 +29,14 @@ pub(crate) struct RepositoryTree {
 
 impl Derived for RepositoryTree {
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let is_searched =
-            |name: &OsStr| name != "node_modules" && !name.as_encoded_bytes().starts_with(b".");
-        let mut directories = files.listings_below(root, is_searched);
+        let is_searched = |directory: &Path| {
+            if !is_hidden(directory) {
+                return !directory.ends_with("node_modules");
+            }
+            let config = files.config(directory);
+            config.settings.include.names_hidden(config.for_globs(directory))
+        };
+        let mut directories = files.listings_below(root, &is_searched);
 
         let mut links: HashMap<_, Vec<_>> = HashMap::default();
         for entry in directories.iter().flat_map(|(_, listing)| listing.entries.iter().rev()) {
@@ -78,8 +82,8 @@ impl Files<'_> {
     /// Returns the [scripts](Listing::scripts) of the repository that contains `directory`. Unlike
     /// [`Self::tree`], this also searches hidden directories, such as `.github`.
     pub(crate) fn scripts(self, directory: &Path) -> Vec<PathBuf> {
-        let is_searched = |name: &OsStr| !TOOL_DIRECTORIES.iter().any(|tool| name == *tool);
-        let listings = self.listings_below(&self.repository(directory), is_searched);
+        let is_searched = |path: &Path| !TOOL_DIRECTORIES.iter().any(|tool| path.ends_with(tool));
+        let listings = self.listings_below(&self.repository(directory), &is_searched);
         listings.iter().flat_map(|(_, listing)| listing.scripts.clone()).collect()
     }
 
@@ -105,11 +109,12 @@ impl Files<'_> {
 
     /// Returns the files of all types and the symlinks below `root`, except in the directories of tools.
     pub(crate) fn entries_below(self, root: &Path) -> Vec<(PathBuf, EntryKind)> {
-        let is_searched =
-            |name: &OsStr| ![".git", ".terraform", "node_modules"].iter().any(|tool| name == *tool);
+        let is_searched = |path: &Path| {
+            ![".git", ".terraform", "node_modules"].iter().any(|tool| path.ends_with(tool))
+        };
 
         let mut entries = Vec::new();
-        for (directory, _) in self.listings_below(root, is_searched) {
+        for (directory, _) in self.listings_below(root, &is_searched) {
             let AllEntries(names) = &*self.get(&directory);
             entries.extend(names.iter().map(|(name, kind)| (directory.join(name), *kind)));
         }
@@ -157,7 +162,7 @@ impl Files<'_> {
     fn listings_below(
         self,
         root: &Path,
-        is_searched: fn(&OsStr) -> bool,
+        is_searched: &dyn Fn(&Path) -> bool,
     ) -> Vec<(PathBuf, Arc<Listing>)> {
         let mut directories = Vec::new();
         let mut next_level = vec![root.to_owned()];
@@ -175,7 +180,7 @@ impl Files<'_> {
                 for entry in listing.entries.iter().chain(&listing.hidden) {
                     let is_subdirectory =
                         entry.kind == EntryKind::Directory && entry.target.is_none();
-                    if is_subdirectory && file_name(&entry.path).is_some_and(is_searched) {
+                    if is_subdirectory && is_searched(&entry.path) {
                         next_level.push(entry.path.clone());
                     }
                 }

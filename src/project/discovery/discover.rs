@@ -5,6 +5,7 @@
 pub use crate::path::by_path;
 
 use super::error::Problem;
+use super::hidden::HiddenDirectory;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
 use crate::languages::{FileType, is_template, needs_content};
@@ -84,6 +85,8 @@ pub(crate) struct SearchOutcome {
     pub(crate) discovered: Discovered,
     /// The paths that were left out because they lead to one of the discovered files, as through a symlink.
     pub(crate) duplicates: Vec<FileEntry>,
+    /// The hidden directories with HCL files that were skipped, in order.
+    pub(crate) hidden: Vec<HiddenDirectory>,
 }
 
 impl SearchOutcome {

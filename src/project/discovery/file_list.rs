@@ -2,6 +2,7 @@
 
 use super::discover::FileEntry;
 use super::error::Problem;
+use super::hidden::HiddenDirectory;
 use crate::config::FmtStyle;
 use crate::db::{RequestedFile, Workspace};
 use crate::path::SharedPath;
@@ -33,6 +34,8 @@ pub(crate) struct FileList {
     pub(crate) problems: Vec<Problem>,
     /// The files that were not requested, but are needed by a unit and could not be read.
     pub(crate) root_problems: Vec<Problem>,
+    /// The hidden directories with HCL files that the search has skipped.
+    pub(crate) hidden_directories: Vec<HiddenDirectory>,
 }
 
 impl Deref for FileList {

@@ -8,6 +8,7 @@ pub mod discover;
 mod duplicates;
 pub mod error;
 mod file_list;
+pub(crate) mod hidden;
 mod ignore_files;
 pub(super) mod scope;
 mod search;
@@ -41,7 +42,7 @@ impl FileDiscovery<'_> {
     pub(super) fn search_paths(&mut self) {
         self.scope.prepare(self.workspace);
 
-        let SearchOutcome { discovered, duplicates } =
+        let SearchOutcome { discovered, duplicates, hidden } =
             self.scope.discover(&self.scope.paths, self.workspace);
         let Discovered { files, mut problems, .. } = discovered;
         if self.scope.changed.is_some() {
@@ -59,6 +60,7 @@ impl FileDiscovery<'_> {
 
         self.files.problems = problems;
         self.files.root_problems = Vec::new();
+        self.files.hidden_directories = hidden;
     }
 
     /// Adds a file, unless it is already part of the project.

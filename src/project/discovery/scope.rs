@@ -148,14 +148,14 @@ impl RunScope {
             may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
             is_entered: &|directory| subdirectories.contains(directory),
         };
-        let SearchOutcome { mut discovered, duplicates } =
+        let SearchOutcome { mut discovered, duplicates, hidden } =
             discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
         if leaves_out == LeavesOut::IgnoredAndExcluded {
             self.apply_configured_excludes(&mut discovered.files, workspace);
         }
-        SearchOutcome { discovered, duplicates }
+        SearchOutcome { discovered, duplicates, hidden }
     }
 
     /// Removes the files that the `core.excludesFile` of a repository ignores. A search does not read that file.

@@ -87,8 +87,14 @@ impl<'a> FileSearch<'a> {
 
         sort::by(&mut files, |a, b| by_path(&a.path, &b.path));
         sort::by(&mut duplicates, |a, b| by_path(&a.path, &b.path));
+        // A hidden directory is searched if it is one of the given paths.
+        let mut hidden = walked.hidden;
+        hidden.retain(|directory| roots.iter().all(|root| root.path != directory.path));
+        hidden.sort();
+        hidden.dedup();
+
         let discovered = Discovered { files, problems, excluded: excluded || walked.excluded };
-        SearchOutcome { discovered, duplicates }
+        SearchOutcome { discovered, duplicates, hidden }
     }
 
     /// Records a path as a root or a named file. `path` is the [cleaned](clean_path) form of `given`.

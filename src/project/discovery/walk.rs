@@ -6,11 +6,12 @@
 
 use super::discover::{LeavesOut, Options, SearchBounds, selected_type};
 use super::error::{Problem, ProblemKind};
+use super::hidden::{HiddenDirectory, find_skipped_directory, is_cache};
 use super::ignore_files::IgnoreFiles;
 use super::symlinks::{DirectoryLinks, SymlinkedFile};
 use crate::config::{Config, ConfigFinder};
 use crate::languages::FileType;
-use crate::path::file_name;
+use crate::path::{file_name, is_hidden};
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
 use memchr::memchr;
 use std::collections::HashMap;
@@ -50,6 +51,8 @@ pub(super) struct WalkResult {
     pub(super) problems: Vec<Problem>,
     /// Sources in directories outside of the root that a symlink refers to.
     pub(super) outside: Vec<OutsideFile>,
+    /// The hidden directories with sources. A directory can occur several times.
+    pub(super) hidden: Vec<HiddenDirectory>,
     /// Whether the configuration excluded anything.
     pub(super) excluded: bool,
 }
@@ -59,6 +62,7 @@ impl WalkResult {
         self.files.extend(other.files);
         self.problems.extend(other.problems);
         self.outside.extend(other.outside);
+        self.hidden.extend(other.hidden);
         self.excluded |= other.excluded;
     }
 }
@@ -125,7 +129,7 @@ fn configure_walker(
     builder
         .threads(options.threads)
         .follow_links(true)
-        .hidden(true)
+        .hidden(false)
         .parents(uses_ignore_files)
         .ignore(uses_ignore_files)
         .git_ignore(uses_ignore_files)
@@ -164,6 +168,8 @@ struct VisitedDirectory {
     /// Its path [for the globs](Config::for_globs) of the configuration.
     glob_path: PathBuf,
     config: Arc<Config>,
+    /// The hidden directory that it is in, unless `include` names that directory.
+    skipped_as: Option<HiddenDirectory>,
 }
 
 impl VisitedDirectory {
@@ -175,7 +181,8 @@ impl VisitedDirectory {
 
         let config = finder.for_directory(&absolute);
         let glob_path = config.for_globs(&absolute).to_owned();
-        Self { path: parent.to_owned(), glob_path, config }
+        let skipped_as = find_skipped_directory(relative, root, finder);
+        Self { path: parent.to_owned(), glob_path, config, skipped_as }
     }
 
     /// Checks whether this is the directory of the entry at `path`.
@@ -234,8 +241,16 @@ impl WalkThread<'_, '_> {
         let root = self.root_of(entry.path(), entry.depth());
         let uses_exclude = self.shared.options.leaves_out != LeavesOut::Nothing;
         let name = file_name(entry.path()).unwrap_or_default();
+
+        let is_hidden = name.as_encoded_bytes().starts_with(b".");
+        if is_hidden && (!kind.is_dir() || self.is_unwanted_cache(root, entry, name)) {
+            return WalkState::Skip;
+        }
+        if self.directory_of(root, entry.path()).skipped_as.is_some() {
+            return self.visit_in_hidden_directory(root, entry, name);
+        }
         if uses_exclude && self.directory_of(root, entry.path()).excludes(name) {
-            self.result.excluded = true;
+            self.result.excluded |= !is_hidden;
             return WalkState::Skip;
         }
 
@@ -251,6 +266,44 @@ impl WalkThread<'_, '_> {
             } else {
                 self.add_problem(entry.path(), ProblemKind::NotRegular);
             }
+        }
+        WalkState::Continue
+    }
+
+    /// Checks whether a hidden directory is a cache or a symlink, and `include` does not name it.
+    fn is_unwanted_cache(&mut self, root: usize, entry: &DirEntry, name: &OsStr) -> bool {
+        let directory = self.directory_of(root, entry.path());
+        let is_named =
+            directory.config.settings.include.names_hidden(&directory.glob_path.join(name));
+        !is_named && (entry.path_is_symlink() || is_cache(entry.path(), name))
+    }
+
+    /// Records the hidden directory around an entry, if the entry is an HCL file.
+    fn visit_in_hidden_directory(
+        &mut self,
+        root: usize,
+        entry: &DirEntry,
+        name: &OsStr,
+    ) -> WalkState {
+        let path = entry.path();
+        let last_recorded = self.result.hidden.last().cloned();
+        let directory = self.directory_of(root, path);
+
+        // One file is enough to list the directory.
+        if directory.skipped_as == last_recorded
+            || directory.excludes(name)
+            || entry.path_is_symlink()
+        {
+            return WalkState::Skip;
+        }
+        if entry.file_type().is_some_and(|kind| kind.is_dir()) {
+            return if is_cache(path, name) { WalkState::Skip } else { WalkState::Continue };
+        }
+
+        let file_type = selected_type(path, &directory.config);
+        if file_type.is_some_and(|file_type| file_type != FileType::MARKDOWN) {
+            let hidden_directory = directory.skipped_as.clone();
+            self.result.hidden.extend(hidden_directory);
         }
         WalkState::Continue
     }
@@ -331,22 +384,27 @@ impl WalkThread<'_, '_> {
             return;
         }
 
+        // Without a depth, the root is not known, and the first root is assumed.
+        let root = depth.map_or(0, |depth| self.root_of(&path, depth));
+
+        // Nothing is missed in a hidden place, since it would not be checked.
+        if is_hidden(&path) || self.directory_of(root, &path).skipped_as.is_some() {
+            return;
+        }
+
         let Ok(metadata) = fs::symlink_metadata(&path) else {
             // It was removed during the search.
             return;
         };
         if !metadata.is_symlink() {
             self.add_problem(&path, ProblemKind::Unreadable(error));
-        } else if self.would_be_source(&path, depth) {
+        } else if self.would_be_source(&path, root) {
             self.add_problem(&path, ProblemKind::of_broken_symlink(error));
         }
     }
 
     /// Checks whether a symlink that cannot be followed has the name of a source, and is not excluded.
-    fn would_be_source(&mut self, link: &Path, depth: Option<usize>) -> bool {
-        // Without a depth, the root is not known, and the first root is assumed.
-        let root = depth.map_or(0, |depth| self.root_of(link, depth));
-
+    fn would_be_source(&mut self, link: &Path, root: usize) -> bool {
         let directory = self.directory_of(root, link);
         let is_excluded = link.file_name().is_some_and(|name| directory.excludes(name));
         !is_excluded && self.source_type(root, link).is_some()

@@ -133,7 +133,7 @@ impl FileDiscovery<'_> {
         // Only the directories that lead to the paths are searched.
         let ancestors: HashSet<&OsStr> =
             paths.iter().flat_map(|path| path.ancestors()).map(Path::as_os_str).collect();
-        let SearchOutcome { discovered, duplicates } =
+        let SearchOutcome { discovered, duplicates, .. } =
             self.scope.discover_in(&roots, Subdirectories::Only(&ancestors), self.workspace);
         let discovered_paths: HashSet<PathBuf> =
             discovered.files.into_iter().chain(duplicates).map(|entry| entry.path).collect();

@@ -1,0 +1,72 @@
+//! Hidden directories, such as `.azuredevops`. A search only checks their files if `include` names them. Otherwise
+//! it only finds out whether they have HCL files, so that the run can list them.
+
+use super::walk::{SearchRoot, without_leading_dot};
+use crate::config::ConfigFinder;
+use crate::db::parent;
+use crate::path::{is_hidden, with_slashes};
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+
+/// The starts of the names of the directories in which programs keep copies or their own data.
+const CACHE_PREFIXES: [&str; 12] = [
+    ".bzr",
+    ".devbox",
+    ".direnv",
+    ".external_modules",
+    ".hg",
+    ".history",
+    ".infracost",
+    ".jj",
+    ".svn",
+    ".terra",
+    ".tflint.d",
+    ".tofu",
+];
+
+/// The entries that mark a directory as a cache, a Python environment or another repository.
+const CACHE_MARKERS: [&str; 3] = ["CACHEDIR.TAG", "pyvenv.cfg", ".git"];
+
+/// A hidden directory with HCL files, which a search has skipped.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct HiddenDirectory {
+    /// The path, as it is shown.
+    pub(crate) path: PathBuf,
+    /// The entry of `include` that names it.
+    pub(crate) pattern: String,
+}
+
+/// Checks whether a directory that is hidden, or is in a hidden directory, has no files of the user.
+pub(super) fn is_cache(path: &Path, name: &OsStr) -> bool {
+    let name = name.to_string_lossy();
+    let has_cache_name = name == ".git"
+        || name == "node_modules"
+        || (name.starts_with('.') && name.contains("cache"))
+        || CACHE_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
+    has_cache_name || CACHE_MARKERS.iter().any(|marker| path.join(marker).exists())
+}
+
+/// Returns the outermost hidden directory on the path `relative` to a `root` that `include` does not name.
+pub(super) fn find_skipped_directory(
+    relative: &Path,
+    root: &SearchRoot,
+    finder: &ConfigFinder,
+) -> Option<HiddenDirectory> {
+    let hidden_ancestors: Vec<&Path> =
+        relative.ancestors().filter(|ancestor| is_hidden(ancestor)).collect();
+
+    hidden_ancestors.into_iter().rev().find_map(|hidden| {
+        let absolute = root.absolute.join(hidden);
+        let config = finder.for_directory(parent(&absolute));
+        let glob_path = config.for_globs(&absolute);
+        if config.settings.include.names_hidden(glob_path) {
+            return None;
+        }
+
+        let path = without_leading_dot(&root.path.join(hidden));
+
+        // Without a configuration, the user would create one in the current directory.
+        let pattern = with_slashes(if config.path.is_some() { glob_path } else { &path });
+        Some(HiddenDirectory { path, pattern })
+    })
+}

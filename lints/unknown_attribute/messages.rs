@@ -117,6 +117,13 @@ pub(crate) fn missing_in_object(span: Span, name: &str, attributes: &[&str]) -> 
     }
 }
 
+/// Reports an argument, a block or a type that only a later release of the provider has. `lint` is the lint for such
+/// a name.
+pub(crate) fn too_new(lint: &'static str, span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(lint, span, format!("`{name}` needs a newer version of the provider"))
+        .help("upgrade the provider")
+}
+
 /// Like [`missing_in_object`], for a resource type or a block with the name `owner`.
 pub(crate) fn missing_in_type(
     span: Span,

@@ -38,6 +38,7 @@ struct ChoiceKey {
     releases: Vec<usize>,
     fit: VersionFit,
     is_of_variant: bool,
+    is_at_oldest_release: bool,
 }
 
 /// Returns the schema for a provider that is used with each of these constraints. The `candidates` are sorted by
@@ -73,7 +74,20 @@ pub(super) fn choose(
     let previous_major = majors[..first_used].last().and_then(|major| major.load_as_previous());
     let next_major = majors.get(first_used + used.len()).and_then(|major| major.load_as_next());
 
-    let choice = ReleaseChoice { releases, previous_major, next_major, fit, is_of_variant };
+    let after_lower_bound = used[0].lower.version().next();
+    let is_at_oldest_release = fit == VersionFit::Between
+        && constraints
+            .iter()
+            .all(|constraint| constraint.lowest_from(&after_lower_bound).is_none());
+
+    let choice = ReleaseChoice {
+        releases,
+        previous_major,
+        next_major,
+        fit,
+        is_of_variant,
+        is_at_oldest_release,
+    };
     Ok(choice.into_shared_schema())
 }
 
@@ -84,6 +98,7 @@ struct ReleaseChoice {
     next_major: Option<Arc<SchemaRelease>>,
     fit: VersionFit,
     is_of_variant: bool,
+    is_at_oldest_release: bool,
 }
 
 impl ReleaseChoice {
@@ -100,6 +115,7 @@ impl ReleaseChoice {
             releases: self.releases.iter().map(identity).collect(),
             fit: self.fit,
             is_of_variant: self.is_of_variant,
+            is_at_oldest_release: self.is_at_oldest_release,
         }
     }
 
@@ -109,6 +125,7 @@ impl ReleaseChoice {
 
         let mut schema = ProviderSchema::new(self.releases, self.fit, source);
         schema.is_of_variant = self.is_of_variant;
+        schema.is_at_oldest_release = self.is_at_oldest_release;
         schema.previous_major = self.previous_major;
         schema.next_major = self.next_major;
         schema

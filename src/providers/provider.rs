@@ -19,6 +19,9 @@ use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 /// The number of variants of [`DefinitionKind`].
 const KIND_COUNT: usize = 8;
 
+/// The providers that have no nested blocks since a major version, according to their upgrade guides.
+const WITHOUT_BLOCKS: [(&str, u64); 1] = [("cloudflare/cloudflare", 5)];
+
 /// How well a schema describes the version in use. The variants are ordered from the best fit to the worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(crate) enum VersionFit {
@@ -49,6 +52,8 @@ pub(crate) struct ProviderSchema {
     pub(crate) label: SchemaLabel,
     /// Whether the provider in use is only a variant of this provider, as `google-beta` is of `google`.
     pub(crate) is_of_variant: bool,
+    /// Whether the version in use is exactly the oldest release. The newer release then only adds deprecations.
+    pub(super) is_at_oldest_release: bool,
     /// The releases that the schema is the union of, starting with the oldest. There is at least one.
     pub(super) releases: Vec<Arc<SchemaRelease>>,
     /// A release of the major version before the `releases`.
@@ -72,6 +77,7 @@ impl ProviderSchema {
             fit,
             label,
             is_of_variant: false,
+            is_at_oldest_release: false,
             releases,
             previous_major: None,
             next_major: None,
@@ -251,6 +257,25 @@ impl ProviderSchema {
             .rev()
             .filter(|release| release.version.major < self.oldest().version.major)
             .find_map(|release| Some((release.version.major + 1, release.member_at(kind, path)?)))
+    }
+
+    /// Returns the label of the release that is in use, if it is the older of two releases in the schema.
+    pub(crate) fn release_in_use(&self) -> Option<SchemaLabel> {
+        let oldest = self.oldest();
+        if !self.is_at_oldest_release || oldest.is_from_bindings() {
+            return None;
+        }
+
+        let source = SchemaSource::Releases { versions: vec![oldest.version.clone()] };
+        Some(SchemaLabel { address: oldest.address.clone(), source })
+    }
+
+    /// Checks whether all releases are known to have attributes in place of nested blocks.
+    pub(crate) fn has_no_blocks(&self) -> bool {
+        let oldest_major = self.oldest().version.major;
+        WITHOUT_BLOCKS
+            .iter()
+            .any(|(address, since)| self.address() == *address && oldest_major >= *since)
     }
 
     /// Checks whether the name at `path` is only known from a release after the version in use.

@@ -11,6 +11,7 @@ use super::bodies::{BodyChecker, OverrideRole};
 use super::bound_members::{MemberBinding, NamePosition, SchemaBindings};
 use super::secret_definitions::BodyValidity;
 use super::suggestions::SuggestedMember;
+use super::unknown_names::SchemaVerdict;
 use super::{
     ModuleProviders, PROVIDER_BLOCK, SchemaFit, SecretArgument, find_secret_arguments,
     is_provider_used,
@@ -18,6 +19,7 @@ use super::{
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
+use crate::diagnostic::verdict::Verdict;
 use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::providers::{DefinitionKind, ProviderSchema, SchemaMember, flag};
@@ -182,11 +184,12 @@ impl<'m> SchemaBinder<'m> {
             // Schemas that older versions of Terraform export have no action or list types at all. If the
             // schema has none, the type may still exist, so it is not reported.
             let span = block.document().without_quotes(label.span);
-            if let Some(diagnostic) = self.diagnose_unknown_type(&schema_fit, &label.text, span)
-                && !schema_fit.provider.names(kind).is_empty()
-            {
-                self.report(block.file, diagnostic);
-            }
+            let verdict = if schema_fit.provider.names(kind).is_empty() {
+                Verdict::Undecided(schema_fit.unknown_name_limit())
+            } else {
+                self.judge_unknown_type(&schema_fit, &label.text, span)
+            };
+            self.apply_verdict(block.file, &label.text, verdict);
             return;
         };
 
@@ -254,13 +257,15 @@ impl<'m> SchemaBinder<'m> {
             diagnostic.with_subject((block.file, definition.header), path_in_block)
         };
 
+        let address = &definition.symbol.address;
         let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {
-            match self.diagnose_unknown_type(schema_fit, type_name, span()) {
-                Some(diagnostic) => self.report(block.file, with_block_as_subject(diagnostic)),
-                None => self.record_unchecked_resource(definition, schema_fit.unknown_name_limit()),
-            }
+            let verdict = self.judge_unknown_type(schema_fit, type_name, span());
+            self.apply_verdict(block.file, address, verdict.map(with_block_as_subject));
             return None;
         };
+
+        let age = schema_fit.judge_known_name(&[type_name], unknown_block::NAME, span);
+        self.apply_verdict(block.file, address, age);
 
         if member.body().is_none() {
             let reason = SchemaLimit::Damaged { schema: schema_fit.provider.label.clone() };
@@ -276,6 +281,17 @@ impl<'m> SchemaBinder<'m> {
         Some(member)
     }
 
+    /// Reports the `verdict` on the type of the block with this `address`.
+    fn apply_verdict(&mut self, file: FileId, address: &str, verdict: SchemaVerdict) {
+        match verdict {
+            Verdict::Passed => {}
+            Verdict::Failed(diagnostic) => self.report(file, diagnostic),
+            Verdict::Undecided(reason) => {
+                self.omissions.add(OmissionKind::Resources, reason, [address.to_owned()]);
+            }
+        }
+    }
+
     /// Records that a resource is not checked.
     fn record_unchecked_resource(&mut self, definition: &WrittenDefinition, reason: SchemaLimit) {
         if definition.resource().is_some() {
@@ -284,13 +300,13 @@ impl<'m> SchemaBinder<'m> {
         }
     }
 
-    /// Returns the diagnostic for a type that the provider lacks, unless a newer version may have it.
-    fn diagnose_unknown_type(
+    /// Returns the verdict on a type that the provider lacks. A newer version may have it.
+    fn judge_unknown_type(
         &mut self,
         schema_fit: &SchemaFit,
         name: &str,
         span: Span,
-    ) -> Option<FullDiagnostic> {
+    ) -> SchemaVerdict {
         let SchemaFit { provider, kind, .. } = schema_fit;
         let similar_names = if self.suggestion_budget.spend() {
             provider.similar_names(*kind, name)

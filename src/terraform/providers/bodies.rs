@@ -6,11 +6,13 @@ use super::SchemaFit;
 use super::binder::SchemaBinder;
 use super::bound_members::{MemberBinding, NamePosition};
 use super::secret_definitions::BodyValidity;
+use super::unknown_names::SchemaVerdict;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
+use crate::diagnostic::verdict::Verdict;
 use crate::id::FileId;
-use crate::messages::{deprecated_block, unknown_attribute};
+use crate::messages::{deprecated_block, unknown_attribute, unknown_block};
 use crate::providers::{DefinitionKind, SchemaMember, VersionFit, flag};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};
@@ -141,6 +143,32 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         self.binder.report(self.file, diagnostic.at_most(severity));
     }
 
+    /// Records that the item `name` of the current body is not checked, or else the body as a whole.
+    pub(super) fn record_unchecked(&mut self, name: Option<&str>, reason: SchemaLimit) {
+        // The path starts with the type of the resource, which the address already contains.
+        let nested_blocks = &self.path[1..];
+        let path = [&[self.address], nested_blocks, name.as_slice()].concat().join(".");
+        self.binder.omissions.add(OmissionKind::Arguments, reason, [path]);
+    }
+
+    /// Reports the `verdict` on the item `name` of the current body.
+    fn apply_verdict(&mut self, name: &str, verdict: SchemaVerdict) {
+        match verdict {
+            Verdict::Passed => {}
+            Verdict::Failed(diagnostic) => self.report(diagnostic),
+            Verdict::Undecided(reason) => self.record_unchecked(Some(name), reason),
+        }
+    }
+
+    /// Checks that the version in use is not older than the item `name` of the current body.
+    fn check_age(&mut self, name: &Name<'_>, lint: &'static str) {
+        if self.schema_fit.provider.fit.is_older() {
+            let path = [&self.path[..], &[&*name.text]].concat();
+            let verdict = self.schema_fit.judge_known_name(&path, lint, || name.span);
+            self.apply_verdict(&name.text, verdict);
+        }
+    }
+
     /// Runs `check` on a part whose mistakes have at most this severity.
     fn with_max_severity(&mut self, severity: Severity, check: impl FnOnce(&mut Self)) {
         let outer_severity = self.max_severity;
@@ -179,6 +207,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
         for (declared, attribute) in &matched_body.contents.attributes {
             if let Some(argument) = self.provider_member(member, &declared.name) {
+                self.check_age(&attribute.name, unknown_attribute::NAME);
                 self.bind_attribute(attribute, argument);
             }
         }
@@ -239,9 +268,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             return true;
         }
 
-        let name = format!("{}.{}", self.address, path[1..].join("."));
-        let reason = self.schema_fit.uncertain_deprecation_limit();
-        self.binder.omissions.add(OmissionKind::Arguments, reason, [name]);
+        self.record_unchecked(Some(&member.name), self.schema_fit.uncertain_deprecation_limit());
         false
     }
 
@@ -251,13 +278,24 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         self.schema_fit.replacement(&path, Some(member))
     }
 
-    /// Reports a block whose type is deprecated or read-only. A read-only type has at most `read_only_severity`.
+    /// Reports a block whose type is too new, an attribute, deprecated or read-only. A read-only type has at most
+    /// `read_only_severity`.
     fn check_block_type(
         &mut self,
         block_type: &Name<'_>,
         member: &SchemaMember,
         read_only_severity: Severity,
     ) {
+        self.check_age(block_type, unknown_block::NAME);
+
+        // In JSON, a block and a list of objects look the same.
+        if !self.document.is_json() && !member.is(flag::READ_ONLY) {
+            self.apply_verdict(
+                &member.name,
+                self.schema_fit.judge_block_syntax(block_type, member),
+            );
+        }
+
         if member.is(flag::READ_ONLY) {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
             let diagnostic = self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity);

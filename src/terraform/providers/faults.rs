@@ -11,9 +11,10 @@
 //! ```
 
 use super::bodies::{BodyChecker, MatchedBody, OverrideRole, as_static_block};
+use super::unknown_names::SchemaVerdict;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::SchemaLimit;
+use crate::diagnostic::verdict::Verdict;
 use crate::messages::{too_few_blocks, too_many_blocks};
 use crate::providers::{DefinitionKind, SchemaMember, flag, is_misspelled};
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
@@ -125,12 +126,13 @@ impl<'m> BodyChecker<'_, 'm> {
     pub(super) fn report_faults(&mut self, matched_body: &MatchedBody<'_, 'm>) {
         let taken_names = matched_body.contents.taken_names();
         for fault in &matched_body.contents.faults {
-            let Some(mut diagnostic) = self.diagnose_fault(fault, matched_body, &taken_names)
-            else {
-                if let Some(name) = fault.misplaced_name() {
-                    self.record_unchecked_argument(name);
+            let mut diagnostic = match self.judge_fault(fault, matched_body, &taken_names) {
+                Verdict::Passed => continue,
+                Verdict::Failed(diagnostic) => diagnostic,
+                Verdict::Undecided(reason) => {
+                    self.record_unchecked(fault.misplaced_name().map(|name| &*name.text), reason);
+                    continue;
                 }
-                continue;
             };
 
             if let Fault::UnknownAttribute(attribute) = fault {
@@ -143,53 +145,47 @@ impl<'m> BodyChecker<'_, 'm> {
         }
     }
 
-    /// Records an unknown name that is not reported.
-    fn record_unchecked_argument(&mut self, name: &Name<'_>) {
-        // The path starts with the type of the resource, which the address already contains.
-        let nested_blocks = &self.path[1..];
-        let path = [&[self.address], nested_blocks, &[&*name.text]].concat().join(".");
-
-        let reason = self.schema_fit.unknown_name_limit();
-        self.binder.omissions.add(OmissionKind::Arguments, reason, [path]);
-    }
-
-    /// Returns the diagnostic for a fault, or `None` if it is not reported. The `taken_names` must not be
-    /// suggested, for example because they are already set.
-    fn diagnose_fault(
+    /// Returns the verdict on a fault. The `taken_names` must not be suggested, for example because they are
+    /// already set.
+    fn judge_fault(
         &self,
         fault: &Fault<'m, '_>,
         matched_body: &MatchedBody<'_, 'm>,
         taken_names: &[&str],
-    ) -> Option<FullDiagnostic> {
-        let diagnostic = self.base_diagnostic(fault, matched_body, taken_names)?;
+    ) -> SchemaVerdict {
+        // The diagnostic of another fault covers this fault.
+        let Some(diagnostic) = self.base_diagnostic(fault, matched_body, taken_names) else {
+            return Verdict::Passed;
+        };
 
         match fault {
             Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
                 // This is wrong in every version of the provider, so the message does not name a schema.
                 let help = format!("move `{}` to a `lifecycle` block", attribute.name.text);
-                Some(Diagnostic { code: None, ..diagnostic }.help(help).into())
+                Verdict::Failed(Diagnostic { code: None, ..diagnostic }.help(help).into())
             }
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
                 self.complete_unknown_name(diagnostic, fault, matched_body)
             }
             Fault::NotABlock(..) | Fault::NotAnAttribute(..) => {
-                Some(self.schema_fit.adjust_shape_error(diagnostic))
+                Verdict::Failed(self.schema_fit.adjust_shape_error(diagnostic))
             }
             // A variant such as `google-beta` is checked against the schema of `google`. The variant can
             // require fewer items, and allow more blocks.
             Fault::MissingAttribute(_) | Fault::TooFewBlocks(_) | Fault::TooManyBlocks { .. }
                 if self.schema_fit.provider.is_of_variant =>
             {
-                None
+                let schema = self.schema_fit.provider.label.clone();
+                Verdict::Undecided(SchemaLimit::RequirementInVariant { schema })
             }
             // CDK bindings only show a limit of 1. Any other limit comes from an earlier release.
             Fault::TooManyBlocks { declared, .. }
                 if declared.max.is_some_and(|max| max > 1)
                     && self.schema_fit.provider.is_from_bindings() =>
             {
-                Some(self.schema_fit.adjust_rule_violation(diagnostic))
+                Verdict::Failed(self.schema_fit.adjust_rule_violation(diagnostic))
             }
-            _ => Some(self.schema_fit.adjust_error(diagnostic)),
+            _ => Verdict::Failed(self.schema_fit.adjust_error(diagnostic)),
         }
     }
 
@@ -250,8 +246,10 @@ impl<'m> BodyChecker<'_, 'm> {
         mut diagnostic: Diagnostic,
         fault: &Fault<'m, '_>,
         matched_body: &MatchedBody<'_, 'm>,
-    ) -> Option<FullDiagnostic> {
-        let (name, is_block) = fault.unknown_name()?;
+    ) -> SchemaVerdict {
+        let Some((name, is_block)) = fault.unknown_name() else {
+            return Verdict::Failed(diagnostic.into());
+        };
         let unknown_name = &*name.text;
         let members = matched_body.member.members();
 

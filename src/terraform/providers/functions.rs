@@ -1,9 +1,10 @@
 //! Checks calls of the functions of providers, such as `provider::aws::arn_parse(arn)`.
 
+use super::unknown_names::SchemaVerdict;
 use super::{ModuleProviders, SchemaFit};
 use crate::diagnostic::Severity;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::verdict::Verdict;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::providers::{DefinitionKind, SchemaMember, flag};
 use crate::span::Span;
@@ -32,11 +33,13 @@ pub(crate) fn check_provider_call(
     let schema_fit = providers.schema_fit(local_name, DefinitionKind::Function).ok()?;
     let name = call.name.name.as_str();
     let Some(function) = schema_fit.provider.get(DefinitionKind::Function, name) else {
-        if let Some(diagnostic) = diagnose_unknown_function(&schema_fit, name, span) {
-            problems.push(TypeProblem::mistake(diagnostic));
-        } else {
-            let full_name = format!("provider::{}::{name}", local_name.as_str());
-            omissions.add(OmissionKind::Values, schema_fit.unknown_name_limit(), [full_name]);
+        match judge_unknown_function(&schema_fit, name, span) {
+            Verdict::Passed => {}
+            Verdict::Failed(diagnostic) => problems.push(TypeProblem::mistake(diagnostic)),
+            Verdict::Undecided(reason) => {
+                let full_name = format!("provider::{}::{name}", local_name.as_str());
+                omissions.add(OmissionKind::Values, reason, [full_name]);
+            }
         }
         return None;
     };
@@ -69,12 +72,8 @@ pub(crate) fn check_provider_call(
     Some(result.value().marked(Marks::DEFERRED.when(is_deferred)))
 }
 
-/// Returns the diagnostic for a function that the provider lacks, unless a newer version may have it.
-fn diagnose_unknown_function(
-    schema_fit: &SchemaFit,
-    name: &str,
-    span: Span,
-) -> Option<FullDiagnostic> {
+/// Returns the verdict on a function that the provider lacks. A newer version may have it.
+fn judge_unknown_function(schema_fit: &SchemaFit, name: &str, span: Span) -> SchemaVerdict {
     let functions = schema_fit.provider.names(DefinitionKind::Function);
 
     // A schema without any functions does not prove that there are none: older exports leave them out, and

@@ -8,6 +8,8 @@
 use super::SchemaFit;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::SchemaLimit;
+use crate::diagnostic::verdict::Verdict;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::providers::{MemberBody, MemberLeaf, SchemaMember, flag};
 use crate::span::Span;
@@ -21,8 +23,8 @@ pub(crate) struct PathOutcome {
     pub(crate) end: PathEnd,
     /// The diagnostic for the first deprecated name on the path.
     pub(crate) deprecation: Option<FullDiagnostic>,
-    /// The path up to a deprecated name whose replacement the version in use may lack.
-    pub(crate) unchecked_deprecation: Option<String>,
+    /// The path up to each name that the schema cannot judge, with the reason.
+    pub(crate) unchecked: Vec<(String, SchemaLimit)>,
     /// Whether the path ends at an object that has deprecated members at any depth.
     pub(crate) has_deprecated_members: bool,
 }
@@ -32,7 +34,7 @@ impl PathOutcome {
     pub(crate) fn into_mistake(self) -> Option<FullDiagnostic> {
         match self.end {
             PathEnd::Mistake(diagnostic) | PathEnd::Failure(diagnostic) => Some(*diagnostic),
-            PathEnd::Typed(_) | PathEnd::Untyped | PathEnd::Unchecked { .. } => None,
+            PathEnd::Typed(_) | PathEnd::Untyped => None,
         }
     }
 }
@@ -41,15 +43,13 @@ impl PathOutcome {
 pub(crate) enum PathEnd {
     /// The path is valid. The caller applies it to this type of one instance of the resource.
     Typed(Type),
-    /// The path is valid, but the type in the schema is not reliable for it.
+    /// The path is not known to be invalid, but the type in the schema is not reliable for it.
     Untyped,
     /// A step is invalid, and Terraform finds this before it evaluates anything.
     Mistake(Box<FullDiagnostic>),
     /// A step is invalid, but Terraform only finds this if it evaluates the path. The path has a splat or a computed
     /// index, such as `[var.i]`, up to that step.
     Failure(Box<FullDiagnostic>),
-    /// The schema lacks the last name in `reference`, but a newer version may have it.
-    Unchecked { reference: String },
 }
 
 /// The result of one step of a path.
@@ -62,7 +62,7 @@ enum StepOutcome {
     /// The schema does not allow the step.
     Mistake(FullDiagnostic),
     /// The schema lacks the name in the step, but a newer version may have it.
-    Unchecked { reference: String },
+    Unchecked,
 }
 
 /// How the key of an index is written.
@@ -94,8 +94,8 @@ struct SchemaCursor<'a> {
     has_computed_step: bool,
     /// See [`PathOutcome::deprecation`].
     deprecation: Option<FullDiagnostic>,
-    /// See [`PathOutcome::unchecked_deprecation`].
-    unchecked_deprecation: Option<String>,
+    /// See [`PathOutcome::unchecked`].
+    unchecked: Vec<(String, SchemaLimit)>,
 }
 
 impl SchemaFit {
@@ -129,14 +129,14 @@ impl SchemaFit {
             has_instance_key: false,
             has_computed_step: false,
             deprecation,
-            unchecked_deprecation: None,
+            unchecked: Vec::new(),
         };
 
         let end = cursor.follow_steps(definition, steps);
         PathOutcome {
             end,
             deprecation: cursor.deprecation,
-            unchecked_deprecation: cursor.unchecked_deprecation,
+            unchecked: cursor.unchecked,
             has_deprecated_members: !cursor.member.is(flag::DEPRECATED)
                 && cursor.member.contains(flag::DEPRECATED),
         }
@@ -156,7 +156,7 @@ impl<'a> SchemaCursor<'a> {
                     return PathEnd::Failure(Box::new(diagnostic));
                 }
                 StepOutcome::Mistake(diagnostic) => return PathEnd::Mistake(Box::new(diagnostic)),
-                StepOutcome::Unchecked { reference } => return PathEnd::Unchecked { reference },
+                StepOutcome::Unchecked => return PathEnd::Untyped,
             }
         }
         self.instance_type(definition).map_or(PathEnd::Untyped, PathEnd::Typed)
@@ -289,6 +289,13 @@ impl<'a> SchemaCursor<'a> {
         };
 
         self.path.push(name);
+        match self.schema_fit.judge_known_name(&self.path, unknown_attribute::NAME, || span) {
+            Verdict::Passed => {}
+            Verdict::Failed(mistake) => return StepOutcome::Mistake(mistake),
+            Verdict::Undecided(reason) => {
+                self.unchecked.push((self.format_reference(&self.path), reason));
+            }
+        }
         if member.is(flag::DEPRECATED) && self.deprecation.is_none() {
             self.record_deprecation(member, name, span);
         }
@@ -300,22 +307,27 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Rejects a `name` that an object lacks, unless a newer version may have it.
-    fn reject_unknown_member(&self, body: &MemberBody, name: &str, span: Span) -> StepOutcome {
+    fn reject_unknown_member(&mut self, body: &MemberBody, name: &str, span: Span) -> StepOutcome {
         let valid_names: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
         let diagnostic =
             unknown_attribute::missing_in_type(span, &self.member.name, name, &valid_names);
 
         let path = [&self.path[..], &[name]].concat();
         match self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names) {
-            Some(mistake) => StepOutcome::Mistake(self.with_subject(&path, mistake)),
-            None => StepOutcome::Unchecked { reference: self.format_reference(&path) },
+            Verdict::Passed => StepOutcome::Undescribed,
+            Verdict::Failed(mistake) => StepOutcome::Mistake(self.with_subject(&path, mistake)),
+            Verdict::Undecided(reason) => {
+                self.unchecked.push((self.format_reference(&path), reason));
+                StepOutcome::Unchecked
+            }
         }
     }
 
     /// Records the deprecation of the `member` at the end of the current path.
     fn record_deprecation(&mut self, member: &SchemaMember, name: &str, span: Span) {
         if !self.schema_fit.should_report_deprecation(&self.path, member) {
-            self.unchecked_deprecation = Some(self.format_reference(&self.path));
+            let reason = self.schema_fit.uncertain_deprecation_limit();
+            self.unchecked.push((self.format_reference(&self.path), reason));
             return;
         }
 

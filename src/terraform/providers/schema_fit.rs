@@ -99,7 +99,7 @@ impl SchemaFit {
 
     /// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared
     /// messages have the codes of Rootform.
-    fn with_schema(
+    pub(super) fn with_schema(
         &self,
         diagnostic: impl Into<FullDiagnostic>,
         label: &SchemaLabel,

@@ -1,4 +1,4 @@
-//! Decides how to report a name that the schema of a provider lacks.
+//! Decides how to report a name that the schema of a provider lacks, or that the version in use may lack.
 //!
 //! ```hcl
 //! resource "aws_instance" "web" {
@@ -10,13 +10,19 @@
 
 use super::SchemaFit;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::SchemaLimit;
+use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::unknown_attribute;
-use crate::providers::{CORE, SchemaMember, VersionFit, is_misspelled};
+use crate::providers::{CORE, SchemaMember, VersionFit, flag, is_misspelled};
+use crate::span::{Name, Span};
 use std::sync::Arc;
 
 /// The paths of the members that Terraform added to its own provider after the built-in schema was made.
 const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
+
+/// The verdict of a schema on a name.
+pub(crate) type SchemaVerdict = Verdict<FullDiagnostic, SchemaLimit>;
 
 /// The most likely reason why a schema lacks a name.
 enum UnknownNameCause {
@@ -44,15 +50,15 @@ struct MemberRemoval {
 }
 
 impl SchemaFit {
-    /// Adjusts the diagnostic for the last name in `path`, which is not one of the `valid_names`. Returns `None` if
-    /// the version in use probably has the name.
+    /// Adjusts the diagnostic for the last name in `path`, which is not one of the `valid_names`. The verdict is
+    /// undecided if the version in use probably has the name.
     pub(super) fn adjust_unknown_name(
         &self,
         mut diagnostic: Diagnostic,
         path: &[&str],
         valid_names: &[&str],
-    ) -> Option<FullDiagnostic> {
-        let name = path.last()?;
+    ) -> SchemaVerdict {
+        let name = path.last().copied().unwrap_or_default();
         let is_core = self.provider.address() == CORE;
         if is_core {
             diagnostic = diagnostic.given(Assumptions::KNOWN_RELEASE);
@@ -81,9 +87,55 @@ impl SchemaFit {
             UnknownNameCause::MaybeNew if is_core => self.with_newest_schema(diagnostic).warning(),
             UnknownNameCause::MaybeNew
             | UnknownNameCause::MaybeOmitted
-            | UnknownNameCause::AddedLater => return None,
+            | UnknownNameCause::AddedLater => return Verdict::Undecided(self.unknown_name_limit()),
         };
-        Some(adjusted)
+        Verdict::Failed(adjusted)
+    }
+
+    /// Judges the last name in `path`, which the schema has, but which the version in use may be too old for.
+    pub(super) fn judge_known_name(
+        &self,
+        path: &[&str],
+        lint: &'static str,
+        span: impl FnOnce() -> Span,
+    ) -> SchemaVerdict {
+        let provider = &self.provider;
+        let [parents @ .., name] = path else { return Verdict::Passed };
+
+        // If the block around the name is new too, it has the verdict.
+        let is_new = provider.may_precede(self.kind, path)
+            && (parents.is_empty() || !provider.may_precede(self.kind, parents));
+        if !is_new {
+            return Verdict::Passed;
+        }
+
+        let Some(release) = provider.release_in_use() else {
+            return Verdict::Undecided(SchemaLimit::MaybeTooNew {
+                schema: provider.newest_label(),
+            });
+        };
+        let diagnostic = unknown_attribute::too_new(lint, span(), name);
+        Verdict::Failed(self.with_schema(diagnostic, &release))
+    }
+
+    /// Judges whether a `member` that the schema accepts as a block can be written as a block.
+    pub(super) fn judge_block_syntax(
+        &self,
+        name: &Name<'_>,
+        member: &SchemaMember,
+    ) -> SchemaVerdict {
+        // Bindings show a list of objects in the same way whether or not it can also be written as blocks.
+        let is_only_assumed = member.is(flag::ATTRIBUTE) && member.is(flag::NEW);
+        if !is_only_assumed {
+            return Verdict::Passed;
+        }
+
+        if !self.provider.has_no_blocks() {
+            let schema = self.provider.label.clone();
+            return Verdict::Undecided(SchemaLimit::UncertainBlockSyntax { schema });
+        }
+        let example = format!("{} = [{{ … }}]", member.name);
+        Verdict::Failed(self.adjust_shape_error(unknown_attribute::not_a_block(name, &example)))
     }
 
     /// Returns why the schema lacks `name`, which is the end of `path`.

@@ -146,15 +146,7 @@ pub(super) fn resolve_resource_instance(
     if outcome.has_deprecated_members {
         evaluator.walk.on_event(WalkEvent::PassedResource(resource.id));
     }
-    if let PathEnd::Unchecked { reference } = &outcome.end {
-        evaluator.omissions().add(
-            OmissionKind::Arguments,
-            schema_fit.unknown_name_limit(),
-            [reference.clone()],
-        );
-    }
-    if let Some(path) = outcome.unchecked_deprecation {
-        let reason = schema_fit.uncertain_deprecation_limit();
+    for (path, reason) in outcome.unchecked {
         evaluator.omissions().add(OmissionKind::Arguments, reason, [path]);
     }
     if let Some(diagnostic) = outcome.deprecation {
@@ -185,7 +177,7 @@ fn type_or_report(
         PathEnd::Failure(diagnostic) => {
             problems.push(TypeProblem::failure(Certainty::Possible, *diagnostic));
         }
-        PathEnd::Untyped | PathEnd::Unchecked { .. } => {}
+        PathEnd::Untyped => {}
     }
     None
 }

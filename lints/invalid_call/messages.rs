@@ -4,7 +4,6 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::{counted, spelled};
-use crate::types::OtherEncoding;
 
 /// Reports a call with fewer than `min` or more than `max` arguments.
 pub(crate) fn argument_count(
@@ -31,11 +30,7 @@ pub(crate) fn argument(span: Span, subject: &str, reason: &str) -> Diagnostic {
 }
 
 /// Reports a function that reads the file `name` as text, although the file has another encoding than UTF-8.
-pub(crate) fn not_utf8(span: Span, name: &str, encoding: OtherEncoding) -> Diagnostic {
-    let found = match encoding {
-        OtherEncoding::Utf16 => "UTF-16",
-        OtherEncoding::Unknown => "another encoding",
-    };
+pub(crate) fn not_utf8(span: Span, name: &str, found: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("expected UTF-8 in `{}`, found {found}", spelled(name)))
         .help("save the file as UTF-8")
 }

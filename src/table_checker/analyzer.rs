@@ -149,7 +149,7 @@ impl<'a> LintedUnit<'a> {
             let Some(document) = file.valid_document() else { continue };
             let schema = BlockSchema::of(TableAnalyzer.grammar(&self.paths[index], self.files));
             let items = document.top_level_of_file(index);
-            diagnostics.extend(check.check_file(items, schema, &mut values));
+            diagnostics.extend(check.check_file(items, schema, &mut values, omissions));
         }
 
         check.add_omission(omissions);

@@ -52,6 +52,12 @@ impl<'a> TestRun<'a> {
         files.directory(&owner.directory, &*source)
     }
 
+    /// Returns the name of the run for a report, such as `size.tftest.hcl: run.small`.
+    pub(super) fn name(self, owner: &Module) -> String {
+        let label = self.block.label().map(|label| label.text).unwrap_or_default();
+        format!("{}: run.{label}", owner.files[self.block.file].name())
+    }
+
     /// Checks whether the run has `command = plan`. Otherwise the run applies the module.
     pub(super) fn is_plan(self) -> bool {
         self.block.attribute("command").is_some_and(|command| command.word() == "plan")
@@ -107,7 +113,7 @@ impl<'a> TestRun<'a> {
 }
 
 /// Checks whether a variable file in `directory` may set a variable.
-fn variable_file_may_set(directory: &Path, variable: &str, files: Files<'_>) -> bool {
+pub(super) fn variable_file_may_set(directory: &Path, variable: &str, files: Files<'_>) -> bool {
     let entries = files.get::<AllEntries>(directory);
     entries
         .0

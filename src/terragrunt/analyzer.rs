@@ -2,6 +2,7 @@
 //! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
 use super::checks::reason_for_unchecked_inputs;
+use super::checks::report_unit_failures;
 use super::components::CopiedConfigs;
 use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
 use crate::analysis::editor::LanguageEditor;
@@ -13,7 +14,6 @@ use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::analyzer::attach_broken_lock_file;
-use crate::terragrunt::checks::report_unit_failures;
 use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -18,6 +18,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 pub(crate) enum UnknownCause {
     /// Something cannot be known here, as this sentence says.
     Unknown(String),
+    /// A provider computes the value, as this sentence says.
+    Provider(String),
     /// The tool fails with this message.
     Failure(String),
 }
@@ -54,6 +56,14 @@ impl CauseTable {
             return value;
         }
         value.due_to(self.add(UnknownCause::Unknown(reason())))
+    }
+
+    /// Like [`Self::explain`], for the attributes that a provider computes.
+    pub(crate) fn explain_by_provider(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
+        if !value.lacks_cause() {
+            return value;
+        }
+        value.due_to(self.add(UnknownCause::Provider(reason())))
     }
 
     /// Returns the causes of all unknown parts of a value.

@@ -1,5 +1,6 @@
 //! Inference of indexes, such as `var.zones[0]` and `var.ports["http"]`.
 
+use super::functions::explain_missing_column;
 use super::infer::Inference;
 use super::marks::Marks;
 use super::partial::may_equal;
@@ -9,7 +10,6 @@ use super::value::{CollectionKind, Type};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_index;
 use crate::span::Span;
-use crate::types::functions::explain_missing_column;
 
 impl Inference<'_> {
     /// Infers `value[key]`, where `span` covers the index, and `value_span` the value if it is in the source.

@@ -211,6 +211,15 @@ pub(crate) enum OtherEncoding {
     Unknown,
 }
 
+impl OtherEncoding {
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Utf16 => "UTF-16",
+            Self::Unknown => "another encoding",
+        }
+    }
+}
+
 impl FileLookup {
     /// Maximum size in bytes of a data file whose text is read.
     pub(crate) const MAX_TEXT_SIZE: usize = 2 << 20;

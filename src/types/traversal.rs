@@ -9,6 +9,7 @@
 //!
 //! The step `.size` is *inside* the splat `[*]`: it is applied to each disk.
 
+use super::functions::explain_missing_column;
 use super::infer::Inference;
 use super::marks::Marks;
 use super::scope::{Certainty, ResolvedSymbol, StepAccess, TraversalStep, ValueReference};
@@ -18,7 +19,6 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_attribute;
 use crate::span::Span;
 use crate::syntax::parse::unwrapped;
-use crate::types::functions::explain_missing_column;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 use smallvec::SmallVec;

@@ -90,6 +90,15 @@ impl<'a> BlockWithSchema<'a> {
         Self { node, items: node.items().iter().collect(), schema, default_tags: None }
     }
 
+    /// Returns its type and its labels, such as `resource.aws_vpc.main`.
+    pub(crate) fn name(&self) -> String {
+        let mut name = self.node.name().into_owned();
+        for label in self.node.labels() {
+            name.extend([".", &label.text]);
+        }
+        name
+    }
+
     /// Returns the types of the blocks that its `dynamic` blocks generate.
     fn generated_types(&self) -> impl Iterator<Item = Cow<'a, str>> {
         self.items.iter().flat_map(|item| item.dynamic_blocks()).map(|dynamic| dynamic.label.text)

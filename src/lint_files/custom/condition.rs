@@ -11,12 +11,14 @@
 use super::AttributeValues;
 use super::block::{ALL_TAGS, BlockConverter, BlockWithSchema, DEPTH_OF_SELF};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::UndecidedCondition;
+use crate::diagnostic::verdict::Verdict;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::reach::visit_parts;
 use crate::types::{
-    Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, ResolvedSymbol,
+    Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, Marks, ResolvedSymbol,
     StepAccess, StepBudget, Type, TypeProblem, ValueReference, convert, infer, infer_tree,
 };
 use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
@@ -83,31 +85,40 @@ impl BlockCondition {
             || matches!(&self.read_items, ReadItems::Named(items) if has_name(items))
     }
 
-    /// Evaluates the condition for a block. Returns `None` if it holds, or if that depends on unknown values.
-    pub(super) fn violation<'a>(
+    /// Evaluates the condition of the `lint` for a block.
+    pub(super) fn judge<'a>(
         &self,
+        lint: &'static str,
         block: &BlockWithSchema<'a>,
         labels: &[Name<'_>],
         values: &mut dyn AttributeValues<'a>,
         budget: &Rc<StepBudget>,
-    ) -> Option<Violation> {
+    ) -> Verdict<Violation, UndecidedCondition> {
         let InferredValue { value: result, problems } =
             self.evaluate(block, labels, values, budget);
 
         // A problem that only some inputs would cause is not a violation.
         let mut problems = problems.into_iter();
         if let Some(problem) = problems.find(|problem| problem.certainty > Certainty::Possible) {
-            return Some(Violation::Fails(problem.diagnostic.into_public().message));
+            return Verdict::Failed(Violation::Fails(problem.diagnostic.into_public().message));
         }
 
         let result = match convert(&result, &Type::BOOL) {
             Ok(result) if !result.is_null() => result,
             _ => {
                 let reason = "its result is neither `true` nor `false`";
-                return Some(Violation::Fails(reason.to_owned()));
+                return Verdict::Failed(Violation::Fails(reason.to_owned()));
             }
         };
-        if result.as_bool() == Some(false) { Some(Violation::IsFalse) } else { None }
+
+        match result.as_bool() {
+            Some(true) => Verdict::Passed,
+            Some(false) => Verdict::Failed(Violation::IsFalse),
+            None if result.marks().has(Marks::LATE) => {
+                Verdict::Undecided(UndecidedCondition::AfterApply)
+            }
+            None => Verdict::Undecided(UndecidedCondition::CustomLint { lint }),
+        }
     }
 
     /// Checks whether the condition is known to be true for a block.

@@ -21,8 +21,11 @@ pub(crate) use pattern::{BlockHeader, BlockPattern};
 pub(crate) use reader::{LintFileReader, normalize_text};
 
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues, UndecidedCondition};
+use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Diagnostic, Level};
+use crate::id::FileId;
+use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
 use crate::types::{NoScope, StepBudget, Type, infer_attribute};
 use condition::Violation;
@@ -95,6 +98,18 @@ impl<'a, F: Fn(Node<'a>) -> Option<Type>> AttributeValues<'a> for RecordedValues
         }
     }
 }
+
+/// A custom lint together with a block that it checks.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct CheckSite {
+    pub(crate) lint: &'static str,
+    pub(crate) file: FileId,
+    /// The span of the type and the labels of the block.
+    pub(crate) header: Span,
+}
+
+/// The verdict of a custom lint on a block.
+pub(crate) type CustomVerdict = Verdict<UnitDiagnostic, UndecidedCondition>;
 
 /// A lint with the rest of one of its patterns: the parts that the enclosing blocks have not matched. Inside
 /// of `job "web" { … }`, the rest of `job.*.group` is `group`.
@@ -173,21 +188,26 @@ impl<'l> CustomCheck<'l> {
         &self,
         block: &BlockWithSchema<'a>,
         values: &mut dyn AttributeValues<'a>,
-        report: &mut dyn FnMut(UnitDiagnostic),
+        report: &mut dyn FnMut(CheckSite, CustomVerdict),
     ) {
         check_block(block, &self.candidates, values, &self.budget, report);
     }
 
-    /// Checks all blocks of a file.
+    /// Checks all blocks of a file. The conditions that cannot be decided are added to `omissions`.
     pub(crate) fn check_file<'a>(
         &self,
         top_level: BodyItems<'a>,
         schema: BlockSchema<'a>,
         values: &mut dyn AttributeValues<'a>,
+        omissions: &mut Omissions,
     ) -> Vec<UnitDiagnostic> {
         let mut diagnostics = Vec::new();
         for block in self.blocks(top_level, schema) {
-            self.check(&block, values, &mut |diagnostic| diagnostics.push(diagnostic));
+            self.check(&block, values, &mut |_, verdict| match verdict {
+                Verdict::Passed => {}
+                Verdict::Failed(diagnostic) => diagnostics.push(diagnostic),
+                Verdict::Undecided(reason) => omissions.add_undecided(reason, block.name()),
+            });
         }
         diagnostics
     }
@@ -199,7 +219,7 @@ fn check_block<'a>(
     candidates: &[PartialMatch<'_>],
     values: &mut dyn AttributeValues<'a>,
     budget: &Rc<StepBudget>,
-    report: &mut dyn FnMut(UnitDiagnostic),
+    report: &mut dyn FnMut(CheckSite, CustomVerdict),
 ) {
     if budget.is_exhausted() {
         return;
@@ -216,11 +236,14 @@ fn check_block<'a>(
 
     for PartialMatch { lint, .. } in complete {
         let mut read_items = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
-        if values.may_have_new_values(&mut read_items)
-            && let Some(violation) = lint.condition.violation(block, &header.labels, values, budget)
-        {
-            report(violation_diagnostic(lint, block.node, violation));
+        if !values.may_have_new_values(&mut read_items) {
+            continue;
         }
+
+        let site =
+            CheckSite { lint: lint.name, file: block.node.file, header: block.node.header() };
+        let verdict = lint.condition.judge(lint.name, block, &header.labels, values, budget);
+        report(site, verdict.map(|violation| violation_diagnostic(lint, block.node, violation)));
     }
 
     if !incomplete.is_empty() {

@@ -126,17 +126,25 @@ impl SingleFileChecker<'_> {
 
         let check_with = |grammar: Option<(&Schema, BodyId)>| {
             let mut no_values = RecordedValues(|_| None);
-            custom.check_file(document.top_level(), BlockSchema::of(grammar), &mut no_values)
+            let mut undecided = Omissions::default();
+            let findings = custom.check_file(
+                document.top_level(),
+                BlockSchema::of(grammar),
+                &mut no_values,
+                &mut undecided,
+            );
+            (findings, undecided)
         };
 
         // If the file has its own schema, that schema takes precedence over the grammar of its language.
         let grammar = self.grammar();
-        let findings = subject
+        let (findings, undecided) = subject
             .with_schema(document, |schema, body| check_with(Some((schema, body))))
             .unwrap_or_else(|| check_with(grammar));
 
         let diagnostics = findings.into_iter().map(|finding| finding.diagnostic.into_public());
         report.diagnostics.extend(diagnostics);
+        omissions.extend(&undecided);
         custom.add_omission(omissions);
     }
 

@@ -16,32 +16,38 @@ use super::expression_walk::ExpressionWalk;
 use super::layers::InputLayer;
 use super::mocks::RunMocks;
 use super::planner::{ANSWER_STEPS, Planner};
-use super::test_runs::scenario_of_run;
+use super::test_runs::{TestModules, scenario_of_run};
 use super::value_files::ValueReader;
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues, UndecidedCondition};
+use crate::diagnostic::verdict::Verdict;
 use crate::id::DeclarationId;
 use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::environments::guess::EnvironmentGuess;
-use crate::terraform::model::{ModuleSources, SymbolKind};
+use crate::terraform::model::{Module, ModuleSources, SymbolKind};
 use crate::terraform::reporter::ValueFinding;
-use crate::terraform::test_run::{TestRun, runs_own_module};
+use crate::terraform::test_run::TestRun;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::types::{
-    Certainty, InferredValue, Marks, StepBudget, Type, TypeProblem, convert, infer,
+    Certainty, InferredValue, Marks, StepBudget, Type, TypeProblem, UnknownCause, convert, infer,
 };
 use hcl_edit::expr::{BinaryOp, Expression};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The lints for code that selects something which does not exist. A test fails there, whatever its providers do.
 const FAILED_SELECTIONS: [&str; 3] =
     [invalid_index::NAME, missing_instance::NAME, invalid_call::NAME];
 
-/// Adds a warning to `results` for each assertion that cannot pass.
+/// The verdict on an assertion. A failure says why the assertion cannot pass.
+type AssertionVerdict = Verdict<String, UndecidedCondition>;
+
+/// Adds a warning to `results` for each assertion that cannot pass, and an omission for each run with an assertion
+/// that cannot be decided.
 pub(super) fn report_failures(
     typing: &Typing,
     sources: &ModuleSources<'_>,
@@ -63,23 +69,16 @@ pub(super) fn report_failures(
     };
 
     for (position, &run) in runs.iter().enumerate() {
-        let conditions = conditions_to_decide(run);
-        if conditions.is_empty() {
-            continue;
-        }
-
-        let planner = tests.plan(run, &runs[..position]);
-        for condition in conditions {
-            let span = condition.value_span();
-            if typing.has_mistake_at(condition.file, span) {
-                continue;
-            }
-
-            let Some(tree) = condition.tree() else { continue };
-            let assertion = Assertion { tree: &tree, run, planner: &planner };
-            if let Some(reason) = assertion.describe_failure() {
-                let diagnostic = failed_validation::assertion(span, &reason);
-                results.findings.push(ValueFinding::new(condition.file, diagnostic.warning()));
+        for (condition, verdict) in tests.judge_run(run, &runs[..position]) {
+            match verdict {
+                Verdict::Passed => {}
+                Verdict::Failed(reason) => {
+                    let diagnostic = failed_validation::assertion(condition.value_span(), &reason);
+                    results.findings.push(ValueFinding::new(condition.file, diagnostic.warning()));
+                }
+                Verdict::Undecided(reason) => {
+                    results.omissions.add_undecided(reason, run.name(sources.module));
+                }
             }
         }
     }
@@ -90,20 +89,9 @@ pub(super) fn report_failures(
     }
 }
 
-/// Returns the conditions of the assertions in a run, if that run evaluates the whole module.
-fn conditions_to_decide(run: TestRun<'_>) -> Vec<Node<'_>> {
-    let items = run.block.items();
-    let is_partial =
-        items.find("expect_failures").is_some() || items.find("plan_options").is_some();
-    if is_partial || !runs_own_module(run.block) {
-        return Vec::new();
-    }
-
-    items.blocks("assert", 0).filter_map(|assertion| assertion.attribute("condition")).collect()
-}
-
 /// What all runs in the tests of a module share.
 struct ModuleTests<'a> {
+    /// The types of the module that the test files belong to. They include the values in these files.
     typing: &'a Typing,
     sources: &'a ModuleSources<'a>,
     /// The variable files that Terraform loads by itself.
@@ -113,36 +101,93 @@ struct ModuleTests<'a> {
 }
 
 impl<'a> ModuleTests<'a> {
-    /// Evaluates the module with the inputs and the mocks of a run.
-    fn plan(&self, run: TestRun<'a>, earlier_runs: &[TestRun<'a>]) -> Planner<'a> {
-        let Self { typing, sources, files, .. } = *self;
+    /// Returns the verdict on each condition in a run, unless the condition has a diagnostic already.
+    fn judge_run(
+        &self,
+        run: TestRun<'a>,
+        earlier_runs: &[TestRun<'a>],
+    ) -> Vec<(Node<'a>, AssertionVerdict)> {
+        let assertions = run.block.items().blocks("assert", 0);
+        let conditions: Vec<Node<'a>> = assertions
+            .filter_map(|assertion| assertion.attribute("condition"))
+            .filter(|condition| !self.typing.has_mistake_at(condition.file, condition.value_span()))
+            .collect();
+        if conditions.is_empty() {
+            return Vec::new();
+        }
 
-        let mut planner =
-            Planner::for_answer(&self.declarations_named_in(run), typing, sources, files);
-        planner.values.budget = Rc::clone(&self.budget);
-        planner.output_budget = Rc::clone(&self.budget);
-        RunMocks::for_run(run, earlier_runs).apply_to(&mut planner);
+        let tested = match self.tested_module(run) {
+            Ok(tested) => tested,
+            Err(reason) => {
+                let undecided = |condition| (condition, Verdict::Undecided(reason.clone()));
+                return conditions.into_iter().map(undecided).collect();
+            }
+        };
+        let sources = ModuleSources::new(&tested.interface.module, self.files);
+        let planner = self.plan(run, earlier_runs, &tested, &sources);
 
-        planner.run(&scenario_of_run(run, typing, &self.automatic_files, &self.budget, files));
-        define_test_symbols(&mut planner, run);
-        planner
+        let judge = |condition: Node<'a>| match condition.tree() {
+            Some(tree) => Assertion { tree: &tree, run, planner: &planner }.judge(),
+            None => Verdict::Undecided(UndecidedCondition::UnknownValues),
+        };
+        conditions.into_iter().map(|condition| (condition, judge(condition))).collect()
     }
 
-    /// Returns the declarations whose names occur in a run. Leaving out the others only saves time.
-    fn declarations_named_in(&self, run: TestRun<'_>) -> Vec<DeclarationId> {
-        let source = run.block.text(run.block.extent());
-        let declarations = self.sources.module.declarations.iter();
-        declarations
-            .filter(|declaration| source.contains(declaration.symbol.name()))
-            .map(|declaration| declaration.id)
-            .collect()
+    /// Returns the types of the module that a run evaluates as a whole.
+    fn tested_module(&self, run: TestRun<'_>) -> Result<Arc<Typing>, UndecidedCondition> {
+        let items = run.block.items();
+        if items.find("expect_failures").is_some() || items.find("plan_options").is_some() {
+            return Err(UndecidedCondition::PartialPlan);
+        }
+
+        let directory = run.directory(self.sources.module, self.files);
+        let directory = directory.ok_or(UndecidedCondition::UnknownModule)?;
+        if !self.files.get::<Module>(&directory).has_primary_file() {
+            return Err(UndecidedCondition::UnknownModule);
+        }
+        Ok(self.files.get(&directory))
+    }
+
+    /// Evaluates the `tested` module with the inputs and the mocks of a run.
+    fn plan<'t>(
+        &self,
+        run: TestRun<'a>,
+        earlier_runs: &[TestRun<'a>],
+        tested: &'t Typing,
+        sources: &'t ModuleSources<'t>,
+    ) -> Planner<'t>
+    where
+        'a: 't,
+    {
+        let Self { typing, files, .. } = *self;
+
+        let targets = declarations_named_in(run, sources.module);
+        let mut planner = Planner::for_answer(&targets, tested, sources, files);
+        planner.values.budget = Rc::clone(&self.budget);
+        planner.output_budget = Rc::clone(&self.budget);
+        RunMocks::for_run(run, earlier_runs).apply_to(&mut planner, typing);
+
+        let modules = TestModules { owner: typing, tested };
+        planner.run(&scenario_of_run(run, modules, &self.automatic_files, &self.budget, files));
+        define_test_symbols(&mut planner, run, typing);
+        planner
     }
 }
 
-/// Adds the names that only an assertion sees: the outputs, and the variables of its run that the module lacks.
-fn define_test_symbols(planner: &mut Planner<'_>, run: TestRun<'_>) {
-    let typing = planner.typing;
+/// Returns the declarations of a module whose names occur in a run. Leaving out the others only saves time.
+fn declarations_named_in(run: TestRun<'_>, module: &Module) -> Vec<DeclarationId> {
+    let source = run.block.text(run.block.extent());
+    module
+        .declarations
+        .iter()
+        .filter(|declaration| source.contains(declaration.symbol.name()))
+        .map(|declaration| declaration.id)
+        .collect()
+}
 
+/// Adds the names that only an assertion sees: the outputs, and the variables of its run that the module lacks. The
+/// test file belongs to the module `owner`.
+fn define_test_symbols(planner: &mut Planner<'_>, run: TestRun<'_>, owner: &Typing) {
     for output in planner.facts.module.symbols(SymbolKind::Output) {
         let value = planner.values.by_declaration[output.id].clone().unwrap_or(Type::UNKNOWN);
         planner.values.replaced_values.insert(format!("output.{}", output.symbol.name()), value);
@@ -154,8 +199,8 @@ fn define_test_symbols(planner: &mut Planner<'_>, run: TestRun<'_>) {
     }
     for attribute in run.values() {
         let name = attribute.name();
-        if typing.interface.variable(&name).is_none() {
-            let value = typing.hide_if_secret(attribute, typing.value_of(attribute));
+        if planner.typing.interface.variable(&name).is_none() {
+            let value = owner.hide_if_secret(attribute, owner.value_of(attribute));
             planner.values.replaced_values.insert(format!("var.{name}"), value);
         }
     }
@@ -169,38 +214,50 @@ struct Assertion<'a> {
 }
 
 impl Assertion<'_> {
-    /// Describes why the condition fails, if it is false or selects something that does not exist.
-    fn describe_failure(&self) -> Option<String> {
+    /// The assertion fails if its condition is false, or selects something that does not exist.
+    fn judge(&self) -> AssertionVerdict {
         let condition = self.tree.expression();
-
-        // An apply can write any file.
         if reads_files(condition) {
-            return None;
+            return Verdict::Undecided(UndecidedCondition::ReadsFiles);
         }
 
         let InferredValue { value: result, problems, .. } = self.evaluate(condition);
         if let Some(failure) = problems.iter().find(|problem| is_failed_selection(problem)) {
-            return Some(failure.diagnostic.message.clone());
-        }
-        if result.is_present() && convert(&result, &Type::BOOL).is_err() {
-            return Some("its condition is not a boolean".to_owned());
-        }
-        if result.as_bool() != Some(false) {
-            return None;
+            return Verdict::Failed(failure.diagnostic.message.clone());
         }
 
-        match unwrapped(condition).as_binary_op() {
-            Some(comparison) => self.describe_false_comparison(comparison),
-            None => Some("its condition is false".to_owned()),
+        let is_true = match convert(&result, &Type::BOOL) {
+            Ok(converted) => converted.as_bool(),
+            Err(_) if result.is_present() => {
+                return Verdict::Failed("its condition is not a boolean".to_owned());
+            }
+            Err(_) => None,
+        };
+        match (is_true, unwrapped(condition).as_binary_op()) {
+            (Some(true), _) => Verdict::Passed,
+            (Some(false), Some(comparison)) => self.judge_false_comparison(comparison),
+            (Some(false), None) => Verdict::Failed("its condition is false".to_owned()),
+            (None, _) => Verdict::Undecided(self.why_unknown(&result)),
         }
     }
 
-    /// Shows a comparison with the values of its operands. Returns `None` if a provider may make them equal.
-    fn describe_false_comparison(&self, comparison: &BinaryOp) -> Option<String> {
+    fn why_unknown(&self, result: &Type) -> UndecidedCondition {
+        let mut causes =
+            self.planner.values.causes.iter().flat_map(|table| table.causes_of(result));
+        let is_from_provider = causes.any(|cause| matches!(cause, UnknownCause::Provider(_)));
+        if is_from_provider {
+            UndecidedCondition::AfterApply
+        } else {
+            UndecidedCondition::UnknownValues
+        }
+    }
+
+    /// Shows a comparison with the values of its operands, unless a provider may make them equal.
+    fn judge_false_comparison(&self, comparison: &BinaryOp) -> AssertionVerdict {
         let left = self.evaluate(&comparison.lhs_expr).value;
         let right = self.evaluate(&comparison.rhs_expr).value;
         if self.has_real_provider() && may_be_normalized_alike(&left, &right) {
-            return None;
+            return Verdict::Undecided(UndecidedCondition::NormalizedStrings);
         }
 
         let is_secret = (left.all_marks() | right.all_marks()).has(Marks::CONFIDENTIAL)
@@ -216,7 +273,7 @@ impl Assertion<'_> {
             |value: &Type| if differ_only_in_type { value.to_string() } else { value.written() };
 
         let operator = comparison.operator.as_str();
-        Some(format!("`{:.80} {operator} {:.80}` is false", show(&left), show(&right)))
+        Verdict::Failed(format!("`{:.80} {operator} {:.80}` is false", show(&left), show(&right)))
     }
 
     fn evaluate(&self, expression: &Expression) -> InferredValue {

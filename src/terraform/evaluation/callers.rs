@@ -7,6 +7,7 @@ use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
 use crate::path::is_same_path;
 use crate::terraform::environments::declared::takes_inputs;
 use crate::terraform::model::{Module, callers, calls_directory, has_finite_calls};
+use crate::terraform::typing::Typing;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -58,7 +59,8 @@ impl ModuleScenarios {
 
 /// Returns the modules whose calls give scenarios to `module`. Searches the repository.
 pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
-    if !takes_inputs(module, files) {
+    let reads_overlay = || !files.get::<Typing>(&module.directory).overlay_readers.is_empty();
+    if !takes_inputs(module, files) && !reads_overlay() {
         return Vec::new();
     }
 

@@ -9,15 +9,22 @@
 //!
 //! A *scenario* is a set of inputs, such as `prod.tfvars`. It *affects* the items whose values it can change.
 
+use super::ScenarioResults;
+use super::custom_decisions::CustomDecisions;
 use super::default_tags::DefaultTags;
 use super::focus::Focus;
+use super::instances::InstancePresence;
 use super::planner::Planner;
 use super::scenario::Scenario;
 use super::visit::DeclarationVisit;
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::omission::{Omissions, UndecidedCondition};
+use crate::diagnostic::verdict::Verdict;
 use crate::id::{DeclarationId, FileId};
-use crate::lint_files::custom::{AttributeValues, BlockWithSchema, CustomCheck, RecordedValues};
+use crate::lint_files::custom::{
+    AttributeValues, BlockWithSchema, CheckSite, CustomCheck, CustomVerdict, RecordedValues,
+};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
@@ -35,6 +42,7 @@ pub(super) struct CustomLintState<'m> {
     /// The blocks that a custom lint can match, by the ids of their declarations.
     blocks: HashMap<DeclarationId, BlockWithSchema<'m>>,
     pub(super) reporter: ModuleReporter,
+    pub(super) decisions: CustomDecisions,
 }
 
 impl<'m> CustomLintState<'m> {
@@ -52,16 +60,24 @@ impl<'m> CustomLintState<'m> {
                 blocks.insert(declaration.id, subject.block);
             }
         }
-        Self { check, blocks, reporter: ModuleReporter::default() }
+        Self {
+            check,
+            blocks,
+            reporter: ModuleReporter::default(),
+            decisions: CustomDecisions::default(),
+        }
     }
 }
 
 impl Typing {
-    /// Runs the custom lints without a scenario.
+    /// Runs the custom lints without a scenario. A condition that cannot be decided in this way is added to
+    /// `omissions`, unless the `scenarios` have decided it.
     pub(crate) fn check_custom(
         &self,
         check: &CustomCheck<'_>,
         sources: &ModuleSources<'_>,
+        scenarios: &ScenarioResults,
+        omissions: &mut Omissions,
         files: Files<'_>,
     ) -> Vec<UnitDiagnostic> {
         let mut values =
@@ -80,10 +96,21 @@ impl Typing {
             let block_start = diagnostics.len();
             for tags in possible_tags {
                 block.default_tags = Some(tags);
-                check.check(&block, &mut values, &mut |diagnostic| {
-                    if !is_repeated(&diagnostic, &diagnostics[block_start..]) {
-                        diagnostics.push(diagnostic);
+                check.check(&block, &mut values, &mut |site, verdict| match verdict {
+                    Verdict::Passed => {}
+                    Verdict::Failed(diagnostic) => {
+                        if !is_repeated(&diagnostic, &diagnostics[block_start..]) {
+                            diagnostics.push(diagnostic);
+                        }
                     }
+                    Verdict::Undecided(reason) => match declaration {
+                        Some(declaration)
+                            if scenarios.custom_decisions.is_decided(declaration.id, site) => {}
+                        Some(declaration) => {
+                            omissions.add_undecided(reason, declaration.symbol.address.to_string());
+                        }
+                        None => omissions.add_undecided(reason, block.name()),
+                    },
                 });
             }
         }
@@ -137,13 +164,29 @@ fn possible_default_tags(
 }
 
 impl Planner<'_> {
-    /// Runs the custom lints for all `provider` blocks. The lints also apply to an unused `provider` block, whose
-    /// references are not recorded, so each block is checked in full.
-    pub(super) fn check_custom_in_providers(&mut self, scenario: &Scenario) {
-        if self.custom_lints.is_none() {
+    /// Ends a scenario: checks the `provider` blocks, and records which conditions the scenario has decided.
+    pub(super) fn finish_custom_lints(&mut self, scenario: &Scenario) {
+        if self.custom_lints.is_none() || scenario.is_made_up() {
             return;
         }
+        self.check_custom_in_providers(scenario);
 
+        let Some(CustomLintState { blocks, decisions, .. }) = &mut self.custom_lints else {
+            return;
+        };
+        for &id in blocks.keys() {
+            match self.states[id].presence {
+                InstancePresence::Absent => decisions.finish_absent(id),
+                InstancePresence::Present | InstancePresence::Unknown => {
+                    decisions.finish_present(id);
+                }
+            }
+        }
+    }
+
+    /// Runs the custom lints for all `provider` blocks. The lints also apply to an unused `provider` block, whose
+    /// references are not recorded, so each block is checked in full.
+    fn check_custom_in_providers(&mut self, scenario: &Scenario) {
         for declaration in &self.facts.module.declarations {
             if declaration.provider().is_some() {
                 self.check_custom(&mut DeclarationVisit::new(
@@ -170,8 +213,12 @@ impl Planner<'_> {
             return;
         };
 
-        for CustomFinding { diagnostic, affected_item } in self.find_custom(visit, &lints) {
-            let UnitDiagnostic { file, diagnostic } = diagnostic;
+        for CustomFinding { site, verdict, affected_item } in self.find_custom(visit, &lints) {
+            let is_decided =
+                !matches!(verdict, Verdict::Undecided(UndecidedCondition::CustomLint { .. }));
+            lints.decisions.record(declaration.id, site, is_decided);
+
+            let Verdict::Failed(UnitDiagnostic { file, diagnostic }) = verdict else { continue };
             let mut finding = ValueFinding::new(file, diagnostic);
             if let Some(runs) = visit.run_names() {
                 finding.diagnostic.set_failing_runs(runs.clone());
@@ -209,17 +256,18 @@ impl Planner<'_> {
             };
 
             let block = &lints.blocks[&declaration.id];
-            lints.check.check(block, &mut values, &mut |diagnostic| {
-                findings.push(CustomFinding { diagnostic, affected_item: affected_item.get() });
+            lints.check.check(block, &mut values, &mut |site, verdict| {
+                findings.push(CustomFinding { site, verdict, affected_item: affected_item.get() });
             });
         });
         findings
     }
 }
 
-/// A diagnostic of a custom lint in a scenario.
+/// A verdict of a custom lint in a scenario.
 struct CustomFinding {
-    diagnostic: UnitDiagnostic,
+    site: CheckSite,
+    verdict: CustomVerdict,
     /// The span of the first affected item that the condition of the lint reads.
     affected_item: Option<Span>,
 }

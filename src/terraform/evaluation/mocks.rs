@@ -16,6 +16,7 @@ use crate::syntax::document::Node;
 use crate::terraform::address::ObjectAddress;
 use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::terraform::test_run::TestRun;
+use crate::terraform::typing::Typing;
 use crate::types::Type;
 
 /// The mocks and overrides that apply to one `run` block.
@@ -56,7 +57,8 @@ impl<'a> RunMocks<'a> {
     }
 
     /// Gives the mocked values to a planner, and makes a declaration unknown if its code no longer decides its value.
-    pub(super) fn apply_to(&self, planner: &mut Planner<'_>) {
+    /// The test file belongs to the module `owner`.
+    pub(super) fn apply_to(&self, planner: &mut Planner<'_>, owner: &Typing) {
         let sources = planner.facts.sources;
 
         for declaration in &sources.module.declarations {
@@ -70,7 +72,7 @@ impl<'a> RunMocks<'a> {
             }
 
             if let Some(values) = self.mocked_values(declaration, &overrides) {
-                planner.mocks.insert(declaration.id, planner.typing.value_of(values));
+                planner.mocks.insert(declaration.id, owner.value_of(values));
             }
         }
     }

@@ -30,6 +30,7 @@ mod calls;
 mod causes;
 mod completion;
 mod custom;
+mod custom_decisions;
 mod declaration_values;
 mod declarations;
 mod declared_environments;

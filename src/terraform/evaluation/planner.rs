@@ -171,7 +171,7 @@ impl<'m> Planner<'m> {
             }
         }
 
-        self.check_custom_in_providers(scenario);
+        self.finish_custom_lints(scenario);
         self.scenario_count += 1;
     }
 
@@ -290,6 +290,9 @@ impl<'m> Planner<'m> {
         }
         let mut visit = DeclarationVisit::new(declaration, scenario, focus);
 
+        if let Some(lints) = &mut self.custom_lints {
+            lints.decisions.restart(id);
+        }
         let instances = self.update_value(&mut visit);
 
         // The mistakes in a child module are found in its own scenarios.

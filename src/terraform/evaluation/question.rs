@@ -281,7 +281,9 @@ impl Question<'_> {
         let mut notes = Vec::new();
         for cause in causes.causes_of(&value) {
             match cause {
-                UnknownCause::Unknown(reason) => notes.push(reason),
+                UnknownCause::Unknown(reason) | UnknownCause::Provider(reason) => {
+                    notes.push(reason);
+                }
                 // Code that the expression depends on has failed.
                 UnknownCause::Failure(message) => {
                     let span = self.attribute.value_span();

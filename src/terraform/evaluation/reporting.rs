@@ -181,8 +181,10 @@ impl Planner<'_> {
 
         results.findings = self.results.reporter.into_findings();
         sort::by_key(&mut results.findings, |finding| (finding.file, finding.diagnostic.span));
-        results.custom_diagnostics =
-            self.custom_lints.map(|lints| lints.reporter.into_diagnostics()).unwrap_or_default();
+        if let Some(lints) = self.custom_lints {
+            results.custom_diagnostics = lints.reporter.into_diagnostics();
+            results.custom_decisions = lints.decisions;
+        }
         results.read_files = self.results.read_files;
 
         for (directory, distinct) in self.results.child_scenarios {

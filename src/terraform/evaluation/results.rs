@@ -2,6 +2,7 @@
 
 use super::ScenarioValues;
 use super::calls::CallScenario;
+use super::custom_decisions::CustomDecisions;
 use super::instances::InstancePresence;
 use super::value_files::CheckedFiles;
 use crate::db::{Derived, Files};
@@ -23,6 +24,7 @@ pub(crate) struct ScenarioResults {
     pub(in crate::terraform) findings: Vec<ValueFinding>,
     /// The diagnostics of custom lints in any scenario.
     pub(crate) custom_diagnostics: Vec<UnitDiagnostic>,
+    pub(super) custom_decisions: CustomDecisions,
     pub(crate) omissions: Omissions,
     /// Whether a file of the module or with its inputs cannot be read, so that `calls` may lack values.
     pub(super) lacks_inputs: bool,

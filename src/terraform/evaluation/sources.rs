@@ -76,7 +76,7 @@ pub(super) fn scenarios_of(
                 scenarios.add(scenario, files);
             }
         }
-    } else if takes_inputs(module, files) {
+    } else if takes_inputs(module, files) || !typing.overlay_readers.is_empty() {
         scenarios.add_root_runs(typing, purpose, files);
         scenarios.add_calls(module, purpose, files);
     }

@@ -5,12 +5,21 @@ use super::layers::InputLayer;
 use super::scenario::{Scenario, ScenarioOrigin, UnsetVariables};
 use crate::db::Files;
 use crate::terraform::model::{ModuleSources, Role, SymbolKind};
-use crate::terraform::test_run::{TestRun, runs_own_module};
+use crate::terraform::test_run::{TestRun, variable_file_may_set};
 use crate::terraform::typing::inputs::GivenValue;
 use crate::terraform::typing::{Typing, ValueSite};
 use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::rc::Rc;
+
+/// The two modules that a test run involves. They are the same unless the run has a `module` block.
+#[derive(Clone, Copy)]
+pub(super) struct TestModules<'a> {
+    /// The module that the test file belongs to. Its types include the values in that file.
+    pub(super) owner: &'a Typing,
+    /// The module that is run.
+    pub(super) tested: &'a Typing,
+}
 
 /// Returns a scenario for each run that plans the whole module and expects it to succeed. `automatic_layers` has the
 /// variable files that Terraform loads by itself.
@@ -30,7 +39,9 @@ pub(super) fn test_scenarios(
     let mut seen_inputs = HashSet::default();
     let mut scenarios = Vec::new();
     for run in TestRun::all(&sources) {
-        if !plans_whole_module(run) {
+        let runs_module =
+            run.directory(module, files).is_some_and(|tested| tested == module.directory);
+        if !runs_module || !plans_whole_module(run) {
             continue;
         }
 
@@ -41,7 +52,8 @@ pub(super) fn test_scenarios(
             continue;
         }
 
-        scenarios.push(scenario_of_run(run, typing, automatic_layers, &budget, files));
+        let modules = TestModules { owner: typing, tested: typing };
+        scenarios.push(scenario_of_run(run, modules, automatic_layers, &budget, files));
 
         // One scenario beyond the limit shows that there are too many.
         if scenarios.len() > MAX_EVALUATIONS {
@@ -51,26 +63,32 @@ pub(super) fn test_scenarios(
     scenarios
 }
 
-/// Returns the inputs of a `run` block, on top of the `automatic_layers`.
+/// Returns the inputs of a `run` block. `automatic_layers` has the variable files of the owner that Terraform loads
+/// by itself.
 pub(super) fn scenario_of_run(
     run: TestRun<'_>,
-    typing: &Typing,
+    modules: TestModules<'_>,
     automatic_layers: &[InputLayer],
     budget: &Rc<StepBudget>,
     files: Files<'_>,
 ) -> Scenario {
-    let module = &*typing.interface.module;
-    let path = &module.files[run.block.file].path;
+    let owner = &*modules.owner.interface.module;
+    let tested = &*modules.tested.interface.module;
+    let path = &owner.files[run.block.file].path;
 
-    let mut layers = automatic_layers.to_vec();
+    // The layers only fit the variables of the owner.
+    let is_own_module = owner.directory == tested.directory;
+    let mut layers = if is_own_module { automatic_layers.to_vec() } else { Vec::new() };
 
     // A variable that the run may get from elsewhere is unknown, unless the run itself sets it.
-    for variable in module.symbols(SymbolKind::Variable) {
-        if run.has_other_input(variable.symbol.name(), module, files) {
+    for variable in tested.symbols(SymbolKind::Variable) {
+        let name = variable.symbol.name();
+        let may_be_in_file = !is_own_module && variable_file_may_set(&owner.directory, name, files);
+        if may_be_in_file || run.has_other_input(name, owner, files) {
             layers.push(InputLayer::inline(GivenValue::unknown(variable.id)));
         }
     }
-    layers.push(InputLayer::new(path.clone(), read_run_values(run, typing, budget, files), files));
+    layers.push(InputLayer::new(path.clone(), read_run_values(run, modules, budget, files), files));
 
     Scenario {
         layers,
@@ -86,19 +104,18 @@ pub(super) fn scenario_of_run(
 fn plans_whole_module(run: TestRun<'_>) -> bool {
     const RESTRICTIONS: [&str; 3] = ["expect_failures", "plan_options", "override_module"];
 
-    runs_own_module(run.block)
-        && RESTRICTIONS.iter().all(|name| run.block.items().find(name).is_none())
+    RESTRICTIONS.iter().all(|name| run.block.items().find(name).is_none())
         && run.top_level.find("override_module").is_none()
 }
 
 /// Returns the values of a run. An invalid value is unknown, since it is reported where it is written.
 fn read_run_values(
     run: TestRun<'_>,
-    typing: &Typing,
+    TestModules { owner, tested }: TestModules<'_>,
     budget: &Rc<StepBudget>,
     files: Files<'_>,
 ) -> Vec<GivenValue> {
-    let interface = &typing.interface;
+    let interface = &tested.interface;
 
     let mut values = Vec::new();
     for attribute in run.values() {
@@ -108,7 +125,7 @@ fn read_run_values(
         };
         let Some(input) = interface.input(variable) else { continue };
 
-        let value = typing.value_of(attribute);
+        let value = owner.value_of(attribute);
         let mut check_result = input.check(&ValueSite::of(attribute), &value, budget);
 
         // This call is only here for its side effect: it marks the diagnostic at the variable as superseded. The check

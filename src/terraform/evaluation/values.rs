@@ -21,7 +21,7 @@ use super::sources::{ModuleScenarios, scenarios_of};
 use super::witnesses::VariableAssignment;
 use super::{EvaluationPurpose, ScenarioResults, assertions, witnesses};
 use crate::db::{Derived, Files};
-use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
+use crate::diagnostic::omission::{OmissionKind, UncheckedInputs, UncheckedValues};
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
@@ -29,9 +29,10 @@ use crate::lint_files::custom::CustomCheck;
 use crate::span::Span;
 use crate::terraform::guards::GuardContext;
 use crate::terraform::model::{Declaration, Module, ModuleSources};
+use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
-use crate::types::StepBudget;
+use crate::types::{StepBudget, Type};
 use foldhash::HashMap;
 use std::path::Path;
 use std::rc::Rc;
@@ -163,6 +164,12 @@ impl ScenarioValues {
             ..ScenarioResults::default()
         };
 
+        let lacks_overlay =
+            |scenario: &PlannedScenario| scenario.inputs.overlay == FileOverlay::Unknown;
+        if !typing.overlay_readers.is_empty() && deployed.scenarios.iter().all(lacks_overlay) {
+            results.omissions.add(OmissionKind::Values, UncheckedValues::ReplacedFile, None);
+        }
+
         for layer in scenarios.shared_layers {
             planner.report_rejections(layer);
         }
@@ -219,6 +226,22 @@ impl ScenarioValues {
         let evaluations = self.evaluations(declaration);
         let end = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
         evaluations[..end].last()
+    }
+
+    /// Returns the keys of the instances of a block in all scenarios together, if they are known in each scenario.
+    pub(crate) fn instance_keys(&self, block: &Declaration) -> Option<Vec<&Type>> {
+        if !self.is_exhaustive || self.results.lacks_inputs {
+            return None;
+        }
+
+        let mut keys = Vec::new();
+        for scenario in ScenarioId::all(self.scenarios.len()) {
+            let evaluation = self.evaluation_in(block, scenario)?;
+            for instance in 0..evaluation.instance_count()? {
+                keys.push(evaluation.keys_of(instance).first()?);
+            }
+        }
+        Some(keys)
     }
 
     /// Returns the runs in which a declaration has the values that it has in `scenario`.

@@ -3,10 +3,10 @@
 use super::context::BlockSection;
 use super::directories::{AnchoredPath, resolve_gap, split_path};
 use super::evaluator::BlockEvaluator;
+use super::read_files::find_replacement;
 use crate::db::{AllEntries, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::terraform::overlay::Replacement;
-use crate::terraform::typing::read_files::find_replacement;
 use crate::types::{CollectionKind, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::{Path, PathBuf};

@@ -175,7 +175,14 @@ fn resolve_symbol(
     } else {
         resolve_block(evaluator, declaration, reference, address_steps, problems)
     };
-    Some(evaluator.explain(value, &|| describe_unknown_value(kind, declaration, evaluator.facts)))
+
+    let reason = || describe_unknown_value(kind, declaration, evaluator.facts);
+    Some(match &evaluator.values.causes {
+        Some(causes) if declaration.resource().is_some() => {
+            causes.explain_by_provider(value, &reason)
+        }
+        _ => evaluator.explain(value, &reason),
+    })
 }
 
 /// Describes why the value of a declaration is unknown. The text is only used for the parts of the value that

@@ -73,7 +73,9 @@ fn units_evaluating(path: &Path, files: Files<'_>) -> BTreeMap<PathBuf, Arc<Terr
     // Users exclude code that is broken on purpose, so it must not cause diagnostics elsewhere.
     configs
         .flat_map(|config| readers.units_using(config, files))
-        .filter(|unit| unit.is_configured_by(path) || !files.is_excluded(&unit.configs[0]))
+        .filter(|unit| {
+            unit.configs.first().is_some_and(|config| config == path || !files.is_excluded(config))
+        })
         .map(|unit| (unit.directory.clone(), unit))
         .collect()
 }

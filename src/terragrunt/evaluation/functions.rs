@@ -11,7 +11,7 @@ use crate::terraform::evaluation::request::EvalRequest;
 use crate::terragrunt::UNIT_FILE;
 use crate::terragrunt::reads::{READ_CONFIG, resolve_config_path};
 use crate::types::{
-    FileLookup, InferenceScope, Marks, ObjectField, Type, decode_yaml, encode_json, infer_constant,
+    FileLookup, Marks, ObjectField, Type, decode_yaml, encode_json, infer_constant,
 };
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};

@@ -1,6 +1,7 @@
 //! Decides which calls fail because of a file, so that `try` can catch them and lints can report them.
 
 use super::UnitConfig;
+use super::last_name;
 use super::scope::ConfigScope;
 use crate::db::parent;
 use crate::diagnostic::Diagnostic;
@@ -10,7 +11,6 @@ use crate::span::Span;
 use crate::table_checker::has_placeholder;
 use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::checks::{has_certain_root, is_missing};
-use crate::terragrunt::evaluation::last_name;
 use crate::terragrunt::reads::{READ_CONFIG, resolve_config_path};
 use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, Type};
 use hcl_edit::expr::FuncCall;

@@ -1,12 +1,12 @@
 //! Evaluates the configurations that a file includes or reads, as in `include.root.locals.region` and
 //! `read_terragrunt_config("env.hcl")`.
 
+use super::ConfigFailure;
 use super::scope::{ConfigScope, EvaluationState, step_name};
 use super::{EnvVariables, UnitConfig, native_tree};
 use crate::db::{ParsedFile, parent};
 use crate::syntax::document::Document;
 use crate::syntax::document::Node;
-use crate::terragrunt::evaluation::ConfigFailure;
 use crate::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
 use std::borrow::Cow;
@@ -80,16 +80,13 @@ impl ConfigScope<'_, '_> {
         let name_index = section_index + 1;
 
         match step_name(reference, section_index)? {
-            "locals" => match step_name(reference, name_index) {
-                Some(name) => {
-                    let local = self.evaluate_local(&file, name)?;
-                    Some(ResolvedSymbol::new(through_json(&local), name_index + 1))
-                }
-                None => {
-                    let locals = self.evaluate_all_locals(&file)?;
-                    Some(ResolvedSymbol::new(through_json(&locals), section_index + 1))
-                }
-            },
+            "locals" => {
+                let (value, steps) = match step_name(reference, name_index) {
+                    Some(name) => (self.evaluate_local(&file, name)?, name_index + 1),
+                    None => (self.evaluate_all_locals(&file)?, section_index + 1),
+                };
+                Some(ResolvedSymbol::new(through_json(&value), steps))
+            }
             "inputs" => Some(ResolvedSymbol::new(self.evaluate_inputs(&file)?, section_index + 1)),
             _ => None,
         }

@@ -2,7 +2,9 @@
 //!
 //! An answer is an evaluation that shows its values to a user, as `rf eval` does.
 
+use super::ConfigFailure;
 use super::choices::BranchChoices;
+use super::failures::FailureTrace;
 use super::{EnvVariables, UnitConfig, local_attributes, native_tree};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
@@ -11,8 +13,6 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::table_checker::named_step;
 use crate::terragrunt::TERRAGRUNT;
-use crate::terragrunt::evaluation::ConfigFailure;
-use crate::terragrunt::evaluation::failures::FailureTrace;
 use crate::terragrunt::secrets::secret_spans;
 use crate::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, InferredValue,

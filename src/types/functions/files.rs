@@ -126,7 +126,10 @@ impl Inference<'_> {
                 let certainty =
                     if self.is_planning { Certainty::Evaluated } else { Certainty::Possible };
                 let span = self.argument_span(call, 0);
-                self.fail(certainty, invalid_call::not_utf8(span, display_name(path), encoding));
+                self.fail(
+                    certainty,
+                    invalid_call::not_utf8(span, display_name(path), encoding.name()),
+                );
                 None
             }
             FileLookup::Text(text, marks) => {

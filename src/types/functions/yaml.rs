@@ -4,7 +4,7 @@
 //! differently is unknown, and so is a text that only the parser here may reject.
 
 use super::dates::{parse_time, timestamp};
-use super::yaml_mistakes::{YamlMistake, find_misplaced_tab};
+use super::yaml_mistakes::{YamlMistake, find_control_character, find_misplaced_tab};
 use crate::eval::Number;
 use crate::types::convert;
 use crate::types::value::{CollectionKind, ObjectField, Type};
@@ -29,6 +29,9 @@ pub(crate) fn decode(text: &str) -> Result<Type, YamlRefusal> {
     let text = text.trim_start_matches('\u{feff}');
     if let Some(line) = find_misplaced_tab(text) {
         return Err(YamlMistake::Tab { line }.into());
+    }
+    if let Some(line) = find_control_character(text) {
+        return Err(YamlMistake::ControlCharacter { line }.into());
     }
 
     match YamlDecoder::new(text).decode() {

@@ -2,7 +2,7 @@
 //!
 //! Terraform's parser and the parser here disagree about some invalid texts, and most of all about tabs.
 
-use saphyr_parser::{Event, Parser, ScalarStyle, ScanError};
+use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span};
 use std::ops::RangeInclusive;
 use thiserror::Error;
 
@@ -31,6 +31,8 @@ pub(crate) enum YamlMistake {
     Syntax { line: usize },
     #[error("expected YAML that is indented with spaces, found a tab in line {line}")]
     Tab { line: usize },
+    #[error("expected YAML without control characters, found one in line {line}")]
+    ControlCharacter { line: usize },
     #[error("expected YAML without custom tags such as `!Ref`, found one in line {line}")]
     CustomTag { line: usize },
     #[error("expected strings as the keys of the YAML mapping that starts in line {line}")]
@@ -49,7 +51,7 @@ impl YamlMistake {
 
 /// Returns the first line whose indentation has a tab that Terraform rejects.
 pub(super) fn find_misplaced_tab(text: &str) -> Option<usize> {
-    if !text.lines().any(|line| indentation(line).contains('\t')) {
+    if !text.lines().any(has_leading_tab) {
         return None;
     }
 
@@ -57,13 +59,41 @@ pub(super) fn find_misplaced_tab(text: &str) -> Option<usize> {
     let layout = TextLayout::of(&text.replace('\t', "        "));
 
     (1..=layout.known_line_count).zip(text.lines()).find_map(|(number, line)| {
-        let is_misplaced = indentation(line).contains('\t') && !layout.allows_tab(number, line);
+        let is_misplaced = has_leading_tab(line) && !layout.allows_tab(number, line);
         is_misplaced.then_some(number)
     })
 }
 
-fn indentation(line: &str) -> &str {
-    &line[..line.len() - line.trim_start_matches([' ', '\t']).len()]
+/// Checks whether a line has a tab in its indentation, or after the `-` of a list item.
+fn has_leading_tab(line: &str) -> bool {
+    let content = line.trim_start_matches(' ');
+    content.starts_with('\t') || content.starts_with("-\t")
+}
+
+fn leading_spaces(line: &str) -> usize {
+    line.len() - line.trim_start_matches(' ').len()
+}
+
+/// Returns the first line with a character that YAML forbids everywhere.
+pub(super) fn find_control_character(text: &str) -> Option<usize> {
+    let is_forbidden = |byte: u8| byte.is_ascii_control() && !matches!(byte, b'\t' | b'\r');
+    text.lines().position(|line| line.bytes().any(is_forbidden)).map(|index| index + 1)
+}
+
+/// A collection whose end the parser has not reached yet.
+#[derive(Clone, Copy)]
+enum OpenCollection {
+    /// It starts with `[` or `{` in this line.
+    Bracketed { line: usize },
+    /// It starts in a line with this number of leading spaces.
+    Indented { spaces: usize },
+}
+
+/// The further lines of a string without quotes. A tab can be a part of the string, after the spaces that indent it.
+struct StringLines {
+    lines: RangeInclusive<usize>,
+    /// The indentation of the collection around the string.
+    outer_spaces: usize,
 }
 
 /// The lines of a text that continue a value, so that their indentation may contain tabs.
@@ -71,8 +101,7 @@ fn indentation(line: &str) -> &str {
 struct TextLayout {
     /// The lines inside of brackets or quotes, where the indentation has no meaning.
     free_lines: Vec<RangeInclusive<usize>>,
-    /// The further lines of other strings. A tab can be a part of the string, after the spaces that indent it.
-    string_lines: Vec<RangeInclusive<usize>>,
+    strings: Vec<StringLines>,
     /// The number of lines that the parser has understood.
     known_line_count: usize,
 }
@@ -81,64 +110,85 @@ impl TextLayout {
     fn of(text: &str) -> Self {
         let lines: Vec<&str> = text.lines().collect();
         let mut layout = Self { known_line_count: lines.len(), ..Self::default() };
-
-        // For each open collection, the line of its opening bracket, if it has brackets.
-        let mut bracket_lines: Vec<Option<usize>> = Vec::new();
+        let mut open_collections = Vec::new();
         let mut last_line = 0;
 
         for result in Parser::new_from_str(text) {
-            let (event, span) = match result {
-                Ok(event) => event,
+            match result {
+                Ok((event, span)) => {
+                    last_line = span.start.line();
+                    layout.add_event(&event, span, &lines, &mut open_collections);
+                }
                 Err(error) => {
                     let is_certain = YamlMistake::of_syntax(&error).is_some();
                     let end = if is_certain { error.marker().line() } else { last_line };
-                    let unclosed_bracket = bracket_lines.into_iter().flatten().next();
-                    layout.known_line_count = unclosed_bracket.unwrap_or(end);
+                    layout.known_line_count = first_bracket(&open_collections).unwrap_or(end);
                     break;
                 }
-            };
-            let (first_line, end_line) = (span.start.line(), span.end.line());
-            last_line = first_line;
-
-            match event {
-                Event::SequenceStart(..) | Event::MappingStart(..) => {
-                    let line = lines.get(first_line - 1).copied().unwrap_or_default();
-                    let has_bracket = matches!(line.chars().nth(span.start.col()), Some('[' | '{'));
-                    bracket_lines.push(has_bracket.then_some(first_line));
-                }
-                Event::SequenceEnd | Event::MappingEnd => {
-                    if let Some(Some(opening_line)) = bracket_lines.pop() {
-                        layout.free_lines.push(opening_line + 1..=first_line);
-                    }
-                }
-                Event::Scalar(_, ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted, ..) => {
-                    layout.free_lines.push(first_line + 1..=end_line);
-                }
-                // A string that is the whole document needs no indentation.
-                Event::Scalar(..) if bracket_lines.is_empty() => {
-                    layout.free_lines.push(first_line + 1..=lines.len());
-                }
-                Event::Scalar(_, ScalarStyle::Plain, ..) => {
-                    // Terraform also takes the blank lines and the indentation after such a string as a part of it.
-                    let following_lines = lines.iter().skip(end_line);
-                    let blank_count =
-                        following_lines.take_while(|line| line.trim().is_empty()).count();
-                    let has_comment = lines
-                        .get(end_line + blank_count)
-                        .is_some_and(|line| line.trim_start().starts_with('#'));
-                    let end = end_line + blank_count + usize::from(has_comment);
-                    layout.string_lines.push(first_line + 1..=end);
-                }
-                Event::Scalar(..) => layout.string_lines.push(first_line..=end_line),
-                _ => {}
             }
         }
         layout
     }
 
-    fn allows_tab(&self, number: usize, line: &str) -> bool {
-        let is_in =
-            |ranges: &[RangeInclusive<usize>]| ranges.iter().any(|range| range.contains(&number));
-        is_in(&self.free_lines) || (line.starts_with(' ') && is_in(&self.string_lines))
+    fn add_event(
+        &mut self,
+        event: &Event<'_>,
+        span: Span,
+        lines: &[&str],
+        open_collections: &mut Vec<OpenCollection>,
+    ) {
+        let first_line = span.start.line();
+        let last_line = span.end.line();
+
+        match (event, open_collections.last().copied()) {
+            (Event::SequenceStart(..) | Event::MappingStart(..), _) => {
+                let line = lines.get(first_line - 1).copied().unwrap_or_default();
+                open_collections.push(match line.chars().nth(span.start.col()) {
+                    Some('[' | '{') => OpenCollection::Bracketed { line: first_line },
+                    _ => OpenCollection::Indented { spaces: leading_spaces(line) },
+                });
+            }
+            (Event::SequenceEnd | Event::MappingEnd, _) => {
+                if let Some(OpenCollection::Bracketed { line }) = open_collections.pop() {
+                    self.free_lines.push(line + 1..=first_line);
+                }
+            }
+
+            (Event::Scalar(_, ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted, ..), _) => {
+                self.free_lines.push(first_line + 1..=last_line);
+            }
+            // A string that is the whole document needs no indentation.
+            (Event::Scalar(..), None) => self.free_lines.push(first_line + 1..=lines.len()),
+            (Event::Scalar(_, style, ..), Some(OpenCollection::Indented { spaces })) => {
+                // The span of a string after `|` or `>` starts in its first line, and includes blank lines at its end.
+                // Other strings also take the white space up to the next text.
+                let lines = if *style == ScalarStyle::Plain {
+                    let blank_lines =
+                        lines.iter().skip(last_line).take_while(|line| line.trim().is_empty());
+                    first_line + 1..=last_line + blank_lines.count() + 1
+                } else {
+                    first_line..=last_line
+                };
+                self.strings.push(StringLines { lines, outer_spaces: spaces });
+            }
+            _ => {}
+        }
     }
+
+    /// Checks whether Terraform may accept the leading tab in the `line` with this `number`.
+    fn allows_tab(&self, number: usize, line: &str) -> bool {
+        let continues = |string: &StringLines| {
+            string.lines.contains(&number) && leading_spaces(line) > string.outer_spaces
+        };
+        self.free_lines.iter().any(|lines| lines.contains(&number))
+            || self.strings.iter().any(continues)
+    }
+}
+
+/// Returns the line of the outermost bracket that is still open.
+fn first_bracket(open_collections: &[OpenCollection]) -> Option<usize> {
+    open_collections.iter().find_map(|collection| match collection {
+        OpenCollection::Bracketed { line } => Some(*line),
+        OpenCollection::Indented { .. } => None,
+    })
 }

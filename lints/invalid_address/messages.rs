@@ -93,6 +93,35 @@ pub(crate) fn missing_import_instance(span: Span, address: &str, reason: &str) -
         .warning()
 }
 
+/// Reports a value such as `var.name` in a `moved` or `removed` block. This is a warning, since OpenTofu accepts it.
+pub(crate) fn not_in_state(span: Span, block_type: &str) -> Diagnostic {
+    expected(span, "the address of a resource or module")
+        .help(format!(
+            "variables and local values are not in the state, so they need no `{block_type}` block"
+        ))
+        .warning()
+}
+
+/// Reports a provider that a child module looks for at the `implied` address, although a caller has another `source`.
+pub(crate) fn source_not_inherited(
+    span: Span,
+    name: &str,
+    implied: &str,
+    source: &str,
+    caller: Location,
+) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("this module uses the provider `{implied}`, but its caller uses `{source}`"),
+    )
+    .related_at(caller, "a child module does not inherit this source")
+    .help(format!(
+        "add `{name} = {{ source = \"{source}\" }}` to `required_providers` in this module"
+    ))
+    .warning()
+}
+
 /// Reports a provider that is passed to a module in place of the `expected` provider. This is a warning, since
 /// OpenTofu and old versions of Terraform accept it.
 pub(crate) fn other_provider(span: Span, expected: &str, passed: &str) -> Diagnostic {

@@ -1,4 +1,4 @@
-//! `misspelled-move`: a `moved` block whose `to` does not exist, but is close to an address that does.
+//! `misspelled-move`: a `moved` block whose `to` has a misspelled name, or a key that no instance has.
 //!
 //! ```hcl
 //! resource "terraform_data" "database" {}
@@ -9,6 +9,8 @@
 //! }
 //! ```
 
+mod keys;
+
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -18,6 +20,7 @@ use crate::terraform::address::{AddressedObject, ObjectAddress};
 use crate::terraform::model::{Module, ModuleFile, ModuleSources};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
+use keys::{MoveStart, check_key};
 use std::sync::Arc;
 
 declare_lint! {
@@ -41,9 +44,16 @@ fn check(context: &ModuleContext<'_>) {
         files: context.files(),
     };
 
+    let starts = MoveStart::all(context.sources());
+
     for block in context.sources().blocks("moved", ModuleFile::is_primary) {
         let Some(to) = block.attribute("to") else { continue };
         let Some(address) = address_in(to) else { continue };
+        if let Some(diagnostic) = check_key(&address, to.value_span(), &starts, context) {
+            context.report(block.file, diagnostic);
+            continue;
+        }
+
         let Some(AddressTypo { undefined, intended }) = finder.find_typo(&address) else {
             continue;
         };

@@ -219,8 +219,9 @@ impl<'a> ModuleCheck<'a> {
         let budget = || StepBudget::for_size(sources.size()).into();
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
 
-        let general_diagnostics = self.analysis.typing().check_custom(&check, sources, files);
         let scenarios = ScenarioResults::of(&module.directory, files);
+        let general_diagnostics =
+            self.analysis.typing().check_custom(&check, sources, &scenarios, self.omissions, files);
         let scenario_diagnostics = scenarios.custom_diagnostics.iter().cloned();
 
         // A lint reports each span once. A diagnostic that holds for all inputs comes first, so it is preferred.

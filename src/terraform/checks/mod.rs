@@ -8,6 +8,7 @@ mod environments;
 mod imports;
 mod local_sources;
 mod overrides;
+mod provider_sources;
 mod providers;
 mod refactoring;
 mod repeated_settings;
@@ -46,6 +47,7 @@ pub(super) fn check(
     checks.check_versions();
     checks.check_overrides();
     checks.check_aliases();
+    checks.check_inherited_sources();
     checks.check_provider_functions();
     checks.check_test_runs();
     checks.diagnostics

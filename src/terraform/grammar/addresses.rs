@@ -118,7 +118,17 @@ impl<'t> GrammarRules<'_, 't> {
             _ if self.has_splat(value) => return,
             _ => AddressForm::OverrideTarget,
         };
-        self.check_address(value, form);
+        let Some(address) = self.check_address(value, form) else { return };
+
+        // `var.name` has the form of a resource address.
+        let names_value = address.objects().last().is_some_and(|object| {
+            let symbol = address.object_symbol(object);
+            let root = symbol.split('.').next().unwrap_or_default();
+            VALUE_ROOTS.contains(&root) || root == "terraform"
+        });
+        if names_value && matches!(form, AddressForm::MoveTarget | AddressForm::RemovalTarget) {
+            self.report(invalid_address::not_in_state(value.span(), block_type));
+        }
     }
 
     /// Reports a `moved` block that moves a module to a resource, or a resource to a module.

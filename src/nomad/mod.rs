@@ -3,6 +3,7 @@
 mod groups;
 
 use crate::db::ParsedFile;
+use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::{Family, FileType};
 use crate::messages::{
@@ -123,6 +124,7 @@ impl ToolRules for NomadRules {
         for group in checker.unit.select("job.group") {
             groups::check(checker, group);
         }
+        list_driver_settings(checker);
 
         for block in checker.unit.all().filter(|item| item.body.is_some()) {
             match block.name() {
@@ -181,5 +183,16 @@ fn check_map<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>, element_t
             block.span(),
         );
         checker.report_structure(block, diagnostic);
+    }
+}
+
+/// Records that the `config` block of each task is not checked, since its driver defines the settings.
+fn list_driver_settings(checker: &mut TableChecker<'_>) {
+    let unit = checker.unit;
+    for task in unit.select("job.group.task").into_iter().chain(unit.select("job.task")) {
+        if !task.select("config").is_empty() {
+            let name = format!("task.{}.config", task.label().unwrap_or_default());
+            checker.omissions.add(OmissionKind::Plugin, OmissionReason::Plugin, [name]);
+        }
     }
 }

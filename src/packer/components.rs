@@ -1,5 +1,6 @@
 //! The provisioners, post-processors, builders and data sources that are built into Packer.
 
+use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{
     attribute_group, conflicting_attributes, deprecated_block, invalid_label, missing_attribute,
@@ -29,10 +30,12 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
 
     let Some(label) = block.labels().first() else { return };
     if is_from_required_plugin(checker, &label.text) {
+        list_plugin_settings(checker, block);
         return;
     }
     let Some(settings) = settings_id(block.name(), &label.text) else {
         report_misspelled_component(checker, block, label);
+        list_plugin_settings(checker, block);
         return;
     };
 
@@ -47,6 +50,13 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
     for diagnostic in diagnostics {
         checker.report_structure(block, diagnostic.at_most(Severity::warning_if(may_be_skipped)));
     }
+}
+
+/// Records that the settings in a block are not checked, since a plugin defines them.
+fn list_plugin_settings(checker: &mut TableChecker<'_>, block: TableItem<'_>) {
+    let labels = block.labels().iter().map(|label| &*label.text);
+    let name: Vec<&str> = [block.name()].into_iter().chain(labels).collect();
+    checker.omissions.add(OmissionKind::Plugin, OmissionReason::Plugin, [name.join(".")]);
 }
 
 /// Checks that `override` has an object with settings for each source.

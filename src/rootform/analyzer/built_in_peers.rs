@@ -7,6 +7,7 @@ use crate::analysis::EnabledPasses;
 use crate::db::Files;
 use crate::diagnostic::FileDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UnknownDialect};
+use crate::diagnostic::verdict::Verdict;
 use crate::rootform::built_in_dialects::{BUILT_IN_DIALECTS, BuiltInDialect, BuiltInPeerPass};
 use std::cell::LazyCell;
 use std::path::Path;
@@ -25,17 +26,21 @@ pub(super) fn check_built_in_peers(
 
     for (_, BuiltInPeerPass(check)) in passes.of_type() {
         for peer in BUILT_IN_DIALECTS.iter().filter(|dialect| is_peer(dialect, source, files)) {
-            match &*deselected {
-                Some(names) if names.contains(peer.name) => {}
-                Some(_) => diagnostics.extend(check(&source.root, peer)),
-                // The lock file may exclude the peer, which only matters if there is something to report.
-                None if check(&source.root, peer).is_some() => omissions.add(
-                    OmissionKind::BuiltInDialect,
-                    UnknownDialect::UnreadableLock,
-                    [peer.name.to_owned()],
-                ),
-                None => {}
+            if deselected.as_ref().is_some_and(|names| names.contains(peer.name)) {
+                continue;
             }
+
+            let reason = match check(&source.root, peer) {
+                Verdict::Passed => continue,
+                // The lock file may exclude the peer.
+                Verdict::Failed(_) if deselected.is_none() => UnknownDialect::UnreadableLock,
+                Verdict::Failed(diagnostic) => {
+                    diagnostics.push(diagnostic);
+                    continue;
+                }
+                Verdict::Undecided(reason) => reason,
+            };
+            omissions.add(OmissionKind::BuiltInDialect, reason, [peer.name.to_owned()]);
         }
     }
     diagnostics

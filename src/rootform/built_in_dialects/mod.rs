@@ -11,6 +11,8 @@ mod tests;
 pub(crate) use table::{DialectTable, IdentityScope, TableLink, TableRule, TableSymbol};
 
 use crate::analysis::Pass;
+use crate::diagnostic::omission::UnknownDialect;
+use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::rootform::root::Root;
 use std::sync::OnceLock;
@@ -120,7 +122,9 @@ impl BuiltInDialect {
 }
 
 /// Checks a dialect against a built-in dialect that shares a provider with it, and that the project selects.
-pub(crate) struct BuiltInPeerPass(pub(crate) fn(&Root, &BuiltInDialect) -> Option<FileDiagnostic>);
+pub(crate) struct BuiltInPeerPass(
+    pub(crate) fn(&Root, &BuiltInDialect) -> Verdict<FileDiagnostic, UnknownDialect>,
+);
 
 impl Pass for BuiltInPeerPass {
     fn reads_unit(&self) -> bool {

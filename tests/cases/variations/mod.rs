@@ -2,6 +2,7 @@
 //! `README.md` in the directory above lists the variations.
 
 mod exceptions;
+mod failed_values;
 mod gates;
 mod repository;
 mod rewrite;
@@ -25,9 +26,10 @@ const ALWAYS_VARIED: &str = "variations/all_kinds";
 
 /// The kinds of variations, each with the least number that the cases outside of the sample must have. With fewer, a
 /// pattern no longer matches the cases.
-const KINDS: [(&str, usize); 22] = [
+const KINDS: [(&str, usize); 23] = [
     ("affected", 1000),
     ("declared values", 5),
+    ("failed value", 100),
     ("fixes", 1000),
     ("hook", 1000),
     ("ignored values", 5),
@@ -103,6 +105,7 @@ pub(crate) fn run(case: &Case) -> Result<(), String> {
         };
 
         check.gates();
+        check.failed_values();
         if !variant.starts_with_plain_lint() {
             continue;
         }
@@ -166,6 +169,13 @@ impl Check<'_> {
             for fault in outcomes {
                 self.record(kind, Vec::from_iter(fault.map(|fault| ("", fault))));
             }
+        }
+    }
+
+    /// Expects that `rf lint` reports a mistake if `rf eval` shows an error.
+    fn failed_values(&mut self) {
+        for fault in failed_values::check(self.repository, self.original) {
+            self.record("failed value", Vec::from_iter(fault.map(|fault| ("", fault))));
         }
     }
 

@@ -35,7 +35,7 @@ fn is_evidence(path: &str) -> bool {
     [".git", ".mine", ".terraform/", ".sh", "Makefile"].iter().any(|sign| path.contains(sign))
 }
 
-fn entries(output: &str, key: &str) -> Vec<Value> {
+pub(super) fn entries(output: &str, key: &str) -> Vec<Value> {
     serde_json::from_str::<Value>(output)
         .ok()
         .and_then(|all| all[key].as_array().cloned())
@@ -46,7 +46,7 @@ fn own_results(output: &str) -> Vec<Value> {
     entries(output, "results").into_iter().filter(|result| result["caller"].is_null()).collect()
 }
 
-fn roots(dir: &TestDir, flags: &[&str]) -> Vec<String> {
+pub(super) fn roots(dir: &TestDir, flags: &[&str]) -> Vec<String> {
     let run = dir.rf(&[&["environments", "--format", "json"], flags].concat());
     entries(&run.out, "roots")
         .iter()

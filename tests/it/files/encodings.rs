@@ -73,6 +73,34 @@ fn values_json_and_rootform_must_be_utf8() {
 }
 
 #[test]
+fn data_files_and_templates_must_be_utf8() {
+    let output = |call: &str| format!("output \"a\" {{\n  value = {call}\n}}\n");
+    let inputs = |call: &str| format!("inputs = {{ a = {call} }}\n");
+
+    for (bytes, found) in [
+        (&b"\xff\xfea\0:\0"[..], "UTF-16"),
+        (b"a: caf\xe9\n", "another encoding"),
+        (b"# caf\xe9\na: 1\n", "another encoding"),
+    ] {
+        for call in ["yamldecode(file(\"a.yaml\"))", "templatefile(\"a.yaml\", {})"] {
+            for (name, text) in [("main.tf", output(call)), ("terragrunt.hcl", inputs(call))] {
+                let dir = TestDir::new(&[(name, &text)]);
+                dir.write("a.yaml", bytes);
+
+                let report = dir.rf(&["lint", "--format", "concise"]).out;
+                let message = format!("expected UTF-8 in `a.yaml`, found {found}");
+                assert!(report.contains(&message), "{name}: {call}: {report}");
+            }
+        }
+    }
+
+    // A hash takes any bytes.
+    let dir = TestDir::new(&[("main.tf", &output("filemd5(\"a.yaml\")"))]);
+    dir.write("a.yaml", b"\xff\xfea\0");
+    dir.rf(&["lint", "--select", "invalid-call"]).out("");
+}
+
+#[test]
 fn private_use_characters_are_kept() {
     for text in ["a=1 # \u{eff6}\n", "a=\"\u{eff6}\" # \u{eff6}\n"] {
         let dir = TestDir::new(&[("a.hcl", text)]);

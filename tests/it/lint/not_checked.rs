@@ -128,7 +128,7 @@ fn files_without_their_unit_are_listed() {
     );
 
     let dir = TestDir::new(&[("a.tf", "output \"a\" {\n  value = templatefile(\"b\", {})\n}\n")]);
-    dir.write("b", b"\xff\xfea\0");
+    dir.write("b", "a".repeat(2 << 20));
     assert_eq!(lines(&report(&dir, &[])["not_checked"], &["kind", "path"]), ["values ."]);
 }
 
@@ -346,7 +346,7 @@ fn what_a_scenario_leaves_out_is_listed() {
     for (files, reason) in [
         (&[("main.tf", repeated)][..], "only the first 2048 instances"),
         (&[("main.tf", decoded), ("a.yaml", &"#".repeat(3 << 20))], "too large"),
-        (&[("main.tf", decoded), ("a.yaml", "a: !tag 1\n")], "cannot decode"),
+        (&[("main.tf", decoded), ("a.yaml", "a: !!int 1\n")], "cannot decode"),
         (&[("main.tf", "variable \"a\" {}\n"), ("terragrunt.hcl", unit)], "`extra_arguments`"),
         (&[("docker-bake.hcl", matrix)], "more than 256 combinations"),
     ] {

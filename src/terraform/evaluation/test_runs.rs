@@ -90,8 +90,12 @@ pub(super) fn scenario_of_run(
     }
     layers.push(InputLayer::new(path.clone(), read_run_values(run, modules, budget, files), files));
 
+    // Terraform stays in the directory of the owner, so paths start there, as they do in a called module.
+    let callers = if is_own_module { Vec::new() } else { vec![owner.directory.clone()] };
+
     Scenario {
         layers,
+        callers: callers.into(),
         unset: UnsetVariables::RealDefault,
         environment_path: Some(path.clone()),
         origin: ScenarioOrigin::Test,

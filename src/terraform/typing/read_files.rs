@@ -10,8 +10,9 @@ use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::path::absolute;
 use crate::terraform::evaluation::request::EvalRequest;
-use crate::terraform::model::{Module, SymbolKind, callers, reachable_directories};
+use crate::terraform::model::{Module, ModuleSources, SymbolKind, callers, reachable_directories};
 use crate::terraform::overlay::{Replacement, Replacements};
+use crate::terraform::test_run::TestRun;
 use crate::types::partial::ROOT_GAP;
 use crate::types::{FileLookup, FileRequest, Marks, Type};
 use serde::de::IgnoredAny;
@@ -59,6 +60,9 @@ pub(super) fn find_file(
     let file = match (find_replacement(evaluator, &directory, relative), entry) {
         (Some(Replacement::Copy(copied)), _) => files.file(&directory, copied)?,
         (None, Some((file, EntryKind::File))) => file,
+        (None, None) if gap == ROOT_GAP && exists_in_tests(&directory, relative, files) => {
+            return None;
+        }
         (None, None) => return classify_absent_file(evaluator, &directory, relative, request),
         (Some(Replacement::Unknown), _) | (None, Some(_)) => return None,
     };
@@ -192,6 +196,20 @@ fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> b
     reachable_directories(&module.directory, |directory| callers(directory, files))
         .filter(is_root)
         .all(is_missing)
+}
+
+/// Checks whether a test runs the module in `directory` from a directory above it that has the file.
+fn exists_in_tests(directory: &Path, relative: &Path, files: Files<'_>) -> bool {
+    let runs_module = |owner: &Path| {
+        let module = files.get::<Module>(owner);
+        let sources = ModuleSources::new(&module, files);
+        let runs = TestRun::all(&sources);
+        runs.iter()
+            .any(|run| run.directory(&module, files).is_some_and(|tested| tested == directory))
+    };
+    files
+        .ancestors(directory)
+        .any(|owner| files.locate(owner, relative).is_some() && runs_module(owner))
 }
 
 /// Checks whether a file that does not exist comes from a build, `terraform init` or a Git submodule.

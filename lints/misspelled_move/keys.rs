@@ -11,7 +11,8 @@
 //! }
 //! ```
 
-use super::{NAME, address_in};
+use super::{NAME, address_in, from_addresses};
+use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
@@ -20,7 +21,9 @@ use crate::terraform::evaluation::ScenarioValues;
 use crate::terraform::model::{Declaration, ModuleFile, ModuleSources, Repetition};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::purpose::is_library;
+use crate::terraform::typing::Typing;
 use crate::types::{Marks, Type};
+use std::sync::Arc;
 
 /// The `from` of a `moved` or `removed` block.
 pub(super) struct MoveStart {
@@ -45,46 +48,80 @@ impl MoveStart {
         }
         starts
     }
+
+    /// Checks whether the block moves an `instance`, or the whole resource or call around it.
+    fn covers(&self, instance: &[AddressStep]) -> bool {
+        let steps = &self.address.steps;
+        steps.starts_with(instance) || (self.takes_all_instances && instance.starts_with(steps))
+    }
 }
 
-/// Reports the address `to` at `span` if its first object lacks the instance in it.
-pub(super) fn check_key(
-    to: &ObjectAddress,
-    span: Span,
+/// The two addresses of a `moved` block.
+pub(super) struct Move<'a> {
+    /// Whether `from` has a key at its end. `to` then names one instance too, even without a key.
+    pub(super) is_of_instance: bool,
+    pub(super) to: &'a ObjectAddress,
+    pub(super) to_span: Span,
+}
+
+/// Reports a move if an object in its `to` lacks the instance that the address names. `starts` are those of the
+/// module with the `moved` block.
+pub(super) fn check_keys(
+    block: &Move<'_>,
     starts: &[MoveStart],
     context: &ModuleContext<'_>,
 ) -> Option<Diagnostic> {
-    let object = to.first_object()?;
-    let AddressStep::Key(key) = to.instance_key_of(object)? else { return None };
-    let block = context.module.symbol(&to.object_symbol(object))?;
-    if !context.module.is_reliable(block) || context.module.may_be_overridden() {
-        return None;
-    }
+    let Move { to, to_span, .. } = *block;
+    let files = context.files();
+    let mut child: Option<Arc<Typing>> = None;
 
-    // Another block moves the instance on, or the whole resource or call around it.
-    let instance = &to.steps[..object.end];
-    let moves_on = |from: &MoveStart| {
-        let steps = &from.address.steps;
-        steps.starts_with(instance) || (from.takes_all_instances && instance.starts_with(steps))
-    };
-    if starts.iter().any(moves_on) {
-        return None;
-    }
+    for object in to.objects() {
+        let typing = child.as_deref().unwrap_or(context.typing());
+        let module = &*typing.interface.module;
+        let symbol = to.object_symbol(object);
+        let declaration = module.symbol(&symbol)?;
+        if !module.is_reliable(declaration) || module.may_be_overridden() {
+            return None;
+        }
 
-    let help = explain_missing_key(block, key, context)?;
-    let message = format!("`{}` has no instance with the key `{key}`", block.symbol.address);
-    Some(
-        Diagnostic::new(NAME, span, message)
-            .label("the object is destroyed, and not moved")
-            .help(help),
-    )
+        // Another block may move the instance on, in this module or in the called module.
+        if starts.iter().any(|start| start.covers(&to.steps[..object.end])) {
+            return None;
+        }
+        if child.is_some() && from_addresses(&ModuleSources::new(module, files)).contains(&symbol) {
+            return None;
+        }
+
+        let names_instance = block.is_of_instance || object.end < to.steps.len();
+        let problem = match (to.instance_key_of(object), declaration.repetition) {
+            (Some(AddressStep::Key(key)), _) => {
+                explain_missing_key(declaration, key, typing, files)
+                    .map(|help| (format!("`{symbol}` has no instance with the key `{key}`"), help))
+            }
+            (None, Some(repetition)) if names_instance => Some((
+                format!("`{symbol}` has no instance without a key"),
+                format!("add a key, since the block has `{}`", repetition.argument()),
+            )),
+            _ => None,
+        };
+        if let Some((message, help)) = problem {
+            let diagnostic = Diagnostic::new(NAME, to_span, message);
+            return Some(diagnostic.label("the object is destroyed, and not moved").help(help));
+        }
+
+        // Only a local module has the callers that give it its keys.
+        declaration.source()?.local_path()?;
+        child = Some(files.get(&module.call_directory(declaration, files).ok()?));
+    }
+    None
 }
 
 /// Returns a help if a block certainly has no instance with a `key`, which is written as in an address.
 fn explain_missing_key(
     block: &Declaration,
     key: &str,
-    context: &ModuleContext<'_>,
+    typing: &Typing,
+    files: Files<'_>,
 ) -> Option<String> {
     let is_string = key.starts_with('"');
     match block.repetition {
@@ -101,14 +138,14 @@ fn explain_missing_key(
     }
 
     // The callers in other repositories can give a library any keys.
-    let files = context.files();
-    let has_fixed_keys = context.typing().known_instance_blocks.contains(&block.id);
-    if !has_fixed_keys && is_library(context.module, files) {
+    let module = &*typing.interface.module;
+    let has_fixed_keys = typing.known_instance_blocks.contains(&block.id);
+    if !has_fixed_keys && is_library(module, files) {
         return None;
     }
 
     // A block without any instance is turned off on purpose.
-    let values = files.get::<ScenarioValues>(&context.module.directory);
+    let values = files.get::<ScenarioValues>(&module.directory);
     let keys = values.instance_keys(block)?;
     let written_keys: Vec<String> =
         keys.iter().map(|key| as_written(key)).collect::<Option<_>>()?;

@@ -20,7 +20,7 @@ use crate::terraform::address::{AddressedObject, ObjectAddress};
 use crate::terraform::model::{Module, ModuleFile, ModuleSources};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
-use keys::{MoveStart, check_key};
+use keys::{Move, MoveStart, check_keys};
 use std::sync::Arc;
 
 declare_lint! {
@@ -49,7 +49,11 @@ fn check(context: &ModuleContext<'_>) {
     for block in context.sources().blocks("moved", ModuleFile::is_primary) {
         let Some(to) = block.attribute("to") else { continue };
         let Some(address) = address_in(to) else { continue };
-        if let Some(diagnostic) = check_key(&address, to.value_span(), &starts, context) {
+
+        let from = block.attribute("from").and_then(address_in);
+        let is_of_instance = from.is_some_and(|from| from.is_instance());
+        let addresses = Move { is_of_instance, to: &address, to_span: to.value_span() };
+        if let Some(diagnostic) = check_keys(&addresses, &starts, context) {
             context.report(block.file, diagnostic);
             continue;
         }

@@ -29,7 +29,7 @@ pub(crate) enum SchemaLimit {
     /// Like [`Self::UnknownName`], for a schema of the right version that is only known from bindings.
     #[error("it is not in the bindings of {}, which are incomplete", .schema.name_in_message())]
     UnknownNameInBindings { schema: SchemaLabel },
-    #[error("{schema} has it, but the version in use is older")]
+    #[error("it is in {schema}, but the version in use is older and may lack it")]
     MaybeTooNew { schema: SchemaLabel },
     #[error("the bindings of {schema} do not show whether it can be written as a block")]
     UncertainBlockSyntax { schema: SchemaLabel },

@@ -13,7 +13,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SchemaLimit;
 use crate::diagnostic::verdict::Verdict;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::messages::unknown_attribute;
+use crate::messages::{unknown_attribute, unknown_block};
 use crate::providers::{CORE, SchemaMember, VersionFit, flag, is_misspelled};
 use crate::span::{Name, Span};
 use std::sync::Arc;
@@ -135,7 +135,8 @@ impl SchemaFit {
             return Verdict::Undecided(SchemaLimit::UncertainBlockSyntax { schema });
         }
         let example = format!("{} = [{{ … }}]", member.name);
-        Verdict::Failed(self.adjust_shape_error(unknown_attribute::not_a_block(name, &example)))
+        let diagnostic = unknown_block::not_an_attribute(name).help(format!("write `{example}`"));
+        Verdict::Failed(self.adjust_shape_error(diagnostic))
     }
 
     /// Returns why the schema lacks `name`, which is the end of `path`.

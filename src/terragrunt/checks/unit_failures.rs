@@ -6,6 +6,7 @@ use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
 use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Location};
+use crate::messages::invalid_call;
 use crate::path::with_slashes;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -21,7 +22,7 @@ use std::sync::Arc;
 
 /// Adds the failures in the configuration at `path` to its `report`.
 pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: Files<'_>) {
-    let mut diagnostics: BTreeMap<Span, FullDiagnostic> = BTreeMap::new();
+    let mut diagnostics: BTreeMap<MistakeKey, FullDiagnostic> = BTreeMap::new();
 
     for unit in units_evaluating(path, files).values() {
         let result = files.get::<UnitFailures>(&unit.directory);
@@ -40,7 +41,7 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
             }
 
             let in_unit = diagnostic_in_unit(failure, unit, &result, files);
-            match diagnostics.entry(span) {
+            match diagnostics.entry(MistakeKey::of(&failure.diagnostic)) {
                 Entry::Vacant(entry) => {
                     entry.insert(in_unit);
                 }
@@ -55,6 +56,21 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
 
     for diagnostic in diagnostics.into_values() {
         report.add(path, diagnostic);
+    }
+}
+
+/// Failures with the same key are one mistake.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct MistakeKey {
+    span: Span,
+    /// Why a function rejects its argument. Two data files that are broken in different ways need different repairs.
+    rejection: Option<String>,
+}
+
+impl MistakeKey {
+    fn of(failure: &Diagnostic) -> Self {
+        let rejection = (failure.lint == invalid_call::NAME).then(|| failure.message.clone());
+        Self { span: failure.span, rejection }
     }
 }
 

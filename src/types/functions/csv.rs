@@ -23,8 +23,18 @@ pub(super) fn decode(text: &str) -> RuleResult {
     // empty lines.
     let text = format!("\n{text}");
     let reader = ReaderBuilder::new().has_headers(false).from_reader(text.as_bytes());
-    let Ok(records) = reader.into_records().collect::<Result<Vec<_>, _>>() else {
-        return invalid_value(0, "expected the same number of fields in each line");
+    let records = match reader.into_records().collect::<Result<Vec<_>, _>>() {
+        Ok(records) => records,
+        Err(error) => {
+            // The line break that was added above counts as the first line.
+            let line = error.position().map_or(1, |position| position.line() - 1);
+            return invalid_value(
+                0,
+                &format!(
+                    "expected the same number of fields in each line, found another in line {line}"
+                ),
+            );
+        }
     };
     let Some((header, rows)) = records.split_first() else {
         return invalid_value(0, "expected a header line");

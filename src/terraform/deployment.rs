@@ -32,8 +32,18 @@ pub(crate) struct Deployment {
     pub(crate) generated_data: Vec<PathBuf>,
     /// Whether the unit may generate files that are not in `generated`.
     pub(crate) may_generate_more: bool,
+    pub(crate) copy_rules: CopyRules,
     /// The files whose text the unit reads, as with `file("provider.tf")`.
     pub(crate) templates: Vec<PathBuf>,
+}
+
+/// The settings that change which files of a unit are copied into its module. Their patterns are not read.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct CopyRules {
+    /// Whether it has `include_in_copy`. Without that setting, hidden files are not copied.
+    pub(crate) may_add_hidden_files: bool,
+    /// Whether it has `exclude_from_copy`.
+    pub(crate) may_skip_files: bool,
 }
 
 /// A Terraform file that a deployment generates.

@@ -8,9 +8,11 @@
 //! live/prod/settings.yaml     read in `live/prod`
 //! ```
 
-use super::deployment::{Deployment, orchestrator};
-use crate::db::{AllEntries, Derived, Files, parent};
-use std::path::{Path, PathBuf};
+use super::deployment::{CopyRules, Deployment, orchestrator};
+use super::providers::LOCK_FILE;
+use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
+use std::ffi::OsStr;
+use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
 /// The files that lie over the root module in one run.
@@ -123,6 +125,24 @@ fn replacement_by(unit: &Deployment, relative: &Path, files: Files<'_>) -> Optio
         return None;
     }
 
-    let (copied, _) = files.locate(&unit.directory, relative)?;
-    Some(Replacement::Copy(copied))
+    let (copied, kind) = files.locate(&unit.directory, relative)?;
+    let CopyRules { may_add_hidden_files, may_skip_files } = unit.copy_rules;
+    let may_have_hidden_files = is_hidden(relative) || kind == EntryKind::Directory;
+
+    if may_skip_files || (may_add_hidden_files && may_have_hidden_files) {
+        Some(Replacement::Unknown)
+    } else if is_hidden(relative) {
+        None
+    } else {
+        Some(Replacement::Copy(copied))
+    }
+}
+
+/// Checks whether Terragrunt leaves out a `relative` path by default, since one of its names starts with a dot.
+pub(super) fn is_hidden(relative: &Path) -> bool {
+    let is_hidden_name =
+        |name: &OsStr| name.as_encoded_bytes().starts_with(b".") && name != LOCK_FILE;
+    relative
+        .components()
+        .any(|part| matches!(part, Component::Normal(name) if is_hidden_name(name)))
 }

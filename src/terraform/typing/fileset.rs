@@ -6,7 +6,7 @@ use super::evaluator::BlockEvaluator;
 use super::read_files::find_replacement;
 use crate::db::{AllEntries, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::terraform::overlay::Replacement;
+use crate::terraform::overlay::{Replacement, is_hidden};
 use crate::types::{CollectionKind, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::{Path, PathBuf};
@@ -48,16 +48,16 @@ pub(super) fn evaluate_fileset(
     let pattern = FilePattern::parse(pattern.as_str()?)?;
 
     // The files of a Terragrunt unit are added to the files of the module.
-    let mut directories = Vec::from_iter(evaluator.facts.files.directory(&start, relative));
-    match find_replacement(evaluator, &start, relative) {
-        Some(Replacement::Copy(copied)) => directories.push(copied),
+    let own_directory = evaluator.facts.files.directory(&start, relative);
+    let mut names = match find_replacement(evaluator, &start, relative) {
+        Some(Replacement::Copy(copied)) => matching_files(evaluator, &copied, &pattern)?,
         Some(Replacement::Unknown) => return None,
-        None if directories.is_empty() => return None,
-        None => {}
-    }
+        None if own_directory.is_none() => return None,
+        None => Vec::new(),
+    };
+    names.retain(|name| !is_hidden(name.as_ref()));
 
-    let mut names = Vec::new();
-    for directory in directories {
+    if let Some(directory) = own_directory {
         names.extend(matching_files(evaluator, &directory, &pattern)?);
     }
 

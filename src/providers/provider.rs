@@ -8,7 +8,7 @@
 
 use super::choice::choose_built_in;
 use super::merge::{VersionGap, merge};
-use super::release::SchemaRelease;
+use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::{DefinitionKind, SchemaMember, builtin, flag, is_misspelled, registry, replacements};
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::version::{Version, VersionConstraint};
@@ -307,6 +307,14 @@ impl ProviderSchema {
             .unconstrained
             .get_or_init(|| choose_built_in(self.address(), VersionConstraint::default()).ok());
         recent_schema.as_ref()?.get(DefinitionKind::Identity, name)
+    }
+
+    /// Returns the provider's own description of the name at `path`. Only saved releases have descriptions.
+    pub(crate) fn description(&self, kind: DefinitionKind, path: &[&str]) -> Option<String> {
+        self.releases.iter().rev().find_map(|release| match &release.definitions {
+            ReleaseDefinitions::Saved(saved) => saved.description(kind, path),
+            ReleaseDefinitions::Stored(_) => None,
+        })
     }
 
     /// Returns the URL of the documentation of a definition, if the provider is in the public registry.

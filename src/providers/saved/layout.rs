@@ -34,8 +34,8 @@ const SECTIONS: [(DefinitionKind, &str); 8] = [
     (DefinitionKind::Identity, "resource_identity_schemas"),
 ];
 
-/// The keys of the texts that are left out.
-const DESCRIPTIONS: [&str; 3] = ["description", "description_kind", "summary"];
+/// The keys of the texts that are left out, since `rf` never shows them.
+const UNUSED_TEXTS: [&str; 2] = ["description_kind", "summary"];
 
 /// The text before the source of the provider.
 const START: &str = r#"{"format_version":"1.0","provider_schemas":{"#;
@@ -49,24 +49,24 @@ pub(crate) fn split_export(json: &str) -> Result<BTreeMap<String, String>, Inval
     SchemaWriter::new().add_export(json, "", None)?;
 
     let mut export: Value = serde_json::from_str(strip_bom(json))?;
-    remove_descriptions(&mut export);
+    remove_unused_texts(&mut export);
     export.sort_all_objects();
 
     let providers = export["provider_schemas"].as_object().into_iter().flatten();
     Ok(providers.map(|(source, schemas)| (address(source), file_text(source, schemas))).collect())
 }
 
-fn remove_descriptions(value: &mut Value) {
+fn remove_unused_texts(value: &mut Value) {
     match value {
-        // An attribute that is called `description` stays, since its value is an object.
+        // An attribute that is called `summary` stays, since its value is an object.
         Value::Object(entries) => {
             entries
-                .retain(|key, value| !(value.is_string() && DESCRIPTIONS.contains(&key.as_str())));
-            entries.values_mut().for_each(remove_descriptions);
+                .retain(|key, value| !(value.is_string() && UNUSED_TEXTS.contains(&key.as_str())));
+            entries.values_mut().for_each(remove_unused_texts);
         }
         // A list that starts with a word is a type, whose fields can have any name.
         Value::Array(items) if !items.first().is_some_and(Value::is_string) => {
-            items.iter_mut().for_each(remove_descriptions);
+            items.iter_mut().for_each(remove_unused_texts);
         }
         _ => {}
     }
@@ -152,6 +152,25 @@ impl DefinitionIndex {
 
     pub(super) fn contains(&self, kind: DefinitionKind, name: &str) -> bool {
         self.lines.get(&kind).is_some_and(|names| names.contains_key(name))
+    }
+
+    /// Returns the description of a definition, or of the member that `path` leads to in it.
+    pub(super) fn description(
+        &self,
+        kind: DefinitionKind,
+        name: &str,
+        path: &[&str],
+    ) -> Option<String> {
+        let line = &self.text[self.lines.get(&kind)?.get(name)?.clone()];
+        let (_, json) = line.split_once(':')?;
+        let definition: Value = serde_json::from_str(json).ok()?;
+
+        let mut item = &definition["block"];
+        for name in path {
+            let attributes = &item.get("nested_type").unwrap_or(item)["attributes"];
+            item = attributes.get(name).unwrap_or(&item["block_types"][name]["block"]);
+        }
+        item["description"].as_str().map(str::to_owned)
     }
 
     /// Returns an export with only one definition.

@@ -191,6 +191,12 @@ impl SavedDefinitions {
         Some(Arc::clone(definition))
     }
 
+    /// Returns the description of a definition or a part of it. `path` is its name, followed by the names of members.
+    pub(super) fn description(&self, kind: DefinitionKind, path: &[&str]) -> Option<String> {
+        let (name, member_names) = path.split_first()?;
+        self.index.description(kind, name, member_names)
+    }
+
     fn convert(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         let releases = StoredRelease::from_export(&self.index.export_of(kind, name)?).ok()?;
         let definition = releases.first()?.get(kind, name)?;

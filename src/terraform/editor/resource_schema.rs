@@ -64,9 +64,7 @@ impl ResourceSchema {
 
     /// Returns the member that defines the body at the cursor: the resource itself, or a block in it.
     pub(super) fn member_at_cursor(&self, cursor: &EditorCursor<'_>) -> Option<&SchemaMember> {
-        let block_types = cursor.generated_block_types();
-        let nested_types = block_types.get(resource_position(cursor) + 1..)?;
-        self.nested_member(nested_types)
+        self.nested_member(&nested_block_types(cursor)?)
     }
 
     /// Returns the member that a path of nested blocks and attributes leads to.
@@ -78,12 +76,25 @@ impl ResourceSchema {
         Some(member)
     }
 
-    /// Returns `notes`, followed by the name of the schema with a link to the documentation.
-    pub(super) fn describe(&self, notes: &str) -> String {
+    /// Returns the description of the member that `names` lead to, some `notes`, and the name of the schema with a
+    /// link to the documentation.
+    pub(super) fn describe(&self, names: &[&str], notes: &str) -> String {
+        let path = [&[&*self.member.name], names].concat();
+        let description = self.provider.description(self.kind, &path).unwrap_or_default();
+
         let url = self.provider.documentation(self.kind, &self.member.name);
         let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
-        format!("{notes}\n\n`{}`{link}", self.provider.label).trim_start().to_owned()
+        let source = format!("`{}`{link}", self.provider.label);
+
+        let mut paragraphs = vec![description.trim(), notes, &source];
+        paragraphs.retain(|paragraph| !paragraph.is_empty());
+        paragraphs.join("\n\n")
     }
+}
+
+/// Returns the types of the blocks around the cursor that are inside of the resource or `provider` block.
+pub(super) fn nested_block_types<'c>(cursor: &'c EditorCursor<'_>) -> Option<Vec<&'c str>> {
+    Some(cursor.generated_block_types().get(resource_position(cursor) + 1..)?.to_vec())
 }
 
 /// Returns the index of the resource or `provider` block in [`EditorCursor::blocks`]. It is the outermost block,

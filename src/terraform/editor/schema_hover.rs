@@ -3,11 +3,12 @@
 //! The code may still be incomplete, so the name at the cursor is read from the text.
 
 use super::module_of;
-use super::resource_schema::ResourceSchema;
+use super::resource_schema::{ResourceSchema, nested_block_types};
 use crate::analysis::editor::EditorCursor;
-use crate::providers::flag;
+use crate::providers::{DefinitionKind, flag};
 use crate::span::Span;
-use crate::terraform::model::{FileDefinitions, FileReferences};
+use crate::terraform::model::{FileDefinitions, FileReferences, WrittenDefinition};
+use crate::terraform::providers::ModuleProviders;
 
 /// Describes the resource type, argument or attribute whose name is at the cursor.
 pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
@@ -18,18 +19,51 @@ pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     let header_at_cursor =
         file.definitions.iter().find(|definition| definition.header.contains(cursor.offset));
     let description = match header_at_cursor {
-        Some(definition) => {
-            let schema = ResourceSchema::of_definition(cursor, definition)?;
-            schema.describe(&schema.member.notes())
+        Some(definition) => match ResourceSchema::of_definition(cursor, definition) {
+            Some(schema) => schema.describe(&[], &schema.member.notes()),
+            None => explain_missing_schema(cursor, definition)?,
+        },
+        None if starts_item(&text, word) => {
+            describe_item(cursor, &text[word.range()]).or_else(|| {
+                let mut definitions = file.definitions.iter();
+                let block =
+                    definitions.find(|definition| definition.span.contains(cursor.offset))?;
+                explain_missing_schema(cursor, block)
+            })?
         }
-        None => describe_reference(cursor, &text, word)
-            .or_else(|| describe_item(cursor, &text, word))?,
+        None => describe_reference(cursor, &text, word)?,
     };
     Some((description, word))
 }
 
+/// Says why the provider of a resource or a `provider` block has no schema, if it has none.
+fn explain_missing_schema(
+    cursor: &EditorCursor<'_>,
+    definition: &WrittenDefinition,
+) -> Option<String> {
+    let module = module_of(cursor);
+    let name = definition.provider_name()?;
+    let reason = ModuleProviders::new(&module, cursor.files)
+        .schema_fit(name, DefinitionKind::Resource)
+        .err()?;
+
+    let address = module.requirements.address(name);
+    let provider = if address.is_empty() { name } else { &address };
+    Some(format!(
+        "`rf` has no schema for `{provider}`, so it does not check the arguments: {reason}.\n\n\
+         To add one, run `terraform providers schema -json | rf providers --save -` after `terraform init`."
+    ))
+}
+
+/// Checks whether `word` can be the name of an argument or a block. Such a name is the first word on its line, or
+/// follows the `{` of a block on one line.
+fn starts_item(text: &str, word: Span) -> bool {
+    let before = text[..word.start as usize].trim_end_matches([' ', '\t']);
+    before.ends_with(['\n', '{']) && !text[word.end as usize..].starts_with('.')
+}
+
 /// Returns the span of the identifier that contains or touches `offset`.
-fn word_at(text: &str, offset: usize) -> Option<Span> {
+pub(super) fn word_at(text: &str, offset: usize) -> Option<Span> {
     let is_name_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
     let (before, after) = text.split_at_checked(offset)?;
     let start = before.trim_end_matches(is_name_part).len();
@@ -56,25 +90,20 @@ fn describe_reference(cursor: &EditorCursor<'_>, text: &str, word: Span) -> Opti
         let declaration = module.symbol(&reference.symbol.address)?;
         let schema = ResourceSchema::of_definition(cursor, declaration)?;
         let member = schema.nested_member(&names)?;
-        Some(schema.describe(&member.notes()))
+        Some(schema.describe(&names, &member.notes()))
     })
 }
 
-/// Describes the argument or the block whose name is `word`.
-fn describe_item(cursor: &EditorCursor<'_>, text: &str, word: Span) -> Option<String> {
+/// Describes the argument or the block with this name in the body at the cursor.
+fn describe_item(cursor: &EditorCursor<'_>, name: &str) -> Option<String> {
     let schema = ResourceSchema::around_cursor(cursor)?;
-    let member = schema.member_at_cursor(cursor)?.get(&text[word.range()])?;
-
-    // The name of an item is the first word on its line, or follows the `{` of a block on one line.
-    let before = text[..word.start as usize].trim_end_matches([' ', '\t']);
-    let starts_item = before.ends_with(['\n', '{']);
-    if !starts_item {
-        return None;
-    }
+    let mut names = nested_block_types(cursor)?;
+    names.push(name);
+    let member = schema.nested_member(&names)?;
 
     // The editor already shows the notes of a member that can be set, as the description of its completion item.
     let notes = if member.is(flag::READ_ONLY) { member.notes() } else { String::new() };
-    Some(schema.describe(&notes))
+    Some(schema.describe(&names, &notes))
 }
 
 /// Returns the names in a traversal such as `[0].a[*].b`, or `None` if the text is not a traversal.

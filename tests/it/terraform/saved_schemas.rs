@@ -14,6 +14,12 @@ const TEXT: &str = r#"{"format_version":"1.0","provider_schemas":{"registry.terr
 }}}
 "#;
 
+/// Returns the file that is saved for [`shop`]. Files without descriptions, such as [`TEXT`], are read alike.
+fn text_with_descriptions() -> String {
+    TEXT.replace(r#"{"optional""#, r#"{"description":"A text.","optional""#)
+        .replace("]}}}}", r#"]}},"description":"Größe"}}"#)
+}
+
 fn export(source: &str, type_name: &str, attributes: &Value) -> String {
     let block =
         json!({"description": "Größe", "description_kind": "plain", "attributes": attributes});
@@ -70,7 +76,7 @@ fn all_encodings_of_an_export_give_the_same_file() {
     ] {
         let dir = repository();
         dir.pipe(&["providers", "--save", "-", "app"], bytes).status(0);
-        assert_eq!(dir.read(SAVED), TEXT);
+        assert_eq!(dir.read(SAVED), text_with_descriptions());
     }
 }
 

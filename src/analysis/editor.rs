@@ -37,6 +37,12 @@ pub(crate) struct EditorHint {
     pub(crate) tooltip: String,
 }
 
+/// A place to which "go to definition" leads.
+pub(crate) struct EditorTarget {
+    pub(crate) path: PathBuf,
+    pub(crate) span: Span,
+}
+
 /// The names that a language has, but that the tool in use does not accept.
 #[derive(Default)]
 pub(crate) struct ForeignNames {
@@ -155,6 +161,12 @@ pub(crate) trait LanguageEditor {
 
     /// Returns additional hover text in Markdown, such as a link, and the span that it is about.
     fn hover(&self, _cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
+        None
+    }
+
+    /// Returns the definition of the name at the cursor, if that name is not a symbol of the repository. For example,
+    /// an output of a downloaded module has a definition, but cannot be renamed.
+    fn definition(&self, _cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
         None
     }
 

@@ -77,7 +77,7 @@ pub(super) fn options(args: &FileArgs) -> RunOptions {
         threads: args.jobs,
         ..Overrides::default()
     };
-    RunOptions { overrides, exclude, checks_format: false }
+    RunOptions { overrides, exclude, ..RunOptions::default() }
 }
 
 /// Opens the files or standard input. On failure, returns the exit status.

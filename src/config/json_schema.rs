@@ -138,6 +138,11 @@ fn terraform() -> Value {
         "tool": {"enum": ["terraform", "opentofu"], "description": "The tool that runs the modules."},
         "version": {"type": "string", "description": "The release of `tool`, such as `1.12`."},
         "generated-files": described("The files that a build adds to modules.", globs()),
+        "source-map": {
+            "type": "object",
+            "additionalProperties": {"type": "string"},
+            "description": "For a remote source, the directory of the repository that has its code.",
+        },
         "environments": environments(),
         "provider-schemas": described(
             "Files with the output of `terraform providers schema -json`.",

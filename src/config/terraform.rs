@@ -6,7 +6,8 @@ use crate::diagnostic::{Location, RelatedFile};
 use crate::span::Span;
 use crate::version::Version;
 use std::fmt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::str::FromStr;
 use std::sync::Arc;
 
 /// The placeholder for the name of an environment.
@@ -23,6 +24,31 @@ pub(crate) struct TerraformSettings {
     pub(crate) tool: Option<ToolPin>,
     /// `None` if they are guessed.
     pub(crate) generated_files: Option<Vec<GeneratedFileGlob>>,
+    /// `[terraform.source-map]`. The entries of an extended configuration come first.
+    pub(crate) source_map: Vec<SourceMapping>,
+}
+
+/// An entry of the source map: the directory that has the code of a remote source.
+#[derive(Clone, Debug)]
+pub(crate) struct SourceMapping {
+    pub(crate) source: String,
+    pub(crate) directory: PathBuf,
+}
+
+impl FromStr for SourceMapping {
+    type Err = &'static str;
+
+    /// Parses the value of `--source-map`.
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        // A source can have a query, as in `github.com/acme/modules?ref=v1=../modules`.
+        let split = if text.contains('?') { text.rsplit_once('=') } else { text.split_once('=') };
+        match split {
+            Some((source, directory)) if !source.is_empty() && !directory.is_empty() => {
+                Ok(Self { source: source.to_owned(), directory: directory.into() })
+            }
+            _ => Err("expected `SOURCE=DIR`, such as `github.com/acme/modules=../modules`"),
+        }
+    }
 }
 
 /// A program that runs Terraform modules.
@@ -52,6 +78,8 @@ pub(crate) struct ToolPin {
 /// An entry of `generated-files`.
 #[derive(Clone)]
 pub(crate) struct GeneratedFileGlob {
+    /// The glob as it is written.
+    pub(crate) pattern: String,
     pub(crate) directories: DirectoryGlobs,
     /// The part of the glob after its last `/`.
     pub(crate) name: String,

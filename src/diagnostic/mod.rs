@@ -259,6 +259,15 @@ impl Diagnostic {
         self.fix_in_words();
     }
 
+    /// Says that it only holds for the directory that the source map names, and [doubts](Self::doubt) it.
+    #[must_use]
+    pub(crate) fn in_mapped_checkout(mut self) -> Self {
+        self.message
+            .push_str(" (in the mapped checkout, which may differ from the pinned version)");
+        self.doubt();
+        self
+    }
+
     /// Applies [`Self::doubt`] under a condition.
     #[must_use]
     pub(crate) fn doubted_if(mut self, is_in_doubt: bool) -> Self {

@@ -11,10 +11,10 @@ use crate::rootform::analyzer::Rootform;
 use crate::schema::built_in::BuiltIn;
 use crate::table_checker::{TableAnalyzer, ToolLanguage, ToolRegistry};
 use crate::terraform::analyzer::Terraform;
+use crate::terraform::copies::DataDirectory;
 use crate::terraform::deployment::Orchestrator;
 use crate::terraform::example_calls::ExampleCalls;
 use crate::terraform::grammar;
-use crate::terraform::model::DataDirectory;
 use crate::terragrunt::{self, STACK, TERRAGRUNT, Terragrunt};
 use std::path::{Path, PathBuf};
 

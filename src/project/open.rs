@@ -12,6 +12,7 @@ use crate::languages::{UNNAMED, is_template, name_of_stdin};
 use crate::schema::find::Schemas;
 use crate::sort;
 use crate::source::{Documents, Source};
+use crate::terraform::copies::SourceMapFlags;
 use crate::terraform::environments::declared::{all_tables, missing_file_errors};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -198,7 +199,13 @@ impl Project {
         );
         let boundaries = find_boundaries(paths, &finder);
 
+        let mut source_map = options.source_map.clone();
+        for entry in &mut source_map {
+            entry.directory = finder.absolute(&entry.directory);
+        }
+
         let mut workspace = Workspace::new(documents, finder, schemas);
+        workspace.set_option(SourceMapFlags(source_map));
         workspace.given_paths.boundaries = boundaries;
         workspace.tuning.threads = overrides.threads;
         workspace.set_option(overrides.lints.clone());

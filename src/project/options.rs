@@ -1,6 +1,7 @@
 //! The options that apply to a whole run.
 
 use super::LintOverrides;
+use crate::config::terraform::SourceMapping;
 use crate::config::{ConfigChoice, ConfigFinder, Globs};
 use crate::lint::settings::check_config;
 use crate::source::Documents;
@@ -32,6 +33,8 @@ pub(crate) struct RunOptions {
     pub(crate) overrides: Overrides,
     /// Further files to skip, relative to the current directory.
     pub(crate) exclude: Globs,
+    /// The entries of `--source-map`. Their directories are relative to the current directory.
+    pub(crate) source_map: Vec<SourceMapping>,
     /// Whether a check also reports the files that are not formatted.
     pub(crate) checks_format: bool,
 }

@@ -152,14 +152,22 @@ fn remedies<'a>(omissions: impl Iterator<Item = &'a Omission> + Clone) -> String
     let commands = remedies.into_iter().map(|remedy| remedy.sentence().to_owned());
 
     // The line has to stay short, so one setting stands for all others of its kind.
-    let setting = omissions.filter_map(|omission| omission.reason.setting_to_add()).take(1);
-    commands.chain(setting).flat_map(|remedy| ["; ".to_owned(), remedy]).collect()
+    let mut settings = BTreeMap::new();
+    for omission in omissions {
+        if let Some(setting) = omission.reason.setting_to_add() {
+            settings.entry(omission.kind).or_insert(setting);
+        }
+    }
+    commands.chain(settings.into_values()).flat_map(|remedy| ["; ".to_owned(), remedy]).collect()
 }
 
 /// A command that removes or explains an omission. Remedies are listed in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum OmissionRemedy {
     InstallModules,
+    FixCalls,
+    InitializeUnits,
+    MoveSourceMap,
     CheckOutSubmodules,
     ListProviders,
     ListEnvironments,
@@ -172,6 +180,11 @@ impl OmissionRemedy {
         }
 
         match omission.reason {
+            OmissionReason::Target(UnknownTarget::MissingManifest) => Some(Self::FixCalls),
+            OmissionReason::Target(UnknownTarget::NotCached | UnknownTarget::OutdatedCache) => {
+                Some(Self::InitializeUnits)
+            }
+            OmissionReason::Target(UnknownTarget::MappedOutside) => Some(Self::MoveSourceMap),
             OmissionReason::Target(UnknownTarget::NotInstalled) => Some(Self::InstallModules),
             OmissionReason::Target(UnknownTarget::MissingSubmodule)
             | OmissionReason::Values(UncheckedValues::MissingSubmodule) => {
@@ -185,6 +198,11 @@ impl OmissionRemedy {
     const fn sentence(self) -> &'static str {
         match self {
             Self::InstallModules => "`terraform get` installs the modules",
+            Self::FixCalls => {
+                "modules were downloaded, but `modules.json` is missing: fix the errors that `terraform get` prints"
+            }
+            Self::InitializeUnits => "`terragrunt init` downloads the module of a unit",
+            Self::MoveSourceMap => "only `--source-map` may point outside of the repository",
             Self::CheckOutSubmodules => "`git submodule update --init` checks out the submodules",
             Self::ListProviders => "`rf providers` says which schemas are missing",
             Self::ListEnvironments => "`rf environments` says which values are used",

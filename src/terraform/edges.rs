@@ -3,6 +3,7 @@
 //! An edge says that a change of its target can affect the module. A path can be known in part: it then has a
 //! *gap*, a control character, in place of each unknown part.
 
+use super::copies::has_source_map;
 use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use super::editor::owning_module;
 use super::environments::declared::{DeclaredEnvironments, ValueSource, find_file_users};
@@ -23,6 +24,11 @@ use std::path::{Path, PathBuf};
 /// Returns the edges that the check of the Terraform files in a directory needs.
 pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let mut edges = call_edges(directory, files);
+
+    if has_source_map(directory, files) {
+        let mapped_directories = files.get::<Module>(directory).mapped_directories(files);
+        edges.extend(UnitEdge::all(EdgeReason::Uses, mapped_directories));
+    }
 
     // A directory with only tests or variable files belongs to a module elsewhere.
     let paths = module_paths(directory, files);

@@ -8,6 +8,7 @@ pub(crate) mod address;
 pub(crate) mod analyzer;
 mod assignments;
 mod checks;
+pub(crate) mod copies;
 mod deployed;
 pub(crate) mod deployment;
 pub(crate) mod edges;

@@ -1,12 +1,12 @@
 //! Editor support for Terragrunt. [`TableAnalyzer`] answers most requests. This file adds the names that
 //! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
-use super::checks::{ImportKind, dependency_outputs, resolve_import};
+use super::checks::{ImportKind, dependency_module, resolve_import};
 use super::components::{ReadValues, StackComponent};
-use super::symbols::find_interface_uses;
+use super::symbols::{find_interface_uses, find_uses_with_copies};
 use super::unit::{find_unit_file, unit_configured_by};
 use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
-use crate::analysis::editor::{EditorCursor, LanguageEditor};
+use crate::analysis::editor::{EditorCursor, EditorTarget, LanguageEditor};
 use crate::analysis::symbols::{SymbolRename, SymbolResolver};
 use crate::db::{Files, ParsedFile, parent};
 use crate::schema::{self, Item};
@@ -86,15 +86,42 @@ impl LanguageEditor for Terragrunt {
         type_of_reference(cursor, source).or_else(|| TableAnalyzer.type_of(cursor, source))
     }
 
+    fn definition(&self, cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
+        let unit = unit_configured_by(&cursor.path, cursor.files)?;
+        module_of_source(cursor, &unit).or_else(|| definition_in_copy(cursor, &unit))
+    }
+
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
         files.file(directory, STACK_FILE).or_else(|| find_unit_file(directory, files))
     }
 }
 
+/// Returns the start of the unit's module, if the cursor is in its `source`.
+fn module_of_source(cursor: &EditorCursor<'_>, unit: &TerragruntUnit) -> Option<EditorTarget> {
+    let file = cursor.files.get::<ParsedFile>(&cursor.path);
+    let block = file.document()?.top_level().blocks("terraform", 0).next()?;
+    if !block.attribute("source")?.value_span().reaches(cursor.offset) {
+        return None;
+    }
+
+    let module = unit.locate_module(cursor.files).ok()?;
+    terraform::editor::start_of_module(&module.directory, cursor.files)
+}
+
+/// Returns the variable or the output of a remote module that the input or the reference at the cursor names.
+fn definition_in_copy(cursor: &EditorCursor<'_>, unit: &TerragruntUnit) -> Option<EditorTarget> {
+    let uses = find_uses_with_copies(unit, &cursor.path, cursor.files);
+    let Occurrence { symbol, .. } =
+        uses.occurrences.iter().find(|occurrence| occurrence.name.reaches(cursor.offset))?;
+
+    let module = Path::new(symbol.owner.as_ref()?);
+    terraform::editor::definition_in_module(symbol, module, cursor.files)
+}
+
 /// Returns the attribute `inputs`. Its type has the variables of the unit's module.
 fn inputs_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
     let unit = cursor.files.get::<TerragruntUnit>(parent(&cursor.path));
-    let module = unit.module()?;
+    let module = &unit.locate_module(cursor.files).ok()?.directory;
     let is_top_level = cursor.blocks.is_empty();
     if !is_top_level || !unit.is_configured_by(&cursor.path) {
         return None;
@@ -155,7 +182,7 @@ fn type_of_reference(cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         ["feature", _] => Some(uniform_object(&["value"], &Type::UNKNOWN)),
         ["dependency", label, "outputs"] => {
             let unit = unit_configured_by(path, *files)?;
-            dependency_outputs(&unit, label, *files)
+            dependency_module(&unit, label, *files)?.outputs.clone()
         }
         ["include", name, ref rest @ ..] => type_in_import(cursor, ImportKind::Include, name, rest),
         ["local", name, ref rest @ ..] => type_in_import(cursor, ImportKind::Local, name, rest),

@@ -20,15 +20,45 @@ pub(super) fn find_interface_uses(
     file: &Path,
     files: Files<'_>,
 ) -> InterfaceUses {
+    collect_uses(unit, file, |unit, _| unit.modules.clone(), files)
+}
+
+/// Like [`find_interface_uses`], but also for the copies of remote modules, which a rename must not change.
+pub(super) fn find_uses_with_copies(
+    unit: &TerragruntUnit,
+    file: &Path,
+    files: Files<'_>,
+) -> InterfaceUses {
+    let located_module: ModulesOfUnit = |unit, files| {
+        unit.locate_module(files).into_iter().map(|module| module.directory).collect()
+    };
+    collect_uses(unit, file, located_module, files)
+}
+
+/// A function that returns the directories of the modules that a unit may run.
+type ModulesOfUnit = fn(&TerragruntUnit, Files<'_>) -> Vec<PathBuf>;
+
+fn collect_uses(
+    unit: &TerragruntUnit,
+    file: &Path,
+    modules_of: ModulesOfUnit,
+    files: Files<'_>,
+) -> InterfaceUses {
     let parsed = files.get::<ParsedFile>(file);
     let Some(document @ Document::Native { .. }) = parsed.document() else {
         return InterfaceUses::default();
     };
 
+    let dependency_modules = |label: &str| {
+        let units =
+            unit.configs.iter().find_map(|file| dependency_units(file, unit, label, files))?;
+        Some(units.iter().flat_map(|directory| modules_of(&files.get(directory), files)).collect())
+    };
+
     let mut uses = InterfaceUses::default();
-    uses.add_inputs(document, &unit.modules);
-    uses.add_mock_outputs(unit, document, files);
-    uses.add_used_outputs(unit, document, files);
+    uses.add_inputs(document, &modules_of(unit, files));
+    uses.add_mock_outputs(document, dependency_modules);
+    uses.add_used_outputs(document, dependency_modules);
     sort::by_key(&mut uses.occurrences, |occurrence| occurrence.name);
     uses
 }
@@ -98,14 +128,13 @@ impl InterfaceUses {
     /// Adds the keys of each `mock_outputs`, as outputs of the modules of its dependency.
     fn add_mock_outputs(
         &mut self,
-        unit: &TerragruntUnit,
         document: Document<'_>,
-        files: Files<'_>,
+        dependency_modules: impl Fn(&str) -> Option<Vec<PathBuf>>,
     ) {
         for block in document.top_level().blocks("dependency", 1) {
             if let Some(mocks) = block.attribute("mock_outputs").and_then(native_tree)
                 && let Some(label) = block.label()
-                && let Some(modules) = dependency_modules(unit, &label.text, files)
+                && let Some(modules) = dependency_modules(&label.text)
             {
                 for key in keys(mocks.expression()) {
                     self.add(SymbolKind::Output, key.name, mocks.span_in_file(key.span), &modules);
@@ -117,14 +146,12 @@ impl InterfaceUses {
     /// Adds the references that start with `dependency.LABEL`.
     fn add_used_outputs(
         &mut self,
-        unit: &TerragruntUnit,
         document: Document<'_>,
-        files: Files<'_>,
+        dependency_modules: impl Fn(&str) -> Option<Vec<PathBuf>>,
     ) {
         for selection in Selections::with_name(document, "dependency").chains {
             let Some(root) = selection.root_named("dependency") else { continue };
-            let modules =
-                selection.step(0).and_then(|label| dependency_modules(unit, &label.text, files));
+            let modules = selection.step(0).and_then(|label| dependency_modules(&label.text));
 
             // `dependency.vpc.outputs.id`
             let output = if selection.has_step(1, "outputs") { selection.step(2) } else { None };
@@ -145,17 +172,8 @@ impl InterfaceUses {
     }
 }
 
-/// Returns the modules of the dependency of `unit` with this label, if its directory is known.
-fn dependency_modules(
-    unit: &TerragruntUnit,
-    label: &str,
-    files: Files<'_>,
-) -> Option<Vec<PathBuf>> {
-    unit.configs.iter().find_map(|file| dependency_modules_in(file, unit, label, files))
-}
-
-/// Like [`dependency_modules`], for the block in one configuration of the unit.
-fn dependency_modules_in(
+/// Returns the possible directories of the dependency with this label in a `file` of `unit`, if they are all known.
+fn dependency_units(
     file: &Path,
     unit: &TerragruntUnit,
     label: &str,
@@ -170,10 +188,5 @@ fn dependency_modules_in(
     let paths =
         evaluator.config(file, &unit.directory).attribute_texts(block.attribute("config_path")?);
 
-    let mut modules = Vec::new();
-    for path in paths {
-        let directory = files.directory(&unit.directory, path)?;
-        modules.extend_from_slice(&files.get::<TerragruntUnit>(&directory).modules);
-    }
-    Some(modules)
+    paths.into_iter().map(|path| files.directory(&unit.directory, path)).collect()
 }

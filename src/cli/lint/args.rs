@@ -4,6 +4,7 @@ use crate::cli::args::FileArgs;
 use crate::cli::environment_flags::EnvironmentFlags;
 use crate::cli::providers::ProviderFlags;
 use crate::cli::report_files::ReportRequest;
+use crate::config::terraform::SourceMapping;
 use crate::diagnostic::omission::OmissionKind;
 use crate::lint::Level;
 use crate::report::OutputFormat;
@@ -104,7 +105,7 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Output", long)]
     pub(super) show_all: bool,
 
-    /// Print the language, the configuration and the levels of a file, or why it is skipped
+    /// Print the language, the settings and the lint levels of a file, or why it is skipped
     #[arg(help_heading = "Output", long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline"])]
     pub(super) show_settings: Option<PathBuf>,
 
@@ -123,6 +124,13 @@ pub(in crate::cli) struct LintArgs {
 
     #[command(flatten, next_help_heading = "Terraform environment")]
     pub(super) environment: EnvironmentFlags,
+
+    /// Check calls of a remote module against a directory; can be repeated
+    ///
+    /// For example, `--source-map github.com/acme/modules=../modules`. Unlike the setting
+    /// `[terraform.source-map]`, the flag can name a directory outside of the repository.
+    #[arg(help_heading = "Files", long, value_name = "SOURCE=DIR")]
+    pub(super) source_map: Vec<SourceMapping>,
 
     /// Also report errors in the files that the given ones can break
     ///

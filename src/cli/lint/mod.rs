@@ -78,6 +78,7 @@ fn try_run(
 ) -> Result<Status, Status> {
     let mut options = files::options(&args.files);
     options.checks_format = command == LintCommand::Check;
+    options.source_map.clone_from(&args.source_map);
     options.overrides.schema.clone_from(&args.schema);
     options.overrides.strict_schemas = args.strict_schemas;
 

@@ -4,7 +4,8 @@ use super::secrets::environment_variable_values;
 use super::{ConfigDecoder, TomlValue};
 use crate::config::globs::DirectoryGlobs;
 use crate::config::terraform::{
-    EnvironmentTable, GeneratedFileGlob, InlineVariable, PLACEHOLDERS, TerraformTool, ToolPin,
+    EnvironmentTable, GeneratedFileGlob, InlineVariable, PLACEHOLDERS, SourceMapping,
+    TerraformTool, ToolPin,
 };
 use crate::config::{Globs, InternalSettings, Located};
 use crate::diagnostic::{Location, RelatedFile};
@@ -15,8 +16,15 @@ use crate::version::Version;
 use std::sync::Arc;
 use toml::de::DeValue;
 
-const KEYS: [&str; 6] =
-    ["tool", "version", "generated-files", "environments", "provider-schemas", "builtin-providers"];
+const KEYS: [&str; 7] = [
+    "tool",
+    "version",
+    "generated-files",
+    "source-map",
+    "environments",
+    "provider-schemas",
+    "builtin-providers",
+];
 const ENVIRONMENT_KEYS: [&str; 5] = ["modules", "names", "var-files", "workspace", "variables"];
 
 impl ConfigDecoder<'_> {
@@ -33,6 +41,10 @@ impl ConfigDecoder<'_> {
                 "generated-files" => {
                     let generated = self.generated_files(value);
                     more.terraform.generated_files.get_or_insert_default().extend(generated);
+                }
+                "source-map" => {
+                    let entries = self.source_map(value);
+                    more.terraform.source_map.extend(entries);
                 }
                 "environments" => {
                     for environment in self.array_of_tables("terraform.environments", value) {
@@ -115,6 +127,18 @@ impl ConfigDecoder<'_> {
         None
     }
 
+    fn source_map(&mut self, table: &TomlValue<'_>) -> Vec<SourceMapping> {
+        let mut entries = Vec::new();
+        for (key, value) in self.table("terraform.source-map", table) {
+            let source = key.get_ref().as_ref();
+            if let Some(path) = self.string(source, value) {
+                let directory = self.normalized_path(&path).value;
+                entries.push(SourceMapping { source: source.to_owned(), directory });
+            }
+        }
+        entries
+    }
+
     fn generated_files(&mut self, value: &TomlValue<'_>) -> Vec<GeneratedFileGlob> {
         let globs = self.globs("generated-files", value, Globs::new);
         globs.patterns().map(|pattern| self.generated_file(&pattern.value, pattern.span)).collect()
@@ -133,6 +157,7 @@ impl ConfigDecoder<'_> {
 
         let as_patterns = |part: &str| vec![Located { value: part.to_owned(), span }];
         GeneratedFileGlob {
+            pattern: pattern.to_owned(),
             directories: DirectoryGlobs::new(self.directory, as_patterns(directories)),
             name: name.to_owned(),
             name_glob: Globs::new(as_patterns(name)).unwrap_or_default(),

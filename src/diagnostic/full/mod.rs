@@ -150,6 +150,12 @@ impl FullDiagnostic {
         self.map(Diagnostic::warning)
     }
 
+    /// See [`Diagnostic::in_mapped_checkout`].
+    #[must_use]
+    pub(crate) fn in_mapped_checkout(self) -> Self {
+        Self { remedy: Remedy::InText, ..self.map(Diagnostic::in_mapped_checkout) }
+    }
+
     /// See [`Diagnostic::at_most`].
     #[must_use]
     pub(crate) fn at_most(self, severity: Severity) -> Self {

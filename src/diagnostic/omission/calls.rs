@@ -4,7 +4,7 @@ use super::GapReasons;
 use thiserror::Error;
 
 /// Reason why the directory of the module that a call runs is not known.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownTarget {
     #[error("the source is not a constant")]
     ComputedSource,
@@ -16,15 +16,46 @@ pub(crate) enum UnknownTarget {
     MissingSubmodule,
     #[error("the module is not installed; run `terraform get`")]
     NotInstalled,
+    #[error(
+        "modules were downloaded, but `modules.json` is missing; \
+         `terraform get` does not write that file if a call has an error, so fix the errors that it prints"
+    )]
+    MissingManifest,
+
+    // Terragrunt.
+    #[error("the module of the unit is not in `.terragrunt-cache`; run `terragrunt init`")]
+    NotCached,
+    #[error("`.terragrunt-cache` has another version of the module; run `terragrunt init`")]
+    OutdatedCache,
+
+    // The source map.
+    #[error(
+        "the source names this repository; add `{entry}` to `[terraform.source-map]` in `rf-lint.toml`"
+    )]
+    OwnRemote { entry: String },
+    #[error("the directory in the source map does not have the module")]
+    MissingInCheckout,
+    #[error(
+        "the source map in a configuration must point into the repository; pass `--source-map`"
+    )]
+    MappedOutside,
 }
 
 impl UnknownTarget {
-    pub(super) fn short_cause(self) -> String {
-        match self {
-            Self::MissingSubmodule => "its Git submodule is not checked out".to_owned(),
-            Self::NotInstalled => "the module is not installed".to_owned(),
-            _ => self.to_string(),
-        }
+    pub(super) fn short_cause(&self) -> String {
+        let cause = match self {
+            Self::MissingSubmodule => "its Git submodule is not checked out",
+            Self::NotInstalled => "the module is not installed",
+            Self::MissingManifest => "modules were downloaded, but `modules.json` is missing",
+            Self::NotCached => "the module of the unit is not in `.terragrunt-cache`",
+            Self::OutdatedCache => "`.terragrunt-cache` has another version of the module",
+            Self::OwnRemote { .. } => "the source names this repository",
+            Self::MappedOutside => {
+                "the source map in a configuration must point into the repository"
+            }
+            _ => return self.to_string(),
+        };
+        cause.to_owned()
     }
 }
 
@@ -40,7 +71,7 @@ pub(crate) enum UncheckedCall {
     // Terragrunt.
     #[error("a source of the stack is not in the repository")]
     UnknownSourceOfStack,
-    #[error("the source of the unit is not one local module")]
+    #[error("the source of the unit is not one known module")]
     UnknownSourceOfUnit,
     #[error("a part of the module of the unit is not known")]
     IncompleteModuleOfUnit,

@@ -88,6 +88,9 @@ impl OmissionReason {
             Self::HiddenDirectory { pattern } => {
                 Some(format!("`include = [\"{pattern}\"]` in `[files]` checks `{pattern}`"))
             }
+            Self::Target(UnknownTarget::OwnRemote { entry }) => Some(format!(
+                "`{entry}` in `[terraform.source-map]` checks the calls of this repository"
+            )),
             _ => None,
         }
     }
@@ -196,6 +199,11 @@ mod tests {
             UnknownDialect::NotInRepository.into(),
             UnknownTarget::MissingSubmodule.into(),
             UnknownTarget::NotInstalled.into(),
+            UnknownTarget::MissingManifest.into(),
+            UnknownTarget::NotCached.into(),
+            UnknownTarget::OutdatedCache.into(),
+            UnknownTarget::OwnRemote { entry: String::new() }.into(),
+            UnknownTarget::MappedOutside.into(),
             UncheckedCall::IncompleteModule { gaps: gaps(&[]) }.into(),
             UncheckedValues::MissingSubmodule.into(),
             UncheckedInputs::LinkedVariables.into(),

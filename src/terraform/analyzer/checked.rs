@@ -12,6 +12,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::Omissions;
 use crate::languages::Family;
+use crate::sort;
 use crate::span::Span;
 use crate::terraform::deployed;
 use crate::terraform::deployment::orchestrator;
@@ -19,6 +20,7 @@ use crate::terraform::evaluation::{ScenarioResults, evaluated_callers};
 use crate::terraform::model::{Module, ModuleReferences, ModuleSources};
 use crate::terraform::pass::ModuleAnalysis;
 use crate::terraform::typing::ModuleInterface;
+use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -42,7 +44,8 @@ impl Derived for CheckedModule {
             check_callers(&module, files);
         }
 
-        let checked = Self::check_with_relevant_files(&module, &passes, files);
+        let mut checked = Self::check_with_relevant_files(&module, &passes, files);
+        checked.add_mapped_calls(&passes, files);
 
         checked.cache_results_that_need_syntax(&module, files);
         module.release(files);
@@ -107,6 +110,32 @@ impl CheckedModule {
             checked.secrets = Some(typing.secrets.clone());
         }
         checked
+    }
+
+    /// Checks the module again with the modules that the source map gives to its calls. The further diagnostics are
+    /// warnings without fixes, since a checkout may differ from the version that a call names.
+    fn add_mapped_calls(&mut self, passes: &EnabledPasses, files: Files<'_>) {
+        if self.module.mapped_directories(files).is_empty() {
+            return;
+        }
+
+        let mut module = Module::clone(&self.module);
+        module.uses_source_map = true;
+        let mapped = Self::check(&Arc::new(module), passes, files);
+
+        for (member, mapped_member) in self.members.iter_mut().zip(mapped.members) {
+            let sites: HashSet<_> =
+                member.diagnostics.iter().map(|known| (known.lint, known.span)).collect();
+            let new_diagnostics = mapped_member
+                .diagnostics
+                .into_iter()
+                .filter(|diagnostic| !sites.contains(&(diagnostic.lint, diagnostic.span)));
+
+            member.diagnostics.extend(new_diagnostics.map(FullDiagnostic::in_mapped_checkout));
+            sort::by_key(&mut member.diagnostics, |diagnostic| diagnostic.span);
+        }
+        self.omissions = mapped.omissions;
+        self.secrets = mapped.secrets;
     }
 
     /// Computes and caches the other results that need the syntax of a module, before that syntax is freed.

@@ -1,5 +1,6 @@
 //! Editor support for Terraform files: completion, types, hover, symbols and renames.
 
+mod definition;
 mod foreign_names;
 mod inputs;
 mod moved;
@@ -14,6 +15,7 @@ mod symbols;
 mod value_list;
 mod values;
 
+pub(crate) use definition::{definition_in_module, start_of_module};
 pub(crate) use inputs::variables_as_attributes;
 pub(crate) use occurrences::occurrences;
 pub(crate) use owners::{follow_module_step, nearest_module, owning_module};
@@ -22,10 +24,11 @@ pub(crate) use rename::{RenameVerdict, UseSearch};
 use super::analyzer::Terraform;
 use super::deployed::with_added_files;
 use super::grammar;
-use super::model::{Module, Role, SymbolKind, module_directory, module_paths};
+use super::model::{Module, Role, SymbolKind, module_directory};
 use super::typing::{self, ModulePosition};
 use crate::analysis::editor::{
-    CursorBlock, EditorCursor, EditorHint, ForeignNames, LanguageEditor, PluginFunction,
+    CursorBlock, EditorCursor, EditorHint, EditorTarget, ForeignNames, LanguageEditor,
+    PluginFunction,
 };
 use crate::db::Files;
 use crate::id::{FileId, Id};
@@ -56,7 +59,7 @@ impl LanguageEditor for Terraform {
             (_, ["module"], Some(name)) => {
                 let module = module_of(cursor);
                 let call = module.find_by_names(SymbolKind::Module, &[name]);
-                call.and_then(|call| module.call_directory(call, *files).ok())
+                call.and_then(|call| Some(module.locate_call(call, *files).ok()?.directory))
             }
             (_, [.., block_type], Some(label)) => {
                 return items_by_label(block_type, label).unwrap_or_default();
@@ -187,12 +190,12 @@ impl LanguageEditor for Terraform {
         values::hover(cursor).or_else(|| schema_hover::hover(cursor))
     }
 
-    fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-        let mut paths = module_paths(directory, files);
-        paths.retain(|path| Role::of_file(path).is_configuration());
+    fn definition(&self, cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
+        definition::find_definition(cursor)
+    }
 
-        let is_main = |path: &&PathBuf| matches!(Role::of(path), (_, "main"));
-        paths.iter().find(is_main).or(paths.first()).cloned()
+    fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+        definition::main_file(directory, files)
     }
 }
 

@@ -62,8 +62,10 @@ impl SymbolResolver for Terraform {
                 addresses.insert(address.to_string());
             }
 
-            if let Some(child) = module.child_module_of(declaration, files) {
-                for output in child.symbols(SymbolKind::Output) {
+            if declaration.call().is_some()
+                && let Ok(child) = module.locate_call(declaration, files)
+            {
+                for output in files.get::<Module>(&child.directory).symbols(SymbolKind::Output) {
                     addresses.insert(format!("{address}.{}", output.symbol.name()));
                 }
             }

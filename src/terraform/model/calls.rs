@@ -1,12 +1,13 @@
 //! The `module` blocks of a module, and the directories that they run.
 
-use super::installed::RemoteCall;
 use super::{
-    CallDetails, ConstantScope, Declaration, Module, ModuleSource, ModuleSources, VersionText,
+    CallDetails, ConstantScope, Declaration, Module, ModuleSource, ModuleSources, SymbolKind,
+    VersionText,
 };
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
 use crate::id::FileId;
+use crate::terraform::copies::{ModuleLocation, RemoteUser, find_copy, has_source_map};
 use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_GAP, UNKNOWN_TEXT};
 use crate::version::VersionConstraint;
 use std::cell::LazyCell;
@@ -24,23 +25,51 @@ impl Module {
         })
     }
 
-    /// Returns the directory of the module that a call runs, or why it is not known.
+    /// Returns the directory of the module that a call runs, or why it is not known. The source map only counts if the
+    /// module [uses it](Self::uses_source_map).
     pub(crate) fn call_directory(
         &self,
         call: &Declaration,
         files: Files<'_>,
     ) -> Result<PathBuf, UnknownTarget> {
+        let ModuleLocation { directory, is_mapped } = self.locate_call(call, files)?;
+        if is_mapped && !self.uses_source_map {
+            return Err(UnknownTarget::NotInstalled);
+        }
+        Ok(directory)
+    }
+
+    /// Returns the module that a call runs, also if only the source map has it.
+    pub(crate) fn locate_call(
+        &self,
+        call: &Declaration,
+        files: Files<'_>,
+    ) -> Result<ModuleLocation, UnknownTarget> {
         let source = call.source().ok_or(UnknownTarget::ComputedSource)?;
         if let Some(path) = source.local_path() {
             if files.is_in_missing_submodule(&self.directory, Path::new(&*path)) {
                 return Err(UnknownTarget::MissingSubmodule);
             }
-            return files.directory(&self.directory, &*path).ok_or(UnknownTarget::MissingDirectory);
+            let directory = files.directory(&self.directory, &*path);
+            return directory.map(ModuleLocation::exact).ok_or(UnknownTarget::MissingDirectory);
         }
 
-        let version = required_version(call)?;
-        let remote_call = RemoteCall { name: call.symbol.name(), source, version };
-        remote_call.installed_directory(&self.directory, files).ok_or(UnknownTarget::NotInstalled)
+        let user =
+            RemoteUser::Call { name: call.symbol.name(), source, version: required_version(call)? };
+        find_copy(user, &self.directory, files)
+    }
+
+    /// Returns the directories that the source map gives to the calls of this module.
+    pub(crate) fn mapped_directories(&self, files: Files<'_>) -> Vec<PathBuf> {
+        if !has_source_map(&self.directory, files) {
+            return Vec::new();
+        }
+
+        self.symbols(SymbolKind::Module)
+            .filter_map(|call| self.locate_call(call, files).ok())
+            .filter(|location| location.is_mapped)
+            .map(|location| location.directory)
+            .collect()
     }
 
     /// Returns the module that a call runs, if it is local or installed. A caller with `*.tofu` files is

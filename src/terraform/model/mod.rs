@@ -17,7 +17,6 @@ mod files;
 mod gaps;
 mod generated_files;
 mod ignored_files;
-mod installed;
 mod local_calls;
 mod missing_files;
 mod module;
@@ -45,7 +44,6 @@ pub(crate) use directories::{has_configuration, is_hidden_code, module_directory
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
 pub(crate) use files::{FileAudience, FileOrigin, ModuleFile};
 pub(crate) use gaps::ModuleGap;
-pub(crate) use installed::DataDirectory;
 pub(crate) use local_calls::{LocalCalls, local_calls};
 pub(crate) use missing_files::missing_generated_files;
 pub(crate) use module::{Declaration, Module, ToolFlavor};

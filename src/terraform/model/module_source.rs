@@ -120,7 +120,7 @@ impl ModuleSource {
     }
 
     /// Checks whether `recorded`, a source in the manifest `modules.json`, is a spelling of this source.
-    pub(super) fn is_recorded_as(&self, recorded: &str) -> bool {
+    pub(crate) fn is_recorded_as(&self, recorded: &str) -> bool {
         NormalizedSource::of(&self.text) == NormalizedSource::of(recorded)
     }
 }

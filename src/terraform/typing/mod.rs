@@ -134,9 +134,10 @@ impl Typing {
         self.steps_left > 0
     }
 
-    /// Returns the types of a module. They come from the cache, unless Terragrunt adds files to the module.
+    /// Returns the types of a module. They come from the cache, unless Terragrunt adds files to the module, or it
+    /// uses the source map.
     pub(crate) fn of(module: &Arc<Module>, files: Files<'_>) -> Arc<Self> {
-        if module.files.iter().all(ModuleFile::is_own) {
+        if module.files.iter().all(ModuleFile::is_own) && !module.uses_source_map {
             files.get(&module.directory)
         } else {
             Arc::new(inference::infer_module(module, files))

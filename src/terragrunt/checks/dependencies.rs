@@ -15,9 +15,10 @@ use crate::terragrunt::evaluation::{CertainText, native_tree};
 use crate::terragrunt::merge_strategy::may_skip_merge;
 use crate::terragrunt::reads::resolve_config_path;
 use crate::terragrunt::{TerragruntUnit, UNIT_FILE};
-use crate::types::{Type, constant_bool};
+use crate::types::constant_bool;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The units that the unit in a directory certainly depends on.
 #[derive(Default, PartialEq, Eq)]
@@ -129,16 +130,16 @@ fn resolve_units(
     directories
 }
 
-/// Returns the outputs of the dependency with this label as an object, if all their names are known.
-pub(crate) fn dependency_outputs(
+/// Returns the module of the dependency with this label.
+pub(crate) fn dependency_module(
     unit: &TerragruntUnit,
     label: &str,
     files: Files<'_>,
-) -> Option<Type> {
+) -> Option<Arc<UnitModule>> {
     let dependencies = files.get::<UnitDependencies>(&unit.directory);
     let dependency = dependencies
         .targets
         .iter()
         .find(|dependency| dependency.label.as_deref() == Some(label))?;
-    files.get::<UnitModule>(&dependency.directory).outputs.clone()
+    Some(files.get(&dependency.directory))
 }

@@ -1,7 +1,7 @@
 //! Checks references such as `dependency.vpc.outputs.id` against the outputs and the mocks of the dependency.
 
 use super::DEPENDENCY;
-use super::dependencies::dependency_outputs;
+use super::dependencies::dependency_module;
 use super::mocks::MockOutputs;
 use super::references::fitting_names;
 use super::unit_module::type_in_state;
@@ -89,9 +89,12 @@ fn check_output<'a>(
     let unit = unit_configured_by(path, checker.files)?;
 
     let has_only_mocks = mocks.skips_real_outputs;
-    let outputs = match mocks.outputs {
-        Some(mock_outputs) if has_only_mocks => mock_outputs,
-        _ => dependency_outputs(&unit, block.label()?, checker.files)?,
+    let (outputs, module) = match mocks.outputs {
+        Some(mock_outputs) if has_only_mocks => (mock_outputs, None),
+        _ => {
+            let module = dependency_module(&unit, block.label()?, checker.files)?;
+            (module.outputs.clone()?, Some(module))
+        }
     };
 
     // The output exists, and there is no type to return. This saves the search in `runs_in_place`.
@@ -120,6 +123,10 @@ fn check_output<'a>(
 
     let noun = if has_only_mocks { "mock output" } else { "output" };
     let diagnostic = unknown_name(attribute, output.span, noun, output.name, suggestion);
+    let diagnostic = match module {
+        Some(module) => module.qualify(diagnostic),
+        None => diagnostic,
+    };
     problems.push(failure(diagnostic.at_most(severity)));
     None
 }

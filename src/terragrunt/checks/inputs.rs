@@ -1,4 +1,4 @@
-//! Compares the inputs of a unit with the variables of its local module, and reports unknown inputs,
+//! Compares the inputs of a unit with the variables of its module, and reports unknown inputs,
 //! missing inputs and wrong types.
 
 use super::read_inputs::misspelled_inputs;
@@ -7,10 +7,11 @@ use super::unset_variables::find_unset_variables;
 use super::{CHECKED_FILE, input_types, passed_outputs};
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::omission::UncheckedCall;
+use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
 use crate::table_checker::{TableChecker, TableItem};
+use crate::terraform::copies::ModuleLocation;
 use crate::terragrunt::input_keys::InputKeys;
 use crate::terragrunt::merge_strategy::may_merge_deeply;
 use crate::terragrunt::placement::{may_run_in_copy, runs_in_place};
@@ -23,7 +24,9 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
 
-    let Some(module_directory) = unit.module() else { return };
+    let Ok(ModuleLocation { directory: module_directory, .. }) = &unit.locate_module(files) else {
+        return;
+    };
     let module = files.get::<UnitModule>(&unit.directory);
     if !module.is_known() {
         return;
@@ -44,7 +47,10 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
     // This is checked last, since it searches the repository.
     if !diagnostics.is_empty() && runs_in_place(path, files) {
-        checker.report_in(CHECKED_FILE, diagnostics);
+        checker.report_in(
+            CHECKED_FILE,
+            diagnostics.into_iter().map(|diagnostic| module.qualify(diagnostic)),
+        );
     }
 }
 
@@ -108,16 +114,16 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
 
 /// Returns the reason why the inputs in the unit file at `path` are not checked, so that the run can say so.
 /// Returns `None` if they are checked, or if the file is not run as a unit.
-pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<UncheckedCall> {
+pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<OmissionReason> {
     let unit = files.get::<TerragruntUnit>(parent(path));
     let reason = if files.file_type(path).is_json {
-        UncheckedCall::UnitInJson
-    } else if unit.module().is_none() {
-        UncheckedCall::UnknownSourceOfUnit
+        UncheckedCall::UnitInJson.into()
+    } else if let Err(reason) = unit.locate_module(files) {
+        reason
     } else if !files.get::<UnitModule>(&unit.directory).is_known() {
-        UncheckedCall::IncompleteModuleOfUnit
+        UncheckedCall::IncompleteModuleOfUnit.into()
     } else if may_run_in_copy(path, files) {
-        UncheckedCall::CopiedUnit
+        UncheckedCall::CopiedUnit.into()
     } else {
         return None;
     };

@@ -31,7 +31,7 @@ mod unit_failures;
 mod unit_module;
 mod unset_variables;
 
-pub(super) use dependencies::{UnitDependencies, dependency_outputs};
+pub(super) use dependencies::{UnitDependencies, dependency_module};
 pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
 pub(super) use paths::{has_certain_root, is_missing};

@@ -44,7 +44,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
 
         for input in misspelled_inputs(&unit, &unset_variables, files) {
             if input.file == *path {
-                diagnostics.entry(input.span).or_insert_with(|| input.diagnostic());
+                diagnostics.entry(input.span).or_insert_with(|| module.qualify(input.diagnostic()));
             }
         }
     }

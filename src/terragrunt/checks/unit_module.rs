@@ -3,7 +3,9 @@
 //! The unit can add to the interface: it generates files, and copies its own Terraform files into the module.
 
 use crate::db::{Derived, Files};
+use crate::diagnostic::Diagnostic;
 use crate::syntax::comments::without_comments;
+use crate::terraform::copies::ModuleLocation;
 use crate::terraform::deployment::{GeneratedSource, UNKNOWN_NAME};
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{FileDefinitions, Module, ModuleFile, SymbolKind};
@@ -17,9 +19,11 @@ use std::path::Path;
 
 /// The module of the unit in a directory, with the files that the unit adds to it.
 #[derive(Default)]
-pub(super) struct UnitModule {
+pub(crate) struct UnitModule {
+    /// Whether the source map has given the module, so that it may differ from the version that the unit runs.
+    is_mapped: bool,
     /// The outputs as an object. `None` if the name of any variable or output may be unknown.
-    pub(super) outputs: Option<Type>,
+    pub(crate) outputs: Option<Type>,
     pub(super) variables: BTreeSet<String>,
     /// The variables without a default.
     pub(super) required_variables: BTreeSet<String>,
@@ -32,16 +36,26 @@ impl UnitModule {
     pub(super) const fn is_known(&self) -> bool {
         self.outputs.is_some()
     }
+
+    /// Returns a diagnostic that relies on this module, with the doubt that a mapped module needs.
+    pub(super) fn qualify(&self, diagnostic: Diagnostic) -> Diagnostic {
+        if self.is_mapped { diagnostic.in_mapped_checkout() } else { diagnostic }
+    }
 }
 
 impl Derived for UnitModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<TerragruntUnit>(directory);
-        let source = match unit.module() {
-            Some(source) if !unit.may_generate_more => files.get::<Module>(source),
-            _ => return Self::default(),
+        let Ok(ModuleLocation { directory: source_directory, is_mapped }) =
+            unit.locate_module(files)
+        else {
+            return Self::default();
         };
+        if unit.may_generate_more {
+            return Self::default();
+        }
 
+        let source = files.get::<Module>(&source_directory);
         let extended_module = extend_module(&source, &unit, files);
         let module = extended_module.as_ref().unwrap_or(&source);
 
@@ -49,8 +63,9 @@ impl Derived for UnitModule {
             source.may_hide(&["variable", "output"]) || !has_known_interface(module);
         let outputs = if has_unknown_names {
             None
-        } else if extended_module.is_some() {
-            // A file that the unit adds can replace an output, so only the names are known.
+        } else if extended_module.is_some() || is_mapped {
+            // A file that the unit adds can replace an output, and another version can give it another type. So only
+            // the names are known.
             Some(untyped_outputs(module))
         } else {
             Some(typed_outputs(module, &ModuleInterface::of(&source.directory, files)))
@@ -67,7 +82,7 @@ impl Derived for UnitModule {
         }
 
         let variables_in_tfvars = find_tfvars_names(module, directory, files);
-        Self { outputs, variables, required_variables, variables_in_tfvars }
+        Self { is_mapped, outputs, variables, required_variables, variables_in_tfvars }
     }
 }
 

@@ -46,12 +46,14 @@ fn used_paths(path: &Path, unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathB
 
     // The outputs of a dependency come from its module, so the check also depends on its files.
     for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
-        paths.extend(paths_of_unit(&files.get(&dependency.directory)).cloned());
+        paths.extend(paths_of_unit(&files.get(&dependency.directory), files));
     }
-    paths.extend(paths_of_unit(unit).cloned());
+    paths.extend(paths_of_unit(unit, files));
     paths
 }
 
-fn paths_of_unit(unit: &TerragruntUnit) -> impl Iterator<Item = &PathBuf> {
-    unit.configs.iter().chain(&unit.modules).chain(&unit.templates)
+fn paths_of_unit(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
+    let own_paths = unit.configs.iter().chain(&unit.modules).chain(&unit.templates).cloned();
+    let mapped_module = unit.locate_module(files).ok().filter(|module| module.is_mapped);
+    own_paths.chain(mapped_module.map(|module| module.directory)).collect()
 }

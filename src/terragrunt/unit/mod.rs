@@ -12,6 +12,8 @@ pub(super) use source::{SourcePath, evaluate_source};
 
 use super::UNIT_FILE;
 use crate::db::{Derived, Files, Listing, parent};
+use crate::diagnostic::omission::{OmissionReason, UncheckedCall, UnknownTarget};
+use crate::terraform::copies::{ModuleLocation, RemoteUser, find_copy};
 use crate::terraform::deployment::Deployment;
 use crate::text::find_word;
 use module_pattern::ModulePattern;
@@ -32,6 +34,8 @@ pub(crate) struct TerragruntUnit {
     pub(super) has_unknown_include: bool,
     /// Whether its source depends on a condition.
     has_several_sources: bool,
+    /// Its source, if Terragrunt downloads it. With a condition, the only other source is a local module.
+    remote_source: Option<String>,
 }
 
 impl Derived for TerragruntUnit {
@@ -57,6 +61,24 @@ impl TerragruntUnit {
             return None;
         }
         self.modules.first().map(PathBuf::as_path)
+    }
+
+    /// Returns the module against which the inputs of the unit are checked: a local module, or a copy of a remote one.
+    pub(super) fn locate_module(&self, files: Files<'_>) -> Result<ModuleLocation, OmissionReason> {
+        if let Some(module) = self.module() {
+            return Ok(ModuleLocation::exact(module.to_owned()));
+        }
+
+        let source = self.remote_source.as_ref().ok_or(UncheckedCall::UnknownSourceOfUnit)?;
+        let copy = find_copy(RemoteUser::Unit { source }, &self.directory, files);
+        let Some(local_module) = self.modules.first() else { return Ok(copy?) };
+
+        // source = local.is_production ? "github.com/acme/infra//app?ref=v1" : "../../app"
+        match copy {
+            Ok(copy) if copy.directory == *local_module => Ok(copy),
+            Err(hint @ UnknownTarget::OwnRemote { .. }) => Err(hint.into()),
+            _ => Err(UncheckedCall::UnknownSourceOfUnit.into()),
+        }
     }
 
     /// Checks whether a module is one of the unit's sources.

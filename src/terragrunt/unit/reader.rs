@@ -13,7 +13,7 @@
 
 use super::hooks::may_copy_files;
 use super::module_pattern::ModulePattern;
-use super::source::{SourcePath, evaluate_source};
+use super::source::{SourcePath, evaluate_source, is_remote_source};
 use super::{TerragruntUnit, find_unit_file};
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
@@ -34,6 +34,7 @@ pub(super) struct UnitReader<'a> {
     possible_modules: Vec<ModulePattern>,
     has_unknown_include: bool,
     has_several_sources: bool,
+    remote_source: Option<String>,
     files: Files<'a>,
 }
 
@@ -53,6 +54,7 @@ impl UnitReader<'_> {
             possible_modules: Vec::new(),
             has_unknown_include: false,
             has_several_sources: false,
+            remote_source: None,
             files,
         };
 
@@ -66,6 +68,7 @@ impl UnitReader<'_> {
             possible_modules: reader.possible_modules,
             has_unknown_include: reader.has_unknown_include,
             has_several_sources: reader.has_several_sources,
+            remote_source: reader.remote_source,
         }
     }
 
@@ -93,6 +96,12 @@ impl UnitReader<'_> {
         self.has_several_sources = sources.len() > 1;
         for source in &sources {
             self.add_source(source);
+        }
+
+        // The version may be unknown, as in `?ref=${get_env("VERSION")}`. The source map ignores it anyway.
+        let local_count = self.deployment.modules.len();
+        if local_count <= 1 && sources.len() == local_count + 1 {
+            self.remote_source = sources.into_iter().find(|source| is_remote_source(source));
         }
     }
 
@@ -129,6 +138,12 @@ impl UnitReader<'_> {
         self.add_generate_attribute(items, config);
         self.deployment.may_generate_more |=
             items.blocks("terraform", 0).any(|block| may_copy_files(block, config));
+
+        for block in items.blocks("terraform", 0) {
+            let rules = &mut self.deployment.copy_rules;
+            rules.may_add_hidden_files |= block.attribute("include_in_copy").is_some();
+            rules.may_skip_files |= block.attribute("exclude_from_copy").is_some();
+        }
 
         sources
     }

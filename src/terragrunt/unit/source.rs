@@ -2,7 +2,9 @@
 
 use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::Module;
-use crate::terragrunt::evaluation::{PossibleTexts, UnitConfig, native_tree, unknown_texts};
+use crate::terragrunt::evaluation::{
+    PossibleTexts, UNKNOWN, UnitConfig, native_tree, unknown_texts,
+};
 use std::path::Path;
 
 /// Returns the possible values of a `source` attribute.
@@ -49,4 +51,12 @@ impl<'a> SourcePath<'a> {
         let (_, path) = address.split_once("//")?;
         Some(Self::Remote(path))
     }
+}
+
+/// Checks whether a `source` certainly names something that Terragrunt downloads, such as a Git repository.
+pub(super) fn is_remote_source(source: &str) -> bool {
+    let location = source.split('?').next().unwrap_or(source);
+    let is_path = matches!(SourcePath::parse(source), Some(SourcePath::Local(_)))
+        && !location.starts_with("git::");
+    !is_path && !location.contains(UNKNOWN)
 }

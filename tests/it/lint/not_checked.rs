@@ -191,7 +191,7 @@ fn the_summary_counts_what_the_json_output_lists() {
         r#"arguments . ["random_pet.a.colour"] it is not in hashicorp/random"#,
         "file a.hcl [] it looks like HCL 1",
         r#"rules d ["acme_a"] acme/acme: no built-in schema for this provider"#,
-        "module-call u/terragrunt.hcl [] the source of the unit is not one local module",
+        "module-call u/terragrunt.hcl [] the module of the unit is not in `.terragrunt-cache`",
     ];
     assert_eq!(listed.len(), starts.len(), "{listed:#?}");
     assert!(listed.iter().zip(starts).all(|(line, start)| line.starts_with(start)), "{listed:#?}");

@@ -1,4 +1,4 @@
-//! Calls of modules that the real `get` has installed from a Git repository on this machine.
+//! Modules that the real `terraform get` and `terragrunt init` have downloaded from a Git repository on this machine.
 
 use super::{TERRAFORM, TOFU, Tool};
 use crate::helpers::program::{TestDir, finish};
@@ -111,4 +111,30 @@ fn a_call_with_another_ref_is_only_checked_once_that_is_installed() {
     assert_eq!(errors(&root, ".terraform"), ["missing-argument"]);
     write_call("v1", "name = 1");
     assert_eq!(errors(&root, ".terraform"), [""; 0]);
+}
+
+#[test]
+#[ignore = "needs git, terraform and terragrunt"]
+fn a_unit_is_checked_against_the_cache_until_its_ref_changes() {
+    let library = library();
+    let unit = root(&library);
+    unit.write("calls.tf", "");
+    let write_unit = |tag: &str| {
+        let source = format!("git::git@example.test:team/library.git//inner?ref={tag}");
+        let inputs = "inputs = {\n  name = 1\n  sise = 2\n}\n";
+        unit.write(
+            "terragrunt.hcl",
+            format!("terraform {{\n  source = \"{source}\"\n}}\n\n{inputs}"),
+        );
+    };
+    let lint = || unit.rf(&["lint", "--format", "json", "terragrunt.hcl"]).out;
+
+    write_unit("v2");
+    assert!(lint().contains("is not in `.terragrunt-cache`"), "{}", lint());
+
+    Tool("terragrunt").run(&unit, &["init", "--tf-path", "terraform"], "").status(0);
+    assert!(lint().contains("`sise`") && !lint().contains("module-call"), "{}", lint());
+
+    write_unit("v1");
+    assert!(lint().contains("has another version") && !lint().contains("`sise`"), "{}", lint());
 }

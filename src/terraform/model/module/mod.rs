@@ -36,6 +36,9 @@ pub(crate) struct Module {
     pub(crate) is_excerpt: bool,
     /// Whether Terragrunt is known to run it.
     pub(crate) is_deployed: bool,
+    /// Whether its calls lead into the directories of the source map. Only one further check of the module does that,
+    /// so that no fix and no other module relies on a checkout that may differ from the pinned version.
+    pub(crate) uses_source_map: bool,
     /// Whether an override file is broken, so that it may change any declaration.
     pub(super) has_broken_override: bool,
     /// The computed sources that may be local, by the addresses of their calls. Parts of a source can be unknown.

@@ -12,9 +12,10 @@
 //! }
 //! ```
 
-use super::{ModuleDirectories, ModuleSource, callers, reachable_directories};
-use crate::db::{Derived, Files, Listing, SMALL_FILE};
+use crate::db::{AllEntries, Derived, Files, Listing, SMALL_FILE};
+use crate::diagnostic::omission::UnknownTarget;
 use crate::source::absolute;
+use crate::terraform::model::{ModuleDirectories, ModuleSource, callers, reachable_directories};
 use crate::version::{Version, VersionConstraint};
 use foldhash::HashMap;
 use serde::Deserialize;
@@ -37,14 +38,28 @@ pub(super) struct RemoteCall<'a> {
 
 impl RemoteCall<'_> {
     /// Returns the directory that was installed for this call, which is in the module in `caller`.
-    pub(super) fn installed_directory(&self, caller: &Path, files: Files<'_>) -> Option<PathBuf> {
+    pub(super) fn installed_directory(
+        &self,
+        caller: &Path,
+        files: Files<'_>,
+    ) -> Result<PathBuf, UnknownTarget> {
         // The caller's own manifest comes first, since finding other roots searches the repository.
         if let Some(directory) = self.find_in_manifest(caller, caller, files) {
-            return Some(directory);
+            return Ok(directory);
         }
 
         let InstallingRoots { roots } = &*files.get::<InstallingRoots>(caller);
-        roots.iter().find_map(|root| self.find_in_manifest(root, caller, files))
+        if let Some(directory) =
+            roots.iter().find_map(|root| self.find_in_manifest(root, caller, files))
+        {
+            return Ok(directory);
+        }
+
+        let is_lost = |root: &Path| files.get::<ModuleManifest>(root).is_lost;
+        if is_lost(caller) || roots.iter().any(|root| is_lost(root)) {
+            return Err(UnknownTarget::MissingManifest);
+        }
+        Err(UnknownTarget::NotInstalled)
     }
 
     /// Looks this call up in the manifest of the root module in `root`.
@@ -93,6 +108,8 @@ struct ModuleManifest {
     records: HashMap<String, ManifestRecord>,
     /// For the directory of each module, the keys of the calls that lead to it.
     keys: HashMap<PathBuf, Vec<String>>,
+    /// Whether modules were downloaded, but there is no manifest for them.
+    is_lost: bool,
 }
 
 impl Derived for ModuleManifest {
@@ -105,10 +122,22 @@ impl Derived for ModuleManifest {
             return Self::default();
         }
 
-        data_directories(files)
-            .find_map(|data_path| Self::read(root, absolute(root, data_path), files))
-            .unwrap_or_default()
+        let directories: Vec<PathBuf> =
+            data_directories(files).map(|path| absolute(root, path)).collect();
+        let manifest =
+            directories.iter().find_map(|directory| Self::read(root, directory.clone(), files));
+        manifest.unwrap_or_else(|| Self {
+            is_lost: directories.iter().any(|directory| has_downloads_only(directory, files)),
+            ..Self::default()
+        })
     }
+}
+
+/// Checks whether a data directory has downloaded modules, but no `modules.json`.
+fn has_downloads_only(data_directory: &Path, files: Files<'_>) -> bool {
+    let Some(modules) = files.directory(data_directory, "modules") else { return false };
+    let AllEntries(entries) = &*files.get::<AllEntries>(&modules);
+    !entries.is_empty() && files.file(&modules, "modules.json").is_none()
 }
 
 impl ModuleManifest {
@@ -161,8 +190,11 @@ impl Derived for InstallingRoots {
             }
         };
 
-        let has_manifest = |root: &PathBuf| !files.get::<ModuleManifest>(root).records.is_empty();
-        Self { roots: roots.into_iter().filter(has_manifest).collect() }
+        let has_modules = |root: &PathBuf| {
+            let manifest = files.get::<ModuleManifest>(root);
+            manifest.is_lost || !manifest.records.is_empty()
+        };
+        Self { roots: roots.into_iter().filter(has_modules).collect() }
     }
 }
 

@@ -44,7 +44,7 @@ pub use crate::lint::settings::LintOverrides;
 pub use discovery::error::Problem;
 pub use discovery::{discover, error as discovery_error};
 pub use editor::FileOccurrences;
-pub(crate) use editor::RenameEdits;
+pub(crate) use editor::{CausedDiagnostic, FileEdits};
 pub use file::FileDiagnostics;
 pub(crate) use file::FullDiagnostics;
 pub use fix::migrate::{Conflict, Migrated, Migration};

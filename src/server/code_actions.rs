@@ -4,12 +4,14 @@
 //! action as a [`DocumentChange`], and [`resolve`] computes the edits of the chosen action. A client that
 //! cannot ask for them later gets all edits at once.
 
+use super::declarations::MissingDeclaration;
 use super::dispatch::RequestError;
 use super::required;
 use super::session::{DocumentContext, Session};
 use crate::diagnostic::edit::{Fix, Safety, apply};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
+use crate::project::FileEdits;
 use crate::span::Span;
 use gen_lsp_types::{
     CodeAction, CodeActionKind, CodeActionParams, CodeActionResponse, TextDocumentIdentifier,
@@ -89,6 +91,8 @@ enum DocumentChange {
     Fix(DiagnosticId),
     /// Adds what is missing in the block of a diagnostic.
     AddRequired(DiagnosticId),
+    /// Declares the variable or the local value that a diagnostic misses.
+    Declare(DiagnosticId),
     /// Suppresses one diagnostic.
     Allow(DiagnosticId),
     /// Applies all fixes of a lint in the file.
@@ -169,6 +173,7 @@ fn quick_fixes(
             menu.add_fix(&target, fix);
         }
         menu.add_required_items(document, &target);
+        menu.add_declaration(document, &target);
         menu.add_suppression(&target);
     }
 
@@ -264,6 +269,17 @@ impl QuickFixMenu {
         self.single_fixes.push(target.menu_entry(capitalized(&fix.message), change));
     }
 
+    /// Adds the action that declares a missing name. One action is enough for all uses of the name.
+    fn add_declaration(&mut self, document: &DocumentContext<'_>, target: &QuickFixTarget<'_>) {
+        let Some(declaration) = MissingDeclaration::of(document, target.diagnostic) else { return };
+
+        let title = declaration.title();
+        if self.single_fixes.iter().all(|entry| entry.action.title != title) {
+            let change = DocumentChange::Declare(target.id.clone());
+            self.single_fixes.push(target.menu_entry(title, change));
+        }
+    }
+
     fn add_suppression(&mut self, target: &QuickFixTarget<'_>) {
         if is_syntax_error(target.diagnostic) {
             return;
@@ -302,6 +318,10 @@ fn workspace_edit(session: &mut Session, data: &ActionData) -> Option<WorkspaceE
             let fix = required::fix(&document, &diagnostic)?;
             document.project.with_fix(path, &diagnostic.fix(fix))?
         }
+        DocumentChange::Declare(id) => {
+            let declaration = MissingDeclaration::of(&document, &id.find(&document)?)?;
+            return declaration_edit(&document, &declaration);
+        }
         DocumentChange::Allow(id) => {
             let suppression = document.project.suppression(path, &id.find(&document)?)?;
             apply(document.text, &[suppression])?
@@ -315,6 +335,19 @@ fn workspace_edit(session: &mut Session, data: &ActionData) -> Option<WorkspaceE
 
     let edits = document.positions.edits_to(&new_text);
     let changes = HashMap::from([(data.document.uri.clone(), edits)]);
+    Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() })
+}
+
+/// Returns the edits that add a declaration. Its file is formatted if it was before.
+fn declaration_edit(
+    document: &DocumentContext<'_>,
+    declaration: &MissingDeclaration,
+) -> Option<WorkspaceEdit> {
+    let FileEdits { path, text, edits } = declaration.edits(document);
+    let new_text = document.project.with_edits(&path, &text, &edits)?;
+
+    let edits = document.view.positions(&text).edits_to(&new_text);
+    let changes = HashMap::from([(document.view.uri(&path)?, edits)]);
     Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() })
 }
 

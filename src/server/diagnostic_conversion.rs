@@ -6,6 +6,7 @@ use super::session::SessionView;
 use crate::config::ConfigError;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::lint::{Group, LintDeclaration, LintTopic};
+use crate::project::CausedDiagnostic;
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
 };
@@ -39,6 +40,33 @@ impl SessionView<'_> {
             related_information: if related.is_empty() { None } else { Some(related) },
             data: None,
         }
+    }
+
+    /// Converts a diagnostic of another file, so that it is shown at its cause. `positions` are those of the cause.
+    pub(super) fn at_cause(
+        self,
+        caused: &CausedDiagnostic<'_>,
+        positions: &PositionIndex<'_>,
+    ) -> Option<gen_lsp_types::Diagnostic> {
+        let CausedDiagnostic { cause, level, diagnostic, path, text } = caused;
+        let original = self.diagnostic(path, &self.positions(text), *level, diagnostic);
+
+        let file_name = path.file_name()?.display();
+        let line = original.range.start.line + 1;
+        let location = Location { uri: self.uri(path)?, range: original.range };
+        let effect =
+            DiagnosticRelatedInformation { location, message: "the value is used here".to_owned() };
+
+        Some(gen_lsp_types::Diagnostic {
+            range: positions.range(*cause),
+            message: Message::String(format!(
+                "in `{file_name}:{line}`: {}",
+                full_message(diagnostic)
+            )),
+            related_information: Some(vec![effect]),
+            tags: None,
+            ..original
+        })
     }
 
     /// Converts a related location of a diagnostic in the file at `path`.

@@ -142,6 +142,11 @@ impl Session {
         if is_open || self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
             diagnostics.extend(self.lint_diagnostics(path));
         }
+        if let Some(document) = document
+            && self.client.options.diagnostic_mode == DiagnosticMode::OpenFilesOnly
+        {
+            diagnostics.extend(self.caused_in_closed_files(path, &document.text));
+        }
 
         PublishedDiagnostics { version: document.map(|document| document.version), diagnostics }
     }
@@ -164,6 +169,21 @@ impl Session {
             .chain(warnings)
             .take(MAX_DIAGNOSTICS)
             .map(|(level, diagnostic)| view.diagnostic(path, &positions, *level, diagnostic))
+            .collect()
+    }
+
+    /// Returns the mistakes that the variable file at `path` causes in closed files, where nobody would see them.
+    fn caused_in_closed_files(&self, path: &Path, text: &str) -> Vec<gen_lsp_types::Diagnostic> {
+        let Some(index) = self.folder_index(path) else { return Vec::new() };
+        let view = self.view();
+        let positions = view.positions(text);
+
+        let caused = self.folders[index].project.diagnostics_caused_by(path);
+        caused
+            .iter()
+            .filter(|caused| !self.documents.contains_key(caused.path))
+            .take(MAX_DIAGNOSTICS)
+            .filter_map(|caused| view.at_cause(caused, &positions))
             .collect()
     }
 

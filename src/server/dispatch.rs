@@ -2,7 +2,7 @@
 
 use super::session::Session;
 use super::{
-    code_actions, completion, formatting, hover, inlay_hints, links, navigation, pages,
+    code_actions, completion, definition, formatting, hover, inlay_hints, links, navigation, pages,
     semantic_tokens, signatures, structure, symbols, sync,
 };
 use gen_lsp_types::{
@@ -32,7 +32,7 @@ pub(super) fn answer(session: &mut Session, request: Request) -> Response {
         .on::<InlayHintRequest>(inlay_hints::hints)
         .on::<CompletionRequest>(completion::complete)
         .on::<SignatureHelpRequest>(signatures::help)
-        .on::<DefinitionRequest>(navigation::definition)
+        .on::<DefinitionRequest>(definition::definition)
         .on::<ReferencesRequest>(navigation::references)
         .on::<DocumentHighlightRequest>(navigation::highlights)
         .on_fallible::<PrepareRenameRequest>(navigation::prepare_rename)

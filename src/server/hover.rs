@@ -11,7 +11,7 @@ use crate::schema::{Attribute, Block, ExampleSyntax, Item, SchemaItemKind, Value
 use crate::span::Span;
 use crate::types::{Marks, Type};
 use definition::describe_symbol;
-use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
+use gen_lsp_types::{Contents, Hover, HoverParams};
 
 /// Maximum number of characters of a type or a default that are shown.
 const MAX_LENGTH: usize = 1000;
@@ -35,7 +35,7 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
     }
     let HoverText { markdown, span } = hover_text?;
 
-    let markup = MarkupContent { kind: MarkupKind::Markdown, value: markdown };
+    let markup = document.view.client.hover_format.convert(markdown);
     let range = document.positions.range(span);
     Some(Hover { contents: Contents::MarkupContent(markup), range: Some(range) })
 }

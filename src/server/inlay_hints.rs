@@ -1,11 +1,12 @@
 //! Inlay hints: the values that the known inputs give to arguments.
 
+use super::markup::DocsFormat;
 use super::options::ServerFeature;
 use super::positions::PositionIndex;
 use super::session::Session;
 use crate::analysis::editor::EditorHint;
 use crate::span::Span;
-use gen_lsp_types::{InlayHint, InlayHintParams, Label, MarkupContent, MarkupKind, Tooltip};
+use gen_lsp_types::{InlayHint, InlayHintParams, Label, Tooltip};
 use lsp_server::Request;
 use std::path::PathBuf;
 
@@ -20,11 +21,12 @@ pub(super) fn hints(session: &mut Session, params: &InlayHintParams) -> Option<V
 
     let (editor, cursor) = document.project.cursor(&document.path, 0, Vec::new());
     let hints = editor.hints(&cursor, range, environment);
-    Some(hints.into_iter().map(|hint| convert(hint, positions)).collect())
+    let format = document.view.client.hover_format;
+    Some(hints.into_iter().map(|hint| convert(hint, positions, format)).collect())
 }
 
-fn convert(hint: EditorHint, positions: &PositionIndex<'_>) -> InlayHint {
-    let tooltip = MarkupContent { kind: MarkupKind::Markdown, value: hint.tooltip };
+fn convert(hint: EditorHint, positions: &PositionIndex<'_>, format: DocsFormat) -> InlayHint {
+    let tooltip = format.convert(hint.tooltip);
     InlayHint {
         position: positions.position(hint.offset),
         label: Label::String(hint.label),

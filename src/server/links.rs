@@ -4,9 +4,7 @@ use super::session::{DocumentContext, Session};
 use super::syntax::DocumentSyntax;
 use crate::source::absolute;
 use crate::span::Span;
-use gen_lsp_types::{
-    DocumentLink, DocumentLinkParams, Location, Range, TextDocumentPositionParams,
-};
+use gen_lsp_types::{DocumentLink, DocumentLinkParams, Location, Range};
 use std::path::{Path, PathBuf};
 
 /// Returns the links of a document.
@@ -24,15 +22,9 @@ pub(super) fn links(
     Some(links.collect())
 }
 
-/// Returns the start of the file that the link at a position refers to.
-pub(super) fn target_at(
-    session: &mut Session,
-    params: &TextDocumentPositionParams,
-) -> Option<Location> {
-    let document = session.document(&params.text_document)?;
-    let offset = document.positions.offset(params.position);
-
-    let link = find_links(&document).into_iter().find(|link| link.span.reaches(offset))?;
+/// Returns the start of the file that the link at `offset` refers to.
+pub(super) fn target_at(document: &DocumentContext<'_>, offset: usize) -> Option<Location> {
+    let link = find_links(document).into_iter().find(|link| link.span.reaches(offset))?;
     Some(Location { uri: document.view.uri(&link.target)?, range: Range::default() })
 }
 

@@ -10,6 +10,8 @@
 mod code_actions;
 mod completion;
 mod cursor_context;
+mod declarations;
+mod definition;
 mod diagnostic_conversion;
 mod diagnostics;
 mod dispatch;
@@ -18,6 +20,7 @@ mod hover;
 mod inlay_hints;
 mod links;
 mod loops;
+mod markup;
 mod navigation;
 mod options;
 mod pages;

@@ -1,4 +1,4 @@
-//! Requests about the symbol at a position: definition, references, highlights and renaming.
+//! Requests about the symbol at a position: references, highlights and renaming.
 //!
 //! The project knows all symbols except the variables of loops, such as `user` in
 //! `[for user in var.users : user.name]`. Each request therefore asks [`LoopScopes`] first.
@@ -6,38 +6,26 @@
 use super::dispatch::RequestError;
 use super::loops::LoopScopes;
 use super::session::{DocumentContext, Session, SessionView};
+use super::sync;
 use super::syntax::DocumentSyntax;
-use super::{links, sync};
 use crate::diagnostic::edit::Edit;
-use crate::project::{FileOccurrences, RenameEdits};
+use crate::project::{FileEdits, FileOccurrences};
 use crate::symbol::{Occurrence, Role, Symbol};
 use gen_lsp_types::{
-    Definition, DefinitionParams, DefinitionResponse, DocumentHighlight, DocumentHighlightKind,
-    DocumentHighlightParams, Location, PrepareRenameParams, PrepareRenamePlaceholder,
-    PrepareRenameResult, Range, ReferenceParams, RenameParams, TextDocumentPositionParams,
-    WorkspaceEdit,
+    DocumentHighlight, DocumentHighlightKind, DocumentHighlightParams, Location,
+    PrepareRenameParams, PrepareRenamePlaceholder, PrepareRenameResult, Range, ReferenceParams,
+    RenameParams, WorkspaceEdit,
 };
 use std::collections::HashMap;
-
-/// Returns the definitions of a symbol, or the file that a link refers to.
-pub(super) fn definition(
-    session: &mut Session,
-    params: &DefinitionParams,
-) -> Option<DefinitionResponse> {
-    let params = &params.text_document_position_params;
-    let locations = match SymbolAtCursor::find(session, params, SymbolSearch::Definitions) {
-        Some(symbol) => symbol.definitions(),
-        None => vec![links::target_at(session, params)?],
-    };
-    Some(DefinitionResponse::Definition(Definition::LocationList(locations)))
-}
 
 /// Returns all places that refer to a symbol.
 pub(super) fn references(session: &mut Session, params: &ReferenceParams) -> Option<Vec<Location>> {
     let includes_definitions = params.context.include_declaration;
     let params = &params.text_document_position_params;
+    let document = session.checked_document(&params.text_document)?;
+    let offset = document.positions.offset(params.position);
 
-    let symbol = SymbolAtCursor::find(session, params, SymbolSearch::AllOccurrences)?;
+    let symbol = SymbolAtCursor::find(&document, offset, SymbolSearch::AllOccurrences)?;
     Some(symbol.locations(|role| includes_definitions || !matches!(role, Role::Definition(_))))
 }
 
@@ -73,7 +61,9 @@ pub(super) fn prepare_rename(
     params: &PrepareRenameParams,
 ) -> Result<Option<PrepareRenameResult>, RequestError> {
     let params = &params.text_document_position_params;
-    let Some(target) = SymbolAtCursor::find(session, params, SymbolSearch::Definitions) else {
+    let Some(document) = session.checked_document(&params.text_document) else { return Ok(None) };
+    let offset = document.positions.offset(params.position);
+    let Some(target) = SymbolAtCursor::find(&document, offset, SymbolSearch::Definitions) else {
         return Ok(None);
     };
 
@@ -106,7 +96,7 @@ pub(super) fn rename(
     }
 
     let mut changes = HashMap::new();
-    for RenameEdits { path, text, edits } in files {
+    for FileEdits { path, text, edits } in files {
         let Some(uri) = document.view.uri(&path) else {
             return Err(RequestError::failed(format!("cannot edit `{}`", path.display())));
         };
@@ -121,7 +111,7 @@ fn rename_edits(
     document: &DocumentContext<'_>,
     offset: usize,
     new_name: &str,
-) -> Result<Vec<RenameEdits>, String> {
+) -> Result<Vec<FileEdits>, String> {
     let DocumentContext { project, path, text, .. } = document;
 
     let syntax = DocumentSyntax::or_empty(document);
@@ -131,7 +121,7 @@ fn rename_edits(
         if edits.is_empty() {
             return Ok(Vec::new());
         }
-        return Ok(vec![RenameEdits { path: path.clone(), text: (*text).into(), edits }]);
+        return Ok(vec![FileEdits { path: path.clone(), text: (*text).into(), edits }]);
     }
 
     let Some(Occurrence { symbol, .. }) = project.symbol_at(path, text, offset) else {
@@ -173,13 +163,13 @@ fn loop_variable_occurrences(
 
 /// What a request needs to know about a symbol from the files of the project.
 #[derive(Clone, Copy)]
-enum SymbolSearch {
+pub(super) enum SymbolSearch {
     Definitions,
     AllOccurrences,
 }
 
 /// A symbol at a position, with its occurrences.
-struct SymbolAtCursor<'s> {
+pub(super) struct SymbolAtCursor<'s> {
     symbol: Symbol,
     /// The range of the name at the position.
     range: Range,
@@ -189,28 +179,27 @@ struct SymbolAtCursor<'s> {
 }
 
 impl<'s> SymbolAtCursor<'s> {
-    /// Returns the symbol at a position, with the occurrences that `search` finds in the project.
-    fn find(
-        session: &'s mut Session,
-        params: &TextDocumentPositionParams,
+    /// Returns the symbol at `offset`, with the occurrences that `search` finds in the project.
+    pub(super) fn find(
+        document: &DocumentContext<'s>,
+        offset: usize,
         search: SymbolSearch,
     ) -> Option<Self> {
-        let document = session.checked_document(&params.text_document)?;
-        let offset = document.positions.offset(params.position);
-        let loop_occurrences = loop_variable_occurrences(&document, offset);
-        let DocumentContext { path, text, positions, project, view } = document;
+        let DocumentContext { path, text, positions, project, .. } = document;
+        let view = document.view;
 
-        if let Some(occurrences) = loop_occurrences {
+        if let Some(occurrences) = loop_variable_occurrences(document, offset) {
             let Occurrence { symbol, name, .. } =
                 occurrences.iter().find(|occurrence| occurrence.name.reaches(offset))?.clone();
-            let files = vec![FileOccurrences { path, text: text.to_owned(), occurrences }];
+            let files =
+                vec![FileOccurrences { path: path.clone(), text: (*text).to_owned(), occurrences }];
             return Some(Self { symbol, range: positions.range(name), files, view });
         }
 
-        let Occurrence { symbol, name, .. } = project.symbol_at(&path, text, offset)?;
+        let Occurrence { symbol, name, .. } = project.symbol_at(path, text, offset)?;
         let files = match search {
-            SymbolSearch::Definitions => project.definitions_of(&path, &symbol),
-            SymbolSearch::AllOccurrences => project.occurrences(&path, &symbol),
+            SymbolSearch::Definitions => project.definitions_of(path, &symbol),
+            SymbolSearch::AllOccurrences => project.occurrences(path, &symbol),
         };
         Some(Self { symbol, range: positions.range(name), files: files.unwrap_or_default(), view })
     }
@@ -231,7 +220,7 @@ impl<'s> SymbolAtCursor<'s> {
     }
 
     /// Returns the definitions, or else the places that introduce the symbol.
-    fn definitions(&self) -> Vec<Location> {
+    pub(super) fn definitions(&self) -> Vec<Location> {
         let definitions = self.locations(|role| matches!(role, Role::Definition(_)));
         if definitions.is_empty() {
             return self.locations(|role| matches!(role, Role::Introduction(_)));

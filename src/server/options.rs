@@ -1,13 +1,14 @@
 //! What the client can do and wants: initialization options and capabilities.
 
 use super::code_actions::FIX_ALL;
+use super::markup::DocsFormat;
 use super::positions::PositionEncoding;
 use super::{pages, semantic_tokens};
 use gen_lsp_types::{
     CodeActionKind, PositionEncodingKind, TextDocumentSyncKind, Uri, WorkspaceFolder,
 };
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use std::collections::HashMap;
 use std::path::PathBuf;
 
@@ -58,6 +59,27 @@ pub(super) struct InitializationOptions {
 }
 
 impl InitializationOptions {
+    /// Returns the valid options, and an error for each other option.
+    fn read(json: &Value) -> (Self, Vec<String>) {
+        let entries = match json {
+            Value::Object(entries) => entries,
+            // Lua sends an empty table as an empty list.
+            Value::Array(elements) if elements.is_empty() => return Default::default(),
+            Value::Null => return Default::default(),
+            _ => return (Self::default(), vec!["expected an object".to_owned()]),
+        };
+
+        let mut valid_entries = Map::new();
+        let mut errors = Vec::new();
+        for (name, value) in entries.iter().filter(|(_, value)| !value.is_null()) {
+            match Self::deserialize(json!({ name: value })) {
+                Ok(_) => valid_entries.extend([(name.clone(), value.clone())]),
+                Err(error) => errors.push(format!("`{name}`: {error}")),
+            }
+        }
+        (Self::deserialize(valid_entries).unwrap_or_default(), errors)
+    }
+
     pub(super) fn is_enabled(&self, feature: ServerFeature) -> bool {
         match self.features.get(&feature) {
             Some(&is_enabled) => is_enabled,
@@ -76,7 +98,8 @@ impl InitializationOptions {
 #[serde(rename_all = "camelCase")]
 pub(super) struct InitializeParams {
     capabilities: Value,
-    initialization_options: Option<Value>,
+    #[serde(default)]
+    initialization_options: Value,
     pub(super) workspace_folders: Option<Vec<WorkspaceFolder>>,
     /// Clients without workspace folders only send this.
     pub(super) root_uri: Option<Uri>,
@@ -87,9 +110,11 @@ pub(super) struct InitializeParams {
 #[expect(clippy::struct_excessive_bools, reason = "clients support any combination")]
 pub(super) struct ClientInfo {
     pub(super) options: InitializationOptions,
-    /// The error in the initialization options.
-    pub(super) options_error: Option<String>,
+    /// The errors in the initialization options.
+    pub(super) option_errors: Vec<String>,
     pub(super) encoding: PositionEncoding,
+    pub(super) hover_format: DocsFormat,
+    pub(super) completion_format: DocsFormat,
     /// Whether the edits of code actions can be requested later.
     pub(super) resolves_edits: bool,
     /// Whether the server can ask for notifications about changed files.
@@ -107,15 +132,8 @@ pub(super) struct ClientInfo {
 }
 
 impl ClientInfo {
-    /// Reads the parameters of `initialize`. If the initialization options are invalid, the defaults
-    /// apply.
     pub(super) fn new(params: &InitializeParams) -> Self {
-        let options = params.initialization_options.clone();
-        let (options, options_error) = match options.map(serde_json::from_value) {
-            None => (InitializationOptions::default(), None),
-            Some(Ok(options)) => (options, None),
-            Some(Err(error)) => (InitializationOptions::default(), Some(error.to_string())),
-        };
+        let (options, option_errors) = InitializationOptions::read(&params.initialization_options);
 
         let capability = |path| params.capabilities.pointer(path).unwrap_or(&Value::Null);
         let supports = |path| capability(path) == true;
@@ -131,13 +149,17 @@ impl ClientInfo {
             refreshes_hints: supports("/workspace/inlayHint/refreshSupport"),
             prepares_rename: supports("/textDocument/rename/prepareSupport"),
             encoding: PositionEncoding::choose(&encodings.unwrap_or_default()),
+            hover_format: DocsFormat::choose(capability("/textDocument/hover/contentFormat")),
+            completion_format: DocsFormat::choose(capability(
+                "/textDocument/completion/completionItem/documentationFormat",
+            )),
             resolves_edits: lazy_properties
                 .is_some_and(|properties| properties.contains(&"edit".into())),
             has_snippets: supports("/textDocument/completion/completionItem/snippetSupport"),
             watches_files: supports("/workspace/didChangeWatchedFiles/dynamicRegistration"),
             shows_pages: capability("/workspace/textDocumentContent").is_object(),
             options,
-            options_error,
+            option_errors,
         }
     }
 

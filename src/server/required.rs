@@ -6,7 +6,7 @@ use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::messages::{missing_attribute, too_few_blocks};
+use crate::messages::{missing_argument, missing_attribute, too_few_blocks};
 use crate::schema::types::Type;
 use crate::schema::{Item, Labels};
 use crate::sort;
@@ -15,7 +15,8 @@ use crate::span::Span;
 /// Returns the fix for a diagnostic about something that is missing in a block.
 pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
     let is_about_missing_item =
-        [missing_attribute::NAME, too_few_blocks::NAME].contains(&diagnostic.lint);
+        [missing_argument::NAME, missing_attribute::NAME, too_few_blocks::NAME]
+            .contains(&diagnostic.lint);
     if !is_about_missing_item || diagnostic.fix.is_some() {
         return None;
     }
@@ -37,7 +38,7 @@ pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Op
 }
 
 /// Returns the span between the braces of a block, unless the block is not closed.
-fn body_span(syntax: &DocumentSyntax<'_>, block: usize) -> Option<Span> {
+pub(super) fn body_span(syntax: &DocumentSyntax<'_>, block: usize) -> Option<Span> {
     let block = syntax.item(block);
     let start = syntax.tokens()[block.brace?].span.end as usize;
     let body = syntax.text.get(start..syntax.span(block).end as usize)?.strip_suffix('}')?;
@@ -54,7 +55,7 @@ fn has_item(syntax: &DocumentSyntax<'_>, block: usize, name: &str) -> bool {
 }
 
 /// Returns the edits that add each of `new_items` on its own line, at the end of the `body` of a block.
-fn append_items(
+pub(super) fn append_items(
     syntax: &DocumentSyntax<'_>,
     block: usize,
     body: Span,

@@ -59,8 +59,9 @@ impl Session {
             next_poll: Instant::now(),
         };
 
-        if let Some(error) = &session.client.options_error {
-            session.warn(format!("rf: invalid initialization options: {error}"));
+        if !session.client.option_errors.is_empty() {
+            let errors = session.client.option_errors.join("; ");
+            session.warn(format!("rf: invalid initialization options are ignored: {errors}"));
         }
 
         // A client without workspace folders only sends its root.

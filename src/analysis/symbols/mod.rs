@@ -84,7 +84,7 @@ pub(crate) fn home(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Pat
 }
 
 /// Returns the files of the unit of the file at `path`.
-fn unit_members(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+pub(crate) fn unit_members(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
     if let Some(analyzer) = files.engine().analyzer(path, files)
         && let Some(unit) = analyzer.unit_of(path, files)
     {

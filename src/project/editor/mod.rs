@@ -1,11 +1,13 @@
 //! Operations on single files that editors need: opening a file while the project is open, and getting its
 //! diagnostics, fixes, formatted text and schema.
 
+mod causes;
 mod symbols;
 mod watch;
 
+pub(crate) use causes::CausedDiagnostic;
+pub(crate) use symbols::FileEdits;
 pub use symbols::FileOccurrences;
-pub(crate) use symbols::RenameEdits;
 
 use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
@@ -17,7 +19,7 @@ use crate::analysis::Analyzer;
 use crate::analysis::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
 use crate::config::{FILE_NAME, FmtSettings, FmtStyle, SortedBlockTypes};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Safety};
+use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::{FileType, is_template};
 use crate::lint::fix::apply_fixes;
@@ -144,6 +146,12 @@ impl Project {
         let text = file.text()?;
         let fixed = apply_fixes(text, [diagnostic], Safety::Unsafe)?;
         Some(format_fixed(file, FixFormatting::IfFormatted { original: text }, fixed.text))
+    }
+
+    /// Returns the `text` of the file at `path` after some edits. It is formatted if it was before.
+    pub(crate) fn with_edits(&self, path: &Path, text: &str, edits: &[Edit]) -> Option<String> {
+        let formatting = FixFormatting::IfFormatted { original: text };
+        Some(format_fixed(self.file_at(path)?, formatting, apply(text, edits)?))
     }
 
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at

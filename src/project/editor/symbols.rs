@@ -1,6 +1,6 @@
 //! The requests of an editor about symbols: their definitions, their references, and renaming them.
 
-use crate::analysis::symbols::{SymbolRename, SymbolUses, home, occurrences};
+use crate::analysis::symbols::{SymbolRename, SymbolUses, home, occurrences, unit_members};
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::Edit;
 use crate::project::{Project, analyzers};
@@ -19,8 +19,8 @@ pub struct FileOccurrences {
     pub occurrences: Vec<Occurrence>,
 }
 
-/// The edits of a rename in one file.
-pub(crate) struct RenameEdits {
+/// The edits of a rename or a quick fix in one file.
+pub(crate) struct FileEdits {
     pub(crate) path: PathBuf,
     pub(crate) text: Arc<str>,
     pub(crate) edits: Vec<Edit>,
@@ -78,14 +78,14 @@ impl Project {
         path: &Path,
         symbol: &Symbol,
         name: &str,
-    ) -> Result<Vec<RenameEdits>, String> {
+    ) -> Result<Vec<FileEdits>, String> {
         let files = self.workspace.files();
         let rename = SymbolRename::new(&self.workspace.key(path), symbol, name, files)?;
 
         let mut edited_files = Vec::new();
         for (path, edits) in rename.finish(files)? {
             let text = files.text(&path).unwrap_or_default();
-            edited_files.push(RenameEdits { path: self.display_path(&path), text, edits });
+            edited_files.push(FileEdits { path: self.display_path(&path), text, edits });
         }
         Ok(edited_files)
     }
@@ -107,6 +107,38 @@ impl Project {
         let key = self.workspace.key(path);
         let uses = SymbolUses::find_definitions(&key, symbol, self.workspace.files())?;
         Some(self.group_by_file(uses))
+    }
+
+    /// Returns the path and the text of the file in which a new `symbol` of the file at `path` would have the most
+    /// definitions of its kind beside it, such as `variables.tf`.
+    pub(crate) fn file_with_most_definitions(
+        &self,
+        path: &Path,
+        symbol: &Symbol,
+    ) -> Option<(PathBuf, Arc<str>)> {
+        let files = self.workspace.files();
+        let count_definitions = |member: &Path| {
+            let is_of_kind = |occurrence: &&Occurrence| {
+                matches!(occurrence.role, Role::Definition(_))
+                    && occurrence.symbol.kind == symbol.kind
+            };
+            occurrences(member, files).iter().filter(is_of_kind).count()
+        };
+
+        // A file with symlinks also belongs to other units, which do not need the symbol.
+        let is_editable = |member: &PathBuf| {
+            self.file_at(member)
+                .is_some_and(|file| file.is_requested() && !file.entry.file_type.is_json)
+                && files.aliases(member).len() == 1
+        };
+
+        let (_, member) = unit_members(&self.workspace.key(path), files)
+            .into_iter()
+            .filter(is_editable)
+            .map(|member| (count_definitions(&member), member))
+            .filter(|(count, _)| *count > 0)
+            .max()?;
+        Some((self.display_path(&member), files.text(&member)?))
     }
 
     /// Returns the definitions of all symbols whose names contain `query`, ignoring case.
@@ -157,7 +189,7 @@ impl Project {
 
     /// Returns the path under which the user sees the file at `real`, a path without symlinks. If an editor
     /// has opened the file through a symlink, this is the path that the editor uses.
-    fn display_path(&self, real: &Path) -> PathBuf {
+    pub(crate) fn display_path(&self, real: &Path) -> PathBuf {
         match self.opened_as.get(real) {
             Some(path) => path.clone(),
             None => self.workspace.files().shown(real).to_owned(),

@@ -5,6 +5,7 @@ mod items;
 mod values;
 
 use super::cursor_context::CursorContext;
+use super::markup::DocsFormat;
 use super::session::Session;
 use super::syntax::DocumentSyntax;
 use crate::analysis::editor::ForeignNames;
@@ -13,8 +14,7 @@ use crate::sort;
 use crate::span::Span;
 use gen_lsp_types::{
     CompletionItem, CompletionItemKind, CompletionItemTag, CompletionItemTextEdit,
-    CompletionParams, CompletionResponse, Documentation, InsertTextFormat, MarkupContent,
-    MarkupKind, Range, TextEdit,
+    CompletionParams, CompletionResponse, Documentation, InsertTextFormat, Range, TextEdit,
 };
 
 /// Returns what can be written at a position.
@@ -37,7 +37,9 @@ pub(super) fn complete(
     let items = candidates
         .into_iter()
         .enumerate()
-        .map(|(rank, candidate)| candidate.into_item(rank, range))
+        .map(|(rank, candidate)| {
+            candidate.into_item(rank, range, document.view.client.completion_format)
+        })
         .collect();
     Some(CompletionResponse::CompletionItemList(items))
 }
@@ -172,9 +174,9 @@ impl Completion {
     }
 
     /// Converts the completion to an item that replaces `range`. `rank` is its position in the list.
-    fn into_item(self, rank: usize, range: Range) -> CompletionItem {
+    fn into_item(self, rank: usize, range: Range, docs_format: DocsFormat) -> CompletionItem {
         let edit = TextEdit { range, new_text: self.text };
-        let docs = self.docs.map(|value| MarkupContent { kind: MarkupKind::Markdown, value });
+        let docs = self.docs.map(|markdown| docs_format.convert(markdown));
 
         CompletionItem {
             label: self.label.clone(),

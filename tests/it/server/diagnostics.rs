@@ -129,3 +129,23 @@ fn excluded_files_have_no_diagnostics_and_are_not_formatted() {
     assert!(format("a.hcl").is_array());
     assert!(format("vendor/a.hcl").is_null());
 }
+
+#[test]
+fn a_variable_file_shows_its_mistakes_while_the_module_is_closed() {
+    let main = "variable \"stage\" {}\n\noutput \"size\" {\n  value = { live = 3 }[var.stage]\n}\n";
+    let mut client = Client::new(&[("main.tf", main), ("envs/test.tfvars", "stage = \"test\"\n")]);
+
+    client.open_file("envs/test.tfvars");
+    assert_eq!(client.lints("envs/test.tfvars"), ["invalid-index"]);
+    let shown = &client.diagnostics["envs/test.tfvars"][0];
+    assert_eq!(client.text_in("envs/test.tfvars", &shown["range"]), "stage");
+    assert!(shown["message"].as_str().unwrap().starts_with("in `main.tf:4`: unknown key `test`"));
+
+    client.open_file("main.tf");
+    assert!(client.lints("main.tf").contains(&"invalid-index".to_owned()));
+    assert!(client.lints("envs/test.tfvars").is_empty());
+
+    client.close("main.tf");
+    client.edit("envs/test.tfvars", 9..13, "live");
+    assert!(client.lints("envs/test.tfvars").is_empty());
+}

@@ -2,6 +2,8 @@
 
 pub(crate) mod client;
 mod completion;
+mod declarations;
+mod definition;
 mod diagnostics;
 mod fixes;
 mod half_written;

@@ -205,3 +205,20 @@ fn preparing_a_rename_is_only_offered_to_clients_that_support_it() {
     let client = Client::with(&[], &capabilities, &Value::Null);
     assert_eq!(client.capabilities["renameProvider"]["prepareProvider"], true);
 }
+
+#[test]
+fn valid_options_apply_beside_invalid_options() {
+    let options = json!({"hover": false, "colour": "red", "rename": 1, "config": null});
+    let mut client = Client::with(&[], &json!({}), &options);
+    client.settle();
+    assert!(client.capabilities["hoverProvider"].is_null());
+    assert_eq!(client.capabilities["renameProvider"], true);
+
+    let warning = client.received[0].to_string();
+    assert!(warning.contains("`colour`") && warning.contains("`rename`"), "{warning}");
+    assert!(!warning.contains("`config`"), "{warning}");
+
+    let mut client = Client::with(&[], &json!({}), &json!([]));
+    client.settle();
+    assert!(client.received.is_empty(), "{:?}", client.received);
+}

@@ -2,6 +2,8 @@
 
 use super::client::Client;
 use super::types::ask;
+use crate::helpers::program::TestDir;
+use serde_json::json;
 
 fn client() -> Client {
     let main = "terraform {\n  required_providers {\n    aws = \"6.46.0\"\n  }\n}\n\
@@ -75,5 +77,64 @@ fn a_quick_fix_adds_the_required_arguments() {
         client.open("a.tf", &[header, body].concat());
         client.act("a.tf", "Add the required arguments");
         assert_eq!(client.texts["a.tf"], [header, fixed].concat());
+    }
+}
+
+#[test]
+fn hover_shows_the_descriptions_of_a_saved_schema() {
+    let title = json!({"type": "string", "optional": true, "description": "The sign above it."});
+    let light = json!({"attributes": {"title": title}, "description": "A lamp."});
+    let block = json!({
+        "description": "A place for goods.",
+        "attributes": {"title": title},
+        "block_types": {"light": {"nesting_mode": "single", "block": light}},
+    });
+    let schemas = json!({"resource_schemas": {"shop_shelf": {"block": block}}});
+    let export = json!({"format_version": "1.0", "provider_schemas": {"example/shop": schemas}});
+
+    let dir = TestDir::new(&[
+        (
+            "main.tf",
+            "terraform {\n  required_providers {\n    shop = { source = \"example/shop\" }\n  }\n}\n",
+        ),
+        (
+            ".terraform.lock.hcl",
+            "provider \"registry.terraform.io/example/shop\" {\n  version = \"1.2.0\"\n}\n",
+        ),
+    ]);
+    dir.pipe(&["providers", "--save", "-"], export.to_string()).status(0);
+
+    let mut client = Client::start(dir, &json!({}), &json!({}));
+    for (text, expected) in [
+        ("resource \"shop_sh|elf\" \"a\" {}", "A place for goods."),
+        ("resource \"shop_shelf\" \"a\" {;ti|tle = 1;}", "The sign above it."),
+        ("resource \"shop_shelf\" \"a\" {;li|ght {};}", "A lamp."),
+        (
+            "resource \"shop_shelf\" \"a\" {};locals {;a = shop_shelf.a.light.ti|tle;}",
+            "The sign above it.",
+        ),
+        ("resource \"mall_st|ore\" \"a\" {}", "no schema for `hashicorp/mall`"),
+        ("resource \"mall_store\" \"a\" {;ti|tle = 1;}", "rf providers --save"),
+    ] {
+        let hover = ask(&mut client, "hover", "a.tf", text).to_string();
+        assert!(hover.contains(expected), "{text}: {hover}");
+    }
+}
+
+#[test]
+fn a_client_without_markdown_gets_plain_text() {
+    let formats = json!(["plaintext"]);
+    let capabilities = json!({"textDocument": {
+        "hover": {"contentFormat": formats},
+        "completion": {"completionItem": {"documentationFormat": formats}},
+    }});
+    let mut client = Client::with(&[], &capabilities, &json!({}));
+
+    let hover = ask(&mut client, "hover", "a.tf", "resource \"aws_iam_user\" \"a\" {;na|me = 1;}");
+    let items = ask(&mut client, "completion", "a.tf", "resource \"aws_iam_user\" \"a\" {;|;}");
+    for docs in [&hover["contents"], &items[0]["documentation"]] {
+        let text = docs["value"].as_str().unwrap();
+        assert_eq!(docs["kind"], "plaintext");
+        assert!(text.starts_with("name: string") && !text.contains(['`', '[']), "{text}");
     }
 }

@@ -1,0 +1,85 @@
+//! The quick fix that declares a missing variable or local value. Its value is a placeholder, so it is not a fix of
+//! the diagnostic, which `rf lint --fix` would apply.
+
+use super::required::{append_items, body_span};
+use super::session::DocumentContext;
+use super::syntax::DocumentSyntax;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::Edit;
+use crate::messages::unknown_symbol;
+use crate::project::FileEdits;
+use crate::symbol::Symbol;
+
+/// The kinds of symbols that can be declared. All languages that have them use the syntax of Terraform.
+const VARIABLE: &str = "variable";
+const LOCAL_VALUE: &str = "local value";
+
+/// A variable or a local value that a document uses, but that is not declared.
+pub(super) struct MissingDeclaration {
+    symbol: Symbol,
+}
+
+impl MissingDeclaration {
+    /// Returns the declaration that a diagnostic asks for.
+    pub(super) fn of(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Option<Self> {
+        if diagnostic.lint != unknown_symbol::NAME {
+            return None;
+        }
+        DocumentSyntax::if_native(document)?;
+
+        let DocumentContext { project, path, text, .. } = document;
+        let symbol = project.symbol_at(path, text, diagnostic.span.end as usize)?.symbol;
+        if !matches!(symbol.kind, VARIABLE | LOCAL_VALUE) || symbol.owner.is_some() {
+            return None;
+        }
+        Some(Self { symbol })
+    }
+
+    pub(super) fn title(&self) -> String {
+        format!("Declare the {} `{}`", self.symbol.kind, self.symbol.name)
+    }
+
+    /// Returns the edits that add the declaration.
+    pub(super) fn edits(&self, document: &DocumentContext<'_>) -> FileEdits {
+        if self.symbol.kind == VARIABLE {
+            self.declare_variable(document)
+        } else {
+            self.declare_local_value(document)
+        }
+    }
+
+    /// Adds a block to the file that has the other variables, or else to the document.
+    fn declare_variable(&self, document: &DocumentContext<'_>) -> FileEdits {
+        let (path, text) = document
+            .project
+            .file_with_most_definitions(&document.path, &self.symbol)
+            .unwrap_or_else(|| (document.path.clone(), document.text.into()));
+
+        let block = format!("variable \"{}\" {{\n}}\n", self.symbol.name);
+        let edits = vec![append_block(&text, &block)];
+        FileEdits { path, text, edits }
+    }
+
+    /// Adds an attribute to the last `locals` block of the document, or else adds such a block.
+    fn declare_local_value(&self, document: &DocumentContext<'_>) -> FileEdits {
+        let syntax = DocumentSyntax::new(document.text);
+        let attribute = format!("{} = null", self.symbol.name);
+
+        let is_locals = |index: &usize| syntax.name(syntax.item(*index)) == "locals";
+        let edits = if let Some(block) = syntax.item_indexes(None).filter(is_locals).last()
+            && let Some(body) = body_span(&syntax, block)
+        {
+            append_items(&syntax, block, body, &[attribute])
+        } else {
+            vec![append_block(document.text, &format!("locals {{\n  {attribute}\n}}\n"))]
+        };
+        FileEdits { path: document.path.clone(), text: document.text.into(), edits }
+    }
+}
+
+/// Returns the edit that adds a `block` at the end of a file, after a blank line.
+fn append_block(text: &str, block: &str) -> Edit {
+    let separator = if text.ends_with('\n') { "\n" } else { "\n\n" };
+    let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    Edit::insert(text.len(), [separator, block].concat().replace('\n', line_break))
+}

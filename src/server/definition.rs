@@ -1,0 +1,107 @@
+//! Go to definition, from any part of a reference or from a link.
+
+use super::cursor_context::CursorContext;
+use super::links;
+use super::navigation::{SymbolAtCursor, SymbolSearch};
+use super::session::{DocumentContext, Session};
+use super::syntax::DocumentSyntax;
+use crate::syntax::token::{Token, TokenKind};
+use gen_lsp_types::{Definition, DefinitionParams, DefinitionResponse, Location};
+use std::iter;
+
+/// Returns the definitions of the reference at a position, or the file that a link refers to.
+pub(super) fn definition(
+    session: &mut Session,
+    params: &DefinitionParams,
+) -> Option<DefinitionResponse> {
+    let params = &params.text_document_position_params;
+    let document = session.checked_document(&params.text_document)?;
+    let syntax = DocumentSyntax::or_empty(&document);
+    let cursor = document.positions.offset(params.position);
+
+    let locations = iter::once(cursor)
+        .chain(other_names_of_reference(&syntax, cursor))
+        .find_map(|offset| definitions_at(&document, &syntax, offset))
+        .or_else(|| Some(vec![links::target_at(&document, cursor)?]));
+
+    // A built-in symbol has an empty list of definitions. Other code has no answer at all.
+    if locations.is_none() {
+        document.project.symbol_at(&document.path, document.text, cursor)?;
+    }
+    let locations = locations.unwrap_or_default();
+    Some(DefinitionResponse::Definition(Definition::LocationList(locations)))
+}
+
+/// Returns the definitions of the name at `offset`, if there are any.
+fn definitions_at(
+    document: &DocumentContext<'_>,
+    syntax: &DocumentSyntax<'_>,
+    offset: usize,
+) -> Option<Vec<Location>> {
+    let symbol = SymbolAtCursor::find(document, offset, SymbolSearch::Definitions);
+    let definitions = symbol.map(|symbol| symbol.definitions()).unwrap_or_default();
+    if !definitions.is_empty() {
+        return Some(definitions);
+    }
+
+    let CursorContext { editor, cursor, .. } = CursorContext::new(document, syntax, offset);
+    let target = editor.definition(&cursor)?;
+    let text = cursor.files.text(&target.path)?;
+    Some(vec![Location {
+        uri: document.view.uri(&document.project.display_path(&target.path))?,
+        range: document.view.positions(&text).range(target.span),
+    }])
+}
+
+/// Returns the offsets of the other names in the reference at `offset`, in the order in which they are tried.
+///
+/// The earlier names come first, the nearest at the start: `id` in `module.app.server.id` is a part of `server`.
+/// The later names are for the start of a reference, such as `var` in `var.region`.
+fn other_names_of_reference(syntax: &DocumentSyntax<'_>, offset: usize) -> Vec<usize> {
+    let Some(name) = syntax.token_at(offset).filter(|token| token.kind == TokenKind::Identifier)
+    else {
+        return Vec::new();
+    };
+    let index = syntax.tokens_before(name.span.start as usize).len();
+    let (before, after) = (&syntax.tokens()[..index], &syntax.tokens()[index + 1..]);
+
+    let later_names = after.chunks_exact(2).map_while(|step| {
+        (step[0].kind == TokenKind::Dot && step[1].kind == TokenKind::Identifier).then_some(step[1])
+    });
+    let names = earlier_names(before).into_iter().chain(later_names);
+    names.map(|name| name.span.start as usize).collect()
+}
+
+/// Returns the names of the unfinished reference at the end of `tokens`, from the last to the first. For
+/// `a.b[0].`, these are `b` and `a`.
+fn earlier_names(mut tokens: &[Token]) -> Vec<Token> {
+    let mut names = Vec::new();
+    while let [before @ .., dot] = tokens
+        && dot.kind == TokenKind::Dot
+        && let [rest @ .., step] = without_indexes(before)
+    {
+        match step.kind {
+            TokenKind::Identifier => names.push(*step),
+            // `.0` and `.*` select elements.
+            TokenKind::Number | TokenKind::Star => {}
+            _ => break,
+        }
+        tokens = rest;
+    }
+    names
+}
+
+/// Removes the indexes at the end of `tokens`, such as `[var.key][0]`.
+fn without_indexes(mut tokens: &[Token]) -> &[Token] {
+    let mut depth = 0_usize;
+    while let [rest @ .., last] = tokens {
+        match last.kind {
+            TokenKind::CloseBracket => depth += 1,
+            _ if depth == 0 => break,
+            TokenKind::OpenBracket => depth -= 1,
+            _ => {}
+        }
+        tokens = rest;
+    }
+    tokens
+}

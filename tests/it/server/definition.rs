@@ -1,0 +1,134 @@
+//! Go to definition from every part of a reference, and into the copies of remote modules.
+
+use super::client::Client;
+use super::types::ask;
+
+const MAIN: &str = r#"provider "aws" {
+  alias = "west"
+}
+variable "settings" {}
+locals {
+  sizes = { small = 1 }
+}
+resource "aws_vpc" "main" {}
+data "aws_region" "current" {}
+module "local" {
+  source = "./modules/app"
+}
+module "installed" {
+  source = "example/installed/aws"
+}
+module "mapped" {
+  source = "example/mapped/aws"
+}
+module "absent" {
+  source = "example/absent/aws"
+}
+"#;
+
+const MODULE: &str = "variable \"name\" {}\noutput \"url\" {\n  value = {}\n}\n";
+
+const MANIFEST: &str = r#"{"Modules": [
+  {"Key": "installed", "Source": "example/installed/aws", "Dir": ".terraform/modules/installed"},
+  {"Key": "other", "Source": "example/installed/aws", "Dir": ".terraform/modules/installed"}
+]}"#;
+
+fn client() -> Client {
+    Client::new(&[
+        ("rf-lint.toml", "[terraform.source-map]\n\"example/mapped/aws\" = \"modules/app\"\n"),
+        ("main.tf", MAIN),
+        ("modules/app/main.tf", MODULE),
+        (".terraform/modules/modules.json", MANIFEST),
+        (".terraform/modules/installed/main.tf", MODULE),
+        ("db/terragrunt.hcl", "terraform {\n  source = \"tfr:///example/mapped/aws\"\n}\n"),
+    ])
+}
+
+/// Returns the places to which the `|` in the `text` of a file leads, such as `main.tf:4`.
+fn targets(client: &mut Client, name: &str, text: &str) -> String {
+    let locations = ask(client, "definition", name, text);
+    let places = locations.as_array().into_iter().flatten().map(|location| {
+        let line = location["range"]["start"]["line"].as_u64().unwrap() + 1;
+        format!("{}:{line}", client.name(location["uri"].as_str().unwrap()))
+    });
+    places.collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn every_part_of_a_reference_leads_to_its_definition() {
+    let mut client = client();
+    for (value, expected) in [
+        ("v|ar.settings", "main.tf:4"),
+        ("var.settings.disks[0].si|ze", "main.tf:4"),
+        ("local.sizes[var.settings.ki|nd]", "main.tf:4"),
+        ("local.sizes[var.settings.kind].si|ze", "main.tf:6"),
+        ("aws_v|pc.main.id", "main.tf:8"),
+        ("\"a-${aws_vpc.main.*.i|d}\"", "main.tf:8"),
+        ("da|ta.aws_region.current.name", "main.tf:9"),
+        ("mod|ule.local.url", "main.tf:10"),
+        ("module.local.url.ho|st", "modules/app/main.tf:2"),
+        ("module.installed.u|rl", ".terraform/modules/installed/main.tf:2"),
+        ("module.mapped.u|rl", "modules/app/main.tf:2"),
+        ("module.absent.u|rl", "main.tf:19"),
+        ("[for disk in var.settings : disk.si|ze]", "a.tf:2"),
+        ("var.settings ? path.mod|ule : 1", ""),
+        ("upper(var.settings).si|ze", ""),
+    ] {
+        let text = format!("locals {{;a = {value};}}");
+        assert_eq!(targets(&mut client, "a.tf", &text), expected, "{value}");
+    }
+}
+
+#[test]
+fn providers_instances_and_the_parts_of_calls_have_definitions() {
+    let mut client = client();
+    let installed = ".terraform/modules/installed/main.tf:1";
+    for (text, expected) in [
+        ("resource \"aws_vpc\" \"a\" {;provider = aws.we|st;}", "main.tf:2"),
+        ("resource \"aws_vpc\" \"a\" {;provider = a|ws.west;}", "main.tf:2"),
+        (
+            "module \"a\" {;source = \"./modules/app\";providers = { aws = aws.we|st };}",
+            "main.tf:2",
+        ),
+        ("resource \"aws_vpc\" \"a\" {;for_each = {};tags = each.value.ta|gs;}", "a.tf:2"),
+        ("module \"other\" {;source = \"example/inst|alled/aws\";}", installed),
+        ("module \"other\" {;source = \"example/installed/aws\";na|me = 1;}", installed),
+        ("module \"a\" {;source = \"example/map|ped/aws\";}", "modules/app/main.tf:1"),
+        ("module \"a\" {;source = \"example/mapped/aws\";na|me = 1;}", "modules/app/main.tf:1"),
+    ] {
+        assert_eq!(targets(&mut client, "a.tf", text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_unit_leads_into_its_remote_module() {
+    let mut client = client();
+    let source = "terraform {;source = \"tfr:///example/mapped/aws\";};";
+    let dependency = "dependency \"db\" {;config_path = \"../db\";};";
+    for (text, expected) in [
+        (source.replace("mapped", "map|ped"), "modules/app/main.tf:1"),
+        (format!("{source}inputs = {{ na|me = 1 }}"), "modules/app/main.tf:1"),
+        (
+            format!("{dependency}inputs = {{ a = dependency.db.outputs.u|rl }}"),
+            "modules/app/main.tf:2",
+        ),
+        (
+            format!("{dependency}inputs = {{ a = dependency.db.out|puts.url }}"),
+            "app/terragrunt.hcl:1",
+        ),
+    ] {
+        assert_eq!(targets(&mut client, "app/terragrunt.hcl", &text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_copy_is_not_renamed() {
+    let mut client = client();
+    client.open("a.tf", "locals {\n  a = [module.installed.url, module.mapped.url]\n}\n");
+    for call in ["installed", "mapped"] {
+        let mut params = client.at("a.tf", &format!("{call}.u"), "rl");
+        params["newName"] = "address".into();
+        let id = client.send("textDocument/rename", params);
+        assert!(client.response(id).is_err(), "{call}");
+    }
+}

@@ -4,6 +4,8 @@ use super::output::CommandOutput;
 use super::problems::{report_config_errors, report_problems};
 use super::status::Status;
 use super::table::{self, Align};
+
+use crate::config::shown::ShownSetting;
 use crate::project::{FileSettings, Project, RunOptions};
 use std::path::Path;
 
@@ -49,12 +51,24 @@ fn print_settings(path: &Path, settings: &FileSettings, output: &mut CommandOutp
         return;
     }
 
-    let mut rows = Vec::new();
-    for (lint, level) in &settings.levels {
-        rows.push([*lint, level.name()].map(str::to_owned));
+    let row = |setting: &ShownSetting| [setting.key.to_owned(), setting.value.clone()];
+    for (title, section) in [("fmt", &settings.fmt), ("terraform", &settings.terraform)] {
+        print_section(title, &Vec::from_iter(section.iter().map(row)), output);
     }
-    output.print_line("levels:");
-    for line in table::lines(&rows, [Align::Left; 2], None) {
+
+    let levels =
+        settings.levels.iter().map(|(lint, level)| [*lint, level.name()].map(str::to_owned));
+    print_section("levels", &Vec::from_iter(levels), output);
+}
+
+/// Prints a title and a table of names and values, unless there are none.
+fn print_section(title: &str, rows: &[[String; 2]], output: &mut CommandOutput) {
+    if rows.is_empty() {
+        return;
+    }
+
+    output.print_line(&format!("{title}:"));
+    for line in table::lines(rows, [Align::Left; 2], None) {
         output.print_line(&format!("  {line}"));
     }
 }

@@ -11,6 +11,7 @@ mod lints;
 mod loaded;
 mod loader;
 mod required_version;
+pub(crate) mod shown;
 mod style;
 pub(crate) mod terraform;
 #[cfg(test)]

@@ -4,6 +4,7 @@ use super::discovery::discover::{self, LeavesOut, SearchBounds, belongs_to_tool,
 use super::file::CheckState;
 use super::{Project, analyzers};
 use crate::config::LoadedConfig;
+use crate::config::shown::ShownSetting;
 use crate::db::parent;
 use crate::diagnostic::omission::SkipCause;
 use crate::languages::{Family, FileType, is_template};
@@ -19,6 +20,9 @@ pub(crate) struct FileSettings {
     /// Its configuration, followed by the configurations that this one extends.
     pub(crate) configurations: Vec<PathBuf>,
     pub(crate) skip_explanation: Option<UncheckedReason>,
+    pub(crate) fmt: Vec<ShownSetting>,
+    /// The settings of `[terraform]`. Only Terraform and Terragrunt have them.
+    pub(crate) terraform: Vec<ShownSetting>,
     /// The lints for its language with their levels, sorted by name.
     pub(crate) levels: Vec<(&'static str, Level)>,
 }
@@ -55,8 +59,14 @@ impl Project {
         let levels = self.lint_levels(path, language, &config);
         let skipped = self.why_not_found(path, &config).or_else(|| self.why_skipped(path));
 
+        let fmt = config.style_for(&self.workspace.key(path)).shown();
+        let terraform = match language {
+            "terraform" | "terragrunt" => config.shown_terraform_settings(),
+            _ => Vec::new(),
+        };
+
         let configurations = config.path.iter().chain(&config.extended).cloned().collect();
-        FileSettings { language, configurations, skip_explanation: skipped, levels }
+        FileSettings { language, configurations, skip_explanation: skipped, fmt, terraform, levels }
     }
 
     /// Returns the built-in and custom lints for `language` with their levels in a file, sorted by name.

@@ -87,3 +87,27 @@ fn settings_of_a_file_are_shown() {
     let out = shown("sub/made.tf");
     assert!(out.contains("skipped: ") && out.contains("exclude"), "{out}");
 }
+
+#[test]
+fn the_settings_of_the_formatter_and_of_terraform_are_shown() {
+    let config = "[terraform]\ntool = \"opentofu\"\ngenerated-files = [\"*/shared.tf\"]\n\
+        source-map = { \"acme/app/aws\" = \"app\" }\n\
+        [[terraform.environments]]\nmodules = [\"app\"]\nnames = [\"dev\"]\nvariables = { key = \"hunter2\" }\n\
+        [[overrides]]\nfiles = [\"app/**\"]\nfmt = { style = \"full\" }\n";
+    let dir = TestDir::new(&[("rf-lint.toml", config), ("app/main.tf", ""), ("other.hcl", "")]);
+    let shown = |path| {
+        let out = dir.rf(&["lint", "--show-settings", path]).status(0).out;
+        out.split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+
+    let module = shown("app/main.tf");
+    for setting in
+        ["style full", "tool opentofu", "environments dev", "*/shared.tf", "acme/app/aws = app"]
+    {
+        assert!(module.contains(setting), "{setting}: {module}");
+    }
+    assert!(!module.contains("hunter2"), "{module}");
+
+    let other = shown("other.hcl");
+    assert!(other.contains("style standard") && !other.contains("terraform:"), "{other}");
+}

@@ -32,6 +32,9 @@ impl MissingDeclaration {
         if !matches!(symbol.kind, VARIABLE | LOCAL_VALUE) || symbol.owner.is_some() {
             return None;
         }
+
+        // `var.count` cannot be declared.
+        project.check_new_name(path, &symbol, &symbol.name).ok()?;
         Some(Self { symbol })
     }
 

@@ -29,7 +29,7 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
     // The language can add to the text, or have a text for code that has none so far.
     if let Some((addition, span)) = context.editor.hover(&context.cursor) {
         match &mut hover_text {
-            Some(text) => text.markdown.extend(["\n\n", &addition]),
+            Some(text) => text.markdown = format!("{}\n\n{addition}", text.markdown.trim_end()),
             None => hover_text = Some(HoverText { markdown: addition, span }),
         }
     }

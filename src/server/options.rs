@@ -59,25 +59,25 @@ pub(super) struct InitializationOptions {
 }
 
 impl InitializationOptions {
-    /// Returns the valid options, and an error for each other option.
+    /// Returns the valid options, and the names of the options that are unknown or have a wrong value.
     fn read(json: &Value) -> (Self, Vec<String>) {
         let entries = match json {
             Value::Object(entries) => entries,
             // Lua sends an empty table as an empty list.
             Value::Array(elements) if elements.is_empty() => return Default::default(),
             Value::Null => return Default::default(),
-            _ => return (Self::default(), vec!["expected an object".to_owned()]),
+            _ => return (Self::default(), vec![format!("`{json}`")]),
         };
 
         let mut valid_entries = Map::new();
-        let mut errors = Vec::new();
+        let mut invalid_names = Vec::new();
         for (name, value) in entries.iter().filter(|(_, value)| !value.is_null()) {
             match Self::deserialize(json!({ name: value })) {
                 Ok(_) => valid_entries.extend([(name.clone(), value.clone())]),
-                Err(error) => errors.push(format!("`{name}`: {error}")),
+                Err(_) => invalid_names.push(format!("`{name}`")),
             }
         }
-        (Self::deserialize(valid_entries).unwrap_or_default(), errors)
+        (Self::deserialize(valid_entries).unwrap_or_default(), invalid_names)
     }
 
     pub(super) fn is_enabled(&self, feature: ServerFeature) -> bool {
@@ -110,8 +110,8 @@ pub(super) struct InitializeParams {
 #[expect(clippy::struct_excessive_bools, reason = "clients support any combination")]
 pub(super) struct ClientInfo {
     pub(super) options: InitializationOptions,
-    /// The errors in the initialization options.
-    pub(super) option_errors: Vec<String>,
+    /// The initialization options that are ignored, each in backticks.
+    pub(super) invalid_options: Vec<String>,
     pub(super) encoding: PositionEncoding,
     pub(super) hover_format: DocsFormat,
     pub(super) completion_format: DocsFormat,
@@ -133,7 +133,8 @@ pub(super) struct ClientInfo {
 
 impl ClientInfo {
     pub(super) fn new(params: &InitializeParams) -> Self {
-        let (options, option_errors) = InitializationOptions::read(&params.initialization_options);
+        let (options, invalid_options) =
+            InitializationOptions::read(&params.initialization_options);
 
         let capability = |path| params.capabilities.pointer(path).unwrap_or(&Value::Null);
         let supports = |path| capability(path) == true;
@@ -159,7 +160,7 @@ impl ClientInfo {
             watches_files: supports("/workspace/didChangeWatchedFiles/dynamicRegistration"),
             shows_pages: capability("/workspace/textDocumentContent").is_object(),
             options,
-            option_errors,
+            invalid_options,
         }
     }
 

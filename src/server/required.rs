@@ -96,21 +96,33 @@ fn new_line_at(text: &str, offset: usize) -> String {
 fn placeholder(item: &Item) -> Option<String> {
     match item {
         Item::Attribute(attribute) if attribute.required => {
-            let value = match attribute.rules.as_ref()?.of {
-                Type::Any => "null",
-                Type::String => "\"\"",
-                Type::Number => "0",
-                Type::Bool => "false",
-                Type::List(_) | Type::Set(_) | Type::Tuple(_) => "[]",
-                Type::Map(_) | Type::Object(_) => "{}",
-            };
-            Some(format!("{} = {value}", attribute.name))
+            Some(format!("{} = {}", attribute.name, empty_value(&attribute.rules.as_ref()?.of)))
         }
         Item::Block(block) if block.min > 0 && block.labels == Labels::Exactly(0) => {
             Some(format!("{} {{}}", block.block_type))
         }
         _ => None,
     }
+}
+
+/// Returns the code of the emptiest value that has a type.
+fn empty_value(value_type: &Type) -> String {
+    let code = match value_type {
+        Type::Any => "null",
+        Type::String => "\"\"",
+        Type::Number => "0",
+        Type::Bool => "false",
+        Type::List(_) | Type::Set(_) | Type::Tuple(_) => "[]",
+        Type::Object(fields) if fields.iter().any(|field| !field.optional) => {
+            let required = fields.iter().filter(|field| !field.optional);
+            let items: Vec<String> = required
+                .map(|field| format!("{} = {}", field.name, empty_value(&field.of)))
+                .collect();
+            return format!("{{ {} }}", items.join(", "));
+        }
+        Type::Map(_) | Type::Object(_) => "{}",
+    };
+    code.to_owned()
 }
 
 #[cfg(test)]

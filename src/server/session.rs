@@ -59,9 +59,9 @@ impl Session {
             next_poll: Instant::now(),
         };
 
-        if !session.client.option_errors.is_empty() {
-            let errors = session.client.option_errors.join("; ");
-            session.warn(format!("rf: invalid initialization options are ignored: {errors}"));
+        if !session.client.invalid_options.is_empty() {
+            let names = session.client.invalid_options.join(", ");
+            session.warn(format!("rf: invalid initialization options are ignored: {names}; `rf lsp --help` lists the options"));
         }
 
         // A client without workspace folders only sends its root.

@@ -27,13 +27,14 @@ use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::terraform::copies::is_downloaded_module;
 use std::mem;
 use std::path::{Path, PathBuf};
 
 impl Project {
     /// Checks the file at `path` from now on as if it was requested, even if its name is not that
-    /// of an HCL file or if it is ignored. Returns `false` if the configuration excludes it, or if
-    /// it is JSON without an extension of HCL.
+    /// of an HCL file or if it is ignored. Returns `false` if the configuration excludes it, if it is in
+    /// a downloaded module, or if it is JSON without an extension of HCL.
     pub fn open_file(&mut self, path: &Path) -> bool {
         let path = self.workspace.finder.absolute(path);
 
@@ -41,7 +42,7 @@ impl Project {
         if path.ends_with(FILE_NAME) || is_template(&path) {
             return false;
         }
-        if self.workspace.finder.excludes(&path) {
+        if self.workspace.finder.excludes(&path) || is_downloaded_module(&path) {
             return false;
         }
 

@@ -5,6 +5,7 @@ use crate::db::ParsedFile;
 use crate::diagnostic::edit::Edit;
 use crate::project::{Project, analyzers};
 use crate::symbol::{Occurrence, Role, Symbol};
+use crate::terraform::copies::is_downloaded_module;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -84,6 +85,13 @@ impl Project {
 
         let mut edited_files = Vec::new();
         for (path, edits) in rename.finish(files)? {
+            if is_downloaded_module(&path) {
+                return Err(format!(
+                    "cannot rename `{}`: it is in a downloaded module",
+                    symbol.name
+                ));
+            }
+
             let text = files.text(&path).unwrap_or_default();
             edited_files.push(FileEdits { path: self.display_path(&path), text, edits });
         }

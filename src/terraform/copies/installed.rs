@@ -21,7 +21,7 @@ use foldhash::HashMap;
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
 
-const DEFAULT_DATA_DIRECTORY: &str = ".terraform";
+pub(super) const DEFAULT_DATA_DIRECTORY: &str = ".terraform";
 
 /// Maximum size of `modules.json` in bytes.
 const MAX_MANIFEST_SIZE: usize = 16 * SMALL_FILE;
@@ -44,27 +44,29 @@ impl RemoteCall<'_> {
         files: Files<'_>,
     ) -> Result<PathBuf, UnknownTarget> {
         // The caller's own manifest comes first, since finding other roots searches the repository.
-        if let Some(directory) = self.find_in_manifest(caller, caller, files) {
+        let own_manifest = files.get::<ModuleManifest>(caller);
+        if let Some(directory) = self.find_in_manifest(&own_manifest, caller, files) {
             return Ok(directory);
         }
 
-        let InstallingRoots { roots } = &*files.get::<InstallingRoots>(caller);
-        if let Some(directory) =
-            roots.iter().find_map(|root| self.find_in_manifest(root, caller, files))
-        {
-            return Ok(directory);
+        let mut is_lost = own_manifest.is_lost;
+        for root in files.get::<InstallingRoots>(caller).roots.iter() {
+            let manifest = files.get::<ModuleManifest>(root);
+            if let Some(directory) = self.find_in_manifest(&manifest, caller, files) {
+                return Ok(directory);
+            }
+            is_lost |= manifest.is_lost;
         }
 
-        let is_lost = |root: &Path| files.get::<ModuleManifest>(root).is_lost;
-        if is_lost(caller) || roots.iter().any(|root| is_lost(root)) {
-            return Err(UnknownTarget::MissingManifest);
-        }
-        Err(UnknownTarget::NotInstalled)
+        Err(if is_lost { UnknownTarget::MissingManifest } else { UnknownTarget::NotInstalled })
     }
 
-    /// Looks this call up in the manifest of the root module in `root`.
-    fn find_in_manifest(&self, root: &Path, caller: &Path, files: Files<'_>) -> Option<PathBuf> {
-        let manifest = files.get::<ModuleManifest>(root);
+    fn find_in_manifest(
+        &self,
+        manifest: &ModuleManifest,
+        caller: &Path,
+        files: Files<'_>,
+    ) -> Option<PathBuf> {
         manifest
             .records_of_call(caller, self.name)
             .filter(|record| self.accepts(record))

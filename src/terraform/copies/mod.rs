@@ -73,3 +73,10 @@ pub(crate) fn find_copy(
         None => Err(not_installed),
     }
 }
+
+/// Checks whether a path is in a copy that Terraform or Terragrunt has made. The next download would undo a change.
+pub(crate) fn is_downloaded_module(path: &Path) -> bool {
+    path.iter().any(|name| {
+        name == installed::DEFAULT_DATA_DIRECTORY || name == terragrunt_cache::CACHE_DIRECTORY
+    })
+}

@@ -18,7 +18,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 use sha1::{Digest, Sha1};
 use std::path::{Path, PathBuf};
 
-const CACHE_DIRECTORY: &str = ".terragrunt-cache";
+pub(super) const CACHE_DIRECTORY: &str = ".terragrunt-cache";
 
 const VERSION_FILE: &str = ".terragrunt-source-version";
 

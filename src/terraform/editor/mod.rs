@@ -187,7 +187,12 @@ impl LanguageEditor for Terraform {
     }
 
     fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
-        values::hover(cursor).or_else(|| schema_hover::hover(cursor))
+        match (schema_hover::hover(cursor), values::hover(cursor)) {
+            (Some((description, _)), Some((values, span))) => {
+                Some((format!("{values}\n\n{description}"), span))
+            }
+            (description, values) => values.or(description),
+        }
     }
 
     fn definition(&self, cursor: &EditorCursor<'_>) -> Option<EditorTarget> {

@@ -88,7 +88,9 @@ fn describe_reference(cursor: &EditorCursor<'_>, text: &str, word: Span) -> Opti
         let names = attribute_names(traversal.unwrap_or_default())?;
 
         let declaration = module.symbol(&reference.symbol.address)?;
-        let schema = ResourceSchema::of_definition(cursor, declaration)?;
+        let Some(schema) = ResourceSchema::of_definition(cursor, declaration) else {
+            return explain_missing_schema(cursor, declaration);
+        };
         let member = schema.nested_member(&names)?;
         Some(schema.describe(&names, &member.notes()))
     })

@@ -47,7 +47,7 @@ fn a_local_value_joins_an_existing_block() {
 
 #[test]
 fn the_required_arguments_of_a_call_are_added() {
-    let variables = "variable \"name\" { type = string }\nvariable \"ports\" { type = set(number) }\n\
+    let variables = "variable \"name\" { type = string }\nvariable \"ports\" { type = object({ web = number, admin = optional(number) }) }\n\
         variable \"size\" { default = 1 }\n";
     let mut client = Client::new(&[
         ("rf-lint.toml", "[terraform.source-map]\n\"example/app/aws\" = \"app\"\n"),
@@ -58,6 +58,17 @@ fn the_required_arguments_of_a_call_are_added() {
         let start = format!("module \"a\" {{\n  source = \"{source}\"\n");
         client.open("main.tf", &format!("{start}}}\n"));
         client.act("main.tf", "Add the required arguments");
-        assert_eq!(client.texts["main.tf"], format!("{start}  name   = \"\"\n  ports  = []\n}}\n"));
+        assert_eq!(
+            client.texts["main.tf"],
+            format!("{start}  name   = \"\"\n  ports  = {{ web = 0 }}\n}}\n")
+        );
     }
+}
+
+#[test]
+fn a_reserved_name_is_not_declared() {
+    let mut client = Client::new(&[]);
+    client.open("main.tf", "output \"a\" {\n  value = var.count\n}\n");
+    let actions = client.actions("main.tf", None);
+    assert!(!actions.is_empty() && !format!("{actions:?}").contains("Declare"), "{actions:?}");
 }

@@ -132,3 +132,19 @@ fn a_copy_is_not_renamed() {
         assert!(client.response(id).is_err(), "{call}");
     }
 }
+
+#[test]
+fn an_open_copy_has_definitions_but_no_diagnostics_and_no_edits() {
+    let mut client = client();
+    let name = ".terraform/modules/installed/main.tf";
+    let text = "variable \"name\" {};locals {;a = \"${var.na|me}\";}";
+    assert_eq!(targets(&mut client, name, text), format!("{name}:1"));
+
+    assert!(client.lints(name).is_empty());
+    assert!(client.actions(name, None).is_empty());
+
+    let mut params = client.at(name, "var.", "name");
+    params["newName"] = "title".into();
+    let id = client.send("textDocument/rename", params);
+    assert!(client.response(id).is_err());
+}

@@ -115,6 +115,8 @@ fn hover_shows_the_descriptions_of_a_saved_schema() {
         ),
         ("resource \"mall_st|ore\" \"a\" {}", "no schema for `hashicorp/mall`"),
         ("resource \"mall_store\" \"a\" {;ti|tle = 1;}", "rf providers --save"),
+        ("resource \"mall_store\" \"a\" {;ti|tle = upper(\"a\");}", "rf providers --save"),
+        ("resource \"mall_store\" \"a\" {};locals {;a = mall_store.a.i|d;}", "rf providers --save"),
     ] {
         let hover = ask(&mut client, "hover", "a.tf", text).to_string();
         assert!(hover.contains(expected), "{text}: {hover}");

@@ -167,6 +167,7 @@ enum OmissionRemedy {
     InstallModules,
     FixCalls,
     InitializeUnits,
+    CorrectSourceMap,
     MoveSourceMap,
     CheckOutSubmodules,
     ListProviders,
@@ -183,6 +184,9 @@ impl OmissionRemedy {
             OmissionReason::Target(UnknownTarget::MissingManifest) => Some(Self::FixCalls),
             OmissionReason::Target(UnknownTarget::NotCached | UnknownTarget::OutdatedCache) => {
                 Some(Self::InitializeUnits)
+            }
+            OmissionReason::Target(UnknownTarget::MissingInCheckout) => {
+                Some(Self::CorrectSourceMap)
             }
             OmissionReason::Target(UnknownTarget::MappedOutside) => Some(Self::MoveSourceMap),
             OmissionReason::Target(UnknownTarget::NotInstalled) => Some(Self::InstallModules),
@@ -202,6 +206,9 @@ impl OmissionRemedy {
                 "modules were downloaded, but `modules.json` is missing: fix the errors that `terraform get` prints"
             }
             Self::InitializeUnits => "`terragrunt init` downloads the module of a unit",
+            Self::CorrectSourceMap => {
+                "a directory in the source map is missing, or lacks the module"
+            }
             Self::MoveSourceMap => "only `--source-map` may point outside of the repository",
             Self::CheckOutSubmodules => "`git submodule update --init` checks out the submodules",
             Self::ListProviders => "`rf providers` says which schemas are missing",

@@ -82,6 +82,14 @@ fn try_run(
     options.overrides.schema.clone_from(&args.schema);
     options.overrides.strict_schemas = args.strict_schemas;
 
+    // A checkout that has failed in CI must not pass as a run without problems.
+    if let Some(entry) = args.source_map.iter().find(|entry| !entry.directory.is_dir()) {
+        let directory = entry.directory.display();
+        return Err(
+            output.usage_error(&format!("`--source-map`: `{directory}` is not a directory"))
+        );
+    }
+
     let levels = levels_in_order(matches);
     options.overrides.lints =
         LintOverrides::with_custom(levels, args.select.clone(), args.ignore.clone())

@@ -69,7 +69,7 @@ pub(crate) enum UncheckedCall {
     IncompleteModule { gaps: GapReasons },
 
     // Terragrunt.
-    #[error("a source of the stack is not in the repository")]
+    #[error("a source of the stack is not a path in the repository")]
     UnknownSourceOfStack,
     #[error("the source of the unit is not one known module")]
     UnknownSourceOfUnit,

@@ -118,12 +118,13 @@ pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Opti
     let unit = files.get::<TerragruntUnit>(parent(path));
     let reason = if files.file_type(path).is_json {
         UncheckedCall::UnitInJson.into()
+    } else if may_run_in_copy(path, files) {
+        // This comes first, since no copy of its module would get such a unit checked.
+        UncheckedCall::CopiedUnit.into()
     } else if let Err(reason) = unit.locate_module(files) {
         reason
     } else if !files.get::<UnitModule>(&unit.directory).is_known() {
         UncheckedCall::IncompleteModuleOfUnit.into()
-    } else if may_run_in_copy(path, files) {
-        UncheckedCall::CopiedUnit.into()
     } else {
         return None;
     };

@@ -3,11 +3,14 @@
 use foldhash::HashMap;
 use foldhash::fast::FixedState;
 use std::hash::BuildHasher;
-use std::mem;
 use std::sync::{LazyLock, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::{array, mem};
 
-/// Maximum size in bytes of the texts of one generation. Their trees are some 30 times as large.
-const GENERATION_SIZE: usize = 192 << 10;
+/// Number of separately locked parts of a cache, so that threads rarely wait for each other.
+const SHARD_COUNT: usize = 8;
+
+/// Maximum size in bytes of the texts of one generation in one shard. Their trees are some 30 times as large.
+const GENERATION_SIZE: usize = (192 << 10) / SHARD_COUNT;
 
 /// Maximum size in bytes of a text that is kept.
 const MAX_TEXT_SIZE: usize = 64 << 10;
@@ -16,9 +19,9 @@ const MAX_TEXT_SIZE: usize = 64 << 10;
 ///
 /// New results go into the current *generation*. When that is full, it becomes the previous generation. A
 /// result that is not used for a whole generation is dropped.
-pub(crate) struct RecentCache<T>(LazyLock<Mutex<CacheState<T>>>);
+pub(crate) struct RecentCache<T>(LazyLock<[Mutex<CacheShard<T>>; SHARD_COUNT]>);
 
-struct CacheState<T> {
+struct CacheShard<T> {
     current: CacheGeneration<T>,
     /// The size of the texts in `current`.
     current_size: usize,
@@ -36,13 +39,7 @@ struct CachedResult<T> {
 
 impl<T: Clone> RecentCache<T> {
     pub(crate) const fn new() -> Self {
-        Self(LazyLock::new(|| {
-            Mutex::new(CacheState {
-                current: HashMap::default(),
-                current_size: 0,
-                previous: HashMap::default(),
-            })
-        }))
+        Self(LazyLock::new(|| array::from_fn(|_| Mutex::new(CacheShard::new()))))
     }
 
     /// Returns the result of `parse` for a text, without calling it if the text was parsed recently.
@@ -62,7 +59,7 @@ impl<T: Clone> RecentCache<T> {
         }
 
         let hash = *hash.get_or_init(|| FixedState::default().hash_one(text));
-        if let Some(result) = self.lock().get(hash, text) {
+        if let Some(result) = self.shard(hash).get(hash, text) {
             return Some(result);
         }
 
@@ -70,17 +67,22 @@ impl<T: Clone> RecentCache<T> {
         let entry = CachedResult { text: text.into(), result: result.clone() };
 
         // Other threads do not have to wait while the expired results are freed.
-        let expired = self.lock().insert(hash, entry);
+        let expired = self.shard(hash).insert(hash, entry);
         drop(expired);
         Some(result)
     }
 
-    fn lock(&self) -> MutexGuard<'_, CacheState<T>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    /// Locks the shard for the texts with this hash.
+    fn shard(&self, hash: u64) -> MutexGuard<'_, CacheShard<T>> {
+        self.0[hash as usize % SHARD_COUNT].lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl<T: Clone> CacheState<T> {
+impl<T: Clone> CacheShard<T> {
+    fn new() -> Self {
+        Self { current: HashMap::default(), current_size: 0, previous: HashMap::default() }
+    }
+
     /// Returns the result for a text, and moves it to the current generation.
     fn get(&mut self, hash: u64, text: &str) -> Option<T> {
         if let Some(used_again) = self.previous.remove(&hash) {
@@ -113,19 +115,22 @@ impl<T: Clone> CacheState<T> {
 mod tests {
     use super::*;
 
-    /// Adds enough other texts to start a new generation.
+    /// Adds enough other texts to start a new generation in each shard.
     fn fill(recent: &RecentCache<u8>, filler: &str) {
-        for size in [GENERATION_SIZE, 1] {
-            recent.lock().insert(0, CachedResult { text: filler.repeat(size).into(), result: 0 });
+        for hash in 0..SHARD_COUNT as u64 {
+            for size in [GENERATION_SIZE, 1] {
+                let entry = CachedResult { text: filler.repeat(size).into(), result: 0 };
+                recent.shard(hash).insert(hash, entry);
+            }
         }
     }
 
     #[test]
     fn text_with_the_same_hash_does_not_get_the_result() {
         let recent = RecentCache::new();
-        recent.lock().insert(7, CachedResult { text: "a".into(), result: 1 });
-        assert_eq!(recent.lock().get(7, "a"), Some(1));
-        assert_eq!(recent.lock().get(7, "b"), None);
+        recent.shard(7).insert(7, CachedResult { text: "a".into(), result: 1 });
+        assert_eq!(recent.shard(7).get(7, "a"), Some(1));
+        assert_eq!(recent.shard(7).get(7, "b"), None);
     }
 
     #[test]

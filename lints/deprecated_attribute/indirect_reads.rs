@@ -15,32 +15,32 @@
 use super::passed_resources::{DeprecatedAttribute, PassedResources};
 use crate::diagnostic::omission::OmissionKind;
 use crate::span::Span;
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::{Node, ValueRef, ValueTree};
+use crate::syntax::literal::is_trivia;
 use crate::syntax::parse::step_name;
 use crate::syntax::reach::visit_parts;
+use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::origins::{ValueOrigin, origins_of_selection};
 use crate::terraform::pass::ModuleContext;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};
+use std::mem;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
     let resources = PassedResources::reachable_from(context.interface());
-    if resources.is_empty() {
+    if !resources.has_deprecated_members() {
         return;
     }
 
     let own_files = context.module.configuration_files().filter(|(_, file)| file.is_own());
     let items = own_files.flat_map(|(file, _)| context.sources().top_level(file));
     for attribute in attributes_in(items) {
-        if attribute.is_json() {
-            continue;
-        }
+        let Some(ValueRef::Native(tokens)) = attribute.value() else { continue };
 
         // This search only saves the parsing of the values without a deprecated name.
-        let source = attribute.text(attribute.value_span());
-        let mut words = source.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-        if !words.any(|word| resources.may_deprecate(word)) {
+        let mut names = selected_names(tokens).map(|name| attribute.text(name.span));
+        if !names.any(|name| resources.may_deprecate(name)) {
             continue;
         }
 
@@ -53,6 +53,15 @@ pub(super) fn check(context: &ModuleContext<'_>) {
             _ => {}
         });
     }
+}
+
+/// Returns the tokens that can be the name in `.name`, `["name"]` or `lookup(object, "name")`.
+fn selected_names(tokens: &[Token]) -> impl Iterator<Item = &Token> {
+    let mut previous = TokenKind::Newline;
+    tokens.iter().filter(|token| !is_trivia(token.kind)).filter(move |token| {
+        let follows_dot = mem::replace(&mut previous, token.kind) == TokenKind::Dot;
+        follows_dot || token.kind == TokenKind::QuotedText
+    })
 }
 
 /// A name that is selected from an object. In `local.bucket.acl`, the object is the `start` `local` with the step

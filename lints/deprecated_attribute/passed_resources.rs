@@ -62,8 +62,8 @@ impl<'a> PassedResources<'a> {
         }
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.by_address.is_empty()
+    pub(super) fn has_deprecated_members(&self) -> bool {
+        !self.deprecated_names.is_empty()
     }
 
     /// Checks whether any of the resources has a deprecated member with this name.

@@ -99,8 +99,8 @@ pub(super) fn is_variant(address: &str) -> bool {
 /// Returns the releases of a provider, starting with the oldest.
 pub(super) fn releases(address: &str) -> &'static [Arc<SchemaRelease>] {
     let start = RELEASES.partition_point(|release| *release.address < *address);
-    let end = RELEASES.partition_point(|release| *release.address <= *address);
-    &RELEASES[start..end]
+    let count = RELEASES[start..].iter().take_while(|release| release.address == address).count();
+    &RELEASES[start..start + count]
 }
 
 /// Like [`releases`], without the releases that are only known from bindings.

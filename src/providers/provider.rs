@@ -287,7 +287,7 @@ impl ProviderSchema {
         };
 
         let has_name = |release: &Arc<SchemaRelease>| release.member_at(kind, path).is_some();
-        self.releases.iter().any(has_name) && !lower_bound.is_some_and(has_name)
+        !lower_bound.is_some_and(has_name) && self.releases.iter().any(has_name)
     }
 
     /// Checks whether the next major version has the name at `path`.

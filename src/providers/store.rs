@@ -53,13 +53,15 @@ impl StoredRelease {
     }
 
     pub(super) fn names(&self, kind: DefinitionKind) -> impl Iterator<Item = &str> {
-        self.definitions(kind).iter().map(|&definition| self.definition_name(definition))
+        let names =
+            self.definitions(kind).iter().map(|&definition| self.definition_name(definition));
+        names.flat_map(str::from_utf8)
     }
 
     pub(super) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
         let definitions = self.definitions(kind);
         let index = definitions
-            .binary_search_by(|&definition| self.definition_name(definition).cmp(name))
+            .binary_search_by(|&definition| self.definition_name(definition).cmp(name.as_bytes()))
             .ok()?;
 
         let mut decoded = self.store.decoded.lock().unwrap_or_else(PoisonError::into_inner);
@@ -75,9 +77,10 @@ impl StoredRelease {
         self.store.record(self.field(provider_field::FIRST_BODY + kind as usize))
     }
 
-    fn definition_name(&self, definition: Word) -> &str {
+    /// Returns the name as bytes, since a search need not validate each name that it compares.
+    fn definition_name(&self, definition: Word) -> &[u8] {
         // The name is the first field of a member.
-        self.store.text(self.store.field(decode_number(definition), 0))
+        self.store.entry(self.store.field(decode_number(definition), 0))
     }
 }
 

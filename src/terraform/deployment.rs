@@ -116,6 +116,9 @@ pub(crate) trait Orchestrator: Sync {
     /// Checks whether a directory has a unit or a stack that is planned in place. Searches the repository.
     fn is_planned_in_place(&self, directory: &Path, files: Files<'_>) -> bool;
 
+    /// Checks whether the repository around `directory` has any deployment. Searches the repository.
+    fn has_deployments(&self, directory: &Path, files: Files<'_>) -> bool;
+
     /// Returns the deployments that run or may run a module. Searches the repository.
     fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>>;
 

@@ -71,9 +71,12 @@ impl Derived for Replacements {
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let repository = files.repository(parent(path));
-        let mut by_unit = Vec::new();
+        if !orchestrator(files).has_deployments(&repository, files) {
+            return Self::default();
+        }
 
         // Any directory around the path can be the module of a unit.
+        let mut by_unit = Vec::new();
         for module in path.ancestors().take_while(|ancestor| ancestor.starts_with(&repository)) {
             let Ok(relative) = path.strip_prefix(module) else { continue };
             if files.directory(&repository, module).is_none() {

@@ -25,6 +25,10 @@ impl Orchestrator for Terragrunt {
         unit_file.iter().chain(&stack_file).any(|config| is_planned_in(directory, config, files))
     }
 
+    fn has_deployments(&self, directory: &Path, files: Files<'_>) -> bool {
+        !UnitIndex::around(directory, files).units.is_empty()
+    }
+
     fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {
         UnitIndex::around(module, files)
             .units_running(module)

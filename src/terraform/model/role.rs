@@ -27,6 +27,12 @@ impl Role {
 
     /// Returns the role of the file at `path`.
     pub(crate) fn of_file(path: &Path) -> Self {
+        // Fast path for most files.
+        let bytes = path.as_os_str().as_encoded_bytes();
+        if bytes.ends_with(b".tf") && !bytes.ends_with(b"override.tf") {
+            return Self::Terraform;
+        }
+
         let (role, _) = Self::of(path);
         role
     }

@@ -88,8 +88,8 @@ pub(crate) fn is_placeholder(text: &str) -> bool {
 
 /// Checks for some text between the marks `start` and `end`, as in `arn:aws:iam::<account>:root`.
 fn has_marked_part(text: &str, start: &str, end: &str) -> bool {
-    // Most texts have no mark, and `contains` is much faster than `split_once`.
-    if !text.contains(start) {
+    // Most texts have no mark, and the search for one byte is much faster than `split_once`.
+    if !text.as_bytes().contains(&start.as_bytes()[0]) {
         return false;
     }
 

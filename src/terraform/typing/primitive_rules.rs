@@ -114,7 +114,7 @@ impl PrimitivePart<'_> {
 
     /// Checks that a string has no forbidden character.
     pub(super) fn check_characters(&self) -> Option<Diagnostic> {
-        if self.rules.forbidden.is_empty() {
+        if self.rules.forbidden.is_empty() || !self.name_rules_apply() {
             return None;
         }
 
@@ -122,9 +122,6 @@ impl PrimitivePart<'_> {
         let character_class = |c: char| if c.is_ascii_uppercase() { 'A' } else { c };
         let forbidden_character =
             self.text.chars().map(character_class).find(|c| self.rules.forbidden.contains(*c))?;
-        if !self.name_rules_apply() {
-            return None;
-        }
 
         let expected = match forbidden_character {
             _ if self.is_secret => "a name with other characters".to_owned(),

@@ -69,7 +69,7 @@ pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
 
 /// Reports an `import` block in a module with a caller.
 pub(crate) fn import_in_called_module(span: Span) -> Diagnostic {
-    let message = "`import` block in a called module";
+    let message = "`import` block in a child module";
     Diagnostic::new(NAME, span, message)
         .label("OpenTofu and older versions of Terraform reject this")
         .help("move it to the root module")

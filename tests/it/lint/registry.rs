@@ -1,6 +1,7 @@
 //! Tests that the list of lints and the folders in `lints/` match, and that each folder contains a page
 //! in the common format and fixtures. `fixtures.rs` tests the fixtures themselves.
 
+use crate::helpers::program::TestDir;
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::{self, FixKind, Lint};
 use rf_lint::lints;
@@ -128,5 +129,30 @@ fn the_documentation_lists_all_lints() {
     for lint in lints::ALL {
         let link = format!("[`{}`](", lint.name);
         assert!(page.contains(&link), "docs/lints.md lacks `{}`: run `.ci/generate`", lint.name);
+    }
+}
+
+/// Returns the code after each "In Terraform:" on a page: the example, and then what to write instead.
+fn terraform_examples(page: &str) -> Vec<&str> {
+    let parts = page.split("In Terraform:\n\n```hcl\n").skip(1);
+    parts.filter_map(|part| part.split("```").next()).collect()
+}
+
+#[test]
+fn the_terraform_example_of_a_page_is_reported_and_its_replacement_is_not() {
+    // The rules of a provider only apply in full to a known release.
+    let versions = "terraform {\n  required_providers {\n    aws = \"6.46.0\"\n    google = \"7.33.0\"\n  }\n}\n";
+
+    for lint in lints::ALL {
+        let examples = terraform_examples(lint.page);
+        if lint.page.contains("With the schema") && lint.page.contains("Terraform") {
+            assert_eq!(examples.len(), 2, "{} has no example for Terraform", lint.name);
+        }
+
+        for (code, is_reported) in examples.into_iter().zip([true, false]) {
+            let dir = TestDir::new(&[("main.tf", code), ("versions.tf", versions)]);
+            let out = dir.rf(&["lint", "--format", "concise", "--select", lint.name]).out;
+            assert_eq!(out.contains(&format!("[{}]", lint.name)), is_reported, "{code}{out}");
+        }
     }
 }

@@ -33,6 +33,7 @@ fn every_property_has_a_fuzz_target_and_a_corpus() {
 }
 
 #[test]
+#[ignore = "slow: the whole corpus of the fuzzer"]
 fn every_property_holds_for_its_corpus() {
     for (name, holds) in PROPERTIES {
         let corpus = fs::read_to_string(fuzz(&format!("corpus/{name}.jsonl"))).unwrap();

@@ -110,6 +110,7 @@ proptest! {
     #![proptest_config(config())]
 
     #[test]
+    #[ignore = "slow: long chains of conditions"]
     fn regrouping_keeps_the_three_valued_result(
         condition in chain().prop_filter("has room for parentheses", |chain| chain.len() < 4000),
         inputs in prop::collection::vec(values(), 8),

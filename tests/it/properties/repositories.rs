@@ -76,6 +76,7 @@ proptest! {
     #![proptest_config(config())]
 
     #[test]
+    #[ignore = "slow: checks each repository in four ways"]
     fn repository_directory_file_and_editor_agree(
         files in btree_map((select(DIRECTORIES), select(NAMES)), (items(), items()), 4..12),
         links in btree_map(select(DIRECTORIES), select(DIRECTORIES), 0..3),

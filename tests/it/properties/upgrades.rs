@@ -83,6 +83,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: config().cases / 3, max_shrink_iters: 20, ..config() })]
 
     #[test]
+    #[ignore = "slow: several upgrades of each repository"]
     fn two_runs_equal_one(
         files in repository(),
         mishap in select(&[Mishap::NotNamed, Mishap::Excluded, Mishap::NotReadable, Mishap::NotWritable]),

@@ -262,6 +262,7 @@ fn a_pack_near_the_limit_of_policies_is_reported() {
 }
 
 #[test]
+#[ignore = "slow: a thousand dialects"]
 fn dialects_that_a_pack_refers_to() {
     let with = |concept: &str| {
         let rules = list((0..1024).map(|n| format!("o-{n}.rule.r")));

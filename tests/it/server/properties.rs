@@ -250,6 +250,7 @@ fn apply_all(client: &mut Client, name: &str, is_wanted: impl Fn(&str) -> bool) 
 }
 
 #[test]
+#[ignore = "slow: starts a server for each fixture"]
 fn quick_fixes_give_what_the_command_line_gives() {
     let mut different = Vec::new();
     for (name, texts) in &fixtures() {

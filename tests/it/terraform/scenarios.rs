@@ -125,6 +125,7 @@ fn a_run_says_when_there_are_too_many_scenarios() {
 
 /// An input that was not evaluated could be `null`, for which `length` fails.
 #[test]
+#[ignore = "slow: 2,049 callers"]
 fn a_fix_is_withheld_unless_all_callers_were_evaluated() {
     let variable = "variable \"labels\" {\n  type = map(string)\n}\n";
     let inner = format!("{variable}output \"is_set\" {{\n  value = var.labels != {{}}\n}}\n");

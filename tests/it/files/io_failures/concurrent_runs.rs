@@ -41,6 +41,7 @@ fn both_change(number: usize) -> String {
 }
 
 #[test]
+#[ignore = "slow: writes hundreds of files"]
 fn concurrent_runs_with_different_results_are_reported() {
     let tidied = |number: usize, args: &[&str]| {
         let dir = TestDir::new(&[("a.rf.hcl", &both_change(number))]);

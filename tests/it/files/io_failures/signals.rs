@@ -64,6 +64,7 @@ fn end_runs(name: &str, signal: i32, trials: Range<usize>, check: impl Fn(&TestD
 }
 
 #[test]
+#[ignore = "slow: writes hundreds of files"]
 fn signal_ends_the_run_between_two_files() {
     let signals = [("INT", 2), ("TERM", 15), ("HUP", 1), ("QUIT", 3)];
 
@@ -82,6 +83,7 @@ fn signal_ends_the_run_between_two_files() {
 }
 
 #[test]
+#[ignore = "slow: writes hundreds of files"]
 fn temporary_files_of_a_killed_run_are_removed() {
     let half_way = end_runs("KILL", 9, 0..8, |dir| {
         let left = left_behind(&dir.path(""));

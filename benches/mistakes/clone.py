@@ -59,7 +59,7 @@ class Clone:
         return {name for name in reachable(callers, calls) if not name.startswith("..")}
 
     def value_files(self, commit: str) -> set[str]:
-        """Returns all files of values. `-var-file` can give them to a module from any directory."""
+        """Returns all variable files. `-var-file` can give them to a module from any directory."""
         names = self.text("ls-tree", "-rz", "--name-only", commit).split("\0")
         return {name for name in names if name.endswith(".tfvars")}
 

@@ -42,7 +42,7 @@ class Mistake:
 
     @property
     def module(self) -> str:
-        # The module that reads a file of values can be anywhere, so the whole repository is checked.
+        # The module that reads a variable file can be anywhere, so the whole repository is checked.
         if self.file.endswith(".tfvars"):
             return "."
         return posixpath.dirname(self.file) or "."

@@ -107,7 +107,7 @@ pub(super) enum Command {
     Schema(SchemaArgs),
     /// Create an rf-lint.toml with all settings and their defaults
     ///
-    /// Below another configuration, the new file only extends that one.
+    /// Below another configuration, the new file only extends that configuration.
     Init(InitArgs),
     /// Start the language server for editors
     ///
@@ -145,7 +145,7 @@ pub(super) struct FileArgs {
     #[arg(value_name = "PATH", help_heading = None)]
     pub(super) paths: Vec<PathBuf>,
 
-    /// File name for standard input [default: by the blocks in the text]
+    /// File name for standard input [default: guessed from the blocks in the text]
     ///
     /// The name determines the language and the configuration. `-` can be omitted.
     #[arg(long, value_name = "NAME")]
@@ -158,7 +158,7 @@ pub(super) struct FileArgs {
     #[arg(long)]
     pub(super) no_ignore: bool,
 
-    /// Skip these files and directories, besides those of `exclude`; can be repeated
+    /// Skip these files and directories, in addition to `exclude`; can be repeated
     ///
     /// The glob is relative to the current directory, as in `examples` or `**/test`.
     #[arg(long, value_name = "GLOB", value_parser = parse_exclude_glob)]

@@ -10,7 +10,7 @@ use std::path::PathBuf;
 
 #[derive(Args, Debug)]
 pub(super) struct EnvironmentFlags {
-    /// Evaluate root modules with this file of values, instead of their environments; can be repeated
+    /// Evaluate root modules with this variable file, instead of their environments; can be repeated
     #[arg(long, value_name = "FILE")]
     var_file: Vec<PathBuf>,
 

@@ -19,7 +19,7 @@ pub(super) struct EnvironmentsArgs {
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: TextOrJson,
 
-    /// Take the paths as those of a change, and list the environments whose plan it can alter
+    /// Treat the paths as changed files, and list the environments whose plan they can alter
     ///
     /// The paths can be removed files, as `git diff --name-only --no-renames` lists them.
     #[arg(long)]
@@ -104,7 +104,7 @@ fn print_overview(overview: &EnvironmentOverview, output: &mut CommandOutput) {
         }
     }
 
-    print_list("files of values that no environment uses:", &overview.unused_files, output);
+    print_list("variable files that no environment uses:", &overview.unused_files, output);
     print_list("tables that match no module:", &overview.unmatched_tables, output);
 }
 

@@ -42,7 +42,7 @@ pub(super) struct EvalArgs {
     #[arg(default_value = ".")]
     directory: PathBuf,
 
-    /// Only this environment, as `rf environments` lists it, or only the calls from the root module at this path. --var and --var-file then add to it
+    /// Only this environment, as `rf environments` lists it, or only the calls from the root module at this path. --var and --var-file add inputs to that environment
     #[arg(long, value_name = "NAME")]
     environment: Option<String>,
 

@@ -19,7 +19,7 @@ pub(super) struct ProviderFlags {
     #[arg(long, value_name = "FILE")]
     provider_schemas: Vec<PathBuf>,
 
-    /// Check against this version of a provider whatever is pinned, as in `aws=6`
+    /// Check against this version of a provider instead of the pinned version, as in `aws=6`
     #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = ProviderUpgrade::parse)]
     provider_version: Vec<ProviderUpgrade>,
 
@@ -54,7 +54,7 @@ pub(super) struct ProvidersArgs {
 
     /// Save the output of `terraform providers schema -json` in `.rf/providers`; `-` is standard input
     ///
-    /// The versions are those in the lock file of PATH. Later runs find the files without configuration.
+    /// The versions come from the lock file in PATH. Later runs find the files without configuration.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["format", "provider_schemas", "provider_version"])]
     save: Option<PathBuf>,
 

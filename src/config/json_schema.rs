@@ -39,7 +39,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             },
             "extend": {
                 "type": "string",
-                "description": "Another configuration whose settings this one keeps.",
+                "description": "Another configuration from which the settings are inherited.",
             },
             "custom-lints": described("Files with custom lints.", strings()),
             "files": files(),
@@ -48,7 +48,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             "link": link(),
             "schema": schemas(),
             "schema-map": {
-                "description": "Local directories that stand for URL prefixes of schemas.",
+                "description": "Local directories that replace the URL prefixes of schemas.",
                 "type": "object",
                 "additionalProperties": {"type": "string"},
             },
@@ -70,7 +70,7 @@ fn files() -> Value {
     languages.insert(0, ALL_LANGUAGES);
 
     let properties = json!({
-        "include": described("Files to read as HCL, besides those with the names of a language.", globs()),
+        "include": described("Files to read as HCL, in addition to the files of the known languages.", globs()),
         "markdown": boolean("Also handle the blocks of HCL in Markdown files.", false),
         "exclude": described("Files and directories to skip.", globs()),
         "languages": described("The languages whose files are handled.", json!({
@@ -118,7 +118,7 @@ fn link() -> Value {
     let properties = json!({
         "dialects": described("Directories of dialects.", strings()),
         "complete": boolean(
-            "Whether `dialects` lists all. A reference to any other dialect is then an error.",
+            "Whether `dialects` lists all dialects. A reference to any other dialect is then an error.",
             LinkSettings::default().complete,
         ),
     });
@@ -159,7 +159,7 @@ fn environments() -> Value {
     let properties = json!({
         "modules": described("The directories of the root modules.", globs()),
         "names": described("The names of the environments.", strings()),
-        "var-files": described("Variable files. Later ones take precedence.", strings()),
+        "var-files": described("Variable files. Later files take precedence.", strings()),
         "workspace": {"type": "string", "description": "The value of `terraform.workspace`."},
         "variables": {"type": "object", "description": "Values that take precedence over the files."},
     });
@@ -169,12 +169,15 @@ fn environments() -> Value {
 fn overrides() -> Value {
     let properties = json!({
         "files": described("The files that the table applies to.", globs()),
-        "lints": described("Their levels and options.", lints()),
+        "lints": described("The levels and options of lints in these files.", lints()),
         "fmt": fmt(),
     });
 
-    let mut overrides =
-        array_of_tables("Other settings for some files; later ones win.", &["files"], properties);
+    let mut overrides = array_of_tables(
+        "Other settings for some files. Later overrides take precedence.",
+        &["files"],
+        properties,
+    );
     overrides["items"]["anyOf"] = json!([{"required": ["lints"]}, {"required": ["fmt"]}]);
     overrides
 }

@@ -25,7 +25,7 @@ FAILURE_LINTS = {
     "invalid-template", "late-repetition", "missing-argument", "missing-attribute", "missing-file", "missing-instance",
     "syntax-error", "unknown-attribute", "unknown-symbol", "wrong-type",
 }  # fmt: skip
-# A rejected value can be reported at the variable, at the argument, or in a file of values.
+# A rejected value can be reported at the variable, at the argument, or in a variable file.
 VARIABLE_LINTS = {"failed-validation", "wrong-type"}
 VARIABLE_ERRORS = {"Invalid value for variable", "Invalid value for input variable"}
 

@@ -153,7 +153,7 @@ class Configuration:
         self.consume(self.random.choice([self.root, *self.modules]), f"{table}[terraform.workspace]")
 
     def turn_into_test(self) -> None:
-        """Replaces the file of values for each environment by a `run` block with these values.
+        """Replaces the variable file for each environment by a `run` block with these values.
 
         `rf` also evaluates the module as it is without a test. So the first run has to be that plan, and gets its
         values from the last file that Terraform loads by itself."""
@@ -223,7 +223,7 @@ class Configuration:
         return values
 
     def from_variable(self, kind: Kind, values: list[object], decoys: list[object], *items: str) -> Flow:
-        """Spreads the values over a default and the files of values, with decoys at a lower precedence."""
+        """Spreads the values over a default and the variable files, with decoys at a lower precedence."""
         shared = self.random.choice(values + decoys if self.var_files else values)
         can_be_default = bool(decoys) and shared not in (None, "", [], {})
         is_default = can_be_default and self.chance(0.4)

@@ -63,14 +63,14 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Lints", long, value_name = "N")]
     pub(super) max_warnings: Option<usize>,
 
-    /// Exit with status 1 if anything was not checked, or only anything of these kinds
+    /// Exit with status 1 if anything was not checked
     ///
-    /// The kinds are those of `not_checked` in the JSON output, such as `module-call` and `resources`.
+    /// To fail only for some kinds of `not_checked`, name them, as in `--deny-unchecked=module-call,resources`.
     #[arg(help_heading = "Lints", long, value_name = "KIND", hide_possible_values = true)]
     #[arg(num_args = 0..=1, require_equals = true, value_delimiter = ',')]
     pub(super) deny_unchecked: Option<Vec<OmissionKind>>,
 
-    /// Record the diagnostics in rf-baseline.jsonl, so that only new ones are reported
+    /// Record the diagnostics in rf-baseline.jsonl, so that only new diagnostics are reported
     ///
     /// The file is in the root of the repository. Entries of files and lints that are not checked
     /// are kept.
@@ -132,12 +132,13 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Files", long, value_name = "SOURCE=DIR")]
     pub(super) source_map: Vec<SourceMapping>,
 
-    /// Also report errors in the files that the given ones can break
+    /// Also report errors in the files that the given files can break
     ///
-    /// These are the other files of their modules and source roots, and those of the modules and
-    /// policy packs that depend on them. They are not fixed, and only show the warnings that
-    /// the change may cause. A changed rf-lint.toml affects all files that it applies to. The paths
-    /// can be those of a commit: they can be removed, and need not be HCL.
+    /// A file can break the rest of its module or source root, and the modules and policy packs that
+    /// depend on it. A changed rf-lint.toml affects all files that it applies to. Affected files are
+    /// not fixed, and only show the warnings that the change may cause.
+    ///
+    /// You can pass any path of a commit, including removed files and files that are not HCL.
     #[arg(help_heading = "Files", long)]
     pub(super) affected: bool,
 

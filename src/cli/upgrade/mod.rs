@@ -50,7 +50,7 @@ pub(super) struct MigrationFlags {
     #[arg(long)]
     pub(super) diff: bool,
 
-    /// Skip these files and directories, besides those of `exclude`; can be repeated
+    /// Skip these files and directories, in addition to `exclude`; can be repeated
     #[arg(long, value_name = "GLOB", value_parser = parse_exclude_glob)]
     exclude: Vec<Globs>,
 

@@ -10,10 +10,10 @@ pub(crate) enum UncheckedInputs {
     TooManyScenarios,
     #[error("a caller or its inputs cannot be read completely")]
     IncompleteCaller,
-    #[error("some keys of the `inputs` of a unit are not known, so these may set any variable")]
+    #[error("some keys of the `inputs` of a unit are not known, so the unit may set any variable")]
     UnknownKeys,
     #[error(
-        "other modules link to these variables, but are not checked with the files of values; declare their environments"
+        "other modules link to these variables, but are not checked with the variable files; declare their environments"
     )]
     LinkedVariables,
 
@@ -24,7 +24,7 @@ pub(crate) enum UncheckedInputs {
     ModuleOutsideRun { module: PathBuf },
 
     // Tests.
-    #[error("a test is only compared with its module if it is next to that, or in its `tests`")]
+    #[error("a test is only compared with its module if it is next to the module, or in `tests`")]
     TestWithoutModule,
     #[error("the values of a test or a query in JSON are not compared with its module")]
     TestInJson,
@@ -34,10 +34,15 @@ impl UncheckedInputs {
     pub(super) fn short_cause(&self) -> String {
         match self {
             Self::LinkedVariables => {
-                "other modules link to these variables, but are not checked with the files of values".to_owned()
+                "other modules link to these variables, but are not checked with the variable files"
+                    .to_owned()
             }
-            Self::RecipientsOutsideRun => "the modules that get its values are not a part of the run".to_owned(),
-            Self::ModuleOutsideRun { .. } => "its values are only checked with their module".to_owned(),
+            Self::RecipientsOutsideRun => {
+                "the modules that get its values are not a part of the run".to_owned()
+            }
+            Self::ModuleOutsideRun { .. } => {
+                "its values are only checked with their module".to_owned()
+            }
             _ => self.to_string(),
         }
     }

@@ -26,7 +26,7 @@ pub(crate) enum SkipCause {
     /// It is a schema whose text a hash pins. Only the formatter skips it.
     #[error("is pinned by its hash, which formatting would change")]
     Pinned,
-    /// It is a file of values with references, which a program has to replace. `rf fmt` does not skip it.
+    /// It is a variable file with references, which a program has to replace. `rf fmt` does not skip it.
     #[error("has placeholders in `${{…}}`")]
     Placeholders,
     /// Its name or its first line shows a format that has nothing to do with HCL.

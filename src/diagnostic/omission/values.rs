@@ -19,15 +19,15 @@ pub(crate) enum UncheckedValues {
     TooManyCombinations { limit: usize },
 
     // Budgets of steps.
-    #[error("they need more steps than the budget for their inference has")]
+    #[error("their inference needs too many steps")]
     InferenceBudget,
-    #[error("the outputs of called modules need more steps than their budget has")]
+    #[error("the outputs of child modules need too many steps")]
     OutputBudget,
     #[error("the assertions of its tests need too many steps")]
     AssertionBudget,
     #[error("the module has too much code that no environment reaches")]
     WitnessBudget,
-    #[error("custom lints need more steps than their budget has")]
+    #[error("custom lints need too many steps")]
     CustomLintBudget,
 
     // Files that functions read.

@@ -45,7 +45,7 @@ pub(crate) enum TypeRefusal {
     UsesDisagree,
     #[error("its uses do not all convert it to the type of its default")]
     UsesDisagreeWithDefault,
-    #[error("a use may depend on another type than that of its default")]
+    #[error("a use may depend on another type than the type of its default")]
     UseNeedsOtherType,
     #[error("a test or generated code may use it")]
     UsedInUnreadCode,
@@ -93,7 +93,7 @@ pub(crate) enum VersionRefusal {
 pub(crate) enum VariableSetter {
     #[error("a caller")]
     Caller,
-    #[error("a file of values, a test or other code")]
+    #[error("a variable file, a test or other code")]
     Code,
     #[error("a script")]
     Script,

@@ -259,7 +259,7 @@ impl<'a> ValueReader<'a> {
             && let Some(input) = self.typing.interface.input(first.variable)
         {
             first.name_span = block.name_span();
-            let expected = "only assignments in the file of values, found a block";
+            let expected = "only assignments in the variable file, found a block";
             let diagnostic = invalid_value::expected(first.name_span, &input.name, expected);
             first.rejection = Some(input.rejection(diagnostic.into()));
         }

@@ -99,7 +99,7 @@ impl ConfigScope<'_, '_> {
             return Some(cached.clone());
         }
 
-        // A stack and a file of values give objects of other forms.
+        // A stack and a variable file give objects of other forms.
         let parsed = evaluator.files.get::<ParsedFile>(file);
         let document = parsed.valid_document()?;
         if document.is_json() || file.ends_with(STACK_FILE) || file.ends_with(VALUES_FILE) {

@@ -35,7 +35,7 @@ const KINDS: [(&str, usize); 23] = [
     ("ignored values", 5),
     ("kept comments", 1000),
     ("line suppression", 50),
-    ("literal from a file of values", 30),
+    ("literal from a variable file", 30),
     ("literal from a local value", 30),
     ("moved values", 5),
     ("named causes", 1000),
@@ -188,7 +188,7 @@ impl Check<'_> {
         }
     }
 
-    /// Changes the versions of providers, the files of values, and the places of wrong literals.
+    /// Changes the versions of providers, the variable files, and the places of wrong literals.
     fn rewritten_files(&mut self) {
         let mistakes: Vec<_> = self.original.mistakes().collect();
         if mistakes.is_empty() {
@@ -228,7 +228,7 @@ impl Check<'_> {
             }
         }
 
-        // If an ignored file of values is in the run, its mistakes move from their variables into it.
+        // If an ignored variable file is in the run, its mistakes move from their variables into it.
         let has_same_place = |mistake: &Diagnostic, found: &Diagnostic| {
             let is_at_cause = found.path != mistake.path
                 && mistake.related.iter().any(|cause| cause.path == found.path);

@@ -115,7 +115,7 @@ impl Repository {
     pub(super) fn lint(&self, flags: &[&str]) -> Report {
         let args = [&["lint", "--format", "json"], flags].concat();
         let run = run_with_summary(&self.write().path(""), &args);
-        // A run that refuses its file of values is not silent about that.
+        // A run that refuses its variable file is not silent about that.
         if run.err.starts_with("error: invalid `--var-file`") {
             let refusal = Omission { path: ".".to_owned(), reason: run.err, ..Omission::default() };
             return Report { diagnostics: Vec::new(), not_checked: vec![refusal] };

@@ -34,7 +34,7 @@ const STATIC: [&str; 9] = [
 
 // The kinds that have exceptions.
 pub(super) const FROM_LOCAL: &str = "literal from a local value";
-pub(super) const FROM_VALUES: &str = "literal from a file of values";
+pub(super) const FROM_VALUES: &str = "literal from a variable file";
 pub(super) const IGNORED_VALUES: &str = "ignored values";
 
 pub(super) struct Rewritten {
@@ -204,7 +204,7 @@ impl<'a> Literal<'a> {
             .appended(self.path, &format!("\nlocals {{\n  varied={}\n}}\n", self.text))
     }
 
-    /// Moves it to a file of values, for a new variable with these further `arguments`.
+    /// Moves it to a variable file, for a new variable with these further `arguments`.
     pub(super) fn as_input(&self, arguments: &str) -> Repository {
         let type_name = if self.text.starts_with('"') { "string" } else { "number" };
         let mut variable = format!("\nvariable \"varied\" {{\n  type = {type_name}\n");

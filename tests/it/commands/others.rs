@@ -142,7 +142,7 @@ fn help_describes_every_option() {
         assert!(
             ends.contains(&format!("  rf {command}")) && ends.contains("Exit statuses:\n  0  ")
         );
-        assert!(options.contains("[default: by the blocks"));
+        assert!(options.contains("[default: guessed from the blocks"));
         // Each flag is on its own line, with its description below.
         let mut lines = options.lines().skip_while(|line| *line != "Options:").skip(1).peekable();
         let mut flags = 0;

@@ -201,7 +201,8 @@ fn the_summary_counts_what_the_json_output_lists() {
     };
     let summary = "not checked: 1 skipped file, 2 module calls, 2 resources without a schema, \
                    1 argument without a schema, 1 rule without a schema (--format json lists them); \
-                   `terraform get` installs the modules; `rf providers` says which schemas are missing\n\
+                   `terraform get` installs the modules; `terragrunt init` downloads the module of a unit; \
+                   `rf providers` says which schemas are missing\n\
                    checked 3 files: ";
     assert!(stderr(&files).contains(summary), "{}", stderr(&files));
     assert_eq!(stderr(&[("a.hcl", "a = 1\n")]), "checked 1 file: no problems found\n");

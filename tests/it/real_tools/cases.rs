@@ -60,7 +60,7 @@ pub(super) fn check_offline(tool: Tool, variant: &Variant) -> Verdict {
 
     let dir = variant.write();
     for command in commands {
-        // Terraform reports a block in a file of values as an error, but its exit status is 0.
+        // Terraform reports a block in a variable file as an error, but its exit status is 0.
         let output = tool.run(&dir, &command.split(' ').collect::<Vec<_>>(), "").err;
         let mut errors = output.lines().filter_map(|line| line.strip_prefix("Error: "));
         if errors.any(|error| !OFFLINE.contains(&error)) {

@@ -26,7 +26,7 @@ fn custom_lints_have_a_budget() {
         let config = "custom-lints = [\"a.lint.hcl\"]\n";
         let dir = TestDir::new(&[("rf-lint.toml", config), ("a.lint.hcl", lint), (name, &blocks)]);
         let not_checked = report(&dir)["not_checked"].to_string();
-        assert!(not_checked.contains("custom lints need more steps"), "{name}: {not_checked}");
+        assert!(not_checked.contains("custom lints need too many steps"), "{name}: {not_checked}");
     }
 }
 

@@ -24,17 +24,22 @@ fn dir() -> TestDir {
              import \"far\" {\n  source = \"https://example.com/far.schema.hcl\"\n}\n\n\
              body {\n  attribute \"a\" {\n    type = number\n  }\n}\n",
         ),
+        (
+            "aws/versions.tf",
+            "terraform {\n  required_providers {\n    aws = { source = \"hashicorp/aws\", version = \"~> 5.0\" }\n  }\n}\n",
+        ),
         ("rf-lint.toml", "[files]\ninclude = [\"**/*.hcl\"]\n"),
     ])
 }
 
 /// Commands and flags that do not write to files.
-const READING: [&[&str]; 19] = [
+const READING: [&[&str]; 20] = [
     &["check"],
     &["check", "--diff"],
     &["environments"],
     &["migrate", "--diff"],
     &["providers"],
+    &["upgrade", "--diff", "aws=6"],
     &["fmt", "--check"],
     &["fmt", "--diff"],
     &["lint"],
@@ -54,10 +59,11 @@ const READING: [&[&str]; 19] = [
 const SOURCES: &[&str] = &["a.rf.hcl", "b.rf.json", "s.schema.hcl", "x.hcl", "y.hcl"];
 
 /// Commands that write to files, each with the names of the files and directories that it may write.
-const WRITING: [(&[&str], &[&str]); 6] = [
+const WRITING: [(&[&str], &[&str]); 7] = [
     (&["fmt"], SOURCES),
     (&["lint", "--fix", "--unsafe-fixes"], SOURCES),
     (&["check", "--fix"], SOURCES),
+    (&["upgrade", "aws=6"], &["versions.tf"]),
     (&["lint", "--report", "json=report.json"], &["report.json"]),
     (&["lint", "--write-baseline"], &["rf-baseline.jsonl"]),
     (&["providers", "--save", "export.json"], &["1.2.0.json", "\".rf"]),

@@ -25,7 +25,7 @@ fn invalid_options_are_reported() {
     let mut client = Client::with(&[], &json!({}), &json!({"formating": false}));
     client.settle();
     let message = client.received[0]["params"]["message"].as_str().unwrap();
-    assert!(message.contains("unknown variant `formating`"), "{message}");
+    assert!(message.contains("are ignored: `formating`"), "{message}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Lints and fixes see the values that files of values, calls and Terragrunt units give a module.
+//! Lints and fixes see the values that variable files, calls and Terragrunt units give a module.
 
 use super::fixes::{assert_no_fix, fixed};
 use crate::helpers::program::TestDir;

@@ -223,7 +223,7 @@ impl VariableFile<'_> {
 }
 
 fn diagnose_duplicate(attribute: Node<'_>, input: &VariableInput) -> Diagnostic {
-    let message = format!("`{}` is set twice in one file of values", input.name);
+    let message = format!("`{}` is set twice in one variable file", input.name);
     Diagnostic::new(duplicate_attribute::NAME, attribute.name_span(), message)
 }
 

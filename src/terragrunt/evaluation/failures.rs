@@ -106,8 +106,9 @@ impl FailureTrace {
         failures: Vec<ConfigFailure>,
         span: Span,
     ) -> Option<Diagnostic> {
-        let first = &failures.first()?.diagnostic;
-        let diagnostic = Diagnostic::new(first.lint, span, first.message.clone());
+        let ConfigFailure { file, diagnostic: first, .. } = failures.first()?;
+        let message = format!("`{}` fails: {}", file.file_name()?.display(), first.message);
+        let diagnostic = Diagnostic::new(first.lint, span, message);
         self.failed_reads.push((span, failures));
         Some(diagnostic)
     }
@@ -153,8 +154,10 @@ impl ConfigScope<'_, '_> {
 
     /// Keeps the `problems` of the current expression that make Terragrunt fail.
     pub(super) fn record_failures(&mut self, problems: Vec<TypeProblem>) {
+        // A user who asks for a value also needs the failures of a file that is read, since `try` can catch them.
         let evaluator = self.config.evaluator;
-        if !evaluator.collects_failures() {
+        let is_answer_from_read_file = evaluator.causes().is_some() && self.state.is_in_read_config;
+        if !evaluator.collects_failures() && !is_answer_from_read_file {
             return;
         }
 

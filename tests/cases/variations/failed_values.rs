@@ -1,13 +1,18 @@
-//! Compares `rf eval` with `rf lint`: a value that fails for the one is a mistake for the other.
+//! Compares `rf eval` with `rf lint`: a value that fails in `rf eval` is a mistake for `rf lint`.
 
 use super::repository::{Report, Repository};
 use super::used_files::{entries, roots};
 use regex::Regex;
+use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 /// Returns each expression for which `rf eval` shows an error, with a fault if `rf lint` has no mistake in its `report`.
 pub(super) fn check(repository: &Repository, report: &Report) -> Vec<Option<String>> {
+    if hides_diagnostics(repository) {
+        return Vec::new();
+    }
+
     let dir = repository.write();
     let has_mistake = report.mistakes().next().is_some();
 
@@ -16,7 +21,10 @@ pub(super) fn check(repository: &Repository, report: &Report) -> Vec<Option<Stri
         for expression in expressions(repository, &root) {
             let output = dir.rf(&["eval", "--format", "json", "--", &expression, &root]).out;
             let answers = entries(&output, "results");
-            let Some(error) = answers.iter().find_map(|answer| answer["errors"][0].as_str()) else {
+            let mut certain_answers =
+                answers.iter().filter(|answer| !rests_on_assumption(&expression, answer));
+            let Some(error) = certain_answers.find_map(|answer| answer["errors"][0].as_str())
+            else {
                 continue;
             };
             results
@@ -24,6 +32,21 @@ pub(super) fn check(repository: &Repository, report: &Report) -> Vec<Option<Stri
         }
     }
     results
+}
+
+fn hides_diagnostics(repository: &Repository) -> bool {
+    repository
+        .files
+        .iter()
+        .any(|(path, text)| path.ends_with("rf-baseline.jsonl") || text.contains("rf-lint: allow"))
+}
+
+/// Checks whether an answer needs an assumption that lints do not make: that CI does not replace an empty default, or
+/// that no build adds files. `docs/values.md` lists these assumptions.
+fn rests_on_assumption(expression: &str, answer: &Value) -> bool {
+    let uses_empty_default = answer["notes"].to_string().contains("has its empty default");
+    let lacks_built_file = answer["errors"].to_string().contains(".pub` does not exist");
+    uses_empty_default || lacks_built_file || expression.contains("fileset(")
 }
 
 /// Returns the variables, the local values and the values of the outputs that a root may have.

@@ -127,6 +127,11 @@ INPUTS: dict[str, Callable[[Input], Files]] = {
         **n.files("exports/p#.json", EXPORT),
         **n.modules(),
     },
+    "terraform.source-map": lambda n: {
+        CONFIG: "[terraform.source-map]\n" + n.text('"example.com/acme/m#" = "m#"\n'),
+        **n.files("live#/main.tf", 'module "m" {\n  source = "git::https://example.com/acme/m#.git?ref=v1"\n}\n'),
+        **n.modules(),
+    },
     "terraform.generated-files": lambda n: {
         CONFIG: f"terraform.generated-files = {n.each('m#/shared.tf')}",
         **n.modules(),

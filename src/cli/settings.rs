@@ -53,22 +53,23 @@ fn print_settings(path: &Path, settings: &FileSettings, output: &mut CommandOutp
 
     let row = |setting: &ShownSetting| [setting.key.to_owned(), setting.value.clone()];
     for (title, section) in [("fmt", &settings.fmt), ("terraform", &settings.terraform)] {
-        print_section(title, &Vec::from_iter(section.iter().map(row)), output);
+        print_section(title, section.iter().map(row), output);
     }
 
     let levels =
         settings.levels.iter().map(|(lint, level)| [*lint, level.name()].map(str::to_owned));
-    print_section("levels", &Vec::from_iter(levels), output);
+    print_section("levels", levels, output);
 }
 
 /// Prints a title and a table of names and values, unless there are none.
-fn print_section(title: &str, rows: &[[String; 2]], output: &mut CommandOutput) {
+fn print_section(title: &str, rows: impl Iterator<Item = [String; 2]>, output: &mut CommandOutput) {
+    let rows: Vec<_> = rows.collect();
     if rows.is_empty() {
         return;
     }
 
     output.print_line(&format!("{title}:"));
-    for line in table::lines(rows, [Align::Left; 2], None) {
+    for line in table::lines(&rows, [Align::Left; 2], None) {
         output.print_line(&format!("  {line}"));
     }
 }

@@ -12,7 +12,7 @@ use crate::languages::{UNNAMED, is_template, name_of_stdin};
 use crate::schema::find::Schemas;
 use crate::sort;
 use crate::source::{Documents, Source};
-use crate::terraform::copies::SourceMapFlags;
+use crate::terraform::copies::{SourceMap, SourceMapFlags};
 use crate::terraform::environments::declared::{all_tables, missing_file_errors};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -205,7 +205,7 @@ impl Project {
         }
 
         let mut workspace = Workspace::new(documents, finder, schemas);
-        workspace.set_option(SourceMapFlags(source_map));
+        workspace.set_option(SourceMapFlags(SourceMap::new(&source_map)));
         workspace.given_paths.boundaries = boundaries;
         workspace.tuning.threads = overrides.threads;
         workspace.set_option(overrides.lints.clone());

@@ -45,15 +45,24 @@ impl RemoteAddress {
         Self { names: names.into_iter().map(str::to_owned).collect() }
     }
 
-    pub(super) const fn len(&self) -> usize {
-        self.names.len()
+    /// Returns each way to split this address into a prefix and a path, starting with the longest prefix.
+    pub(super) fn splits(&self) -> impl Iterator<Item = (Self, String)> {
+        (1..=self.names.len()).rev().map(|length| {
+            let (prefix, path) = self.names.split_at(length);
+            (Self { names: prefix.to_vec() }, path.join("/"))
+        })
     }
 
-    /// Returns the path that follows `prefix` in this address. Hosts ignore the case of the names of repositories.
+    /// Returns the path that follows `prefix` in this address.
     pub(super) fn strip_prefix(&self, prefix: &Self) -> Option<String> {
-        let (start, rest) = self.names.split_at_checked(prefix.len())?;
+        let (start, path) = self.names.split_at_checked(prefix.names.len())?;
         let is_match = start.iter().zip(&prefix.names).all(|(a, b)| a.eq_ignore_ascii_case(b));
-        if is_match && !start.is_empty() { Some(rest.join("/")) } else { None }
+        if is_match && !start.is_empty() { Some(path.join("/")) } else { None }
+    }
+
+    /// Returns a text that is the same for equal addresses. Hosts ignore the case of the names of repositories.
+    pub(super) fn key(&self) -> String {
+        self.spelled().to_ascii_lowercase()
     }
 
     /// Returns the shortest spelling, such as `github.com/acme/modules`.

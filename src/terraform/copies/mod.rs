@@ -14,7 +14,7 @@ mod source_map;
 mod terragrunt_cache;
 
 pub(crate) use installed::DataDirectory;
-pub(crate) use source_map::{SourceMapFlags, has_source_map};
+pub(crate) use source_map::{SourceMap, SourceMapFlags, has_source_map};
 
 use super::model::ModuleSource;
 use crate::db::Files;

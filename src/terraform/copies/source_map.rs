@@ -7,18 +7,50 @@
 
 use super::address::RemoteAddress;
 use crate::config::terraform::SourceMapping;
-use crate::db::{EntryKind, Files};
+use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UnknownTarget;
 use crate::path::{relative_path, with_slashes};
 use crate::terraform::model::Module;
+use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
-/// The entries of `--source-map`, as an option of a workspace. Their directories are absolute.
-pub(crate) struct SourceMapFlags(pub(crate) Vec<SourceMapping>);
+/// The entries of `--source-map`, as an option of a workspace.
+pub(crate) struct SourceMapFlags(pub(crate) SourceMap);
+
+/// The absolute directories of some entries, by the [keys](RemoteAddress::key) of their sources.
+pub(crate) struct SourceMap {
+    directories: HashMap<String, PathBuf>,
+}
+
+/// The source map of the configuration in a directory.
+impl Derived for SourceMap {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self::new(&files.config_in(directory).more.terraform.source_map)
+    }
+}
+
+impl SourceMap {
+    /// A later entry replaces an earlier entry for the same source.
+    pub(crate) fn new(entries: &[SourceMapping]) -> Self {
+        let directories = entries
+            .iter()
+            .map(|entry| (RemoteAddress::parse(&entry.source).key(), entry.directory.clone()));
+        Self { directories: directories.collect() }
+    }
+
+    /// Returns the directory of the most specific entry for an address, and the path of the module in it.
+    fn get(&self, address: &RemoteAddress) -> Option<(&Path, String)> {
+        address
+            .splits()
+            .find_map(|(prefix, path)| Some((self.directories.get(&prefix.key())?.as_path(), path)))
+    }
+}
 
 /// Checks whether any source map applies to the code in a directory.
 pub(crate) fn has_source_map(directory: &Path, files: Files<'_>) -> bool {
-    !flags(files).is_empty() || !files.config_in(directory).more.terraform.source_map.is_empty()
+    let has_flags =
+        files.option().is_some_and(|SourceMapFlags(flags)| !flags.directories.is_empty());
+    has_flags || !files.config_in(directory).more.terraform.source_map.is_empty()
 }
 
 /// Returns the module to which the source map sends a `source` in `directory`, or `None` if no entry matches.
@@ -34,12 +66,18 @@ pub(super) fn find(
 
     // The user of the command line may name any directory. A configuration comes with the code, so it must not make
     // `rf` read outside of the repository.
-    if let Some((checkout, path)) = best_entry(flags(files), &address) {
+    if let Some(SourceMapFlags(flags)) = files.option()
+        && let Some((checkout, path)) = flags.get(&address)
+    {
         return Some(find_module(checkout, &checkout.join(path), files));
     }
 
     let config = files.config_in(directory);
-    let (checkout, path) = best_entry(&config.more.terraform.source_map, &address)?;
+    if config.more.terraform.source_map.is_empty() {
+        return None;
+    }
+    let source_map = files.get::<SourceMap>(&config.directory);
+    let (checkout, path) = source_map.get(&address)?;
     Some(find_module(directory, &checkout.join(path), files))
 }
 
@@ -67,24 +105,6 @@ pub(super) fn entry_for_own_remote(
     let start = if config.path.is_some() { &config.directory } else { &repository };
     let path = with_slashes(&relative_path(start, &repository));
     Some(format!("\"{}\" = \"{path}\"", remote.spelled()))
-}
-
-fn flags(files: Files<'_>) -> &[SourceMapping] {
-    files.option().map_or(&[], |SourceMapFlags(entries)| entries)
-}
-
-/// Returns the directory of the most specific entry for an address, and the path of the module in it. A later entry
-/// wins over an equal earlier entry.
-fn best_entry<'e>(
-    entries: &'e [SourceMapping],
-    address: &RemoteAddress,
-) -> Option<(&'e Path, String)> {
-    let matches = entries.iter().filter_map(|entry| {
-        let prefix = RemoteAddress::parse(&entry.source);
-        Some((prefix.len(), entry, address.strip_prefix(&prefix)?))
-    });
-    let (_, entry, path) = matches.max_by_key(|(length, ..)| *length)?;
-    Some((&entry.directory, path))
 }
 
 /// Returns the module at `path`, which has to be in the same repository as the directory `from`.

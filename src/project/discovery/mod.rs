@@ -14,6 +14,7 @@ pub(super) mod scope;
 mod search;
 mod symlinks;
 mod unrelated;
+mod visited_directory;
 pub(super) mod walk;
 
 pub(super) use file_list::FileList;

@@ -6,14 +6,14 @@
 
 use super::discover::{LeavesOut, Options, SearchBounds, selected_type};
 use super::error::{Problem, ProblemKind};
-use super::hidden::{HiddenDirectory, find_skipped_directory, is_cache};
+use super::hidden::{HiddenDirectory, is_cache};
 use super::ignore_files::IgnoreFiles;
 use super::symlinks::{DirectoryLinks, SymlinkedFile};
-use crate::config::{Config, ConfigFinder};
+use super::visited_directory::VisitedDirectory;
+use crate::config::Config;
 use crate::languages::FileType;
 use crate::path::{file_name, is_hidden};
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
-use memchr::memchr;
 use std::collections::HashMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
@@ -160,52 +160,6 @@ struct WalkThread<'s, 'a> {
     shared: &'s SharedWalkState<'a>,
     last_directory: Option<VisitedDirectory>,
     result: WalkResult,
-}
-
-/// The directory of the last entry. Entries of one directory are usually consecutive.
-struct VisitedDirectory {
-    path: PathBuf,
-    /// Its path [for the globs](Config::for_globs) of the configuration.
-    glob_path: PathBuf,
-    config: Arc<Config>,
-    /// The hidden directory that it is in, unless `include` names that directory.
-    skipped_as: Option<HiddenDirectory>,
-}
-
-impl VisitedDirectory {
-    /// Finds the configuration for the directory of the entry at `path`, which is below `root`.
-    fn around(path: &Path, root: &SearchRoot, finder: &ConfigFinder) -> Self {
-        let parent = path.parent().unwrap_or(path);
-        let relative = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
-        let absolute = root.absolute.join(relative);
-
-        let config = finder.for_directory(&absolute);
-        let glob_path = config.for_globs(&absolute).to_owned();
-        let skipped_as = find_skipped_directory(relative, root, finder);
-        Self { path: parent.to_owned(), glob_path, config, skipped_as }
-    }
-
-    /// Checks whether this is the directory of the entry at `path`.
-    ///
-    /// Compares bytes, because comparing the components of paths would dominate the time of a
-    /// search.
-    fn is_parent_of(&self, path: &Path) -> bool {
-        let directory = self.path.as_os_str().as_encoded_bytes();
-        let relative = path.as_os_str().as_encoded_bytes().strip_prefix(directory);
-        let Some([b'/', name @ ..]) = relative else { return false };
-        !name.is_empty() && memchr(b'/', name).is_none()
-    }
-
-    /// Checks whether the configuration excludes the entry with this name.
-    fn excludes(&self, name: &OsStr) -> bool {
-        !self.config.settings.exclude.is_empty()
-            && self.config.excludes_entry(&self.glob_path.join(name))
-    }
-
-    /// Checks whether the configuration includes the file with this name.
-    fn includes(&self, name: &OsStr) -> bool {
-        self.config.takes(&self.glob_path.join(name))
-    }
 }
 
 /// Merges the result of a thread into the shared result when the thread is done.

@@ -46,7 +46,7 @@ fn outputs_of_a_tree_of_calls_have_a_budget() {
         let main = format!("{variable}\n{calls}\noutput \"o\" {{\nvalue = max({outputs})\n}}\n");
         dir.write(&format!("l{}/main.tf", below + 1), main);
     }
-    assert!(report(&dir)["not_checked"].to_string().contains("the outputs of called modules"));
+    assert!(report(&dir)["not_checked"].to_string().contains("the outputs of child modules"));
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn decoding_is_paid_for() {
     let data = format!("a: &a\n{keys}\nb:\n{}", "- <<: *a\n".repeat(4_500));
     let reads = repeated(1_000, |index| format!("a{index} = yamldecode(file(\"a.yaml\"))"));
     let dir = TestDir::new(&[("a.yaml", &data), ("main.tf", &format!("locals {{\n{reads}\n}}\n"))]);
-    assert!(report(&dir)["not_checked"].to_string().contains("more steps"));
+    assert!(report(&dir)["not_checked"].to_string().contains("too many steps"));
 }
 
 #[cfg(target_os = "linux")]

@@ -64,8 +64,8 @@ pub(super) struct Move<'a> {
     pub(super) to_span: Span,
 }
 
-/// Reports a move if an object in its `to` lacks the instance that the address names. `starts` are those of the
-/// module with the `moved` block.
+/// Reports a move if an object in its `to` lacks the instance that the address names. `starts` has each `from`
+/// in the module with the `moved` block.
 pub(super) fn check_keys(
     block: &Move<'_>,
     starts: &[MoveStart],

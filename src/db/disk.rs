@@ -152,7 +152,7 @@ impl Files<'_> {
         let file = self.get::<FileText>(path);
         let Some(text) = &file.text else { return file.other_encoding };
 
-        // A text stands for other bytes if they are in what HCL would take as a comment.
+        // The reader keeps invalid bytes that are in an HCL comment, so a file with a text can still be invalid.
         match raw_bytes::encode(text) {
             Cow::Owned(bytes) if str::from_utf8(&bytes).is_err() => Some(OtherEncoding::Unknown),
             _ => None,

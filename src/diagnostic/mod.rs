@@ -259,7 +259,7 @@ impl Diagnostic {
         self.fix_in_words();
     }
 
-    /// Says that it only holds for the directory that the source map names, and [doubts](Self::doubt) it.
+    /// Adds to the message that the source map has given the module, and [doubts](Self::doubt) the diagnostic.
     #[must_use]
     pub(crate) fn in_mapped_checkout(mut self) -> Self {
         self.message

@@ -42,7 +42,8 @@ impl SessionView<'_> {
         }
     }
 
-    /// Converts a diagnostic of another file, so that it is shown at its cause. `positions` are those of the cause.
+    /// Converts a diagnostic of another file, so that it is shown at its cause. `positions` indexes the file with the
+    /// cause.
     pub(super) fn at_cause(
         self,
         caused: &CausedDiagnostic<'_>,

@@ -117,8 +117,8 @@ impl Project {
         Some(self.group_by_file(uses))
     }
 
-    /// Returns the path and the text of the file in which a new `symbol` of the file at `path` would have the most
-    /// definitions of its kind beside it, such as `variables.tf`.
+    /// Returns the path and the text of the file that a new `symbol` belongs in, such as `variables.tf`. Among the files
+    /// of the unit around `path`, it has the most definitions of that kind.
     pub(crate) fn file_with_most_definitions(
         &self,
         path: &Path,

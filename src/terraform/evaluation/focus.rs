@@ -33,7 +33,8 @@ pub(super) struct Focus {
     pub(super) covers_all_items: bool,
     /// See [`Scenario::callers`].
     callers: Arc<[PathBuf]>,
-    /// Whether a value depends on the `callers` or on the files of a unit, which can differ between scenarios with the same inputs.
+    /// Whether a value depends on the `callers` or on the files of a unit. Both can differ between scenarios
+    /// with the same inputs.
     pub(super) depends_on_callers: bool,
 }
 

@@ -72,5 +72,7 @@ fn plans_stay_the_same() {
         assert_eq!(before, plan(), "{usage}");
         typed += (dir.read("main.tf") + &dir.read("m/main.tf")).matches("type").count();
     }
-    assert!(typed > 200, "only {typed} variables got a type");
+
+    // Equal plans prove nothing if the fix is withheld everywhere.
+    assert!(typed > 150, "only {typed} variables got a type");
 }

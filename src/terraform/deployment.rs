@@ -83,6 +83,9 @@ pub(crate) struct InputsObject {
     /// The value of any other variable that an incomplete object may set. The value can carry the reason why
     /// it is unknown.
     pub(crate) fallback_value: Type,
+    /// Whether the evaluation of the module has to report values of the wrong type. The check of a unit only
+    /// reports them in its own `inputs`, and only if they are not merged deeply.
+    pub(crate) needs_type_check: bool,
 }
 
 impl InputsObject {

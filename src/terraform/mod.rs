@@ -35,6 +35,7 @@ pub(crate) mod scripts;
 mod test_run;
 pub(crate) mod tool;
 pub(crate) mod typing;
+pub(crate) mod unit_inputs;
 pub(crate) mod upgrade;
 pub(crate) mod variable_setters;
 

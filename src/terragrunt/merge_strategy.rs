@@ -41,6 +41,11 @@ impl MergeStrategy {
         }
     }
 
+    /// Checks whether `rf` computes the inputs that this strategy results in.
+    pub(super) const fn is_evaluated(self) -> bool {
+        matches!(self, Self::Shallow | Self::Deep | Self::NoMerge)
+    }
+
     fn of_include(block: Node<'_>) -> Self {
         match block.attribute("merge_strategy") {
             Some(attribute) => Self::from_value(&infer_constant(attribute).value),

@@ -147,7 +147,7 @@ pub(super) fn has_type(variable: DeclarationId, sources: &ModuleSources<'_>) -> 
 }
 
 /// Returns the value of a text, if it is a constant expression.
-pub(super) fn parse_value(text: &str) -> Option<Type> {
+pub(crate) fn parse_value(text: &str) -> Option<Type> {
     ParsedFile::read_once(format!("value = (\n{text}\n)\n").into(), FileType::HCL, |file| {
         let attribute = file.valid_document()?.top_level().find("value")?;
         if find_non_constant(attribute.document(), "value", attribute.value()?).is_some() {

@@ -73,7 +73,7 @@ pub(crate) use answers::{AnswerValues, values_in_scenarios};
 pub(crate) use callers::evaluated_callers;
 pub(crate) use causes::MistakeCause;
 pub(crate) use declaration_values::DeclarationValues;
-pub(crate) use declared_environments::add_declared_omissions;
+pub(crate) use declared_environments::{add_declared_omissions, parse_value};
 pub(crate) use defaults::failures_with_defaults;
 pub(crate) use known_inputs::{KnownInputs, known_inputs};
 pub(crate) use purpose::EvaluationPurpose;

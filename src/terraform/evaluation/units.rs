@@ -1,6 +1,6 @@
 //! Turns the inputs of a Terragrunt unit into a scenario.
 
-use super::declared_environments::{has_type, parse_value};
+use super::declared_environments::has_type;
 use super::layers::InputLayer;
 use super::scenario::{Scenario, UnsetVariables};
 use super::value_files::{FileAssociation, ValueReader};
@@ -9,7 +9,8 @@ use crate::terraform::model::{ModuleSources, SymbolKind};
 use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::ValueSite;
 use crate::terraform::typing::inputs::GivenValue;
-use crate::types::{Marks, Type, TypeShape, convert};
+use crate::terraform::unit_inputs::{parse_input, received_value};
+use crate::types::{Type, TypeShape, convert};
 use std::borrow::Cow;
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
@@ -76,8 +77,13 @@ fn layer_of_known_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> Input
         let is_untyped = variable_input.constraint.is_unknown() && !has_type(variable, &sources);
         let constraint = if is_untyped { &Type::STRING } else { &variable_input.constraint };
 
-        let value = convert_environment_value(&input.value, constraint)
-            .unwrap_or_else(|| Type::UNKNOWN.due_to(input.value.first_cause()));
+        let mut value = convert_environment_value(&input.value, constraint);
+        if value.is_none() && inputs.needs_type_check {
+            // The check of the variable below reports this value.
+            value = mismatched_value(&input.value, constraint);
+        }
+
+        let value = value.unwrap_or_else(|| Type::UNKNOWN.due_to(input.value.first_cause()));
         let is_secret = is_confidential || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
@@ -111,8 +117,12 @@ fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
     if !needs_parsing {
         return convert(value, constraint).ok();
     }
+    convert(&parse_input(value)?, constraint).ok()
+}
 
-    let parsed = parse_value(value.as_str()?)?;
-    let parsed = if value.marks().has(Marks::SECRET) { parsed.hidden() } else { parsed };
-    convert(&parsed, constraint).ok()
+/// Returns the value that a variable receives for an input, if that value certainly has the wrong type.
+fn mismatched_value(input: &Type, constraint: &Type) -> Option<Type> {
+    let value = received_value(input, constraint)?;
+    let mismatches = convert(&value, constraint).err()?;
+    mismatches.iter().any(|mismatch| mismatch.is_certain).then_some(value)
 }

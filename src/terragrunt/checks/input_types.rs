@@ -1,7 +1,6 @@
 //! Checks the inputs of a unit against the types of the variables of its module.
 //!
-//! Inputs reach the module as text: strings as they are, and all other values as JSON. So a `string` variable
-//! accepts a list, and a `list(number)` variable accepts the string `"[1, 2]"`.
+//! Inputs that come from an included file, or are merged deeply, are checked when the module is evaluated.
 
 use super::unit_module::UnitModule;
 use crate::db::Files;
@@ -9,9 +8,9 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::model::module_paths;
 use crate::terraform::typing::{ModuleInterface, ValueSite};
+use crate::terraform::unit_inputs::received_value;
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::arguments::may_pass_variable;
-use crate::types::{Type, TypeShape, convert, may_equal};
 use foldhash::HashMap;
 use std::borrow::Cow;
 use std::path::Path;
@@ -70,31 +69,4 @@ fn may_be_replaced(
     // A variable file or `extra_arguments` can replace the value.
     files.get::<UnitModule>(&unit.directory).variables_in_tfvars.contains(name)
         || may_pass_variable(unit, name, files)
-}
-
-/// Returns the value that Terraform converts to `variable_type` for an input, if that value is known.
-pub(super) fn received_value(input: &Type, variable_type: &Type) -> Option<Type> {
-    // A `string` variable takes the text as it is. The JSON for a list or an object is not computed here.
-    let string = convert(input, &Type::STRING).ok();
-    if matches!(variable_type.shape(), TypeShape::String(_)) {
-        return string;
-    }
-
-    // For a variable of any other type, Terraform parses the text.
-    match string {
-        Some(string) if may_be_code(&string) => None,
-        Some(string) if variable_type.is_primitive() => Some(string),
-        _ => Some(input.clone()),
-    }
-}
-
-/// Checks whether a string may be parsed as a list, an object or `null`, such as `"[1, 2]"`.
-fn may_be_code(string: &Type) -> bool {
-    if let Some(text) = string.as_str() {
-        return text.contains(['[', '{']) || text == "null";
-    }
-
-    // A text that starts with a letter, such as `"vpc-${id}"`, is not a list or an object.
-    let Some(partial_text) = string.text() else { return true };
-    !partial_text.starts_with(char::is_alphabetic) || may_equal(partial_text, "null")
 }

@@ -7,7 +7,6 @@
 //! Both the output and its mock have to fit the variable.
 
 use super::decoding::may_decode;
-use super::input_types::received_value;
 use super::mocks::{MockPermission, mock_permission};
 use super::{CHECKED_FILE, DEPENDENCY};
 use crate::diagnostic::Diagnostic;
@@ -17,6 +16,7 @@ use crate::syntax::parse::keys;
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::identifiers::plain_reference;
 use crate::terraform::typing::{ModuleInterface, ValueSite};
+use crate::terraform::unit_inputs::received_value;
 use crate::terragrunt::evaluation::native_tree;
 use crate::types::{StepBudget, Type, TypeShape};
 use std::path::Path;

@@ -35,6 +35,7 @@ impl Derived for UnitInputs {
 pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Vec<InputsObject> {
     let Some((unit_file, included_files)) = unit.configs.split_first() else { return Vec::new() };
     let mut objects = input_objects(evaluator.config(unit_file, &unit.directory));
+    let own_count = objects.len();
 
     // The numbers of strategies and files can differ if an included file was not found, and in JSON.
     let strategies = merge_strategies(unit_file, evaluator.files);
@@ -55,6 +56,15 @@ pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> V
 
         // The included objects go to the front, since a later object takes precedence.
         objects.splice(..0, included_objects);
+    }
+
+    // Without the strategies, it is not known which values the module gets.
+    if has_strategy_for_each && strategies.iter().all(|strategy| strategy.is_evaluated()) {
+        let is_merged_deeply = strategies.contains(&MergeStrategy::Deep);
+        let included_count = objects.len() - own_count;
+        for (position, object) in objects.iter_mut().enumerate() {
+            object.needs_type_check = is_merged_deeply || position < included_count;
+        }
     }
     objects
 }
@@ -82,7 +92,13 @@ fn input_objects(config: UnitConfig<'_>) -> Vec<InputsObject> {
 
 /// Returns an object that sets no other variables than its `values`.
 fn known_object(path: PathBuf, values: Vec<InputEntry>) -> InputsObject {
-    InputsObject { path, values, is_complete: true, fallback_value: Type::UNKNOWN }
+    InputsObject {
+        path,
+        values,
+        is_complete: true,
+        fallback_value: Type::UNKNOWN,
+        needs_type_check: false,
+    }
 }
 
 /// Returns an object whose keys are not known, so that it may set any variable.
@@ -93,6 +109,7 @@ fn unknown_object(config: UnitConfig<'_>, object: &Type) -> InputsObject {
         values: Vec::new(),
         is_complete: false,
         fallback_value: other,
+        needs_type_check: false,
     }
 }
 

@@ -6,6 +6,7 @@
 mod builtin;
 mod catalog;
 mod choice;
+mod definition_cache;
 mod describe;
 mod export;
 mod format;

@@ -7,17 +7,13 @@
 //! and nested blocks. *Rules* are what the provider demands of a member besides its type, such as a maximum length.
 
 use super::choice::choose_built_in;
+use super::definition_cache::DefinitionCache;
 use super::merge::{VersionGap, merge};
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::{DefinitionKind, SchemaMember, builtin, flag, is_misspelled, registry, replacements};
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::version::{Version, VersionConstraint};
-use foldhash::HashMap;
-use smol_str::SmolStr;
-use std::sync::{Arc, OnceLock, PoisonError, RwLock};
-
-/// The number of variants of [`DefinitionKind`].
-const KIND_COUNT: usize = 8;
+use std::sync::{Arc, OnceLock};
 
 /// The providers that have no nested blocks since a major version, according to their upgrade guides.
 const WITHOUT_BLOCKS: [(&str, u64); 1] = [("cloudflare/cloudflare", 5)];
@@ -62,8 +58,7 @@ pub(crate) struct ProviderSchema {
     pub(super) next_major: Option<Arc<SchemaRelease>>,
     /// The built-in schema that a module without constraints gets.
     unconstrained: OnceLock<Option<Arc<Self>>>,
-    /// The definitions that have been looked up so far, for each [`DefinitionKind`].
-    definitions: [RwLock<HashMap<SmolStr, Arc<SchemaMember>>>; KIND_COUNT],
+    cache: DefinitionCache,
 }
 
 impl ProviderSchema {
@@ -82,7 +77,7 @@ impl ProviderSchema {
             previous_major: None,
             next_major: None,
             unconstrained: OnceLock::new(),
-            definitions: Default::default(),
+            cache: DefinitionCache::default(),
         }
     }
 
@@ -184,16 +179,10 @@ impl ProviderSchema {
 
     /// Returns a definition, such as the resource type `aws_vpc`.
     pub(crate) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
-        let cache = &self.definitions[kind as usize];
-        if let Some(definition) = cache.read().unwrap_or_else(PoisonError::into_inner).get(name) {
-            return Some(Arc::clone(definition));
-        }
-
-        let successor = || self.next_major.as_ref()?.get(kind, name);
-        let definition = replacements::add_missing(self.merge_releases(kind, name)?, successor);
-
-        let mut cache = cache.write().unwrap_or_else(PoisonError::into_inner);
-        Some(Arc::clone(cache.entry(definition.name.clone()).or_insert(definition)))
+        self.cache.get_or_load(kind, name, &|| {
+            let successor = || self.next_major.as_ref()?.get(kind, name);
+            Some(replacements::add_missing(self.merge_releases(kind, name)?, successor))
+        })
     }
 
     /// Returns the union of a definition in all releases. For a function, returns its newest definition.

@@ -1,5 +1,6 @@
 //! The definitions of one version of a provider, wherever they come from.
 
+use super::definition_cache::DefinitionCache;
 use super::saved::SavedDefinitions;
 use super::store::StoredRelease;
 use super::{DefinitionKind, SchemaMember, VersionFit, builtin};
@@ -12,6 +13,7 @@ pub(super) struct SchemaRelease {
     /// The version is `0.0.0` for an export of the user, since exports contain no version.
     pub(super) version: Version,
     pub(super) definitions: ReleaseDefinitions,
+    pub(super) cache: DefinitionCache,
 }
 
 pub(super) enum ReleaseDefinitions {
@@ -27,6 +29,7 @@ impl From<StoredRelease> for SchemaRelease {
             address: stored.address().to_owned(),
             version: stored.version().unwrap_or_default(),
             definitions: ReleaseDefinitions::Stored(stored),
+            cache: DefinitionCache::default(),
         }
     }
 }
@@ -75,10 +78,10 @@ impl SchemaRelease {
     }
 
     pub(super) fn get(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {
-        match &self.definitions {
+        self.cache.get_or_load(kind, name, &|| match &self.definitions {
             ReleaseDefinitions::Stored(stored) => stored.get(kind, name),
             ReleaseDefinitions::Saved(saved) => saved.get(kind, name),
-        }
+        })
     }
 
     /// Returns a definition or a part of it. `path` is its name, followed by the names of members.

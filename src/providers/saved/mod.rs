@@ -12,6 +12,7 @@ mod layout;
 pub(crate) use layout::split_export;
 
 use super::choice::{ReleaseCandidate, choose_built_in};
+use super::definition_cache::DefinitionCache;
 use super::release::{ReleaseDefinitions, SchemaRelease};
 use super::store::StoredRelease;
 use super::{
@@ -139,6 +140,7 @@ impl SavedFile {
             converted: Mutex::default(),
         };
         Some(SchemaRelease {
+            cache: DefinitionCache::default(),
             address: self.address.clone(),
             version: self.version.clone(),
             definitions: ReleaseDefinitions::Saved(saved),

@@ -61,11 +61,6 @@ fn used_symbols<'m>(
     let mut symbols = HashSet::with_capacity(module.declarations.len());
     symbols.extend(references.all().map(|(_, reference)| &reference.symbol));
 
-    // Fast path: there are far fewer symbols than references, and usually all are defined.
-    if symbols.iter().all(|symbol: &&Symbol| module.symbol(&symbol.address).is_some()) {
-        return Some(symbols);
-    }
-
     // A misspelled reference is reported instead of the definition.
     let mut budget = SuggestionBudget::default();
     for (_, reference) in references.undefined_references(module) {

@@ -279,7 +279,7 @@ fn build_model(files: &[&FileIndex]) -> model::Module {
 }
 
 fn build_references(files: &[&FileIndex]) -> ModuleReferences {
-    ModuleReferences { files: files.iter().map(|file| Arc::new(file.to_references())).collect() }
+    ModuleReferences::new(files.iter().map(|file| Arc::new(file.to_references())).collect())
 }
 
 fn as_call(definition: &Definition) -> Option<&Call> {

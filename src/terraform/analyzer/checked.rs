@@ -17,7 +17,7 @@ use crate::span::Span;
 use crate::terraform::deployed;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::{ScenarioResults, evaluated_callers};
-use crate::terraform::model::{Module, ModuleReferences, ModuleSources};
+use crate::terraform::model::{Module, ModuleSources};
 use crate::terraform::pass::ModuleAnalysis;
 use crate::terraform::typing::ModuleInterface;
 use foldhash::HashSet;
@@ -61,14 +61,17 @@ impl CheckedModule {
         passes: &EnabledPasses,
         files: Files<'_>,
     ) -> Self {
+        let sources = ModuleSources::new(module, files);
+        let analysis = ModuleAnalysis::new(module, &sources, files);
+
         // Terragrunt may generate the definition of an undefined name. The search is then needed in any case,
         // so a first check without the added files could be wasted.
         let has_undefined_name = passes.need_analysis_of(Family::Terraform)
-            && ModuleReferences::of(module, files).undefined_references(module).next().is_some();
+            && analysis.references().undefined_references(module).next().is_some();
 
         let mut without_added_files = None;
         if !has_undefined_name {
-            let checked = Self::check(module, passes, files);
+            let checked = Self::check_analysis(&analysis, passes);
             if !checked.diagnostics().any(|diagnostic| checked.may_depend_on_others(diagnostic)) {
                 return checked;
             }
@@ -77,12 +80,19 @@ impl CheckedModule {
 
         match deployed::with_added_files(module, files) {
             Some(extended) => Self::check(&Arc::new(extended), passes, files),
-            None => without_added_files.unwrap_or_else(|| Self::check(module, passes, files)),
+            None => without_added_files.unwrap_or_else(|| Self::check_analysis(&analysis, passes)),
         }
     }
 
     /// Checks a module with exactly the files that it has.
     fn check(module: &Arc<Module>, passes: &EnabledPasses, files: Files<'_>) -> Self {
+        let sources = ModuleSources::new(module, files);
+        Self::check_analysis(&ModuleAnalysis::new(module, &sources, files), passes)
+    }
+
+    /// Like [`Self::check`], but uses what `analysis` has already computed.
+    fn check_analysis(analysis: &ModuleAnalysis<'_>, passes: &EnabledPasses) -> Self {
+        let module = analysis.module;
         let mut checked = Self {
             module: Arc::clone(module),
             members: vec![MemberReport::default(); module.files.len()],
@@ -94,10 +104,7 @@ impl CheckedModule {
             return checked;
         }
 
-        let sources = ModuleSources::new(module, files);
-        let analysis = ModuleAnalysis::new(module, &sources, files);
-        let diagnostics = ModuleCheck::run(&analysis, passes, &mut checked.omissions);
-
+        let diagnostics = ModuleCheck::run(analysis, passes, &mut checked.omissions);
         for UnitDiagnostic { file, diagnostic } in diagnostics {
             checked.members[file].diagnostics.push(diagnostic);
         }

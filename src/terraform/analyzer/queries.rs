@@ -25,7 +25,6 @@ pub(super) struct CachedQueries<'a> {
     sources: &'a ModuleSources<'a>,
     files: Files<'a>,
     analysis: &'a ModuleAnalysis<'a>,
-    references: OnceCell<ModuleReferences>,
     roots: RootModules<'a>,
     /// The module that each `module` block calls, if it can be found.
     child_modules: RefCell<HashMap<DeclarationId, Option<Arc<Module>>>>,
@@ -40,7 +39,6 @@ impl<'a> CachedQueries<'a> {
             sources: analysis.sources,
             files: analysis.files,
             analysis,
-            references: OnceCell::new(),
             roots: RootModules::of(analysis.module, analysis.files),
             child_modules: RefCell::default(),
             null_test_operands: OnceCell::new(),
@@ -75,7 +73,7 @@ impl<'a> CachedQueries<'a> {
 
 impl ModuleQueries for CachedQueries<'_> {
     fn references(&self) -> &ModuleReferences {
-        self.references.get_or_init(|| ModuleReferences::of(self.module, self.files))
+        self.analysis.references()
     }
 
     fn child_module_of(&self, call: &Declaration) -> Option<Arc<Module>> {

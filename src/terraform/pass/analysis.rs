@@ -11,7 +11,7 @@ use crate::terraform::environments::declared::find_file_users;
 use crate::terraform::evaluation::{
     CauseSearch, EvaluationPurpose, MistakeCause, ScenarioResults, ScenarioValues,
 };
-use crate::terraform::model::{Declaration, Module, ModuleFile, ModuleSources};
+use crate::terraform::model::{Declaration, Module, ModuleFile, ModuleReferences, ModuleSources};
 use crate::terraform::policies::ModulePolicies;
 use crate::terraform::reporter::InstanceId;
 use crate::terraform::tool::Toolchain;
@@ -28,6 +28,7 @@ pub(crate) struct ModuleAnalysis<'a> {
     pub(in crate::terraform) sources: &'a ModuleSources<'a>,
     pub(in crate::terraform) files: Files<'a>,
     pub(in crate::terraform) toolchain: Toolchain<'a>,
+    references: OnceCell<ModuleReferences>,
     typing: OnceCell<Arc<Typing>>,
     /// The values of the module in each scenario.
     scenario_values: OnceCell<Arc<ScenarioValues>>,
@@ -60,6 +61,7 @@ impl<'a> ModuleAnalysis<'a> {
             sources,
             files,
             toolchain: Toolchain::of(module, files),
+            references: OnceCell::new(),
             typing: OnceCell::new(),
             scenario_values: OnceCell::new(),
             proof_values: OnceCell::new(),
@@ -68,6 +70,10 @@ impl<'a> ModuleAnalysis<'a> {
             owner: OnceCell::new(),
             budget: StepBudget::for_size(sources.size()),
         }
+    }
+
+    pub(in crate::terraform) fn references(&self) -> &ModuleReferences {
+        self.references.get_or_init(|| ModuleReferences::of(self.module, self.files))
     }
 
     pub(in crate::terraform) fn typing(&self) -> &Typing {

@@ -19,7 +19,7 @@ use crate::span::Span;
 use crate::syntax::document::Document;
 use collector::ReferenceCollector;
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use uses::{RunWithModule, SymbolMention};
 
 /// The references in one file.
@@ -68,6 +68,8 @@ impl FileReferences {
 pub(crate) struct ModuleReferences {
     /// In the order of [`Module::files`].
     pub(crate) files: Vec<Arc<FileReferences>>,
+    /// The file and the position of each reference whose symbol is not in the module. Several checks need them.
+    unresolved: OnceLock<Vec<(FileId, usize)>>,
 }
 
 /// A reference to an output of a child module.
@@ -82,7 +84,11 @@ pub(crate) struct RequiredOutput<'a> {
 
 impl ModuleReferences {
     pub(crate) fn of(module: &Module, files: Files<'_>) -> Self {
-        Self { files: module.files.iter().map(|file| file.references(files)).collect() }
+        Self::new(module.files.iter().map(|file| file.references(files)).collect())
+    }
+
+    pub(crate) const fn new(files: Vec<Arc<FileReferences>>) -> Self {
+        Self { files, unresolved: OnceLock::new() }
     }
 
     /// Returns all references, each with the index of its file.
@@ -99,13 +105,13 @@ impl ModuleReferences {
         })
     }
 
-    /// Returns the references to symbols that are not defined.
+    /// Returns the references to symbols that are not defined. `module` is the module that has these references.
     pub(crate) fn undefined_references<'a>(
         &'a self,
         module: &'a Module,
     ) -> impl Iterator<Item = (FileId, &'a Reference)> {
         let test_symbols = module.test_symbols();
-        self.all().filter(move |(file, Reference { symbol, usage, .. })| {
+        self.unresolved(module).filter(move |(file, Reference { symbol, usage, .. })| {
             // An address, as in a `moved` block, can name a symbol that no longer exists.
             if *usage == Usage::Address {
                 return false;
@@ -114,15 +120,28 @@ impl ModuleReferences {
             if symbol.kind == SymbolKind::Provider {
                 return false;
             }
-            if module.symbol(&symbol.address).is_some() {
-                return false;
-            }
 
             // A test defines variables by setting them.
             let is_defined_by_test = module.files[*file].role == Role::Test
                 && (symbol.kind == SymbolKind::Variable || test_symbols.contains(symbol));
             !is_defined_by_test
         })
+    }
+
+    /// Returns the references for which `module` has no declaration.
+    fn unresolved(&self, module: &Module) -> impl Iterator<Item = (FileId, &Reference)> + use<'_> {
+        let positions = self.unresolved.get_or_init(|| {
+            let mut positions = Vec::new();
+            for (file_id, file) in FileId::enumerate(&self.files) {
+                for (position, reference) in file.references.iter().enumerate() {
+                    if module.symbol(&reference.symbol.address).is_none() {
+                        positions.push((file_id, position));
+                    }
+                }
+            }
+            positions
+        });
+        positions.iter().map(|&(file, position)| (file, &self.files[file].references[position]))
     }
 
     /// Returns the outputs that child modules must have.

@@ -125,6 +125,24 @@ pub(crate) fn split_plain(path: &Path) -> Option<(&Path, &OsStr)> {
     Some((path.parent()?, path.file_name()?))
 }
 
+/// Like [`Path::strip_prefix`], but does not parse the components of most paths.
+pub(crate) fn strip_directory<'p>(path: &'p Path, directory: &Path) -> Option<&'p Path> {
+    #[cfg(unix)]
+    {
+        use std::os::unix::ffi::OsStrExt;
+
+        let rest = path.as_os_str().as_bytes().strip_prefix(directory.as_os_str().as_bytes());
+        if let Some([b'/', relative @ ..]) = rest
+            && !directory.as_os_str().is_empty()
+            && !matches!(relative, [b'/' | b'.', ..])
+            && ends_with_plain_name(relative)
+        {
+            return Some(Path::new(OsStr::from_bytes(relative)));
+        }
+    }
+    path.strip_prefix(directory).ok()
+}
+
 /// Compares two [`absolute`] paths as text, which is much faster than by their components.
 pub(crate) fn is_same_path(a: &Path, b: &Path) -> bool {
     a.as_os_str() == b.as_os_str()
@@ -199,6 +217,20 @@ mod tests {
         for path in paths {
             for directory in paths {
                 assert_eq!(is_within(path, directory), path.starts_with(directory));
+            }
+        }
+    }
+
+    #[test]
+    fn stripping_a_directory_agrees_with_the_standard_library() {
+        let paths = [
+            "", ".", "/", "./a", "./.a", "/a", "/a/", "/a/b", "/a//b", "/a/./b", "/a/b/.",
+            "/a/b//c", "/ab/c",
+        ];
+        for path in paths.map(Path::new) {
+            for directory in paths.map(Path::new) {
+                let expected = path.strip_prefix(directory).ok().map(Path::as_os_str);
+                assert_eq!(strip_directory(path, directory).map(Path::as_os_str), expected);
             }
         }
     }

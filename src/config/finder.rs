@@ -4,7 +4,7 @@
 
 use super::loader::{ConfigCheck, ConfigLoader};
 use super::{Config, ConfigError, FILE_NAME, Globs, LoadedConfig};
-use crate::path::current_directory;
+use crate::path::{current_directory, strip_directory};
 use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeMap;
@@ -243,7 +243,7 @@ impl ConfigFinder {
 
     /// Returns the absolute `path` relative to the current directory, if it is inside of it.
     pub fn relative<'p>(&self, path: &'p Path) -> &'p Path {
-        path.strip_prefix(&self.current).unwrap_or(path)
+        strip_directory(path, &self.current).unwrap_or(path)
     }
 
     /// Reads the configuration that the user has chosen. Errors show its `path` as it was given.

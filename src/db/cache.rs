@@ -243,7 +243,7 @@ impl ValueCache {
         // The map hashes the whole path. Its length and its end are enough to spread the paths, and faster.
         let bytes = path.as_os_str().as_encoded_bytes();
         let last_bytes = bytes.last_chunk().map_or(0, |chunk| u64::from_le_bytes(*chunk));
-        let index = (bytes.len() + last_bytes as usize % SHARD_COUNT) % SHARD_COUNT;
+        let index = (bytes.len() ^ last_bytes as usize) % SHARD_COUNT;
         lock(&self.0[index])
     }
 

@@ -6,9 +6,9 @@ use crate::db::EntryKind;
 use crate::path::is_same_path;
 use crate::source::absolute;
 use crate::source::text::BOM;
-use crate::text::contains_rare;
 use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use memchr::memchr_iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -99,7 +99,9 @@ impl Files<'_> {
 
 fn is_in_git_directory(path: &Path) -> bool {
     // The search of the text is only a fast path.
-    contains_rare(&path.to_string_lossy(), ".git") && path.iter().any(|name| name == ".git")
+    let text = path.as_os_str().as_encoded_bytes();
+    memchr_iter(b'.', text).any(|dot| text[dot..].starts_with(b".git"))
+        && path.iter().any(|name| name == ".git")
 }
 
 /// The rules that apply to the entries of a directory.

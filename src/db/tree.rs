@@ -4,7 +4,7 @@ use super::{
     AllEntries, Derived, EntryKind, Files, Listing, ListingEntry, SMALL_FILE, Storage, parent,
 };
 use crate::languages::FileType;
-use crate::path::{by_path, is_hidden};
+use crate::path::{by_path, file_name, is_hidden};
 use crate::sort;
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
@@ -31,7 +31,7 @@ impl Derived for RepositoryTree {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let is_searched = |directory: &Path| {
             if !is_hidden(directory) {
-                return !directory.ends_with("node_modules");
+                return !is_named_any(directory, &["node_modules"]);
             }
             let config = files.config(directory);
             config.settings.include.names_hidden(config.for_globs(directory))
@@ -82,7 +82,7 @@ impl Files<'_> {
     /// Returns the [scripts](Listing::scripts) of the repository that contains `directory`. Unlike
     /// [`Self::tree`], this also searches hidden directories, such as `.github`.
     pub(crate) fn scripts(self, directory: &Path) -> Vec<PathBuf> {
-        let is_searched = |path: &Path| !TOOL_DIRECTORIES.iter().any(|tool| path.ends_with(tool));
+        let is_searched = |path: &Path| !is_named_any(path, &TOOL_DIRECTORIES);
         let listings = self.listings_below(&self.repository(directory), &is_searched);
         listings.iter().flat_map(|(_, listing)| listing.scripts.clone()).collect()
     }
@@ -109,9 +109,8 @@ impl Files<'_> {
 
     /// Returns the files of all types and the symlinks below `root`, except in the directories of tools.
     pub(crate) fn entries_below(self, root: &Path) -> Vec<(PathBuf, EntryKind)> {
-        let is_searched = |path: &Path| {
-            ![".git", ".terraform", "node_modules"].iter().any(|tool| path.ends_with(tool))
-        };
+        let is_searched =
+            |path: &Path| !is_named_any(path, &[".git", ".terraform", "node_modules"]);
 
         let mut entries = Vec::new();
         for (directory, _) in self.listings_below(root, &is_searched) {
@@ -191,4 +190,9 @@ impl Files<'_> {
         sort::by(&mut directories, |(a, _), (b, _)| by_path(a, b));
         directories
     }
+}
+
+/// Checks whether the last component of a path is one of the `names`.
+fn is_named_any(path: &Path, names: &[&str]) -> bool {
+    file_name(path).is_some_and(|last| names.iter().any(|name| last == *name))
 }

@@ -185,8 +185,8 @@ impl FileType {
 #[inline]
 fn matches_pattern(name: &[u8], pattern: &str) -> bool {
     match pattern.as_bytes() {
-        // The last byte rules out most patterns.
-        [.., last] if Some(last) != name.last() => false,
+        // The last two bytes rule out most patterns.
+        bytes if bytes.last_chunk::<2>() != name.last_chunk() => false,
         [b'*', suffix @ ..] => name.ends_with(suffix),
         whole_name => name == whole_name,
     }

@@ -52,6 +52,11 @@ pub(super) fn find_skipped_directory(
     root: &SearchRoot,
     finder: &ConfigFinder,
 ) -> Option<HiddenDirectory> {
+    // Fast path: a hidden directory has a dot in its name.
+    if !relative.as_os_str().as_encoded_bytes().contains(&b'.') {
+        return None;
+    }
+
     let hidden_ancestors: Vec<&Path> =
         relative.ancestors().filter(|ancestor| is_hidden(ancestor)).collect();
 

@@ -3,6 +3,8 @@
 use super::hidden::{HiddenDirectory, find_skipped_directory};
 use super::walk::SearchRoot;
 use crate::config::{Config, ConfigFinder};
+use crate::db::parent;
+use crate::path::strip_directory;
 use memchr::memchr;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
@@ -21,14 +23,14 @@ pub(super) struct VisitedDirectory {
 impl VisitedDirectory {
     /// Finds the configuration for the directory of the entry at `path`, which is below `root`.
     pub(super) fn around(path: &Path, root: &SearchRoot, finder: &ConfigFinder) -> Self {
-        let parent = path.parent().unwrap_or(path);
-        let relative = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
+        let directory = parent(path);
+        let relative = strip_directory(directory, &root.path).unwrap_or(Path::new(""));
         let absolute = root.absolute.join(relative);
 
         let config = finder.for_directory(&absolute);
         let glob_path = config.for_globs(&absolute).to_owned();
         let skipped_as = find_skipped_directory(relative, root, finder);
-        Self { path: parent.to_owned(), glob_path, config, skipped_as }
+        Self { path: directory.to_owned(), glob_path, config, skipped_as }
     }
 
     /// Checks whether this is the directory of the entry at `path`.

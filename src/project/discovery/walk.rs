@@ -12,7 +12,7 @@ use super::symlinks::{DirectoryLinks, SymlinkedFile};
 use super::visited_directory::VisitedDirectory;
 use crate::config::Config;
 use crate::languages::FileType;
-use crate::path::{file_name, is_hidden};
+use crate::path::{file_name, is_hidden, strip_directory};
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
 use std::collections::HashMap;
 use std::ffi::OsStr;
@@ -409,8 +409,8 @@ pub(crate) fn without_leading_dot(path: &Path) -> PathBuf {
     if !path.as_os_str().as_encoded_bytes().starts_with(b".") {
         return path.to_owned();
     }
-    match path.strip_prefix(".") {
-        Ok(relative) if !relative.as_os_str().is_empty() => relative.to_owned(),
+    match strip_directory(path, Path::new(".")) {
+        Some(relative) if !relative.as_os_str().is_empty() => relative.to_owned(),
         _ => path.to_owned(),
     }
 }

@@ -1,6 +1,7 @@
 //! The purpose of a variable file: to be used as it is, to be copied and filled in, or to configure a backend.
 
 use crate::db::{Files, ParsedFile, parent};
+use crate::path::{file_name, strip_directory};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::editor::nearest_module;
@@ -97,15 +98,15 @@ fn configures_backend(path: &Path, names: &[&str], module: &Module) -> bool {
 
 /// Checks whether one of the `words` is in the part of `path` below a directory.
 fn path_has_word(path: &Path, directory: &Path, words: &[&str]) -> bool {
-    let relative_path = path.strip_prefix(directory).unwrap_or(path);
+    let relative_path = strip_directory(path, directory).unwrap_or(path);
     let text = relative_path.to_string_lossy().to_lowercase();
     text.split(|c: char| !c.is_alphabetic()).any(|word| words.contains(&word))
 }
 
 /// Checks for a name such as `prod.tfvars` or `a.pkrvars.hcl`.
 pub(crate) fn has_variable_file_name(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    name.split('.').any(|part| matches!(part, "tfvars" | "pkrvars"))
+    let name = file_name(path).unwrap_or_default().as_encoded_bytes();
+    name.split(|byte| *byte == b'.').any(|part| matches!(part, b"tfvars" | b"pkrvars"))
 }
 
 /// Checks for a name such as `terraform.tfvars.sample`, in lower case. Terraform cannot read such a file.

@@ -183,6 +183,27 @@ pub(crate) fn file_contains(text: &str, part: &str) -> bool {
     memchr::memmem::find(text.as_bytes(), part.as_bytes()).is_some()
 }
 
+/// A set of bytes. A test of one byte is faster than a search in a list.
+pub(crate) struct ByteSet([bool; 256]);
+
+impl ByteSet {
+    #[inline]
+    pub(crate) const fn contains(&self, byte: u8) -> bool {
+        self.0[byte as usize]
+    }
+}
+
+impl FromIterator<u8> for ByteSet {
+    #[inline]
+    fn from_iter<I: IntoIterator<Item = u8>>(bytes: I) -> Self {
+        let mut members = [false; 256];
+        for byte in bytes {
+            members[usize::from(byte)] = true;
+        }
+        Self(members)
+    }
+}
+
 /// Like [`str::cmp`], but faster for names, most of which differ in their first letters.
 #[inline]
 pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {

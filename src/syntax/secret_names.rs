@@ -38,8 +38,8 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
 
     // The last letter rules out most suffixes.
     SECRET_SUFFIXES
-        .into_iter()
-        .map(str::as_bytes)
+        .iter()
+        .map(|suffix| suffix.as_bytes())
         .filter(|suffix| suffix.last() == Some(&last_letter))
         .any(|suffix| name[name.len().saturating_sub(suffix.len())..].eq_ignore_ascii_case(suffix))
 }

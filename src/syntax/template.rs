@@ -3,6 +3,7 @@
 use super::lexer::lex;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
+use crate::text::file_contains;
 use std::ops::Range;
 
 /// Checks whether the content of a JSON string can have interpolations or directives.
@@ -44,11 +45,11 @@ impl JsonTemplate {
     /// Creates the template for a JSON string with this value.
     pub fn of(value: &str) -> Self {
         let mut marker = "END".to_owned();
-        while value.contains(&marker) {
+        while file_contains(value, &marker) {
             marker.push('_');
         }
 
-        let text = format!("<<{marker}\n{value}\n{marker}\n");
+        let text = ["<<", &marker, "\n", value, "\n", &marker, "\n"].concat();
         let start = "<<".len() + marker.len() + "\n".len();
         Self { tokens: lex(&text), text, start, end: start + value.len() }
     }

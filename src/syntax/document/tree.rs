@@ -5,7 +5,9 @@ use crate::span::Span;
 use crate::syntax::json::{Decoded, JsonString};
 use crate::syntax::literal::span_of;
 use crate::syntax::template::{JsonTemplate, is_template};
+use crate::syntax::token::Token;
 use crate::syntax::{parse, recent_trees};
+use crate::text::ByteSet;
 use hcl_edit::expr::Expression;
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -56,6 +58,7 @@ impl<'t> ValueTree<'t> {
     }
 
     /// Returns the tree of the value at `span` of the file `text`. Parses it unless it is `cached`.
+    #[inline]
     pub(super) fn native(
         text: &'t str,
         span: Span,
@@ -170,10 +173,17 @@ impl<'t> Document<'t> {
             return;
         };
 
+        // The first byte rules out most words.
+        let first_bytes: ByteSet = words.iter().filter_map(|word| word.bytes().next()).collect();
+        let is_wanted = |token: Token| {
+            first_bytes.contains(text.as_bytes()[token.span.start as usize])
+                && words.contains(&token.text(text))
+        };
+
         // A value with several of the words is visited once.
         let mut visited_end = 0;
         for word in outline.words(tokens) {
-            if word < visited_end || !words.contains(&tokens[word].text(text)) {
+            if word < visited_end || !is_wanted(tokens[word]) {
                 continue;
             }
 

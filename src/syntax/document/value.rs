@@ -16,6 +16,7 @@ pub enum ValueRef<'t> {
 
 impl ValueRef<'_> {
     /// Returns the span of the value without surrounding comments.
+    #[inline]
     pub fn span(self) -> Span {
         match self {
             Self::Json(value) => value.span,

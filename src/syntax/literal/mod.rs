@@ -34,6 +34,7 @@ fn trimmed_range(tokens: &[Token]) -> Range<usize> {
 }
 
 /// Returns the span of the tokens, without comments and line breaks at either end.
+#[inline]
 pub fn span_of(tokens: &[Token]) -> Span {
     match trimmed(tokens) {
         [first, .., last] => first.span.to(last.span),

@@ -24,7 +24,10 @@ pub fn quoted<'t>(text: &'t str, tokens: &[Token]) -> Option<Cow<'t, str>> {
 #[inline]
 pub fn unescape(raw: &str) -> Cow<'_, str> {
     // All other bytes are rare, and include those of escapes and of characters beyond ASCII.
-    let is_plain = raw.bytes().all(|byte| byte < b'{' && byte != b'\\');
+    let is_plain_byte = |byte: u8| byte < b'{' && byte != b'\\';
+
+    // Without an early exit, the compiler checks many bytes at a time.
+    let is_plain = raw.bytes().fold(true, |is_plain, byte| is_plain & is_plain_byte(byte));
     if is_plain { Cow::Borrowed(raw) } else { decode(raw) }
 }
 

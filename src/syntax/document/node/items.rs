@@ -48,6 +48,7 @@ impl<'t> BodyItems<'t> {
         }
     }
 
+    /// Returns the items in JSON. They are boxed, so that the iterators for native syntax are small enough to be inlined.
     fn properties(self) -> Box<dyn Iterator<Item = Node<'t>> + 't> {
         let Document::Json { text, value: root } = self.document else {
             return Box::new(iter::empty());
@@ -63,12 +64,30 @@ impl<'t> BodyItems<'t> {
 
     /// Returns the first attribute or block with this name.
     pub(crate) fn find(self, name: &str) -> Option<Node<'t>> {
-        self.iter().find(|item| item.is(name))
+        self.named(name).next()
     }
 
     /// Returns the first attribute with this name.
     pub(crate) fn attribute(self, name: &str) -> Option<Node<'t>> {
-        self.iter().find(|item| item.is(name) && item.value().is_some())
+        self.named(name).find(|item| item.value().is_some())
+    }
+
+    /// Returns the attributes and blocks with this name. In native syntax, no [`Node`] is built for the other items.
+    #[inline]
+    fn named(self, name: &str) -> impl Iterator<Item = Node<'t>> {
+        let file = self.file;
+        let (Document::Native { text, tokens, outline }, BodyRef::Native(block)) =
+            (self.document, self.body)
+        else {
+            return NodeIter::Json(self.properties().filter(move |item| item.is(name)));
+        };
+
+        let nodes = outline.body(block).map(move |index| NativeNode::new(tokens, outline, index));
+        NodeIter::Native(nodes.filter(move |node| node.is(text, name)).map(move |node| Node {
+            file,
+            text,
+            syntax: NodeSyntax::Native(node),
+        }))
     }
 
     /// Returns the attribute at any depth that contains `span`, and the items of the body that it is in.
@@ -83,19 +102,21 @@ impl<'t> BodyItems<'t> {
         block_type: &str,
         label_count: usize,
     ) -> impl Iterator<Item = Node<'t>> {
-        self.iter()
-            .filter(move |item| item.is(block_type))
-            .flat_map(move |item| item.blocks(label_count))
+        self.named(block_type).flat_map(move |item| item.blocks(label_count))
     }
 }
 
-/// Iterator over the items of a body. The part for JSON is boxed, so that the rest is small enough to be inlined.
-enum NodeIter<'t, N> {
+/// Iterator over the items of a body, in either syntax.
+enum NodeIter<N, J> {
     Native(N),
-    Json(Box<dyn Iterator<Item = Node<'t>> + 't>),
+    Json(J),
 }
 
-impl<'t, N: Iterator<Item = Node<'t>>> Iterator for NodeIter<'t, N> {
+impl<'t, N, J> Iterator for NodeIter<N, J>
+where
+    N: Iterator<Item = Node<'t>>,
+    J: Iterator<Item = Node<'t>>,
+{
     type Item = Node<'t>;
 
     #[inline]

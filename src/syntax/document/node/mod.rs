@@ -77,6 +77,7 @@ impl<'t> Document<'t> {
     }
 
     /// Returns the node that [`Node::id`] was called on.
+    #[inline]
     pub(crate) fn node(self, file: FileId, id: NodeId) -> Option<Node<'t>> {
         let position = id.position as usize;
         let syntax = match self {
@@ -95,6 +96,12 @@ impl<'t> NativeNode<'t> {
     #[inline]
     fn new(tokens: &'t [Token], outline: &'t Outline, index: usize) -> Self {
         Self { tokens, outline, index, key: tokens[outline.item(index).name].span }
+    }
+
+    /// Checks whether the item has this name in the `text` of its file.
+    #[inline]
+    fn is(&self, text: &str, name: &str) -> bool {
+        self.key.len() == name.len() && text.as_bytes()[self.key.range()] == *name.as_bytes()
     }
 
     fn item(self) -> &'t outline::Item {
@@ -140,10 +147,7 @@ impl<'t> Node<'t> {
     #[inline]
     pub(crate) fn is(&self, name: &str) -> bool {
         match &self.syntax {
-            NodeSyntax::Native(node) => {
-                node.key.len() == name.len()
-                    && self.text.as_bytes()[node.key.range()] == *name.as_bytes()
-            }
+            NodeSyntax::Native(node) => node.is(self.text, name),
             NodeSyntax::Json(node) => node.is(self.text, name),
         }
     }
@@ -165,6 +169,7 @@ impl<'t> Node<'t> {
     }
 
     /// Returns the span of the whole item.
+    #[inline]
     pub(crate) fn extent(self) -> Span {
         match self.syntax {
             NodeSyntax::Native(node) => node.item().span(node.tokens),
@@ -191,6 +196,7 @@ impl<'t> Node<'t> {
     }
 
     /// Returns the span of the value, or the span of the type of a block.
+    #[inline]
     pub(crate) fn value_span(self) -> Span {
         match self.value() {
             Some(value) => value.span(),

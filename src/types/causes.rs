@@ -166,16 +166,24 @@ impl Inference<'_> {
 
     /// Gives the value of an expression its cause: a failure, an operand, or else the expression itself.
     /// `call` is the expression, if it is a call.
+    #[inline]
     pub(super) fn trace(
         &mut self,
         value: Type,
         start: TraceStart,
         call: Option<&FuncCall>,
     ) -> Type {
-        if self.answering.is_none() {
-            return value;
-        }
+        if self.answering.is_some() { self.trace_for_answer(value, start, call) } else { value }
+    }
 
+    /// The part of [`Self::trace`] that lints do not need.
+    #[cold]
+    fn trace_for_answer(
+        &mut self,
+        value: Type,
+        start: TraceStart,
+        call: Option<&FuncCall>,
+    ) -> Type {
         let operands = self.operand_causes.drain(start.operand_count..);
         let main_operand = operands.min_by_key(|operand| operand.role);
 

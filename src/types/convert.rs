@@ -13,7 +13,7 @@
 use super::marks::Marks;
 use super::partial::may_equal;
 use super::set_order::set_elements;
-use super::unify::{is_same, unify};
+use super::unify::{is_alike, is_same, unify};
 use super::value::{CollectionKind, ObjectField, Type, TypeShape};
 use crate::text::counted;
 use smol_str::SmolStr;
@@ -64,9 +64,18 @@ pub(crate) struct TypeMismatch {
 
 /// Converts `value` to `target`, or returns at least one mismatch.
 pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<TypeMismatch>> {
+    if needs_no_conversion(value, target) {
+        return Ok(value.clone());
+    }
+
     let mut conversion = ValueConversion { mismatches: Vec::new() };
     let converted = conversion.convert_value(value, target, Marks::NONE);
     if conversion.mismatches.is_empty() { Ok(converted) } else { Err(conversion.mismatches) }
+}
+
+/// Checks whether `target` accepts any value, or is the primitive type that `value` has.
+fn needs_no_conversion(value: &Type, target: &Type) -> bool {
+    target.is_unknown() || (target.is_primitive() && is_alike(value, target))
 }
 
 /// Checks whether enough is known about a value to say that it is meant for the type `target`.
@@ -82,7 +91,7 @@ struct ValueConversion {
 impl ValueConversion {
     /// Converts `value` to `target`, and records the mismatches. The result keeps the marks of `value`.
     fn convert_value(&mut self, value: &Type, target: &Type, outer_marks: Marks) -> Type {
-        if target.is_unknown() || (target.is_primitive() && is_same(value, target)) {
+        if needs_no_conversion(value, target) {
             return value.clone();
         }
 

@@ -246,6 +246,7 @@ impl<'a> ValueReference<'a> {
     }
 
     /// Returns the span of the root and at most `steps` steps.
+    #[inline]
     pub(crate) fn span_to(&self, steps: usize) -> Span {
         self.steps.iter().take(steps).fold(self.span, |span, step| span.to(step.span))
     }

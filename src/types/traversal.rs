@@ -42,6 +42,7 @@ impl<'s, 'a> StepChain<'s, 'a> {
     }
 
     /// Removes the first step from the chain, together with the steps inside it if it is a splat.
+    #[inline]
     fn pop_first(&mut self) -> Option<NestedStep<'s, 'a>> {
         let (step, later) = self.steps.split_first()?;
 

@@ -20,6 +20,7 @@ use std::sync::Arc;
 const MAX_CANDIDATES: usize = 8;
 
 /// Checks whether two types have the same outermost level: kind, length and attribute names.
+#[inline]
 pub(super) fn is_alike(a: &Type, b: &Type) -> bool {
     match (a.shape(), b.shape()) {
         (TypeShape::Tuple(a), TypeShape::Tuple(b)) => a.len() == b.len(),
@@ -58,11 +59,12 @@ fn either(a: &Type, b: &Type) -> Type {
     if is_same(a, b) {
         return a.erased();
     }
-    if let TypeShape::Object(fields) = a.shape()
+    if let (TypeShape::Object(a_fields), TypeShape::Object(b_fields)) = (a.shape(), b.shape())
         && is_alike(a, b)
     {
-        let pairs = fields.iter().zip(b.parts());
-        return Type::object(pairs.map(|(a, b)| a.with_value(either(&a.value, b)))).or_null();
+        let pairs = a_fields.iter().zip(b_fields.iter());
+        let fields = pairs.map(|(a, b)| a.with_value(either(&a.value, &b.value)));
+        return Type::object_of_sorted(&fields.collect()).or_null();
     }
 
     let kind = if a.is_list_or_tuple() && b.is_list_or_tuple() {

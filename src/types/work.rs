@@ -62,6 +62,7 @@ impl WorkAllowance {
 impl Inference<'_> {
     /// Deducts the size of a value from the fuel and the budget. Returns the value, or the unknown
     /// type if it exceeds a limit.
+    #[inline]
     pub(super) fn charge(&mut self, value: Type, cost: ValueCost) -> Type {
         let steps = cost.steps(&value);
         self.work.burn_fuel(steps);
@@ -85,6 +86,7 @@ impl Inference<'_> {
 
     /// Returns the type that replaces a value beyond the limits. The real value may be a condition that prevents
     /// a failure, so its replacement is marked as a guard.
+    #[cold]
     fn abandoned_value(&self, reason: &dyn Fn() -> String) -> Type {
         self.explain(Type::UNKNOWN.marked(Marks::GUARD), reason)
     }

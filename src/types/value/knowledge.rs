@@ -87,9 +87,9 @@ impl Type {
                 self.clone()
             }
             TypeShape::Tuple(items) => Self::tuple(items.iter().map(Self::erased)),
-            TypeShape::Object(fields) => {
-                Self::object(fields.iter().map(|field| field.with_value(field.value.erased())))
-            }
+            TypeShape::Object(fields) => Self::object_of_sorted(
+                &fields.iter().map(|field| field.with_value(field.value.erased())).collect(),
+            ),
             TypeShape::Collection(kind, elements) => {
                 Self::collection(*kind, elements.element_type.erased())
             }
@@ -126,7 +126,7 @@ impl Type {
             TypeShape::Object(fields) => {
                 let to_required =
                     |field: &ObjectField| field.with_value(field.value.without_defaults());
-                Self::object(fields.iter().map(to_required)).or_null()
+                Self::object_of_sorted(&fields.iter().map(to_required).collect()).or_null()
             }
             // Primitive elements have no attributes with defaults.
             TypeShape::Collection(kind, elements) if self.depth > 1 => {

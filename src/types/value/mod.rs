@@ -254,10 +254,13 @@ impl Type {
             sort::by(&mut fields, by_name);
             fields.dedup_by(|a, b| a.name == b.name);
         }
+        Self::object_of_sorted(&fields.into())
+    }
 
-        let fields: Arc<[ObjectField]> = fields.into();
+    /// Like [`Self::object`], for attributes that are sorted and have different names, as in another object.
+    pub(super) fn object_of_sorted(fields: &Arc<[ObjectField]>) -> Self {
         Self::composite(
-            TypeShape::Object(Arc::clone(&fields)),
+            TypeShape::Object(Arc::clone(fields)),
             fields.iter().map(|field| &field.value),
         )
     }

@@ -16,7 +16,7 @@ use crate::messages::non_constant_value;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::grammar::{find_non_constant, find_unavailable_reference};
-use crate::terraform::model::{Declaration, ModuleFile, Symbol, SymbolKind};
+use crate::terraform::model::{CallDetails, Declaration, ModuleFile, Symbol, SymbolKind};
 use crate::version::MinorRelease;
 use foldhash::HashSet;
 
@@ -49,13 +49,13 @@ impl BuiltInChecks<'_> {
     /// ```
     fn check_computed_sources(&mut self) {
         for call in self.module.symbols(SymbolKind::Module) {
+            // Literals have no references, so skip the search for them.
+            if call.call().is_some_and(CallDetails::has_literal_origin) {
+                continue;
+            }
+
             let items = self.sources.items(call);
             for item in items.iter().filter(|item| item.is("source") || item.is("version")) {
-                // A plain string has no references, so skip the search for them.
-                if item.literal().is_some_and(|literal| !literal.text.contains("${")) {
-                    continue;
-                }
-
                 let span = item.value_span();
                 let Some(variable) = self.find_non_const_variable(item.file, span) else {
                     continue;

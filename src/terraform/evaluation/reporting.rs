@@ -64,6 +64,9 @@ impl Planner<'_> {
     /// Reports the findings in a declaration, and records what could not be checked in it.
     pub(super) fn report_problems(&mut self, visit: &mut DeclarationVisit<'_>) {
         self.results.omissions.extend(&visit.problems.omissions);
+        if visit.problems.findings.is_empty() {
+            return;
+        }
 
         // The search for causes borrows the whole planner.
         let mut reporter = mem::take(&mut self.results.reporter);

@@ -12,15 +12,15 @@ use super::{Feature, FeatureSearch};
 use crate::syntax::document::Node;
 use crate::terraform::grammar::find_non_constant;
 use crate::terraform::model::{ModuleFile, Role};
-use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::{FeatureKind, FeatureRow};
+use std::rc::Rc;
 
 /// Finds the blocks or arguments at a `path` from a `row` of the table.
 pub(super) fn find(row: &FeatureRow, path: &'static str, search: &mut FeatureSearch<'_>) {
     let names: Vec<&str> = path.split('.').collect();
     let Some((&outermost, inner_names)) = names.split_first() else { return };
 
-    for block in outermost_blocks(row.kind, outermost, search.context) {
+    for &block in outermost_blocks(row.kind, outermost, search).iter() {
         let Some(item) = find_nested(block, inner_names) else { continue };
         if row.kind == FeatureKind::Computed && !is_computed(item) {
             continue;
@@ -36,12 +36,12 @@ pub(super) fn find(row: &FeatureRow, path: &'static str, search: &mut FeatureSea
 fn outermost_blocks<'a>(
     kind: FeatureKind,
     name: &'static str,
-    context: &'a ModuleContext<'_>,
-) -> Vec<Node<'a>> {
-    let sources = context.sources();
+    search: &mut FeatureSearch<'a>,
+) -> Rc<[Node<'a>]> {
+    let sources = search.context.sources();
     match kind {
         FeatureKind::Test => {
-            sources.blocks(name, |file| file.role == Role::Test && !file.is_json())
+            sources.blocks(name, |file| file.role == Role::Test && !file.is_json()).into()
         }
         FeatureKind::Backend => sources
             .blocks("terraform", |file| file.is_primary() && file.backend.is_some())
@@ -49,7 +49,10 @@ fn outermost_blocks<'a>(
             .flat_map(|settings| settings.items().blocks("backend", 1))
             .filter(|backend| backend.label().is_some_and(|label| label.text == name))
             .collect(),
-        _ => sources.blocks(name, ModuleFile::is_primary),
+        _ => {
+            let find_blocks = || sources.blocks(name, ModuleFile::is_primary).into();
+            Rc::clone(search.primary_blocks.entry(name).or_insert_with(find_blocks))
+        }
     }
 }
 

@@ -17,9 +17,11 @@ use super::tool::features::{self, FeatureKind, FirstReleases};
 use crate::config::terraform::TerraformTool;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::reach::visit_parts;
+use foldhash::HashMap;
 use std::fmt;
+use std::rc::Rc;
 
 /// The features that an experiment provided before their release.
 const EXPERIMENTS: [&str; 2] = ["optional", "variable.validation"];
@@ -61,7 +63,8 @@ pub(crate) fn find_feature_uses(
     context: &ModuleContext<'_>,
     is_wanted: &dyn Fn(FirstReleases) -> bool,
 ) -> Vec<FeatureUse> {
-    let mut search = FeatureSearch { context, is_wanted, uses: Vec::new() };
+    let mut search =
+        FeatureSearch { context, is_wanted, primary_blocks: HashMap::default(), uses: Vec::new() };
 
     // The functions are only collected here, so that each file is searched for all of them at once.
     let mut functions = Vec::new();
@@ -114,6 +117,8 @@ struct WantedFunction {
 struct FeatureSearch<'a> {
     context: &'a ModuleContext<'a>,
     is_wanted: &'a dyn Fn(FirstReleases) -> bool,
+    /// The top-level blocks in the primary files, by their type. Many rows of the table start at the same type.
+    primary_blocks: HashMap<&'static str, Rc<[Node<'a>]>>,
     uses: Vec<FeatureUse>,
 }
 

@@ -23,6 +23,13 @@ pub(crate) struct CallDetails {
     pub(crate) providers: Option<PassedProviders>,
 }
 
+impl CallDetails {
+    /// Checks whether the `source` is a literal, and the `version` is a literal or is not set.
+    pub(crate) fn has_literal_origin(&self) -> bool {
+        self.source.is_some() && self.version.as_ref().is_none_or(|version| version.text.is_some())
+    }
+}
+
 /// A value for a variable, in a call or in a `*.tfvars` file.
 #[derive(Clone, Debug)]
 pub(crate) struct VariableArgument {

@@ -124,7 +124,12 @@ impl WrittenDefinition {
     pub(crate) fn provider_name(&self) -> Option<&str> {
         match &self.details {
             DefinitionDetails::Resource(ResourceDetails { provider: Some(name), .. }) => Some(name),
-            DefinitionDetails::Resource(_) => self.symbol.type_name()?.split('_').next(),
+            DefinitionDetails::Resource(_) => {
+                // `aws` in `aws_vpc`
+                let type_name = self.symbol.type_name()?;
+                let end = type_name.bytes().position(|byte| byte == b'_');
+                Some(&type_name[..end.unwrap_or(type_name.len())])
+            }
             DefinitionDetails::Provider(_) => Some(without_alias(self.symbol.full_name())),
             _ => None,
         }

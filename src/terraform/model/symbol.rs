@@ -72,11 +72,17 @@ pub struct Symbol {
 impl Symbol {
     /// Creates a symbol from the names after its prefix, such as `["region"]` or `["aws_vpc", "main"]`.
     pub(crate) fn new(kind: SymbolKind, names: &[&str]) -> Self {
-        let address = match names {
-            [name] => [kind.prefix(), name].concat(),
-            [type_name, name] => [kind.prefix(), type_name, ".", name].concat(),
-            _ => [kind.prefix(), &names.join(".")].concat(),
-        };
+        let dot_count = names.len().saturating_sub(1);
+        let names_length: usize = names.iter().map(|name| name.len()).sum();
+        let mut address = String::with_capacity(kind.prefix().len() + names_length + dot_count);
+
+        address.push_str(kind.prefix());
+        for (position, name) in names.iter().enumerate() {
+            if position > 0 {
+                address.push('.');
+            }
+            address.push_str(name);
+        }
         Self { kind, address: address.into() }
     }
 

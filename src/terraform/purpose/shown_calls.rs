@@ -5,6 +5,7 @@
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
+use crate::text::file_contains;
 use crate::types::Type;
 
 /// A `module` block in a README or in a similar text.
@@ -19,6 +20,11 @@ pub(crate) struct ShownCall {
 impl ShownCall {
     /// Returns the `module` blocks in a text.
     pub(crate) fn find_all(text: &str) -> Vec<Self> {
+        // Fast path: most READMEs have no call.
+        if !file_contains(text, "module ") {
+            return Vec::new();
+        }
+
         let mut calls: Vec<Self> = Vec::new();
         let mut offset = 0;
 

@@ -101,7 +101,9 @@ impl ScriptNames {
         for assignment in ASSIGNMENT.find_iter(text) {
             let name =
                 assignment.as_str().trim_end_matches(|c: char| !c.is_alphanumeric() && c != '_');
-            self.assigned_names.insert(name.into());
+            if !self.assigned_names.contains(name) {
+                self.assigned_names.insert(name.into());
+            }
         }
     }
 }

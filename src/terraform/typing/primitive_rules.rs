@@ -9,7 +9,7 @@ use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
 use crate::providers::MemberRules;
 use crate::span::Span;
 use crate::terraform::policies::USER_DATA;
-use crate::text::spelled;
+use crate::text::{ByteSet, spelled};
 use crate::types::{known_parts, may_equal};
 
 /// A string or a number in the value of an argument, with the rules that apply to it.
@@ -120,8 +120,15 @@ impl PrimitivePart<'_> {
 
         // In the rules, `A` stands for all capital letters.
         let character_class = |c: char| if c.is_ascii_uppercase() { 'A' } else { c };
-        let forbidden_character =
-            self.text.chars().map(character_class).find(|c| self.rules.forbidden.contains(*c))?;
+        let forbidden_bytes: ByteSet = self.rules.forbidden.bytes().collect();
+        let is_forbidden = |c: &char| {
+            if c.is_ascii() {
+                forbidden_bytes.contains(*c as u8)
+            } else {
+                self.rules.forbidden.contains(*c)
+            }
+        };
+        let forbidden_character = self.text.chars().map(character_class).find(is_forbidden)?;
 
         let expected = match forbidden_character {
             _ if self.is_secret => "a name with other characters".to_owned(),

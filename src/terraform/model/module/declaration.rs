@@ -71,6 +71,7 @@ impl ToolFlavor {
 impl Module {
     /// Returns the declaration that `flavor` reads among `first` and its alternatives, or `None` if it
     /// reads none or several.
+    #[inline]
     pub(crate) fn select_declaration<'a>(
         &'a self,
         first: &'a Declaration,

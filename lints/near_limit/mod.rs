@@ -30,7 +30,7 @@ declare_lint! {
     options: [OptionEntry {
         name: "percent",
         default: OptionDefault::Integer { value: 80, within: 1..=100 },
-        about: "percentage of a limit from which values are reported",
+        about: "report a value once it reaches this percentage of its limit",
     }],
     passes: [
         SourcePass(rootform::check_source),

@@ -39,7 +39,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             },
             "extend": {
                 "type": "string",
-                "description": "Another configuration from which the settings are inherited.",
+                "description": "Another configuration file to inherit settings from.",
             },
             "custom-lints": described("Files with custom lints.", strings()),
             "files": files(),
@@ -48,7 +48,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             "link": link(),
             "schema": schemas(),
             "schema-map": {
-                "description": "Local directories that replace the URL prefixes of schemas.",
+                "description": "Maps a URL prefix to a local directory. Schemas under that URL are read from the directory.",
                 "type": "object",
                 "additionalProperties": {"type": "string"},
             },
@@ -71,9 +71,9 @@ fn files() -> Value {
 
     let properties = json!({
         "include": described("Files to read as HCL, in addition to the files of the known languages.", globs()),
-        "markdown": boolean("Also handle the blocks of HCL in Markdown files.", false),
+        "markdown": boolean("Also check and format the HCL code blocks in Markdown files.", false),
         "exclude": described("Files and directories to skip.", globs()),
-        "languages": described("The languages whose files are handled.", json!({
+        "languages": described("The languages to check and format.", json!({
             "type": "array",
             "items": {"enum": languages},
             "default": [ALL_LANGUAGES],
@@ -88,22 +88,22 @@ fn fmt() -> Value {
         "style": {
             "enum": STYLE_NAMES,
             "default": STYLE_NAMES[0],
-            "description": "`full` also splits long lines, and settles commas and blank lines.",
+            "description": "`full` also splits long lines, and makes commas and blank lines consistent.",
         },
         "line-width": {
             "type": "integer",
             "minimum": LINE_WIDTHS.start(),
             "maximum": LINE_WIDTHS.end(),
             "default": DEFAULT_LINE_WIDTH,
-            "description": "The width above which the full style splits a line.",
+            "description": "The full style splits lines that are longer than this.",
         },
         "order": boolean("In Rootform, put blocks and attributes in the language's order.", defaults.order),
         "literals": boolean("In Rootform, write constant strings as direct literals.", defaults.literals),
         "blank-lines": {
             "type": "boolean",
-            "description": "In Rootform, put blank lines around blocks. By default, only where items are moved.",
+            "description": "In Rootform, put blank lines around blocks. If this is not set, `rf` only does so in the blocks that it reorders.",
         },
-        "canonical-json": boolean("Give Rootform files in JSON the canonical form.", false),
+        "canonical-json": boolean("Also write `*.rf.json` files in the canonical form.", false),
         "terraform-order": boolean("Sort the items in Terraform blocks.", false),
         "sort-blocks": described("The types of top-level Terraform blocks to sort by name.", json!({
             "type": "array",
@@ -111,7 +111,7 @@ fn fmt() -> Value {
             "default": [],
         })),
     });
-    table("What `rf fmt` does beyond layout.", properties)
+    table("What `rf fmt` changes besides spaces and indentation.", properties)
 }
 
 fn link() -> Value {
@@ -122,7 +122,7 @@ fn link() -> Value {
             LinkSettings::default().complete,
         ),
     });
-    table("Which dialects policies may refer to.", properties)
+    table("The Rootform dialects that your policies can refer to.", properties)
 }
 
 fn schemas() -> Value {
@@ -141,7 +141,7 @@ fn terraform() -> Value {
         "source-map": {
             "type": "object",
             "additionalProperties": {"type": "string"},
-            "description": "For a remote source, the directory of the repository that has its code.",
+            "description": "Maps the source of a remote module to a directory in your repository that contains the module's code.",
         },
         "environments": environments(),
         "provider-schemas": described(
@@ -154,8 +154,8 @@ fn terraform() -> Value {
 }
 
 fn environments() -> Value {
-    let description = "The ways in which root modules are run. \
-                       Texts can contain `{name}`, `{module}` and `{directory}`.";
+    let description = "The environments in which root modules are run. Paths and values can use the \
+                       placeholders `{name}`, `{module}` and `{directory}`.";
     let properties = json!({
         "modules": described("The directories of the root modules.", globs()),
         "names": described("The names of the environments.", strings()),

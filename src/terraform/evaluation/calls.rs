@@ -16,6 +16,7 @@ use super::declaration_values::InstanceValues;
 use super::instances::BlockInstances;
 use super::layers::{CallSite, InputLayer};
 use super::planner::Planner;
+use super::request::may_read_workspace;
 use super::scenario::{Scenario, UnsetVariables};
 use super::visit::DeclarationVisit;
 use crate::syntax::document::Node;
@@ -143,8 +144,11 @@ impl Planner<'_> {
         let layer = self.argument_layer(call, site, arguments, caller_scenario);
 
         // Runs that only differ in a workspace which they do not use are one scenario.
-        let workspace =
-            if child.graph.needs_workspace { caller_scenario.workspace.clone() } else { None };
+        let workspace = if may_read_workspace(child, self.facts.files) {
+            caller_scenario.workspace.clone()
+        } else {
+            None
+        };
 
         Some(Scenario {
             layers: vec![layer],

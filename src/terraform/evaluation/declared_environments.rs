@@ -4,6 +4,7 @@
 //! `--var-file prod.tfvars --var size=2` gives two layers, on top of automatic files such as `terraform.tfvars`.
 
 use super::layers::InputLayer;
+use super::request::may_read_workspace;
 use super::scenario::{Scenario, UnsetVariables};
 use super::scenario_names::from_repository;
 use super::value_files::{FileAssociation, ValueReader};
@@ -37,7 +38,7 @@ impl ValueReader<'_> {
         layers.extend(self.read_sources(environment, FileAssociation::Known));
 
         // Environments that only differ in a workspace which the module does not use are one scenario.
-        let workspace = if self.typing.interface.graph.needs_workspace {
+        let workspace = if may_read_workspace(&self.typing.interface, self.files) {
             environment.workspace.as_deref().map(Arc::from)
         } else {
             None

@@ -3,6 +3,7 @@
 use crate::db::Files;
 use crate::languages::FileType;
 use crate::terraform::environments::declared::{DeclaredEnvironment, find_all_file_users};
+use crate::terraform::typing::ModuleInterface;
 use crate::types::Marks;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -53,4 +54,10 @@ fn may_have_secrets(path: &Path, files: Files<'_>) -> bool {
         || files.may_contain(path, "PRIVATE KEY")
         || FileType::recognize(path).is_some()
         || !find_all_file_users(path, files).is_empty()
+}
+
+/// Checks whether the workspace can matter for the values of a module. The expression of `rf eval` can read the
+/// workspace even if the module does not.
+pub(super) fn may_read_workspace(interface: &ModuleInterface, files: Files<'_>) -> bool {
+    interface.graph.needs_workspace || files.option::<EvalRequest>().is_some()
 }

@@ -48,7 +48,7 @@ impl<'t> BodyItems<'t> {
         }
     }
 
-    /// Returns the items in JSON. They are boxed, so that the iterators for native syntax are small enough to be inlined.
+    /// Returns the items in JSON. The box keeps the iterators for native syntax small enough to be inlined.
     fn properties(self) -> Box<dyn Iterator<Item = Node<'t>> + 't> {
         let Document::Json { text, value: root } = self.document else {
             return Box::new(iter::empty());

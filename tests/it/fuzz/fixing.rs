@@ -152,7 +152,12 @@ pub(crate) fn check(text: &str, file_type: FileType) {
             text.starts_with('\u{feff}') || (file_type.is_json && line_endings(text).mixed());
         let in_vain_later = mended && text.contains("rf-lint: allow");
         if accepts(text, file_type) && allowed == Safety::Safe && !in_vain_later {
-            let fixed_first = formatted(&done.text, file_type);
+            let mut fixed_first = formatted(&done.text, file_type);
+            // The fix of a conditional is unsafe if it moves a comment. The formatter folds such a
+            // conditional anyway, and its parentheses can then become redundant.
+            if left.iter().any(|(_, diagnostic)| diagnostic.lint == "constant-conditional") {
+                fixed_first = formatted(&fixed(&fixed_first, file_type, allowed).text, file_type);
+            }
             // Skipped items keep the spaces that the fixes leave. Line breaks next to comments in
             // an interpolation depend on whether the formatter or a fix has removed it.
             if text.contains("rf-fmt: skip") || text.contains("${") {

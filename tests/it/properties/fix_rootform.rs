@@ -321,3 +321,9 @@ fn generated_documents_are_mostly_fixable() {
     }
     assert!(valid > 190 && fixable > 50, "{valid} {fixable}");
 }
+
+#[test]
+fn conditional_with_a_comment_in_parentheses() {
+    let text = "relation \"a\" {\n  description = (/* old */ false ? \"a\" :\n\"b\")\n}\n";
+    check(text, FileType::ROOTFORM);
+}

@@ -109,7 +109,8 @@ impl DialectSet {
 
     /// Checks whether a dialect with this name is linked with the file at `path`, or is in its repository.
     pub(super) fn defines(path: &Path, name: &str, files: Files<'_>) -> bool {
-        Self::including(path, std::iter::once(name), files).contains(name)
+        Self::linked(path, parent(path), files).contains(name)
+            || RepositoryDialects::around_file(path, files).dialects.contains(name)
     }
 
     /// Returns the dialects of the run, the dialects that are configured for the file at `path`, and the dialects
@@ -307,6 +308,7 @@ impl Derived for RepositoryDialects {
         dialects.insert_tree(&files.tree(repository), files);
 
         dialects.roots.retain(|directory, _| !files.is_skipped(directory));
+        dialects.names = dialects.roots.values().flatten().cloned().collect();
         for directories in dialects.by_provider.values_mut() {
             directories.retain(|directory| dialects.roots.contains_key(directory));
         }

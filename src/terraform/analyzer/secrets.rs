@@ -75,10 +75,21 @@ pub(crate) fn secrets_in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span>
         return spans;
     }
 
-    if is_loaded_by_other_module(path, files) {
-        find_secret_inputs(path, files)
-    } else {
-        Vec::new()
+    if !is_loaded_by_other_module(path, files) {
+        return Vec::new();
+    }
+    files.get::<SharedSecrets>(path).spans.clone()
+}
+
+/// The secret values in a shared variable file. They are cached, since each module that loads the file asks for
+/// them, and finding them reads all of these modules.
+struct SharedSecrets {
+    spans: Vec<Span>,
+}
+
+impl Derived for SharedSecrets {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self { spans: find_secret_inputs(path, files) }
     }
 }
 

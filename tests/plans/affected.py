@@ -149,7 +149,7 @@ def real_result(root: Path, variable_files: list[str]) -> str:
     if not (root / ".terraform").exists():
         run(["terraform", "get"], root, statuses=(0,))
     flags = [f"-var-file={path}" for path in variable_files]
-    return run(["terraform", "plan", "-no-color", *flags], root, statuses=(0,)).stdout
+    return run(["terraform", "plan", "-no-color", "-lock=false", *flags], root, statuses=(0,)).stdout
 
 
 def listed_jobs(program: Path, directory: Path, base: str) -> set[Job] | None:

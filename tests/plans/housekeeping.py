@@ -53,7 +53,8 @@ def plans(plugins: Path, inputs: list[str], directory: Path) -> dict[str, str]:
     for given in inputs:
         (directory / "input").write_text(given)
         flag = given if given.startswith("-") else "-var-file=input"
-        plan = run(["terraform", "plan", "-no-color", flag], directory, statuses=(0, 1))
+        # On a busy machine, waiting for the lock would add a line to the output.
+        plan = run(["terraform", "plan", "-no-color", "-lock=false", flag], directory, statuses=(0, 1))
         if plan.returncode == 0:
             results[given] = plan.stdout
     (directory / "input").unlink(missing_ok=True)

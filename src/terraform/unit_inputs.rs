@@ -14,9 +14,10 @@ pub(crate) fn received_value(input: &Type, variable_type: &Type) -> Option<Type>
         return string;
     }
 
-    // For a variable of any other type, Terraform parses the text.
+    // A `number` or `bool` variable converts the text. For a variable of any other type, Terraform parses it.
     let is_complex = !variable_type.is_primitive() && !variable_type.is_unknown();
     match string {
+        Some(string) if string.is_constant() && variable_type.is_primitive() => Some(string),
         Some(string) if may_be_code(&string) && is_complex => parse_input(&string),
         Some(string) if may_be_code(&string) => None,
         Some(string) if variable_type.is_primitive() => Some(string),

@@ -10,7 +10,6 @@ pub(super) use results::render;
 use super::Root;
 use super::list::{DiagnosticList, to_json};
 use super::omissions::{self, OmissionNotice};
-use crate::lint::Level;
 use crate::lint_files::custom::CustomLint;
 use objects::{
     ArtifactLocation, NotificationProperties, PhysicalLocation, SarifInvocation, SarifLocation,
@@ -44,7 +43,8 @@ pub(super) fn end(list: DiagnosticList, notices: &[OmissionNotice<'_>], root: &R
     }
 
     let invocation = SarifInvocation {
-        execution_successful: notices.iter().all(|notice| notice.level != Level::Deny),
+        // This also holds with `--deny-unchecked`. GitHub rejects the report of an unsuccessful execution.
+        execution_successful: true,
         tool_execution_notifications: notices
             .iter()
             .map(|notice| notification(notice, root))

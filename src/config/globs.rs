@@ -4,7 +4,7 @@
 use super::Located;
 use crate::languages::is_markdown;
 use crate::text::invalid;
-use globset::{Candidate, Glob, GlobBuilder, GlobSet, GlobSetBuilder};
+use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 use std::path::{Path, PathBuf};
 
 /// The error messages for the invalid globs of a list.
@@ -44,11 +44,13 @@ impl Globs {
         variants: fn(&str) -> Vec<&str>,
     ) -> Result<Self, BadGlobs> {
         let mut builder = GlobSetBuilder::new();
+        let mut ends_in_wildcard = Vec::new();
         let mut errors = Vec::new();
         for pattern in &patterns {
             match compile_pattern(&pattern.value, base, variants) {
                 Ok(globs) => {
                     for glob in globs {
+                        ends_in_wildcard.push(glob.glob().trim_end_matches('}').ends_with('*'));
                         builder.add(glob);
                     }
                 }
@@ -64,8 +66,13 @@ impl Globs {
             vec![Located { value: error.kind().to_string(), span: first_pattern.span }]
         })?;
 
-        let group =
-            GlobGroup { prefix: literal_prefix(&patterns), patterns, set, relocation: None };
+        let group = GlobGroup {
+            prefix: literal_prefix(&patterns),
+            patterns,
+            set,
+            ends_in_wildcard,
+            relocation: None,
+        };
         Ok(Self { groups: vec![group], has_markdown: false })
     }
 
@@ -79,6 +86,12 @@ impl Globs {
     pub fn matches(&self, path: &Path) -> bool {
         (self.has_markdown && is_markdown(path))
             || self.groups.iter().any(|group| group.matches(path))
+    }
+
+    /// Like [`Globs::matches`], without the globs that end in `*`. Those say nothing about the format of a file.
+    pub(crate) fn matches_by_name(&self, path: &Path) -> bool {
+        (self.has_markdown && is_markdown(path))
+            || self.groups.iter().any(|group| group.matches_by_name(path))
     }
 
     /// Checks whether a glob names the hidden directory at `path`, as `.ci` and `.ci/**/*.tf` do. A wildcard such as
@@ -137,6 +150,8 @@ impl PartialEq for Globs {
 struct GlobGroup {
     patterns: Vec<Located<String>>,
     set: GlobSet,
+    /// For each glob in the set, whether it ends in `*`.
+    ends_in_wildcard: Vec<bool>,
     /// The [`literal_prefix`] of the patterns.
     prefix: String,
     /// `None` if the globs are used in the configuration that they are written in.
@@ -152,9 +167,18 @@ struct GlobRelocation {
 
 impl GlobGroup {
     fn matches(&self, path: &Path) -> bool {
-        let is_match = |path: &Path| {
-            may_start_with(path, &self.prefix) && self.set.is_match_candidate(&Candidate::new(path))
-        };
+        self.matches_with(path, &|path| self.set.is_match(path))
+    }
+
+    fn matches_by_name(&self, path: &Path) -> bool {
+        self.matches_with(path, &|path| {
+            self.set.matches(path).into_iter().any(|index| !self.ends_in_wildcard[index])
+        })
+    }
+
+    /// Applies a `test` to `path` as it is seen from the directory in which the globs are written.
+    fn matches_with(&self, path: &Path, test: &dyn Fn(&Path) -> bool) -> bool {
+        let is_match = |path: &Path| may_start_with(path, &self.prefix) && test(path);
 
         match &self.relocation {
             // An absolute path is outside of the directory of the configuration.

@@ -218,6 +218,18 @@ impl Config {
         include.matches(below) || schemas.iter().any(|schema| schema.files.matches(below))
     }
 
+    /// Checks whether [`Config::takes`] can be true for any file.
+    pub(crate) fn may_take_files(&self) -> bool {
+        !self.settings.include.is_empty() || !self.settings.schemas.is_empty()
+    }
+
+    /// Like [`Config::takes`], but only for a glob such as `etc/*.ini`, which says that files with this name are HCL.
+    pub(crate) fn takes_by_name(&self, below: &Path) -> bool {
+        let Settings { include, schemas, .. } = &self.settings;
+        include.matches_by_name(below)
+            || schemas.iter().any(|schema| schema.files.matches_by_name(below))
+    }
+
     /// Checks whether `exclude` matches the entry at `below`, a path returned by [`Config::below`].
     /// The directories above it are not checked.
     pub fn excludes_entry(&self, below: &Path) -> bool {

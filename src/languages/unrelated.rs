@@ -1,4 +1,4 @@
-//! Recognition of files that have nothing to do with HCL, for files that are given by name.
+//! Recognition of files that have nothing to do with HCL.
 
 use super::FileType;
 use ignore::types::{Types, TypesBuilder};
@@ -66,8 +66,9 @@ pub(crate) fn is_environment(text: &str) -> bool {
     lines.peek().is_some() && lines.all(sets_environment_variable)
 }
 
-/// Checks whether a line starts with a name in upper case that is directly followed by `=`.
+/// Checks whether a line starts like `REGION=` or `export REGION=`.
 fn sets_environment_variable(line: &str) -> bool {
+    let line = line.strip_prefix("export ").unwrap_or(line);
     let is_in_name = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
     line.starts_with(is_in_name) && line.trim_start_matches(is_in_name).starts_with('=')
 }

@@ -93,7 +93,10 @@ impl Project {
             let absolute = finder.absolute(path);
             let config = finder.for_file(path);
             let is_hidden = path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
-            let is_source = config.takes(config.for_globs(&absolute))
+            let entry = discover::FileEntry::by_name(path.clone(), &project.workspace);
+            let is_included = config.takes(config.for_globs(&absolute))
+                && !super::discovery::has_other_format(&entry, &project.workspace);
+            let is_source = is_included
                 || discover::selected_type_with(path, &config, || Some((*text).to_owned()))
                     .is_some();
             if is_source && !is_hidden && !finder.excludes(&absolute) {

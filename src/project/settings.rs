@@ -1,6 +1,9 @@
 //! The effective settings of a file, for `rf lint --show-settings`.
 
-use super::discovery::discover::{self, LeavesOut, SearchBounds, belongs_to_tool, is_skipped};
+use super::discovery::discover::{
+    self, FileEntry, LeavesOut, SearchBounds, belongs_to_tool, is_skipped,
+};
+use super::discovery::has_other_format;
 use super::file::CheckState;
 use super::{Project, analyzers};
 use crate::config::LoadedConfig;
@@ -44,6 +47,8 @@ pub(crate) enum UncheckedReason {
     DisabledLanguage,
     #[error("no language has files with this name; `include` can add it")]
     UnknownName,
+    #[error("it has another format, so only a glob that ends in its name or extension adds it")]
+    OtherFormat,
     /// The search finds the file, but the check skips it.
     #[error("it {0}")]
     Skipped(SkipCause),
@@ -135,6 +140,13 @@ impl Project {
             UncheckedReason::Hidden
         } else if is_template(path) {
             UncheckedReason::Template
+        } else if config.takes(config.for_globs(&absolute))
+            && has_other_format(
+                &FileEntry::by_name(path.to_owned(), &self.workspace),
+                &self.workspace,
+            )
+        {
+            UncheckedReason::OtherFormat
         } else if self.search_finds_with_ignored(&start, &absolute) {
             UncheckedReason::Ignored
         } else if FileType::recognize(path).is_some() && is_skipped(path, config) {

@@ -19,7 +19,7 @@ pub(super) mod walk;
 
 pub(super) use file_list::FileList;
 pub(super) use scope::RunScope;
-pub(super) use unrelated::is_unrelated;
+pub(super) use unrelated::{has_other_format, is_unrelated};
 
 use super::file::{CheckState, FilePurpose};
 use super::open::config_errors;

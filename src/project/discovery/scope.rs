@@ -2,6 +2,7 @@
 
 use super::discover::{self, FileEntry, LeavesOut, SearchBounds, SearchOutcome, discover_with};
 use super::error::{Problem, ProblemKind};
+use super::unrelated::has_other_format;
 use crate::db::{EntryKind, Workspace, parent};
 use crate::languages::FileType;
 use crate::project::{Overrides, RunOptions};
@@ -148,8 +149,15 @@ impl RunScope {
             may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
             is_entered: &|directory| subdirectories.contains(directory),
         };
-        let SearchOutcome { mut discovered, duplicates, hidden } =
+        let SearchOutcome { mut discovered, mut duplicates, hidden } =
             discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
+
+        // Only a glob can have matched a file of another format.
+        let is_wanted = |entry: &FileEntry| {
+            entry.named || !entry.config.may_take_files() || !has_other_format(entry, workspace)
+        };
+        discovered.files.retain(is_wanted);
+        duplicates.retain(is_wanted);
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
         if leaves_out == LeavesOut::IgnoredAndExcluded {

@@ -1,4 +1,5 @@
-//! Files that are given by name and have nothing to do with HCL, as in the output of `git diff`.
+//! Files that have nothing to do with HCL. The output of `git diff` has them, and a glob such as `deploy/**` matches
+//! them.
 
 use super::RunScope;
 use super::discover::FileEntry;
@@ -18,23 +19,39 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
         return scope.is_list_of_changes();
     }
 
-    // The name is that of a known language, or the configuration includes the file.
+    if FileType::recognize(path).is_some() {
+        return false;
+    }
+    if has_other_format(entry, workspace) {
+        return true;
+    }
+
+    // If neither the user nor the configuration has asked for a file, it has to look like HCL.
+    let is_asked_for = !scope.is_list_of_changes()
+        || config.takes(config.for_globs(&workspace.finder.absolute(path)));
+    !is_asked_for
+        && !entry.file_type.is_json
+        && !may_be_hcl(&workspace.files().get::<ParsedFile>(&workspace.key(path)))
+}
+
+/// Checks whether the name or the content of a file clearly shows another format than HCL.
+pub(crate) fn has_other_format(entry: &FileEntry, workspace: &Workspace) -> bool {
+    let FileEntry { path, config, .. } = entry;
     if FileType::recognize(path).is_some()
-        || config.takes(config.for_globs(&workspace.finder.absolute(path)))
+        || config.takes_by_name(config.for_globs(&workspace.finder.absolute(path)))
     {
         return false;
     }
 
     let parsed = || workspace.files().get::<ParsedFile>(&workspace.key(path));
-    if languages::has_unrelated_name(path) {
+    if languages::is_template(path) || languages::has_unrelated_name(path) {
         return !entry.file_type.is_json || !is_json_for_hcl(entry, &parsed(), workspace);
     }
 
     // The name does not show whether the file is HCL, so the content decides.
-    let parsed = parsed();
-    languages::is_script(&parsed.text)
-        || (!languages::has_hcl_name(path) && languages::is_environment(&parsed.text))
-        || (scope.is_list_of_changes() && !may_be_hcl(&parsed))
+    let text = &parsed().text;
+    languages::is_script(text)
+        || (!languages::has_hcl_name(path) && languages::is_environment(text))
 }
 
 /// Checks for a `*.rf.json` file of another program, unless the user has named it.

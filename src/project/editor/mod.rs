@@ -11,6 +11,7 @@ pub use symbols::FileOccurrences;
 
 use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
+use super::discovery::has_other_format;
 use super::file::{FileDiagnostics, FilePurpose, ProjectFile, into_public};
 use super::fix::fixer::ProjectFixer;
 use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
@@ -70,7 +71,9 @@ impl Project {
 
         let has_language = FileType::recognize(path).is_some()
             || analyzers::analyzer_for(&self.workspace.key(path), self.workspace.files()).is_some();
-        !has_language && !config.takes(config.for_globs(path))
+        let is_included =
+            config.takes(config.for_globs(path)) && !has_other_format(entry, &self.workspace);
+        !has_language && !is_included
     }
 
     /// Returns the file at `path`, if it is a part of the project.

@@ -22,7 +22,6 @@ declare_lint! {
     group: Deprecated,
     summary: "Rootform file with the extension `.rf` or only `.hcl`",
     languages: [Rootform],
-    topic: LegacyCode,
     passes: [SourcePass(check)],
 }
 

@@ -31,7 +31,6 @@ declare_lint! {
     group: Deprecated,
     summary: "index that is written with a dot: `a.0.b`",
     languages: [All],
-    topic: LegacyCode,
     fix: Safe,
     no_fix: "brackets could change what the following steps apply to, or displace a comment",
     passes: [SourcePass(check_rootform), DocumentPass(check)],

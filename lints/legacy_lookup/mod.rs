@@ -25,7 +25,6 @@ declare_lint! {
     group: Deprecated,
     summary: "`lookup` without a default value",
     languages: [Terraform],
-    topic: LegacyCode,
     fix: Either,
     no_fix: "an index could mean something else here, or would remove a comment",
     is_self_contained: true,

@@ -31,7 +31,6 @@ declare_lint! {
     group: Style,
     summary: "required provider without `source`, or `version` in a `provider` block",
     languages: [Terraform],
-    topic: LegacyCode,
     fix: Either,
     reads_only_names: true,
     passes: [ModulePass(check)],

@@ -9,7 +9,6 @@ declare_lint! {
     group: Correctness,
     summary: "Rootform syntax from before language 0.1.0",
     languages: [Rootform],
-    topic: LegacyCode,
     codes: ["UNKNOWN_BLOCK", "UNKNOWN_ATTRIBUTE", "INVALID_REFERENCE", "POLICY_OWNER_UNKNOWN"],
     fix: Either,
     reported_for: File,

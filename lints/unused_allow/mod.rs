@@ -9,7 +9,7 @@ declare_lint! {
     group: Style,
     summary: "`allow` comment that does not suppress a diagnostic",
     languages: [All],
-    topic: UnusedCode,
+    reports_unused_code: true,
     fix: Either,
     reported_for: File,
 }

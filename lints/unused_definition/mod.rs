@@ -22,7 +22,7 @@ declare_lint! {
     group: Suspicious,
     summary: "definition that is never used",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
-    topic: UnusedCode,
+    reports_unused_code: true,
     fix: Unsafe,
     no_fix: "only the definitions of Terraform are removed",
     reported_for: Unit,

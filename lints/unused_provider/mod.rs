@@ -19,7 +19,7 @@ declare_lint! {
     group: Pedantic,
     summary: "required provider that the module does not use",
     languages: [Terraform],
-    topic: UnusedCode,
+    reports_unused_code: true,
     reads_only_names: true,
     passes: [ModulePass(check)],
 }

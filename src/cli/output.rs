@@ -7,6 +7,7 @@ use super::args::Color;
 use super::diff::{DiffStyle, listed_name};
 use super::status::Status;
 use crate::lint::Level;
+use crate::report::abridge::MAX_LISTED_PATHS;
 use crate::report::{self, Style, logs};
 use crate::source::describe_io_error;
 use std::io::{self, ErrorKind, IsTerminal, Write};
@@ -99,9 +100,7 @@ impl CommandOutput {
 
     /// Writes one path in each line to standard error, below the message that introduces them.
     pub(super) fn list_paths(&mut self, paths: &[impl AsRef<str>]) {
-        // On a terminal, the diagnostics above the list have to stay within reach.
-        const MAX_ON_TERMINAL: usize = 50;
-        let limit = if self.is_terminal { MAX_ON_TERMINAL } else { paths.len() };
+        let limit = if self.is_terminal { MAX_LISTED_PATHS } else { paths.len() };
 
         for path in paths.iter().take(limit) {
             self.print_error(&logs::line(&format!("  {}", path.as_ref())));

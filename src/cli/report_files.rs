@@ -6,7 +6,7 @@
 use super::output::CommandOutput;
 use super::status::Status;
 use crate::project::catalogue::CustomLint;
-use crate::report::order::by_importance;
+use crate::report::order;
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style, UncheckedParts};
 use crate::source::describe_io_error;
 use crate::source::temp_file::{directory_of, write_whole};
@@ -92,7 +92,7 @@ impl ReportFiles {
     pub(super) fn write(&mut self, reports: &[FileReport<'_>], output: &mut CommandOutput) {
         for file in &mut self.files {
             let result = if file.format == OutputFormat::Text {
-                file.write(&by_importance(reports.to_vec()))
+                file.write(&order::for_log(reports.to_vec()))
             } else {
                 file.write(reports)
             };

@@ -7,7 +7,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::Family;
-use crate::lints::{CATALOGUE, renamed};
+use crate::lints::{CATALOGUE, renamed, unpinned_module, unused_definition};
 use foldhash::HashMap;
 use std::sync::LazyLock;
 
@@ -20,7 +20,7 @@ macro_rules! declare_lint {
         group: $group:ident,
         summary: $summary:expr,
         languages: [$($language:ident),+],
-        $(topic: $topic:ident,)?
+        $(reports_unused_code: $reports_unused_code:literal,)?
         $(codes: $codes:expr,)?
         $(fix: $fix:ident,)?
         $(no_fix: $no_fix:expr,)?
@@ -39,7 +39,7 @@ macro_rules! declare_lint {
             summary: $summary,
             page: include_str!("page.md"),
             languages: &[$($crate::languages::Family::$language),+],
-            $(topic: Some($crate::lint::LintTopic::$topic),)?
+            $(reports_unused_code: $reports_unused_code,)?
             $(codes: &$codes,)?
             $(fix: $crate::lint::FixKind::$fix,)?
             $(no_fix: Some($no_fix),)?
@@ -70,8 +70,8 @@ pub(crate) struct LintDeclaration {
     pub(crate) page: &'static str,
     /// The languages whose files it checks.
     pub(crate) languages: &'static [Family],
-    /// The kind of code that it reports, if that changes how its diagnostics are shown.
-    pub(crate) topic: Option<LintTopic>,
+    /// Whether it reports code that has no effect. Editors fade such code.
+    pub(crate) reports_unused_code: bool,
     /// The codes with which Rootform's compiler reports the same errors.
     pub(crate) codes: &'static [&'static str],
     pub(crate) fix: FixKind,
@@ -91,15 +91,6 @@ pub(crate) struct LintDeclaration {
     pub(crate) reads_only_names: bool,
     /// The checks that the lint runs itself, if it is enabled.
     pub(crate) passes: &'static [&'static dyn Pass],
-}
-
-/// A kind of code that works, and whose diagnostics are therefore less urgent than others.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum LintTopic {
-    /// Code that has no effect. Editors fade it.
-    UnusedCode,
-    /// Code in a form that a newer form has replaced.
-    LegacyCode,
 }
 
 /// The scope of the engine's check that reports a lint.
@@ -142,7 +133,7 @@ impl LintDeclaration {
         summary: "",
         page: "",
         languages: &[],
-        topic: None,
+        reports_unused_code: false,
         codes: &[],
         fix: FixKind::None,
         no_fix: None,
@@ -195,6 +186,12 @@ impl LintDeclaration {
     /// Checks whether its diagnostics mean that a file is invalid.
     pub(crate) fn finds_errors(&self) -> bool {
         matches!(self.group, Group::Correctness | Group::Schema)
+    }
+
+    /// Checks whether its diagnostics are *advice*: they are about code that does what its author meant.
+    pub(crate) fn is_advice(&self) -> bool {
+        matches!(self.group, Group::Style | Group::Deprecated | Group::Pedantic)
+            || [unused_definition::NAME, unpinned_module::NAME].contains(&self.name)
     }
 
     /// Records why a diagnostic has no fix, unless it has a reason already. An `obstacle` prevents all fixes in

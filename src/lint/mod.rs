@@ -22,8 +22,7 @@ mod suppression;
 pub(crate) use cancelled::{CancelledEntry, cancelled_entries};
 pub use declaration::FixKind;
 pub(crate) use declaration::{
-    LintDeclaration, LintTopic, ReportedFor, declare_lint, is_error, is_of_error_lint,
-    is_syntax_error,
+    LintDeclaration, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,
 };
 pub use expressions::{Visitor, visit_expressions};
 pub(crate) use file::check_file;

@@ -1,21 +1,29 @@
 //! Shortens the output on a terminal, so that the probable mistakes of a first run fit on few screens.
 //!
-//! *Advice* is a warning about code that works, such as an unused variable. A *repeat* is a diagnostic with the
-//! same lint and message as an earlier diagnostic. The user has *asked for* a lint by using `--select`, or by
-//! raising it to `deny`.
+//! A *repeat* is a diagnostic with the same lint and message as an earlier diagnostic. The user has *asked for* a
+//! lint by using `--select`, or by raising it to `deny`.
 
-use super::{FileReport, unformatted};
+use super::order::Importance;
+use super::{FileReport, Reporter, unformatted};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::lint::{Group, Level, LintDeclaration, LintTopic};
-use crate::lints::{unpinned_module, unused_definition};
+use crate::lint::{Level, LintDeclaration};
 use crate::text::counted;
 use foldhash::HashMap;
 
-/// Maximum number of diagnostics of a run that is shown whole.
+/// Number of lines that a usual screen has for diagnostics, besides the summary and the prompt.
+const SCREEN_LINES: usize = 30;
+
+/// Maximum number of diagnostics of a run that shows each of its mistakes.
 const FEW_DIAGNOSTICS: usize = 20;
+
+/// Maximum number of related places of a diagnostic that are shown. More would push its message off the screen.
+const MAX_RELATED: usize = 2;
 
 /// Maximum number of different warnings of one lint that are shown.
 const MAX_WARNINGS: usize = 10;
+
+/// Maximum number of paths in a list on a terminal.
+pub(crate) const MAX_LISTED_PATHS: usize = 10;
 
 /// The diagnostics that [`abridge`] has removed.
 #[derive(Default)]
@@ -28,21 +36,26 @@ pub(crate) struct RemovedDiagnostics<'a> {
     pub(crate) count: usize,
 }
 
-/// Removes advice, repeated messages, and the warnings of a lint beyond a limit. The lints that the user has
-/// asked for keep their advice and their repeats.
+/// Shortens the `reports`, unless they fit on a screen. The lints that the user has asked for keep their advice,
+/// their repeats and their related places.
 pub(crate) fn abridge<'a>(
     reports: &mut [FileReport<'a>],
+    reporter: &Reporter,
     is_asked_for: &dyn Fn(&str) -> bool,
 ) -> RemovedDiagnostics<'a> {
     let count_before = count_diagnostics(reports);
-    if count_before <= FEW_DIAGNOSTICS {
+    let has_many = count_before > FEW_DIAGNOSTICS;
+    if !has_many && count_lines(reports, reporter.clone()) <= SCREEN_LINES {
         return RemovedDiagnostics::default();
     }
 
     let unformatted = take_unformatted(reports);
     let advice = take_advice(reports, is_asked_for);
-    merge_repeats(reports, is_asked_for);
-    limit_warnings(reports);
+    if has_many {
+        merge_repeats(reports, is_asked_for);
+        limit_warnings(reports);
+    }
+    limit_related_places(reports, is_asked_for);
 
     let count = count_before - count_diagnostics(reports) - unformatted.len();
     RemovedDiagnostics { advice, unformatted, count }
@@ -50,6 +63,10 @@ pub(crate) fn abridge<'a>(
 
 fn count_diagnostics(reports: &[FileReport<'_>]) -> usize {
     reports.iter().map(|report| report.diagnostics.len()).sum()
+}
+
+fn count_lines(reports: &[FileReport<'_>], mut reporter: Reporter) -> usize {
+    reports.iter().map(|report| reporter.file(report).lines().count()).sum()
 }
 
 /// Removes the diagnostics that formatting fixes, and returns the path for each of them.
@@ -70,7 +87,8 @@ fn take_advice<'a>(
     is_asked_for: &dyn Fn(&str) -> bool,
 ) -> Vec<FileReport<'a>> {
     let is_removed = |(level, diagnostic): &mut (Level, FullDiagnostic)| {
-        may_leave_out(*level, diagnostic.lint, is_asked_for) && is_advice(*level, diagnostic.lint)
+        may_leave_out(*level, diagnostic.lint, is_asked_for)
+            && Importance::of(diagnostic) == Importance::Advice
     };
 
     let mut advice = Vec::new();
@@ -89,17 +107,6 @@ fn may_leave_out(level: Level, name: &str, is_asked_for: &dyn Fn(&str) -> bool) 
             .is_some_and(|lint| lint.group.default_level() != Level::Deny);
     let must_be_shown = is_raised || name == unformatted::NAME || is_asked_for(name);
     !must_be_shown
-}
-
-fn is_advice(level: Level, name: &str) -> bool {
-    if level != Level::Warn {
-        return false;
-    }
-    let Some(lint) = LintDeclaration::named(name) else { return false };
-
-    let is_housekeeping = [unused_definition::NAME, unpinned_module::NAME].contains(&name)
-        || lint.topic == Some(LintTopic::LegacyCode);
-    is_housekeeping || matches!(lint.group, Group::Style | Group::Pedantic)
 }
 
 /// The parts in which a diagnostic has to agree with an earlier diagnostic to be a repeat.
@@ -160,5 +167,19 @@ fn limit_warnings(reports: &mut [FileReport<'_>]) {
             *count += 1;
             *count <= MAX_WARNINGS
         });
+    }
+}
+
+/// Keeps the first [`MAX_RELATED`] related places of each diagnostic, and adds the number of the others as a note.
+fn limit_related_places(reports: &mut [FileReport<'_>], is_asked_for: &dyn Fn(&str) -> bool) {
+    for (_, diagnostic) in reports.iter_mut().flat_map(|report| &mut report.diagnostics) {
+        if diagnostic.related.len() <= MAX_RELATED || is_asked_for(diagnostic.lint) {
+            continue;
+        }
+
+        let text = diagnostic.text_mut();
+        let others = counted(text.related.len() - MAX_RELATED, "more related place");
+        text.related.truncate(MAX_RELATED);
+        text.message = format!("{}\nnote: --show-all shows {others}", text.message);
     }
 }

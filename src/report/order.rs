@@ -1,63 +1,77 @@
-//! The order of the text format. What matters most comes last, since that is what a terminal shows.
+//! The order of the text format. What matters most comes last, next to the summary.
 
 use super::{FileReport, unformatted};
-use crate::diagnostic::Diagnostic;
-use crate::lint::{Group, Level, LintDeclaration, LintTopic};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::lint::{Group, Level, LintDeclaration};
 use crate::sort;
 use std::mem;
 
-/// Splits the reports of files by section, and sorts the parts. The order within a section stays.
-pub(crate) fn by_importance(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+/// Sorts diagnostics for a log. Its reader wants to know why the run has failed, so all errors come last.
+pub(crate) fn for_log(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+    sort_diagnostics(reports, |level, diagnostic| (level, Importance::of(diagnostic).is_mistake()))
+}
+
+/// Sorts diagnostics for a terminal, which only shows the end. Mistakes come last, even if they are only warnings.
+pub(crate) fn for_terminal(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+    sort_diagnostics(reports, |level, diagnostic| {
+        let importance = Importance::of(diagnostic);
+        (importance.is_mistake(), level, importance)
+    })
+}
+
+/// Splits the report of each file by the ranks of its diagnostics, and sorts the parts. The order within a rank stays.
+fn sort_diagnostics<Rank: Ord + Copy>(
+    reports: Vec<FileReport<'_>>,
+    rank_of: fn(Level, &Diagnostic) -> Rank,
+) -> Vec<FileReport<'_>> {
     let mut parts = Vec::with_capacity(reports.len());
     for mut report in reports {
         let mut remaining = mem::take(&mut report.diagnostics);
         while let Some((level, first)) = remaining.first() {
-            let section = OutputSection::new(*level, first);
+            let rank = rank_of(*level, first);
             let diagnostics = remaining
-                .extract_if(.., |(level, diagnostic)| {
-                    OutputSection::new(*level, diagnostic) == section
-                })
+                .extract_if(.., |(level, diagnostic)| rank_of(*level, diagnostic) == rank)
                 .collect();
-            parts.push((section, report.with_diagnostics(diagnostics)));
+            parts.push((rank, report.with_diagnostics(diagnostics)));
         }
     }
 
-    sort::by_key(&mut parts, |(section, _)| *section);
+    sort::by_key(&mut parts, |(rank, _)| *rank);
     parts.into_iter().map(|(_, part)| part).collect()
 }
 
-/// A part of the output. The sections are printed in this order.
+/// How much a diagnostic matters, whatever its level is.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum OutputSection {
-    /// Warnings about code that works.
+pub(super) enum Importance {
     Advice,
-    /// Warnings about code that is probably wrong.
-    ProbableMistakes,
-    /// Advice whose level is `deny`, and files that are not formatted.
-    DeniedAdvice,
-    Errors,
+    Unformatted,
+    NearLimit,
+    /// Valid code that is probably wrong.
+    Suspicious,
+    /// Code that fails with some inputs.
+    SometimesInvalid,
+    Invalid,
 }
 
-impl OutputSection {
-    fn new(level: Level, diagnostic: &Diagnostic) -> Self {
-        let is_mistake = is_about_mistakes(diagnostic.lint);
-        match level {
-            Level::Deny if is_mistake => Self::Errors,
-            Level::Deny => Self::DeniedAdvice,
-            Level::Warn | Level::Allow if is_mistake => Self::ProbableMistakes,
-            Level::Warn | Level::Allow => Self::Advice,
+impl Importance {
+    pub(super) fn of(diagnostic: &Diagnostic) -> Self {
+        if diagnostic.lint == unformatted::NAME {
+            return Self::Unformatted;
+        }
+
+        match LintDeclaration::named(diagnostic.lint) {
+            Some(lint) if lint.is_advice() => Self::Advice,
+            Some(lint) if lint.group == Group::Limits => Self::NearLimit,
+            Some(lint) if lint.finds_errors() => match diagnostic.severity() {
+                Severity::Warning => Self::SometimesInvalid,
+                Severity::Error => Self::Invalid,
+            },
+            // Custom lints and files that cannot be checked have no declaration.
+            Some(_) | None => Self::Suspicious,
         }
     }
-}
 
-/// Checks whether the diagnostics with this `name` point to wrong code, and are not only advice.
-fn is_about_mistakes(name: &str) -> bool {
-    let Some(lint) = LintDeclaration::named(name) else {
-        // Custom lints and files that cannot be checked count as mistakes.
-        return name != unformatted::NAME;
-    };
-    if lint.topic == Some(LintTopic::UnusedCode) {
-        return false;
+    fn is_mistake(self) -> bool {
+        self >= Self::Suspicious
     }
-    lint.finds_errors() || lint.group == Group::Suspicious
 }

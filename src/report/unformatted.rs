@@ -1,5 +1,6 @@
 //! Files that are not formatted. `rf check` reports each like an error of a lint, but the level cannot be set.
 
+use super::abridge::MAX_LISTED_PATHS;
 use super::snippet::MIN_SOURCE_WIDTH;
 use super::{Style, escape, logs, message};
 use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
@@ -15,9 +16,6 @@ pub(crate) const NAME: &str = "unformatted-file";
 
 /// The page that `rf explain` shows for [`NAME`].
 pub(super) const PAGE: &str = include_str!("unformatted.md");
-
-/// Maximum number of names in a [`list`], so that the diagnostics above it stay within reach.
-const MAX_LISTED: usize = 50;
 
 /// Returns the diagnostic for a `text` that differs from the `formatted` text.
 pub(crate) fn changed(text: &str, formatted: &str) -> FullDiagnostic {
@@ -108,7 +106,7 @@ pub(crate) fn list(paths: &[&str], style: Style) -> String {
         return String::new();
     }
 
-    let (listed, others) = paths.split_at(paths.len().min(MAX_LISTED));
+    let (listed, others) = paths.split_at(paths.len().min(MAX_LISTED_PATHS));
     let mut lines = vec![message(Level::Deny, &summary(paths.len(), "rf fmt"), style)];
     lines.extend(listed.iter().map(|path| format!("  {}\n", logs::line(path))));
     if !others.is_empty() {

@@ -5,7 +5,7 @@ use super::{FixMode, LintArgs};
 use crate::cli::diff::unified;
 use crate::cli::output::CommandOutput;
 use crate::cli::problems::{
-    report_config_errors, report_leftovers, report_problems, report_skipped, unreadable_entry,
+    report_config_errors, report_leftovers, report_problems, unreadable_entry,
 };
 use crate::cli::progress::with_progress;
 use crate::cli::status::Status;
@@ -174,7 +174,10 @@ impl ProjectRun<'_, '_> {
 
         let comparison = self.project.compare_baselines();
         summary.hidden_by_baseline = comparison.hidden;
-        summary.fixed_in_baseline = comparison.fixed;
+        // The comparison is with the fixed texts, which `--diff` does not write.
+        if self.mode != FixMode::Diff {
+            summary.fixed_in_baseline = comparison.fixed;
+        }
 
         summary.omissions = self.project.omissions();
         summary.files_with_unrelated_warnings = self.project.files_with_unrelated_warnings();
@@ -187,7 +190,6 @@ impl ProjectRun<'_, '_> {
     fn report_skipped_files(&mut self) -> Status {
         let mut status = Status::Success;
         for file in self.project.skipped_files().filter(|file| file.skip.level != Level::Allow) {
-            report_skipped(&file, self.output);
             self.report.add_skipped(&file, self.output);
 
             if file.skip.level == Level::Deny {

@@ -5,15 +5,18 @@ use super::limits::{check_max_warnings, report_denied_omissions, warn_of_sarif_l
 use super::{FixMode, LintArgs};
 use crate::cli::checkout::report_root;
 use crate::cli::output::CommandOutput;
+use crate::cli::problems::report_skipped;
 use crate::cli::report_files::ReportFiles;
 use crate::cli::statistics::Statistics;
 use crate::cli::status::Status;
 use crate::cli::summary::{RunSummary, SummaryStyle};
+use crate::lint::Level;
 use crate::project::{FullDiagnostics, Project, SkippedFile};
-use crate::report::abridge::abridge;
-use crate::report::order::by_importance;
+use crate::report::abridge::{MAX_LISTED_PATHS, abridge};
 use crate::report::unchecked::UncheckedFile;
-use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, unformatted};
+use crate::report::{
+    Counts, FileReport, OutputFormat, Reporter, UncheckedParts, order, unformatted,
+};
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::path::PathBuf;
@@ -96,6 +99,14 @@ impl<'args> LintReport<'args> {
 
     /// Adds a file that is not HCL 2 to all reports.
     pub(super) fn add_skipped(&mut self, file: &SkippedFile, output: &mut CommandOutput) {
+        let has_named_enough =
+            self.is_abridged(output) && self.skipped_files.len() >= MAX_LISTED_PATHS;
+        if has_named_enough && file.skip.level == Level::Warn {
+            self.summary.not_shown += 1;
+        } else {
+            report_skipped(file, output);
+        }
+
         self.skipped_files.push(file.path.clone());
         let entry = UncheckedFile::skipped(&file.path, file.skip.level, &file.skip.cause);
         self.add_unchecked(&entry, output);
@@ -154,20 +165,21 @@ impl<'args> LintReport<'args> {
         project: &Project,
         output: &mut CommandOutput,
     ) {
-        let mut unformatted_paths = Vec::new();
         if self.args.format == OutputFormat::Text {
-            reports = by_importance(reports);
-            if output.is_terminal() && !self.args.show_all {
-                unformatted_paths = self.abridge_for_terminal(&mut reports, output);
-            }
+            reports = if output.is_terminal() {
+                order::for_terminal(reports)
+            } else {
+                order::for_log(reports)
+            };
+        }
+        if self.is_abridged(output) {
+            self.abridge_for_terminal(&mut reports, output);
         }
 
         for report in &reports {
             self.causes.add_shown(report.path, report.counts());
         }
-        for path in &unformatted_paths {
-            self.causes.add_shown(path, Counts { errors: 1, ..Counts::default() });
-        }
+        self.name_files_with_unseen_errors(output);
 
         for batch in reports.chunks(BATCH_SIZE) {
             let forks: Vec<_> =
@@ -178,20 +190,14 @@ impl<'args> LintReport<'args> {
                 self.print(&text, output);
             }
         }
-        self.print(&unformatted::list(&unformatted_paths, output.style), output);
     }
 
-    /// Removes advice and repeated diagnostics from the `reports`, and prints a table of the advice. Returns the
-    /// unformatted files whose diagnostics were removed.
-    fn abridge_for_terminal<'a>(
-        &mut self,
-        reports: &mut [FileReport<'a>],
-        output: &mut CommandOutput,
-    ) -> Vec<&'a str> {
+    /// Shortens the `reports`. Prints a table in place of their advice, and a list in place of the unformatted files.
+    fn abridge_for_terminal(&mut self, reports: &mut [FileReport<'_>], output: &mut CommandOutput) {
         let LintArgs { select, deny, .. } = self.args;
         let is_asked_for = |lint: &str| !select.is_empty() || deny.iter().any(|name| name == lint);
-        let removed = abridge(reports, &is_asked_for);
-        self.summary.not_shown = removed.count;
+        let removed = abridge(reports, &self.reporter, &is_asked_for);
+        self.summary.not_shown += removed.count;
 
         let mut advice = Statistics::default();
         for report in &removed.advice {
@@ -201,7 +207,19 @@ impl<'args> LintReport<'args> {
         if !table.is_empty() {
             self.print(&format!("advice (--select NAME shows the places):\n{table}\n"), output);
         }
-        removed.unformatted
+
+        self.print(&unformatted::list(&removed.unformatted, output.style), output);
+        for path in removed.unformatted {
+            self.causes.add_shown(path, Counts { errors: 1, ..Counts::default() });
+        }
+    }
+
+    fn name_files_with_unseen_errors(&self, output: &mut CommandOutput) {
+        let paths = self.causes.files_with_unseen_errors();
+        if !paths.is_empty() {
+            output.note("the errors that are not shown are in these files:");
+            output.list_paths(&paths);
+        }
     }
 
     /// Ends all reports, prints the summary, and applies the limits of the command line.
@@ -230,10 +248,8 @@ impl<'args> LintReport<'args> {
         }
         let status = report_files.end(&total_in_report_files, not_checked, output);
 
-        let paths = self.causes.files_with_unseen_errors();
-        if !paths.is_empty() {
-            output.note("the errors that are not shown are in these files:");
-            output.list_paths(&paths);
+        if !self.shows_diagnostics() {
+            self.name_files_with_unseen_errors(output);
         }
         self.summary.print(output);
 
@@ -241,6 +257,11 @@ impl<'args> LintReport<'args> {
         status
             .max(check_max_warnings(warnings, self.args.max_warnings, &self.causes, output))
             .max(report_denied_omissions(not_checked, output))
+    }
+
+    /// Checks whether long output is shortened.
+    fn is_abridged(&self, output: &CommandOutput) -> bool {
+        output.is_terminal() && self.args.format == OutputFormat::Text && !self.args.show_all
     }
 
     /// Checks whether diagnostics are printed, and not only statistics.

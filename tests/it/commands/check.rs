@@ -59,47 +59,6 @@ fn text_ends_with_errors_and_other_formats_are_sorted_by_file() {
 }
 
 #[test]
-#[ignore = "needs script of util-linux"]
-fn only_a_terminal_leaves_out_warnings() {
-    let dir = TestDir::new(&[("a.hcl", &format!("a = [\n{}]\n", "  b.0,\n".repeat(60)))]);
-    let count = |text: &str| text.matches("[legacy-index]").count();
-    let piped = dir.rf(&["lint"]).err_holds(&["--statistics", "--write-baseline"]);
-    assert_eq!(count(&piped.out), 60);
-    let shown = dir.on_terminal("lint");
-    assert_eq!(count(&shown), 0);
-    assert!(shown.contains("legacy-index     60       60"), "{shown}");
-    assert!(shown.contains("60 more reports not shown; --show-all"), "{shown}");
-    for args in ["lint --show-all", "lint --format concise", "lint -D warnings"] {
-        assert_eq!(count(&dir.on_terminal(args)), 60, "{args}");
-    }
-    assert_eq!(count(&dir.on_terminal("lint --select legacy-index")), 10);
-}
-
-#[test]
-#[ignore = "needs script of util-linux"]
-fn a_terminal_shows_equal_messages_once_and_the_share_that_is_not_checked() {
-    let outputs = (0..30).map(|number| format!("output \"o{number}\" {{\n  value = local.a\n}}\n"));
-    let resources = "resource \"acme_user\" \"a\" {}\nresource \"terraform_data\" \"b\" {}\n";
-    let text: String = outputs.chain([resources.to_owned()]).collect();
-
-    let shown = TestDir::new(&[("main.tf", &text)]).on_terminal("lint");
-    assert_eq!(shown.matches("[unknown-symbol]").count(), 1, "{shown}");
-    for part in ["(and in 29 more places)", "1 of 2 resources", "(hashicorp/acme)", "30 errors"] {
-        assert!(shown.contains(part), "{part}: {shown}");
-    }
-}
-
-#[test]
-#[ignore = "needs script of util-linux"]
-fn tables_fit_a_terminal() {
-    let dir = TestDir::new(&[("main.tf", "resource \"aws_vpc\" \"a\" {}\n")]);
-    for args in ["lints", "providers", "lint --statistics"] {
-        let shown = dir.on_terminal(args);
-        assert!(shown.lines().all(|line| line.chars().count() <= 100), "{shown}");
-    }
-}
-
-#[test]
 fn checkstyle_has_one_element_for_each_diagnostic() {
     let dir = TestDir::new(&[("a&b.hcl", "a = b.0\na = 2\n")]);
     let out = dir.rf(&["lint", "--format", "checkstyle"]).status(1).out;

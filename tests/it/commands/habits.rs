@@ -122,17 +122,3 @@ fn a_terminal_gets_the_command_that_formats() {
         assert!(shown.trim_end().ends_with(end), "{shown}");
     }
 }
-
-#[test]
-#[ignore = "needs script of util-linux"]
-fn a_terminal_names_the_unformatted_files_among_many_reports() {
-    let dir = TestDir::new(&[]);
-    let names = (0..30).map(|number| format!("f{number}.hcl"));
-    names.clone().for_each(|name| dir.write(&name, UNTIDY));
-
-    let shown = dir.on_terminal("check");
-    let (advice, list) =
-        shown.split_once("error: 30 files are not formatted; run `rf fmt`").unwrap();
-    assert!(advice.contains("legacy-index") && !advice.contains("unformatted"), "{shown}");
-    assert!(names.into_iter().all(|name| list.contains(&name)), "{shown}");
-}

@@ -30,39 +30,60 @@ pub(crate) fn pair_entries<'k>(
     entries: impl IntoIterator<Item = &'k BaselineKey>,
     keys: &[Option<BaselineKey>],
 ) -> EntryPairing<'k> {
-    let mut is_paired = vec![false; keys.len()];
-    let mut statuses = vec![BaselineStatus::New; keys.len()];
+    let mut entries_by_key: Vec<Vec<&BaselineKey>> = vec![Vec::new(); keys.len()];
     let mut unmatched: Vec<&BaselineKey> = entries.into_iter().collect();
 
     for rule in PairingRule::ALL {
         // The indexes are pushed in reverse, so that `pop` returns the first.
-        let mut candidates: HashMap<_, Vec<(usize, &BaselineKey)>> = HashMap::default();
+        let mut candidates: HashMap<_, Vec<usize>> = HashMap::default();
         for (index, key) in keys.iter().enumerate().rev() {
             if let Some(key) = key
-                && !is_paired[index]
+                && entries_by_key[index].is_empty()
             {
-                candidates.entry(rule.fields(key)).or_default().push((index, key));
+                candidates.entry(rule.fields(key)).or_default().push(index);
             }
         }
 
         unmatched.retain(|&entry| {
             let partner = candidates.get_mut(&rule.fields(entry)).and_then(Vec::pop);
-            let Some((index, key)) = partner else { return true };
+            let Some(index) = partner else { return true };
 
-            is_paired[index] = true;
-            statuses[index] = compare_failures(entry, key);
+            entries_by_key[index].push(entry);
             false
         });
+    }
+
+    let mut statuses = Vec::with_capacity(keys.len());
+    for (key, mut entries) in keys.iter().zip(entries_by_key) {
+        let (Some(key), Some(&first)) = (key, entries.first()) else {
+            statuses.push(BaselineStatus::New);
+            continue;
+        };
+
+        if key.fails_in.is_some() {
+            entries.extend(unmatched.extract_if(.., |entry| is_further_line(entry, first)));
+        }
+        statuses.push(compare_failures(&entries, key));
     }
     EntryPairing { statuses, unmatched }
 }
 
-/// Compares the runs in which a diagnostic fails now with the runs that its `entry` has recorded.
-fn compare_failures(entry: &BaselineKey, current: &BaselineKey) -> BaselineStatus {
-    let Some(recorded_runs) = &entry.fails_in else { return BaselineStatus::Known };
+/// Checks whether an entry records other runs for the same diagnostic as the `first` entry. A merge leaves two such
+/// lines if both branches have changed the runs.
+fn is_further_line(entry: &BaselineKey, first: &BaselineKey) -> bool {
+    let rules = [PairingRule::IgnoreMessage, PairingRule::IgnoreSource];
+    rules.iter().any(|rule| rule.fields(entry) == rule.fields(first))
+        && entry.fails_in != first.fails_in
+}
+
+/// Compares the runs in which a diagnostic fails now with the runs that its `entries` have recorded.
+fn compare_failures(entries: &[&BaselineKey], current: &BaselineKey) -> BaselineStatus {
+    let recorded: Option<Vec<_>> = entries.iter().map(|entry| entry.fails_in.as_ref()).collect();
+    let Some(recorded_runs) = recorded else { return BaselineStatus::Known };
     let Some(current_runs) = &current.fails_in else { return BaselineStatus::New };
 
-    let new_runs: Vec<String> = current_runs.difference(recorded_runs).cloned().collect();
+    let is_new = |run: &&String| recorded_runs.iter().all(|runs| !runs.contains(*run));
+    let new_runs: Vec<String> = current_runs.iter().filter(is_new).cloned().collect();
     if new_runs.is_empty() { BaselineStatus::Known } else { BaselineStatus::NewIn(new_runs) }
 }
 

@@ -24,6 +24,10 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     let options = files::options(&args.files);
     let status = match files::open(&args.files, PathMeaning::Requested, options, &mut output) {
         Ok(CommandInput::Files(mut project)) => {
+            for (path, reason) in project.hidden_directories() {
+                output.warning(&format!("skipped `{}`: {reason}", path.display()));
+            }
+
             let results = format_files(&mut project, on_change);
             let change_count = count_changes(&results);
             let status = report_results(results, on_change, &mut output);

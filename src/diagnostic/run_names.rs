@@ -57,12 +57,13 @@ impl RunNames {
     }
 
     /// Returns the names of the runs in any of `sets`, or `None` if there are too many.
-    pub(crate) fn list(sets: &[Self]) -> Option<BTreeSet<String>> {
+    pub(crate) fn list<'s>(sets: impl IntoIterator<Item = &'s Self>) -> Option<BTreeSet<String>> {
         let mut names = BTreeSet::new();
         let mut visited_parts = 0;
 
         // Each set comes with the calls that follow its runs, such as `.module.disk`.
-        let mut pending: Vec<_> = sets.iter().map(|set| (set.clone(), String::new())).collect();
+        let mut pending: Vec<_> =
+            sets.into_iter().map(|set| (set.clone(), String::new())).collect();
         while let Some((set, calls)) = pending.pop() {
             for part in set.parts().iter() {
                 visited_parts += 1;
@@ -108,7 +109,7 @@ impl Eq for RunNames {}
 
 impl fmt::Debug for RunNames {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        Self::list(std::slice::from_ref(self)).fmt(formatter)
+        Self::list([self]).fmt(formatter)
     }
 }
 

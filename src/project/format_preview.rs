@@ -1,11 +1,13 @@
 //! The first lines of a file that formatting would change, for the text output of `rf check`.
 
 use crate::diagnostic::HIDDEN;
-use crate::diagnostic::full::FormatPreview;
+use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
 use crate::diff;
 use crate::report::masked;
 use crate::span::{Span, overlapping};
+use foldhash::HashMap;
 use similar::DiffTag;
+use std::cell::LazyCell;
 
 /// Maximum number of lines that are shown, both before and after formatting.
 const MAX_LINES: usize = 6;
@@ -20,34 +22,95 @@ struct SourceLine<'a> {
     secrets: Vec<Span>,
 }
 
-/// Returns the first difference between a `text` with these sorted `secrets` and the `formatted` text.
-pub(super) fn first_change(text: &str, secrets: &[Span], formatted: &str) -> Option<FormatPreview> {
+/// Adds the first change to the `diagnostic` for an unformatted `text` with these sorted `secrets`.
+pub(super) fn with_first_change(
+    diagnostic: FullDiagnostic,
+    text: &str,
+    secrets: &[Span],
+    formatted: &str,
+) -> FullDiagnostic {
     let old_lines: Vec<&str> = text.split_inclusive('\n').collect();
     let new_lines: Vec<&str> = formatted.split_inclusive('\n').collect();
     let first = old_lines.iter().zip(&new_lines).take_while(|(old, new)| old == new).count();
+    let (removed, added) = first_change(&old_lines[first..], &new_lines[first..]);
 
-    let old_window = compared_lines(&old_lines, first);
-    let new_window = compared_lines(&new_lines, first);
-    let operations = diff::operations(old_window, new_window, None);
-    let change = operations.iter().find(|operation| operation.tag() != DiffTag::Equal)?;
+    // The first lines of a long move would read as if other code replaced the moved code.
+    let is_too_long = removed.len().max(added.len()) > MAX_LINES;
+    if is_too_long && is_reordered(removed, added) {
+        return diagnostic.map(|text| text.label("formatting changes the order of the items"));
+    }
 
     let source = with_secrets(&old_lines, secrets);
-    let removed = &source[first..][change.old_range()];
+    let removed = &source[first..][..removed.len()];
     let show_new_line = |line: &&str| {
         if secrets.is_empty() { (*line).to_owned() } else { hide_secrets(line, removed, &source) }
     };
 
-    Some(FormatPreview {
-        first_line: first + change.old_range().start + 1,
-        removed: removed.iter().take(MAX_LINES).map(SourceLine::masked).collect(),
-        added: new_window[change.new_range()].iter().take(MAX_LINES).map(show_new_line).collect(),
+    diagnostic.with_format_preview(FormatPreview {
+        first_line: first + 1,
+        removed: first_lines(removed.iter().map(SourceLine::masked)),
+        added: first_lines(added.iter().map(show_new_line)),
     })
 }
 
-/// Returns the lines that are compared, from the index `first` on.
-fn compared_lines<'a>(lines: &'a [&'a str], first: usize) -> &'a [&'a str] {
-    let end = lines.len().min(first + COMPARED_LINES);
-    &lines[first..end]
+/// Returns the lines at the start of `old`, and the lines at the start of `new` that take their place. If code moves,
+/// they include both its old and its new position.
+fn first_change<'a>(old: &'a [&'a str], new: &'a [&'a str]) -> (&'a [&'a str], &'a [&'a str]) {
+    let window = |lines: &'a [&'a str]| &lines[..lines.len().min(COMPARED_LINES)];
+    let changes_in_file = LazyCell::new(|| count_changes(old, new));
+
+    for operation in diff::operations(window(old), window(new), None) {
+        if operation.tag() == DiffTag::Equal {
+            continue;
+        }
+
+        // A word that these lines lose may come back further down, and a word that they gain may come from there.
+        let removed = &old[..operation.old_range().end];
+        let added = &new[..operation.new_range().end];
+        let is_half_of_move = count_changes(removed, added).iter().any(|(word, &here)| {
+            let further_down = changes_in_file.get(word).unwrap_or(&0) - here;
+            further_down.signum() == -here.signum()
+        });
+        if !is_half_of_move {
+            return (removed, added);
+        }
+    }
+    (old, new)
+}
+
+/// Returns how many more times each word is in `new` than in `old`, unless that is zero.
+fn count_changes<'a>(old: &'a [&str], new: &'a [&str]) -> HashMap<&'a str, isize> {
+    let mut changes: HashMap<&str, isize> = HashMap::default();
+    for (lines, change) in [(old, -1), (new, 1)] {
+        // A line with only a closing bracket has no word, but must not appear to be deleted either.
+        let brackets = lines.iter().flat_map(|line| line.matches([']', '}']));
+        for word in words(lines).chain(brackets) {
+            *changes.entry(word).or_default() += change;
+        }
+    }
+
+    changes.retain(|_, change| *change != 0);
+    changes
+}
+
+/// Checks whether the words that both sides have equally often are in a different order.
+fn is_reordered(old: &[&str], new: &[&str]) -> bool {
+    let changes = count_changes(old, new);
+    let is_kept = |word: &&str| !changes.contains_key(word);
+    words(old).filter(is_kept).ne(words(new).filter(is_kept))
+}
+
+fn words<'a>(lines: &'a [&str]) -> impl Iterator<Item = &'a str> {
+    lines
+        .iter()
+        .flat_map(|line| line.split(|c: char| !c.is_alphanumeric()))
+        .filter(|word| !word.is_empty())
+}
+
+/// Returns the lines that are shown, followed by an ellipsis if there are more.
+fn first_lines(lines: impl ExactSizeIterator<Item = String>) -> Vec<String> {
+    let ellipsis = (lines.len() > MAX_LINES).then(|| "…".to_owned());
+    lines.take(MAX_LINES).chain(ellipsis).collect()
 }
 
 /// Gives each line the parts of the `secrets` that it contains.

@@ -100,7 +100,7 @@ pub(crate) struct ModuleReporter {
 
 /// A span at which a lint reports something. Findings with the same site are candidates for merging.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-struct FindingSite {
+pub(super) struct FindingSite {
     file: FileId,
     span: Span,
     lint: &'static str,
@@ -109,7 +109,7 @@ struct FindingSite {
 }
 
 impl FindingSite {
-    fn of(ValueFinding { file, diagnostic, .. }: &ValueFinding) -> Self {
+    pub(super) fn of(ValueFinding { file, diagnostic, .. }: &ValueFinding) -> Self {
         let is_superseded = diagnostic.is_superseded();
         Self { file: *file, span: diagnostic.span, lint: diagnostic.lint, is_superseded }
     }
@@ -212,22 +212,36 @@ impl ModuleReporter {
         origin: FindingOrigin,
         causes: impl FnOnce() -> MistakeCause,
     ) {
-        let position = match self.first_at_site(&finding) {
+        match self.first_at_site(&finding) {
             // No input is the cause of a mistake that is there for all inputs.
-            Some(first) if first.origin == FindingOrigin::AllInputs => return,
+            Some(first) if first.origin == FindingOrigin::AllInputs => {}
             Some(first) if origin.repeats(first.origin) => {
                 let reported = &mut self.findings[first.position].diagnostic;
-                reported.add_superseders(&finding.diagnostic);
-                reported.add_failing_runs(&finding.diagnostic);
-                first.position
-            }
-            _ => self.insert(finding, origin),
-        };
+                let mut repeat = finding.diagnostic;
 
-        // Tracing the causes is skipped if there is no room to show them.
-        let diagnostic = &mut self.findings[position].diagnostic;
-        if diagnostic.related.len() < ENOUGH_RELATED {
-            add_cause(diagnostic, causes());
+                // Tracing the causes is skipped if there is no room to show them.
+                if reported.related.len() < ENOUGH_RELATED {
+                    let cause = causes();
+                    add_cause(&mut repeat, cause.clone());
+                    add_cause(reported, cause);
+                }
+                reported.add_superseders(&repeat);
+                reported.add_failing_runs(&repeat);
+            }
+            _ => {
+                let position = self.insert(finding, origin);
+                let reported = &mut self.findings[position].diagnostic;
+                if reported.related.len() < ENOUGH_RELATED {
+                    add_cause(reported, causes());
+                }
+            }
+        }
+    }
+
+    /// Adds the runs of a finding to the diagnostic at the `site` that it overlaps.
+    pub(super) fn add_overlapping(&mut self, site: FindingSite, finding: &ValueFinding) {
+        if let Some(first) = self.first_findings.get(&site) {
+            self.findings[first.position].diagnostic.add_failing_runs(&finding.diagnostic);
         }
     }
 

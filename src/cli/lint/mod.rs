@@ -131,9 +131,12 @@ fn open(
         read_baselines(args, project, output)?;
     }
 
+    // The note is for the first runs. A hook or a baseline shows that `rf` is set up already.
     let uses_nearest_config = args.files.config.is_none() && !args.files.no_config;
     if uses_nearest_config
+        && !args.affected
         && let CommandInput::Files(project) = &input
+        && !project.has_baseline()
         && let Some(path) = project.unreplaced_tflint_config()
     {
         output.note(&unused_tflint_config(&path));

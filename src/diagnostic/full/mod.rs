@@ -48,7 +48,17 @@ struct FailingInputs {
     environments: Vec<String>,
     /// The files that set the inputs.
     files: BTreeSet<PathBuf>,
-    runs: Vec<RunNames>,
+    /// The runs whose failure the text of the diagnostic describes.
+    runs: Option<RunNames>,
+    /// The other runs that fail at the same place. It is empty without `runs`.
+    further_failures: Vec<Arc<FurtherFailure>>,
+}
+
+/// How further runs fail at the place of a diagnostic. It is shown if a baseline hides the first failure.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct FurtherFailure {
+    runs: RunNames,
+    text: Diagnostic,
 }
 
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
@@ -103,22 +113,51 @@ impl FullDiagnostic {
     /// Returns the names of all runs in which it shows. Returns `None` if it does not depend on the inputs of a
     /// run, or if there are too many runs.
     pub(crate) fn failing_runs(&self) -> Option<BTreeSet<String>> {
-        let names = RunNames::list(&self.inputs.runs)?;
+        let further = self.inputs.further_failures.iter().map(|failure| &failure.runs);
+        let names = RunNames::list(self.inputs.runs.iter().chain(further))?;
         if names.is_empty() { None } else { Some(names) }
     }
 
     pub(crate) fn set_failing_runs(&mut self, runs: RunNames) {
-        self.inputs.runs = vec![runs];
+        self.inputs.runs = Some(runs);
     }
 
     /// Adds the runs of `repeat`, which is another diagnostic about the same mistake.
     pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
+        let FailingInputs { runs, further_failures, .. } = &mut self.inputs;
+
         // If either diagnostic shows with any inputs, the mistake does not depend on a run.
-        if self.inputs.runs.is_empty() || repeat.inputs.runs.is_empty() {
-            self.inputs.runs.clear();
-        } else if self.inputs.runs.last() != repeat.inputs.runs.last() {
-            self.inputs.runs.extend_from_slice(&repeat.inputs.runs);
+        let (Some(first_runs), Some(new_runs)) = (&*runs, &repeat.inputs.runs) else {
+            *runs = None;
+            further_failures.clear();
+            return;
+        };
+
+        // All instances of a block have the same runs.
+        let latest_runs = further_failures.last().map_or(first_runs, |failure| &failure.runs);
+        if new_runs != latest_runs {
+            let failure = FurtherFailure { runs: new_runs.clone(), text: repeat.text.clone() };
+            further_failures.push(Arc::new(failure));
         }
+        further_failures.extend_from_slice(&repeat.inputs.further_failures);
+    }
+
+    /// Returns the text for the failure in one of the runs with these `names`, unless the diagnostic already has that
+    /// text. The result still contains its secrets.
+    pub(crate) fn failure_in(&self, names: &[String]) -> Option<Diagnostic> {
+        let has_a_name = |runs: &RunNames| {
+            RunNames::list([runs]).is_some_and(|all| names.iter().any(|name| all.contains(name)))
+        };
+        if self.inputs.runs.as_ref().is_some_and(has_a_name) {
+            return None;
+        }
+
+        // The level and the suppressions of the first failure have been applied, so its lint stays.
+        let failure =
+            self.inputs.further_failures.iter().find(|failure| has_a_name(&failure.runs))?;
+        let mut text = Diagnostic { lint: self.lint, mild: self.mild, ..failure.text.clone() };
+        text.fix_in_words();
+        Some(text)
     }
 
     pub(crate) fn provider(&self) -> Option<&str> {
@@ -152,7 +191,10 @@ impl FullDiagnostic {
 
     /// See [`Diagnostic::in_mapped_checkout`].
     #[must_use]
-    pub(crate) fn in_mapped_checkout(self) -> Self {
+    pub(crate) fn in_mapped_checkout(mut self) -> Self {
+        for failure in &mut self.inputs.further_failures {
+            Arc::make_mut(failure).text = failure.text.clone().in_mapped_checkout();
+        }
         Self { remedy: Remedy::InText, ..self.map(Diagnostic::in_mapped_checkout) }
     }
 

@@ -153,7 +153,7 @@ impl FullDiagnostic {
     }
 
     #[must_use]
-    pub(crate) fn with_format_preview(self, preview: Option<FormatPreview>) -> Self {
-        Self { format_preview: preview.map(Arc::new), ..self }
+    pub(crate) fn with_format_preview(self, preview: FormatPreview) -> Self {
+        Self { format_preview: Some(Arc::new(preview)), ..self }
     }
 }

@@ -11,17 +11,18 @@ mod unused_settings;
 use super::Project;
 use super::discovery::affected;
 use super::discovery::discover::by_path;
+use super::discovery::hidden::HiddenDirectory;
 use super::file::{CheckState, FileDiagnostics, FullDiagnostics, ProjectFile, into_public};
 use super::format_preview;
 use super::secrets::Redactor;
 use super::skipped::SkippedFile;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::Omission;
+use crate::diagnostic::omission::{Omission, OmissionReason};
 use crate::lint::Level;
 use crate::sort;
 use crate::span::Span;
 use foldhash::HashSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The fixes that diagnostics keep.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -114,6 +115,13 @@ impl Project {
         omissions::collect_omissions(self)
     }
 
+    /// Returns the hidden directories with HCL files that the search has skipped, each with the reason.
+    pub(crate) fn hidden_directories(&self) -> impl Iterator<Item = (&Path, OmissionReason)> {
+        self.files.hidden_directories.iter().map(|HiddenDirectory { path, pattern }| {
+            (path.as_path(), OmissionReason::HiddenDirectory { pattern: pattern.clone() })
+        })
+    }
+
     /// Returns the diagnostics of a file that are not in a baseline.
     pub(super) fn reported_diagnostics<'f>(
         &self,
@@ -121,7 +129,7 @@ impl Project {
         fixes: FixTexts,
     ) -> Option<FullDiagnostics<'f>> {
         let mut results = self.redacted_diagnostics(file, fixes)?;
-        self.baselines.hide(file, &mut results);
+        self.baselines.hide(file, &mut results, self.workspace.files());
 
         // An entry for the other place of a mistake hides it too.
         results.diagnostics.retain(|(_, diagnostic)| {
@@ -130,11 +138,16 @@ impl Project {
         });
 
         if let Some(unformatted) = file.unformatted() {
-            let formatted = self.formatted_text(&file.entry.path, results.text, None);
-            let preview = formatted.and_then(|formatted| {
-                format_preview::first_change(results.text, results.sensitive, &formatted)
-            });
-            let diagnostic = unformatted.clone().with_format_preview(preview);
+            let FileDiagnostics { text, sensitive, .. } = results;
+            let diagnostic = match self.formatted_text(&file.entry.path, text, None) {
+                Some(formatted) if formatted != text => format_preview::with_first_change(
+                    unformatted.clone(),
+                    text,
+                    sensitive,
+                    &formatted,
+                ),
+                _ => unformatted.clone(),
+            };
             results.diagnostics.push((Level::Deny, diagnostic));
         }
         Some(results)
@@ -147,7 +160,7 @@ impl Project {
         fixes: FixTexts,
     ) -> Option<FullDiagnostics<'f>> {
         let mut results = file.diagnostics(self)?;
-        if file.hides_unrelated_warnings() {
+        if self.hides_unrelated_warnings(file) {
             results
                 .diagnostics
                 .retain(|(level, diagnostic)| self.concerns_change(*level, diagnostic, file));
@@ -160,6 +173,12 @@ impl Project {
             redactor.redact(diagnostic);
         }
         Some(results)
+    }
+
+    /// Checks whether a file only reports the warnings that a change may cause. A baseline lists the old warnings, so
+    /// with a baseline there is no need to guess which warnings are new.
+    fn hides_unrelated_warnings(&self, file: &ProjectFile) -> bool {
+        file.is_indirectly_affected() && !self.baselines.apply_to(&file.key)
     }
 
     /// Checks whether a diagnostic in an affected file is reported.
@@ -175,7 +194,7 @@ impl Project {
     /// Counts the affected files with warnings that are not reported, since the change does not seem to cause them.
     pub(crate) fn files_with_unrelated_warnings(&self) -> usize {
         let affected: Vec<&ProjectFile> =
-            self.files.iter().filter(|file| file.hides_unrelated_warnings()).collect();
+            self.files.iter().filter(|file| self.hides_unrelated_warnings(file)).collect();
         self.map_in_parallel(&affected, |file| self.has_unrelated_warnings(file))
             .into_iter()
             .filter(|has_unrelated| *has_unrelated)
@@ -183,9 +202,7 @@ impl Project {
     }
 
     fn has_unrelated_warnings(&self, file: &ProjectFile) -> bool {
-        let Some(mut results) = file.diagnostics(self) else { return false };
-        self.baselines.hide(file, &mut results);
-
+        let Some(results) = file.diagnostics(self) else { return false };
         results
             .diagnostics
             .iter()

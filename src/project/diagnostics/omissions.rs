@@ -5,7 +5,6 @@ use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, Unchec
 use crate::languages::{FileType, Semantics};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
-use crate::project::discovery::hidden::HiddenDirectory;
 use crate::project::file::{CheckState, ProjectFile};
 use crate::project::graph::{modules_behind, modules_with_values_in};
 use crate::project::{Project, analyzers};
@@ -39,9 +38,8 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
         }
     }
 
-    for HiddenDirectory { path, pattern } in &project.files.hidden_directories {
-        let reason = OmissionReason::HiddenDirectory { pattern: pattern.clone() };
-        omissions.push((path.clone(), Omission::new(OmissionKind::HiddenDirectory, reason)));
+    for (path, reason) in project.hidden_directories() {
+        omissions.push((path.to_owned(), Omission::new(OmissionKind::HiddenDirectory, reason)));
     }
     omissions.extend(removed_units(project));
     omissions.extend(find_unused_settings(project));

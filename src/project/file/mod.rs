@@ -122,8 +122,8 @@ impl ProjectFile {
         matches!(self.purpose, FilePurpose::Requested | FilePurpose::ReadOnly)
     }
 
-    /// Checks whether the file only reports the warnings that a change may cause.
-    pub(super) const fn hides_unrelated_warnings(&self) -> bool {
+    /// Checks whether the file is only checked because of a change that leaves its text and its settings as they are.
+    pub(super) const fn is_indirectly_affected(&self) -> bool {
         matches!(
             self.purpose,
             FilePurpose::Affected(ChangeEffect::Dependent | ChangeEffect::Uncovered)

@@ -23,6 +23,7 @@ use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
+use crate::terraform::purpose::VariableFileTemplate;
 use skip_cause::find_skip_cause;
 use std::mem;
 use std::path::PathBuf;
@@ -166,7 +167,19 @@ impl Project {
         text: &str,
         result: &Formatted,
     ) -> Option<SkipCause> {
-        find_skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
+        let files = self.workspace.files();
+        if let Some(cause) = find_skip_cause(&file.key, file.entry.file_type, text, result, files) {
+            return Some(cause);
+        }
+
+        // Like `terraform fmt`, `rf fmt` unwraps `"${PROJECT}"` in a variable file. A hook must not rewrite a file
+        // that `rf check` accepts.
+        if self.scope.is_list_of_changes() && matches!(result, Formatted::Changed(_)) {
+            let parsed = files.get::<ParsedFile>(&file.key);
+            return VariableFileTemplate::of(&file.key, &parsed, files)
+                .map(|_| SkipCause::Placeholders);
+        }
+        None
     }
 
     /// Writes the new `text` of a file, or only describes the change, depending on `mode`.

@@ -96,9 +96,10 @@ impl Planner<'_> {
         message_suffix: &str,
         reporter: &mut ModuleReporter,
     ) {
-        if !self.results.reported_places.insert(&mut finding, None) {
+        if self.results.reported_places.overlapped_by(&finding).is_some() {
             return;
         }
+        self.results.reported_places.insert(&finding);
 
         // No input in the repository leads to this finding, so it is not an error.
         finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
@@ -116,10 +117,15 @@ impl Planner<'_> {
         // The reporter itself merges the findings that several scenarios have at the same place.
         let skips_overlap_check =
             reporter.has_finding_at_site(&finding) || finding.diagnostic.is_superseded();
-        if !skips_overlap_check
-            && !self.results.reported_places.insert(&mut finding, visit.run_names())
-        {
-            return;
+        if !skips_overlap_check {
+            if let Some(place) = self.results.reported_places.overlapped_by(&finding) {
+                // The finding is dropped, but a baseline has to notice that its runs fail here too.
+                if let (Some(site), Some(_)) = (place.site, visit.run_names()) {
+                    reporter.add_overlapping(site, &finding);
+                }
+                return;
+            }
+            self.results.reported_places.insert(&finding);
         }
 
         let file = finding.file;

@@ -22,13 +22,13 @@ fn files_in_subdirectories_are_formatted_and_listed() {
     dir.rf(&["fmt"])
         .status(0)
         .out("a/deep/c.rf\na.rf.json\nb.rf.hcl\nmain.tf\nother.hcl\n")
-        .err("");
+        .err_holds(&["skipped `.hidden`"]);
     assert_eq!(dir.read("b.rf.hcl"), TIDY);
     assert_eq!(dir.read("a/deep/c.rf"), TIDY);
     assert_eq!(dir.read("a.rf.json"), "{\n  \"concept\": {\n    \"c\": {}\n  }\n}\n");
     assert_eq!(dir.read("main.tf"), TIDY);
     assert_eq!(dir.read(".hidden/d.rf.hcl"), UNTIDY);
-    dir.rf(&["fmt"]).status(0).out("").err("");
+    dir.rf(&["fmt"]).status(0).out("");
 }
 
 #[test]

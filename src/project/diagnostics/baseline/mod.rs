@@ -8,10 +8,11 @@ mod update;
 
 use super::superseded::OtherPlace;
 use crate::baseline::{Baseline, BaselineKey, BaselineStatus, FILE_NAME, pair_entries};
-use crate::db::parent;
+use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::project::Project;
 use crate::project::file::{FullDiagnostics, ProjectFile};
+use crate::project::secrets::Redactor;
 use crate::source::Source;
 use crate::text::listed;
 use keys::{compute_keys, match_entries, superseded_keys};
@@ -55,6 +56,11 @@ impl Project {
     /// Like [`Self::read_baselines`], for a run that writes them: a missing baseline counts as empty.
     pub(crate) fn read_or_start_baselines(&mut self) {
         self.baselines = Baselines::read(self, MissingBaseline::StartEmpty);
+    }
+
+    /// Checks whether a baseline was read.
+    pub(crate) fn has_baseline(&self) -> bool {
+        !self.baselines.by_root.is_empty()
     }
 
     /// Returns the reasons why baselines could not be read.
@@ -108,8 +114,18 @@ impl Baselines {
         baselines
     }
 
+    /// Checks whether the file at `path` is in a repository with a baseline.
+    pub(super) fn apply_to(&self, path: &Path) -> bool {
+        self.by_root.keys().any(|root| path.starts_with(root))
+    }
+
     /// Removes the diagnostics of a file that have an entry.
-    pub(super) fn hide(&self, file: &ProjectFile, results: &mut FullDiagnostics<'_>) {
+    pub(super) fn hide(
+        &self,
+        file: &ProjectFile,
+        results: &mut FullDiagnostics<'_>,
+        files: Files<'_>,
+    ) {
         let entries = self.entries_for(&file.key);
         if entries.is_empty() {
             return;
@@ -120,6 +136,11 @@ impl Baselines {
         results.diagnostics.retain_mut(|(_, diagnostic)| match statuses.next() {
             Some(BaselineStatus::Known) => false,
             Some(BaselineStatus::NewIn(runs)) => {
+                if let Some(failure) = diagnostic.failure_in(&runs) {
+                    *diagnostic.text_mut() = failure;
+                    Redactor::new(&file.key, results.text, results.sensitive, files)
+                        .redact(diagnostic);
+                }
                 name_new_failures(diagnostic, &runs);
                 true
             }
@@ -176,7 +197,7 @@ fn repository_on_disk(directory: &Path, project: &Project) -> PathBuf {
     }
 }
 
-/// Says why a diagnostic is reported despite its entry. The rest of its message may describe the old failure.
+/// Says why a diagnostic is reported despite its entry.
 fn name_new_failures(diagnostic: &mut FullDiagnostic, runs: &[String]) {
     let (first_runs, others) = runs.split_at(runs.len().min(MAX_NAMED_FAILURES));
     let names = listed(first_runs, "and");

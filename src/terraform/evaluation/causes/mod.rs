@@ -21,7 +21,7 @@ use std::path::PathBuf;
 const MAX_CAUSES: usize = 2;
 
 /// The inputs that cause a mistake in one scenario.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct MistakeCause {
     /// The notes that point at the inputs.
     pub(crate) related_notes: Vec<Related>,

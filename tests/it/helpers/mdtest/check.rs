@@ -180,8 +180,8 @@ impl Command {
 
     /// Checks whether the diagnostics are those of the files as they are before the command.
     fn only_reports(&self) -> bool {
-        let changes = ["--fix", "--diff", "--write-baseline"];
-        self.has_diagnostics() && !self.args.iter().any(|arg| changes.contains(&arg.as_str()))
+        let other_modes = ["--fix", "--diff", "--write-baseline", "--show-settings"];
+        self.has_diagnostics() && !self.args.iter().any(|arg| other_modes.contains(&arg.as_str()))
     }
 
     fn run(&self, dir: &TestDir) -> (Run, Vec<Diagnostic>) {

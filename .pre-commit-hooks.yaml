@@ -1,10 +1,17 @@
-# Hooks for https://pre-commit.com. They accept any number of files, and process them in one run. Files
-# that `exclude` in rf-lint.toml names are skipped. Those that check the code also get templates, data
-# files and settings, and check the files that depend on them.
+# Hooks for https://pre-commit.com. Files that `exclude` in rf-lint.toml names are skipped.
 #
-# They do not get all files, since `rf` takes a file such as `app.conf` for HCL if it is named.
+# `rf-check-all` checks the whole repository. The other hooks get the staged files, and process them in one
+# run. `rf-check` and `rf-lint` also get templates, data files and settings, and check the files that depend
+# on them. They do not get all files, since `rf` takes a file such as `app.conf` for HCL if it is named.
 
 # These install the wheel that pyproject.toml requires.
+- id: rf-check-all-wheel
+  name: rf check
+  description: Check the format and the code of the whole repository
+  entry: rf check
+  language: python
+  pass_filenames: false
+  always_run: true
 - id: rf-check-wheel
   name: rf check
   description: Check the format and the code of HCL files
@@ -31,6 +38,13 @@
   require_serial: true
 
 # These compile the program.
+- id: rf-check-all
+  name: rf check
+  description: Check the format and the code of the whole repository
+  entry: rf check
+  language: rust
+  pass_filenames: false
+  always_run: true
 - id: rf-check
   name: rf check
   description: Check the format and the code of HCL files

@@ -232,7 +232,9 @@ fn passes(dir: &TestDir, args: &[&str]) -> bool {
 /// Runs the hook as pre-commit does, after a `change` of the file at `path`.
 fn run_hook(dir: &TestDir, path: &str, change: &str) -> Outcome {
     static FILES: LazyLock<Regex> = LazyLock::new(|| {
-        let (_, hook) = include_str!("../../../README.md").split_once("  files: ").expect("a hook");
+        let (_, hook) = include_str!("../../../.pre-commit-hooks.yaml")
+            .split_once("  files: ")
+            .expect("a hook");
         Regex::new(hook.lines().next().unwrap_or_default()).expect("a valid pattern")
     });
 

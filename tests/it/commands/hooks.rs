@@ -4,7 +4,6 @@ use crate::helpers::program::TestDir;
 use regex::Regex;
 
 const HOOKS: &str = include_str!("../../../.pre-commit-hooks.yaml");
-const README: &str = include_str!("../../../README.md");
 
 /// A file of each kind that can break HCL code, and is not HCL itself.
 const OTHER_FILES: [&str; 33] = [
@@ -43,16 +42,16 @@ const OTHER_FILES: [&str; 33] = [
     "rootform.lock",
 ];
 
-/// Returns the `files` of each hook in `text` whose command contains `command`.
-fn patterns_of<'t>(text: &'t str, command: &str) -> Vec<&'t str> {
-    let hooks = text.split("- id: ").skip(1).filter(|hook| hook.contains(command));
+/// Returns the `files` of each hook whose command contains `command`.
+fn patterns_of(command: &str) -> Vec<&'static str> {
+    let hooks = HOOKS.split("- id: ").skip(1).filter(|hook| hook.contains(command));
     hooks.filter_map(|hook| hook.split_once("  files: ")?.1.lines().next()).collect()
 }
 
 #[test]
 fn all_hooks_that_lint_get_code_data_and_settings() {
-    let patterns = [HOOKS, README].map(|text| patterns_of(text, "--affected")).concat();
-    assert_eq!(patterns, [patterns[0]; 5]);
+    let patterns = patterns_of("--affected");
+    assert_eq!(patterns, [patterns[0]; 4]);
     let pattern = Regex::new(patterns[0]).unwrap();
 
     let languages = rf_lint::languages::ALL.iter();
@@ -85,7 +84,7 @@ fn other_files_are_never_rewritten() {
 
 #[test]
 fn format_hooks_only_get_the_json_files_that_are_formatted() {
-    let patterns = patterns_of(HOOKS, "entry: rf fmt");
+    let patterns = patterns_of("entry: rf fmt");
     assert_eq!(patterns, [patterns[0]; 2]);
 
     let pattern = Regex::new(patterns[0]).unwrap();

@@ -7,3 +7,6 @@ mod check;
 mod habits;
 mod hooks;
 mod others;
+#[cfg(unix)]
+mod pre_commit;
+mod terminal;

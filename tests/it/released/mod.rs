@@ -25,8 +25,13 @@ fn commands_and_flags_exist() {
 #[test]
 fn hooks_exist() {
     let hooks = include_str!("../../../.pre-commit-hooks.yaml");
-    for id in ["- id: rf-fmt", "- id: rf-lint"] {
-        assert!(hooks.lines().any(|line| line == id), "{id}");
+    for id in ["rf-fmt", "rf-lint", "rf-check", "rf-check-all"] {
+        for suffix in ["", "-wheel"] {
+            assert!(
+                hooks.lines().any(|line| line == format!("- id: {id}{suffix}")),
+                "{id}{suffix}"
+            );
+        }
     }
 }
 

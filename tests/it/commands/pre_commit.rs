@@ -1,0 +1,117 @@
+//! Runs the hooks of the README with the real pre-commit, and compares them with the CI of the guide.
+
+use crate::helpers::program::{TestDir, clean_command};
+use std::path::Path;
+use std::process::Output;
+
+const README: &str = include_str!("../../../README.md");
+const GUIDE: &str = include_str!("../../../docs/first-run.md");
+
+const ROOT_MODULE: &str = r#"module "disk" {
+  source = "../modules/disk"
+  tier   = "silver"
+}
+
+output "banner" {
+  value = templatefile("${path.module}/banner.motd", { size = module.disk.size })
+}
+"#;
+
+const DISK_MODULE: &str = r#"output "size" {
+  value = { bronze = 10, silver = 100 }[var.tier]
+}
+"#;
+
+/// Changes that CI rejects, as commands for a shell.
+const REJECTED: [&str; 7] = [
+    "rm modules/disk/variables.tf",
+    "rm live/banner.motd",
+    "mv modules/disk modules/volume",
+    "echo '${sice}' > live/banner.motd",
+    "sed -i s/silver/gold/ live/main.tf",
+    "echo 'port=80' > agent.hcl",
+    "echo 'port = true ? 80 : 443' > agent.hcl",
+];
+
+/// Changes that CI accepts: advice, even with a safe fix, and files that it does not format.
+const ACCEPTED: [&str; 7] = [
+    r#"echo 'variable "unused" {}' > live/variables.tf"#,
+    "echo 'port = ports.0' > agent.hcl",
+    "echo 'port=80' > .agent.hcl",
+    "echo 'port=80' > agent.conf",
+    "echo 'name = {{ project }}' > live/new.tfvars",
+    r#"echo 'name = "${PROJECT}"' > live/template.tfvars"#,
+    "rm -r live",
+];
+
+/// Returns the code block of a `page` that starts with a comment with the `name` of a file.
+fn file_in<'p>(page: &'p str, name: &'p str) -> (&'p str, &'p str) {
+    let (_, rest) = page.split_once(&format!("# {name}")).expect("the page has the file");
+    (name, rest.split_once("```").expect("the block ends").0)
+}
+
+/// Creates a repository that is set up as the README and the guide say.
+fn repository() -> TestDir {
+    let dir = TestDir::new(&[
+        file_in(README, ".pre-commit-config.yaml"),
+        file_in(GUIDE, "rf-lint.toml"),
+        ("live/main.tf", ROOT_MODULE),
+        ("live/banner.motd", "${size}"),
+        ("modules/disk/main.tf", DISK_MODULE),
+        ("modules/disk/variables.tf", "variable \"tier\" {}\n"),
+    ]);
+
+    run(&dir, "git init && git config user.name test && git config user.email test@localhost");
+    run(&dir, "pre-commit install && git add --all && git commit --message start");
+    dir
+}
+
+fn try_run(dir: &TestDir, script: &str) -> Output {
+    let programs = Path::new(env!("CARGO_BIN_EXE_rf")).parent().unwrap();
+    clean_command("sh")
+        .args(["-c", script])
+        .current_dir(dir.path(""))
+        .env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH").unwrap()))
+        .env("PRE_COMMIT_HOME", dir.path(".git/pre-commit"))
+        .output()
+        .unwrap()
+}
+
+fn run(dir: &TestDir, script: &str) {
+    let output = try_run(dir, script);
+    assert!(output.status.success(), "{script}: {output:?}");
+}
+
+#[test]
+#[ignore = "needs git and pre-commit"]
+fn the_hooks_stop_exactly_the_commits_that_ci_rejects() {
+    let (_, workflow) = file_in(GUIDE, ".github/workflows/rf.yml");
+    let (_, last_step) = workflow.rsplit_once("- run: ").unwrap();
+
+    for (changes, passes) in [(REJECTED, false), (ACCEPTED, true)] {
+        for change in changes {
+            let dir = repository();
+            run(&dir, &format!("{change} && git add --all"));
+
+            for gate in [last_step, "git commit --message change"] {
+                let output = try_run(&dir, gate);
+                assert_eq!(output.status.success(), passes, "{change}; {gate}: {output:?}");
+            }
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs git and pre-commit"]
+fn the_hooks_only_change_staged_files() {
+    let dir = repository();
+    for name in ["committed.hcl", "staged.hcl", "untracked.hcl"] {
+        dir.write(name, "port=80\n");
+    }
+    run(&dir, "git add committed.hcl && git commit --no-verify --message old");
+
+    run(&dir, "git add staged.hcl && ! git commit --message new");
+    assert_eq!(dir.read("staged.hcl"), "port = 80\n");
+    assert_eq!(dir.read("committed.hcl"), "port=80\n");
+    assert_eq!(dir.read("untracked.hcl"), "port=80\n");
+}

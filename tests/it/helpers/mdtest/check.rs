@@ -176,12 +176,13 @@ impl Variant {
 impl Command {
     fn has_diagnostics(&self) -> bool {
         matches!(self.args[0].as_str(), "lint" | "check")
+            && self.args.iter().all(|arg| arg != "--show-settings")
     }
 
     /// Checks whether the diagnostics are those of the files as they are before the command.
     fn only_reports(&self) -> bool {
-        let other_modes = ["--fix", "--diff", "--write-baseline", "--show-settings"];
-        self.has_diagnostics() && !self.args.iter().any(|arg| other_modes.contains(&arg.as_str()))
+        let changes = ["--fix", "--diff", "--write-baseline"];
+        self.has_diagnostics() && !self.args.iter().any(|arg| changes.contains(&arg.as_str()))
     }
 
     fn run(&self, dir: &TestDir) -> (Run, Vec<Diagnostic>) {

@@ -98,6 +98,11 @@ INPUTS: dict[str, Callable[[Input], Files]] = {
     "files.include": lambda n: {CONFIG: f"files.include = {n.each('a#/*.conf')}", **n.files("a#/a.conf", "a = 1\n")},
     "files.exclude": lambda n: {CONFIG: f"files.exclude = {n.each('a#/old/**')}", **n.apps()},
     "files.languages": lambda n: {CONFIG: f"files.languages = {n.each('terraform')}", **n.modules()},
+    "fmt.sort-attributes": lambda n: {CONFIG: f"fmt.sort-attributes = {n.each('locals')}", **n.modules()},
+    "overrides.fmt.sort-attributes": lambda n: {
+        CONFIG: f'[[overrides]]\nfiles = ["**"]\nfmt.sort-attributes = {n.each("locals")}',
+        **n.modules(),
+    },
     "fmt.sort-blocks": lambda n: {CONFIG: f"fmt.sort-blocks = {n.each('variable')}", **n.modules()},
     "overrides.fmt.sort-blocks": lambda n: {
         CONFIG: f'[[overrides]]\nfiles = ["**"]\nfmt.sort-blocks = {n.each("variable")}',

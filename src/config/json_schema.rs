@@ -3,7 +3,9 @@
 
 use super::decode::ALL_LANGUAGES;
 use super::lints::FIX;
-use super::style::{DEFAULT_LINE_WIDTH, LINE_WIDTHS, SORTABLE_BLOCKS, STYLE_NAMES};
+use super::style::{
+    DEFAULT_LINE_WIDTH, LINE_WIDTHS, SORTABLE_BLOCKS, SORTABLE_BODIES, STYLE_NAMES,
+};
 use super::{FmtSettings, LinkSettings, OptionDefault, OptionEntry};
 use crate::diagnostic::Level;
 use crate::languages;
@@ -105,6 +107,11 @@ fn fmt() -> Value {
         },
         "canonical-json": boolean("Also write `*.rf.json` files in the canonical form.", false),
         "terraform-order": boolean("Sort the items in Terraform blocks.", false),
+        "sort-attributes": described("The types of Terraform blocks whose attributes to sort by name.", json!({
+            "type": "array",
+            "items": {"enum": SORTABLE_BODIES},
+            "default": [],
+        })),
         "sort-blocks": described("The types of top-level Terraform blocks to sort by name.", json!({
             "type": "array",
             "items": {"enum": SORTABLE_BLOCKS},

@@ -1,7 +1,7 @@
 //! The settings of `[fmt]` and `[terraform]` that apply to a file, as `--show-settings` prints them.
 
 use super::LoadedConfig;
-use super::style::{BlankLines, FmtStyle, SORTABLE_BLOCKS};
+use super::style::{BlankLines, FmtStyle};
 use super::terraform::{SourceMapping, TerraformTool};
 use crate::path::{relative_path, with_slashes};
 use std::fmt::Display;
@@ -20,8 +20,6 @@ impl FmtStyle {
             BlankLines::InSortedBlocks => "in sorted blocks",
             BlankLines::Everywhere => "true",
         };
-        let sorted_types =
-            SORTABLE_BLOCKS.into_iter().filter(|name| self.sort_blocks.contains(name));
 
         vec![
             setting("blank-lines", blank_lines),
@@ -29,7 +27,8 @@ impl FmtStyle {
             setting("line-width", self.line_width),
             setting("literals", self.literals),
             setting("order", self.order),
-            setting("sort-blocks", list(sorted_types)),
+            setting("sort-attributes", list(self.sort_attributes.names())),
+            setting("sort-blocks", list(self.sort_blocks.names())),
             setting("style", if self.is_full { "full" } else { "standard" }),
             setting("terraform-order", self.terraform_order),
         ]

@@ -16,6 +16,9 @@ pub(super) const STYLE_NAMES: [&str; 2] = ["standard", "full"];
 pub(super) const SORTABLE_BLOCKS: [&str; 8] =
     ["check", "data", "ephemeral", "module", "output", "provider", "resource", "variable"];
 
+/// The values that `sort-attributes` can contain: the blocks of Terraform in which the author chooses all names.
+pub(super) const SORTABLE_BODIES: [&str; 2] = ["locals", "required_providers"];
+
 /// All settings of the formatter, of which the public [`FmtSettings`] only have a part.
 #[derive(Clone, Copy)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
@@ -31,6 +34,8 @@ pub(crate) struct FmtStyle {
     pub(crate) terraform_order: bool,
     /// The types of the top-level blocks of Terraform that are sorted by name.
     pub(crate) sort_blocks: SortedBlockTypes,
+    /// The types of the blocks of Terraform whose attributes are sorted by name.
+    pub(crate) sort_attributes: SortedBlockTypes,
     /// Whether line breaks, commas and blank lines are formatted too.
     pub(crate) is_full: bool,
     /// The width above which the full style splits a line.
@@ -46,14 +51,26 @@ pub(crate) enum BlankLines {
     Everywhere,
 }
 
-/// A set of the [`SORTABLE_BLOCKS`], with a flag for each of them.
+/// A set of types among [`SORTABLE_BLOCKS`] and [`SORTABLE_BODIES`], with a flag for each of them.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct SortedBlockTypes([bool; SORTABLE_BLOCKS.len()]);
+pub(crate) struct SortedBlockTypes([bool; SORTABLE_BLOCKS.len() + SORTABLE_BODIES.len()]);
 
 impl SortedBlockTypes {
-    /// Returns the set of the [`SORTABLE_BLOCKS`] that are among `names`.
+    /// Returns the set of the sortable types that are among `names`.
     pub(super) fn new(names: &[&str]) -> Self {
-        Self(SORTABLE_BLOCKS.map(|block_type| names.contains(&block_type)))
+        let mut set = Self::default();
+        for (block_type, is_sorted) in Self::all_types().zip(&mut set.0) {
+            *is_sorted = names.contains(&block_type);
+        }
+        set
+    }
+
+    fn all_types() -> impl Iterator<Item = &'static str> {
+        SORTABLE_BLOCKS.into_iter().chain(SORTABLE_BODIES)
+    }
+
+    pub(super) fn names(self) -> impl Iterator<Item = &'static str> {
+        Self::all_types().zip(self.0).filter_map(|(name, is_sorted)| is_sorted.then_some(name))
     }
 
     pub(crate) fn is_empty(self) -> bool {
@@ -61,8 +78,7 @@ impl SortedBlockTypes {
     }
 
     pub(crate) fn contains(self, block_type: &str) -> bool {
-        let position = SORTABLE_BLOCKS.iter().position(|name| *name == block_type);
-        position.is_some_and(|position| self.0[position])
+        self.names().any(|name| name == block_type)
     }
 }
 
@@ -96,6 +112,7 @@ pub(super) struct FmtTable {
     pub(super) canonical_json: Option<bool>,
     pub(super) terraform_order: Option<bool>,
     pub(super) sort_blocks: Option<SortedBlockTypes>,
+    pub(super) sort_attributes: Option<SortedBlockTypes>,
 }
 
 /// The `fmt` of an override.
@@ -117,6 +134,7 @@ impl FmtTable {
             canonical_json: self.canonical_json.or(base.canonical_json),
             terraform_order: self.terraform_order.or(base.terraform_order),
             sort_blocks: self.sort_blocks.or(base.sort_blocks),
+            sort_attributes: self.sort_attributes.or(base.sort_attributes),
         }
     }
 
@@ -137,6 +155,7 @@ impl FmtTable {
             canonical_json: self.canonical_json.unwrap_or(false),
             terraform_order: self.terraform_order.unwrap_or(false),
             sort_blocks: self.sort_blocks.unwrap_or_default(),
+            sort_attributes: self.sort_attributes.unwrap_or_default(),
             is_full,
             line_width: self.line_width.unwrap_or(DEFAULT_LINE_WIDTH),
         }

@@ -138,7 +138,7 @@ impl Formatter {
         Err(Rejection::Unstable)
     }
 
-    /// Applies what `terraform fmt` does to files of this form, and then `terraform-order` and `sort-blocks`.
+    /// Applies what `terraform fmt` does to files of this form, and then the settings for sorting.
     fn format_standard(
         &mut self,
         text: &str,
@@ -152,6 +152,12 @@ impl Formatter {
             if style.terraform_order {
                 let current = edited.as_deref().unwrap_or(text);
                 edited = terraform::sort_items(current, &mut self.reader)?.or(edited);
+            }
+            if !style.sort_attributes.is_empty() {
+                let current = edited.as_deref().unwrap_or(text);
+                edited =
+                    terraform::sort_attributes(current, &mut self.reader, style.sort_attributes)?
+                        .or(edited);
             }
             if !style.sort_blocks.is_empty() {
                 let current = edited.as_deref().unwrap_or(text);

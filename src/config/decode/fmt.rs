@@ -2,11 +2,13 @@
 
 use super::{ConfigDecoder, TomlValue};
 use crate::config::style::{
-    DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, SORTABLE_BLOCKS, STYLE_NAMES, SortedBlockTypes,
+    DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, SORTABLE_BLOCKS, SORTABLE_BODIES, STYLE_NAMES,
+    SortedBlockTypes,
 };
+use crate::text::listed;
 use toml::de::DeValue;
 
-const KEYS: [&str; 8] = [
+const KEYS: [&str; 9] = [
     "style",
     "line-width",
     "order",
@@ -15,6 +17,7 @@ const KEYS: [&str; 8] = [
     "canonical-json",
     "terraform-order",
     "sort-blocks",
+    "sort-attributes",
 ];
 
 impl ConfigDecoder<'_> {
@@ -31,7 +34,12 @@ impl ConfigDecoder<'_> {
                 "blank-lines" => table.blank_lines = self.boolean(name, value),
                 "canonical-json" => table.canonical_json = self.boolean(name, value),
                 "terraform-order" => table.terraform_order = self.boolean(name, value),
-                "sort-blocks" => table.sort_blocks = Some(self.sorted_block_types(value)),
+                "sort-blocks" => {
+                    table.sort_blocks = Some(self.block_types(name, value, &SORTABLE_BLOCKS))
+                }
+                "sort-attributes" => {
+                    table.sort_attributes = Some(self.block_types(name, value, &SORTABLE_BODIES))
+                }
                 _ => self.report_unknown_key(key, place, &KEYS),
             }
         }
@@ -49,19 +57,22 @@ impl ConfigDecoder<'_> {
         None
     }
 
-    fn sorted_block_types(&mut self, value: &TomlValue<'_>) -> SortedBlockTypes {
-        let strings = self.strings("sort-blocks", value);
+    /// Decodes the list of the types of blocks that the setting `key` sorts.
+    fn block_types(
+        &mut self,
+        key: &str,
+        value: &TomlValue<'_>,
+        sortable: &[&str],
+    ) -> SortedBlockTypes {
+        let strings = self.strings(key, value);
 
         let mut names = Vec::new();
         for name in &strings {
-            if SORTABLE_BLOCKS.contains(&name.value.as_str()) {
+            if sortable.contains(&name.value.as_str()) {
                 names.push(name.value.as_str());
             } else {
-                let message = format!("`sort-blocks` cannot sort `{}` blocks", name.value);
-                let help = format!(
-                    "use blocks of Terraform that have a name and can be in any order: `{}`",
-                    SORTABLE_BLOCKS.join("`, `")
-                );
+                let message = format!("`{key}` cannot sort `{}` blocks", name.value);
+                let help = format!("use {}", listed(sortable, "or"));
                 self.report_with_help(name.span, message, help);
             }
         }

@@ -47,7 +47,16 @@ pub(crate) fn sort_blocks(
     reader: &mut Reader,
     types: SortedBlockTypes,
 ) -> Result<Option<String>, Rejection> {
-    sort_and_verify(text, reader, &|doc| order::sort_top_level(doc, types))
+    sort_and_verify(text, reader, &|doc| order::sort_blocks(doc, types))
+}
+
+/// Like [`format()`], for the order of the attributes in the blocks of these `types`.
+pub(crate) fn sort_attributes(
+    text: &str,
+    reader: &mut Reader,
+    types: SortedBlockTypes,
+) -> Result<Option<String>, Rejection> {
+    sort_and_verify(text, reader, &|doc| order::sort_attributes(doc, types))
 }
 
 /// Applies `sort`, and checks that it has only moved lines, and that its result is stable.

@@ -1,5 +1,5 @@
-//! Finds the *heading* among the comments that touch a top-level block: the header of the file, or the banner of a
-//! section. A heading stays where it is when the block moves.
+//! Finds the *heading* among the comments that touch an item: the header of the file, the title or banner of a
+//! section, or a [marker](super::markers). A heading stays where it is when the item moves.
 //!
 //! ```hcl
 //! # Copyright 2024 Acme
@@ -14,19 +14,21 @@
 //! variable "subnet" {}
 //! ```
 
+use super::markers::is_paired_marker;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::line_end;
-use crate::syntax::comments::{FILE_HEADER_WORDS, has_only_signs, is_ruler};
+use crate::syntax::comments::{FILE_HEADER_WORDS, has_only_signs, is_ruler, looks_like_code};
 use crate::syntax::directives::{applies_to_file, applies_to_next_item, has_other_directive};
+use crate::syntax::generated::has_mark_of_generator;
 use crate::syntax::token::TokenKind;
 use std::ops::Range;
 
 /// The comments that touch a block, but are about its file or its section.
 #[derive(Clone, Copy)]
-pub(super) enum BlockHeading {
+pub(super) enum ItemHeading {
     /// The lines from this token on belong to the block.
     EndsBefore(usize),
-    /// The block cannot move without the heading: they share a line, or a directive for the block is in the heading.
+    /// The block cannot move without the heading: they share a line, or a part of the heading may be about the block.
     Inseparable,
 }
 
@@ -37,6 +39,8 @@ enum CommentRole {
     OpensHeading,
     /// A part of the heading that leaves the text below it to the block: `# rf-lint: allow-file(style)`.
     ClosesHeading,
+    /// A heading in one line: `### Required`, or `#region Mail`.
+    Title,
     /// `# trivy:ignore:AVD-AWS-0092`
     BlockDirective,
     /// `# tflint-ignore-file: a # rf-lint: allow(b)`
@@ -49,8 +53,10 @@ pub(super) fn find_heading(
     doc: &TokenDocument,
     above: Range<usize>,
     block: usize,
-) -> Option<BlockHeading> {
+) -> Option<ItemHeading> {
     let first_comment = doc.comments(above.clone()).next()?;
+    let only_comment =
+        doc.comments(above.clone()).next_back().filter(|last| *last == first_comment);
 
     let mut last_comment = None;
     let mut is_open = false;
@@ -59,12 +65,13 @@ pub(super) fn find_heading(
         let role = directive_role(doc.tokens[comment].text(doc.text))
             .or_else(|| file_header_role(doc, comment, block))
             .or_else(|| banner_role(doc, comment, first_comment))
+            .or_else(|| is_title_or_marker(doc, comment).then_some(CommentRole::Title))
             .unwrap_or(CommentRole::Text);
 
         match role {
-            CommentRole::MixedDirectives => return Some(BlockHeading::Inseparable),
+            CommentRole::MixedDirectives => return Some(ItemHeading::Inseparable),
             CommentRole::OpensHeading | CommentRole::ClosesHeading if follows_directive => {
-                return Some(BlockHeading::Inseparable);
+                return Some(ItemHeading::Inseparable);
             }
             CommentRole::OpensHeading | CommentRole::ClosesHeading => {
                 last_comment = Some(comment);
@@ -74,14 +81,41 @@ pub(super) fn find_heading(
                 follows_directive = true;
                 is_open = false;
             }
-            CommentRole::Text if is_open => last_comment = Some(comment),
+            CommentRole::Title | CommentRole::Text if is_open => last_comment = Some(comment),
+            CommentRole::Title => {
+                // In the middle of a longer comment, the title may be a part of the text about the block.
+                let follows_text = doc.comments(first_comment..comment).next_back() != last_comment;
+                if follows_text || is_continued(doc, comment) {
+                    return Some(ItemHeading::Inseparable);
+                }
+                last_comment = Some(comment);
+            }
+            CommentRole::Text
+                if Some(comment) == only_comment
+                    && may_be_title(doc.tokens[comment].text(doc.text)) =>
+            {
+                return Some(ItemHeading::Inseparable);
+            }
             CommentRole::Text => {}
         }
     }
 
     let end = line_end(doc, last_comment?);
     let ends_line = doc.tokens[end - 1].kind.ends_line();
-    Some(if ends_line { BlockHeading::EndsBefore(end) } else { BlockHeading::Inseparable })
+    Some(if ends_line { ItemHeading::EndsBefore(end) } else { ItemHeading::Inseparable })
+}
+
+/// Checks whether a comment starts or ends a section wherever it is.
+pub(super) fn is_section_boundary(doc: &TokenDocument, comment: usize) -> bool {
+    is_ruler(doc.tokens[comment].text(doc.text)) || is_title_or_marker(doc, comment)
+}
+
+/// Checks whether a `heading` only has titles and markers. They need no blank line, since no comment below them could
+/// be taken for a part of them.
+pub(super) fn ends_by_itself(doc: &TokenDocument, heading: Range<usize>) -> bool {
+    doc.comments(heading).all(|comment| {
+        is_title_or_marker(doc, comment) && !is_ruler(doc.tokens[comment].text(doc.text))
+    })
 }
 
 /// Returns the role of a comment that has a directive for `rf` or for another tool.
@@ -98,7 +132,8 @@ fn directive_role(comment: &str) -> Option<CommentRole> {
     None
 }
 
-/// Returns the role of a `comment` that is a licence, or the `/** … */` that terraform-docs reads.
+/// Returns the role of a `comment` that is a license, the signature of a generator, or the
+/// `/** … */` that terraform-docs reads.
 fn file_header_role(doc: &TokenDocument, comment: usize, block: usize) -> Option<CommentRole> {
     let is_first_item = block == 0;
     if !is_first_item {
@@ -108,10 +143,17 @@ fn file_header_role(doc: &TokenDocument, comment: usize, block: usize) -> Option
     let text = doc.tokens[comment].text(doc.text).to_lowercase();
     let names = doc.text[doc.outline.item(block).header(doc.tokens).range()].to_lowercase();
 
+    // Terragrunt only overwrites a file whose first line has its signature.
+    if text.contains("generated by terragrunt") {
+        return Some(CommentRole::ClosesHeading);
+    }
+
     // `# The license key.` is about a variable. In a header, no other word follows: `# MIT License`, `# License: MIT`.
     let text_of_header = text.replace("license ", "").replace("licence ", "");
-    let is_about_file =
-        FILE_HEADER_WORDS.iter().any(|word| text_of_header.contains(word) && !names.contains(word));
+    let is_about_file = has_mark_of_generator(&text)
+        || FILE_HEADER_WORDS
+            .iter()
+            .any(|word| text_of_header.contains(word) && !names.contains(word));
     let is_documentation = comment == 0 && (text.starts_with("/**") || text.contains('\n'));
 
     match doc.tokens[comment].kind {
@@ -138,4 +180,64 @@ fn banner_role(doc: &TokenDocument, comment: usize, first_comment: usize) -> Opt
     let is_bottom_line = has_only_signs(text) && (has_top_line || is_ruler(text));
 
     if is_title || is_bottom_line { Some(CommentRole::ClosesHeading) } else { None }
+}
+
+fn is_title_or_marker(doc: &TokenDocument, comment: usize) -> bool {
+    is_title(doc.tokens[comment].text(doc.text)) || is_paired_marker(doc, comment)
+}
+
+/// Checks whether a `comment` that starts with `##` goes on in the next line, in the same style.
+fn is_continued(doc: &TokenDocument, comment: usize) -> bool {
+    let lines = [comment, comment + 1].map(|token| doc.tokens[token].text(doc.text));
+    lines.iter().all(|line| line.starts_with("## "))
+}
+
+/// Checks for a title with signs around it, such as `### Required` or `# --- AWS ---`.
+fn is_title(comment: &str) -> bool {
+    let comment = comment.trim_end();
+    if comment.contains('\n')
+        || !comment.contains(char::is_alphanumeric)
+        || looks_like_code(comment)
+    {
+        return false;
+    }
+
+    let is_sign = |c: char| "#-=*~+/─━═—".contains(c);
+    let content = match comment.strip_prefix("/*") {
+        Some(rest) => rest.trim_end_matches("*/").trim(),
+        None => comment.strip_prefix("//").unwrap_or(&comment[1..]).trim(),
+    };
+    let signs_before = content.chars().take_while(|c| is_sign(*c)).count();
+    let signs_after = content.chars().rev().take_while(|c| is_sign(*c)).count();
+
+    // Some authors start the description of each block with `##` or `# --`. A title is not a sentence.
+    let has_hash_signs = comment.starts_with("##") && !comment.ends_with('.');
+    has_hash_signs || signs_before >= 3 || (signs_before >= 2 && signs_after >= 2)
+}
+
+/// Checks for a comment such as `# NETWORK` or `# Optional inputs`, which may be about a section or about one block.
+fn may_be_title(comment: &str) -> bool {
+    const MAX_WORDS: usize = 4;
+    const NOTES: [&str; 7] = ["DEPRECATED", "FIXME", "HACK", "NOTE", "TODO", "WARNING", "XXX"];
+    const LAST_WORDS: [&str; 8] = [
+        "inputs",
+        "optional",
+        "outputs",
+        "parameters",
+        "required",
+        "settings",
+        "variables",
+        "vars",
+    ];
+
+    let words: Vec<&str> =
+        comment.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let (Some(first), Some(last)) = (words.first(), words.last()) else { return false };
+    if words.len() > MAX_WORDS || NOTES.contains(first) || comment.trim_end().ends_with('.') {
+        return false;
+    }
+
+    let is_in_capitals =
+        comment.contains(char::is_uppercase) && !comment.contains(char::is_lowercase);
+    is_in_capitals || LAST_WORDS.iter().any(|word| last.eq_ignore_ascii_case(word))
 }

@@ -1,17 +1,18 @@
 //! Sorts the items of bodies. Comments and blank lines move with their item.
 //!
 //! The [`BodyOrder`] of a language gives each item a key. Skipped items stay where they are, and no other item
-//! moves past them. Top-level items only move in [`top_level`], which sorts blocks by name.
+//! moves past them. Top-level items only move in [`by_name`], which sorts items by their names.
 
+mod by_name;
 mod heading;
+mod markers;
 mod rootform;
 mod terraform;
-mod top_level;
 mod writer;
 
+pub(super) use by_name::{sort_attributes, sort_blocks};
 pub(super) use rootform::{RankAssigner, RootformOrder};
 pub(super) use terraform::TerraformOrder;
-pub(super) use top_level::sort_top_level;
 pub(super) use writer::sort_bodies;
 
 use crate::config::BlankLines;

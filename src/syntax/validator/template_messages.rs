@@ -20,6 +20,15 @@ impl<E: Events> SyntaxChecker<'_, E> {
         let span = Span::new(0, opening.len()).shifted(self.tokens[start].span.start);
         let marker = opening.trim_start_matches(['<', '-']);
 
+        let last_line = self.text.rsplit('\n').next().unwrap_or_default();
+        if last_line.trim() == marker {
+            return error(
+                span,
+                format!("missing line break after the closing `{marker}` of this heredoc"),
+            )
+            .help("add a line break at the end of the file");
+        }
+
         error(span, format!("heredoc `{marker}` is never closed"))
             .help(format!("add a line that contains only `{marker}`"))
     }

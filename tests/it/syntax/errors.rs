@@ -170,7 +170,7 @@ const TEMPLATES: &[Invalid] = &[
     ("a = \"%{ if x }%{ else }%{ else }%{ endif }\"\n", &["1:27 unexpected `else`"]),
     ("a = \"%{ if x }%{ endif x }\"\n", &["1:24 expected `}` after `endif`, found `x`"]),
     ("a = <<EOT\nx\nb = 1\n", &["1:5 heredoc `EOT` is never closed"]),
-    ("a = <<EOT\nx\nEOT", &["1:5 heredoc `EOT` is never closed"]),
+    ("a = <<EOT\nx\nEOT", &["1:5 missing line break after the closing `EOT` of this heredoc"]),
     ("a = <<\"EOT\"\nx = 'y'\nEOT\nb = 1\n", &["1:5 invalid heredoc marker"]),
     ("a = << EOT\nx\nEOT\n", &["1:5 invalid heredoc marker"]),
     ("a = <<EOT\n%{ if x }\nEOT\n", &["2:1 template directive `if` is never closed"]),

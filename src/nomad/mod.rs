@@ -118,7 +118,8 @@ impl ToolRules for NomadRules {
 
     fn check(&self, checker: &mut TableChecker<'_>) {
         checker.check_duplicates(DuplicateScope::File);
-        checker.require_sentences();
+        // Nomad 1.11 rejects other messages, but 2.0.5 accepts them.
+        checker.require_sentences(Severity::Warning);
         checker.reject_optional(invalid_type::no_optional);
 
         for group in checker.unit.select("job.group") {

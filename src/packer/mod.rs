@@ -160,7 +160,7 @@ impl ToolRules for PackerRules {
         let is_one_template = files_with_builds.len() == 1;
         let scope = if is_one_template { DuplicateScope::Unit } else { DuplicateScope::File };
         checker.check_duplicates(scope);
-        checker.require_sentences();
+        checker.require_sentences(Severity::Error);
 
         for build in builds.into_iter().filter(|build| build.is_block) {
             builds::check(checker, build);

@@ -1,8 +1,8 @@
 //! The defaults and the `validation` blocks of variables.
 
 use super::{TableChecker, TableItem, ToolNameKind, VARIABLE};
-use crate::diagnostic::Diagnostic;
-use crate::messages::failed_validation;
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::{failed_validation, invalid_value};
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::token::TokenKind;
@@ -85,12 +85,13 @@ impl<'a> TableChecker<'a> {
     }
 
     /// Reports the messages of validations that are not sentences.
-    pub(crate) fn require_sentences(&mut self) {
+    pub(crate) fn require_sentences(&mut self, severity: Severity) {
         for message in self.unit.select("variable.validation.error_message") {
             if self.type_of(message).as_str().is_some_and(is_sentence_fragment) {
                 let expected =
                     "a sentence that starts with a capital letter and ends with a period";
-                self.report_invalid(message, expected);
+                let diagnostic = invalid_value::expected(message.span(), message.name(), expected);
+                self.report_structure(message, diagnostic.at_most(severity));
             }
         }
     }

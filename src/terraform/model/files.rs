@@ -105,6 +105,11 @@ impl ModuleFile {
         }
     }
 
+    /// Checks for a file of `terraform query`, which has the role of a test.
+    pub(crate) fn is_query(&self) -> bool {
+        [".tfquery.hcl", ".tfquery.json"].iter().any(|suffix| self.name().ends_with(suffix))
+    }
+
     pub(crate) fn is_json(&self) -> bool {
         self.path.extension().is_some_and(|extension| extension == "json")
     }

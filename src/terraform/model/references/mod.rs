@@ -121,9 +121,11 @@ impl ModuleReferences {
                 return false;
             }
 
-            // A test defines variables by setting them.
-            let is_defined_by_test = module.files[*file].role == Role::Test
-                && (symbol.kind == SymbolKind::Variable || test_symbols.contains(symbol));
+            // A test defines variables by setting them, whereas a query has to declare them.
+            let file = &module.files[*file];
+            let may_be_set = || symbol.kind == SymbolKind::Variable && !file.is_query();
+            let is_defined_by_test =
+                file.role == Role::Test && (may_be_set() || test_symbols.contains(symbol));
             !is_defined_by_test
         })
     }

@@ -119,7 +119,30 @@ pub fn grouped(number: usize) -> String {
 
 /// Returns `text` on one line for a message, truncated after about 60 characters.
 pub fn shorten(text: &str) -> String {
-    excerpt(&text.split_whitespace().collect::<Vec<_>>().join(" "))
+    excerpt(&with_single_spaces(text))
+}
+
+/// Like [`shorten`], for two texts in one message. If their first difference would be cut off, their common start is
+/// left out instead.
+pub(crate) fn shorten_pair(first: &str, second: &str) -> [String; 2] {
+    /// Number of characters that are kept before the difference.
+    const CONTEXT: usize = MAX_EXCERPT / 2;
+
+    let texts = [first, second].map(with_single_spaces);
+    let common_length = texts[0].chars().zip(texts[1].chars()).take_while(|(a, b)| a == b).count();
+    let is_too_long = texts.iter().any(|text| text.chars().count() > MAX_EXCERPT);
+    if !is_too_long || common_length <= CONTEXT {
+        return texts.map(|text| excerpt(&text));
+    }
+
+    texts.map(|text| {
+        let rest: String = text.chars().skip(common_length - CONTEXT).collect();
+        format!("…{}", excerpt(&rest))
+    })
+}
+
+fn with_single_spaces(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Returns a value for a message, with its whitespace preserved and invisible characters escaped,

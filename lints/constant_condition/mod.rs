@@ -6,10 +6,12 @@
 //! where = source.port != 80 || source.port != 443
 //! ```
 
+use crate::condition::{UNQUOTE_REFERENCE, may_spell_reference};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::lint::declare_lint;
 use crate::rootform::condition::{Observation, Part, Term};
+use crate::rootform::condition_syntax::{Parent, walk};
 use crate::rootform::expression::{Expr, Kind};
 use crate::rootform::passes::{Condition, ConditionKind, Source, SourcePass};
 
@@ -27,6 +29,10 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for condition in source.conditions() {
         for observation in &condition.observations {
             match observation {
+                Observation::Constant { expr, value, .. } if has_quoted_reference(expr) => {
+                    let diagnostic = constant_expression(source, condition, expr, *value);
+                    out.push(Diagnostic { fix: None, ..diagnostic }.help(UNQUOTE_REFERENCE));
+                }
                 Observation::Constant { expr, value, part: Some(operand) } => {
                     out.push(removable_operand(source, expr, *value, operand));
                 }
@@ -113,8 +119,7 @@ fn always_true(source: &Source, whole: &Expr, comparisons: &[Term]) -> Diagnosti
             with_literal_fix(source, Diagnostic::new(NAME, whole.span, message), whole, "true")
         }
         [first, second] => {
-            let first = source.text().quote_term(first);
-            let second = source.text().quote_term(second);
+            let [first, second] = source.text().quote_pair(first, second);
             let message = format!("`{first}` or `{second}` is true for every known value");
             Diagnostic::new(NAME, whole.span, message).help(HELP)
         }
@@ -153,6 +158,15 @@ fn with_literal_fix(
 /// Returns `Safe` for `true` and `false`. Any other constant was probably meant to test something.
 fn removal_safety(constant: &Expr) -> Safety {
     if is_literal(constant) { Safety::Safe } else { Safety::Unsafe }
+}
+
+/// Checks for a condition such as `"source.tier" == "web"`. A fix would remove the code that has to be corrected.
+fn has_quoted_reference(constant: &Expr) -> bool {
+    let mut has_reference = false;
+    walk(constant, Parent::None, &mut |part, _| {
+        has_reference |= matches!(&part.kind, Kind::String(text) if may_spell_reference(text));
+    });
+    has_reference
 }
 
 fn is_literal(expr: &Expr) -> bool {

@@ -1,5 +1,6 @@
 //! The fixes that replace a conditional, a directive or a filter with the code that is used.
 
+use super::causes::ConstantCause;
 use super::places::{ConstantCondition, DecidedConditional, ExpressionPosition};
 use super::template_edits;
 use crate::condition::{ConditionText, exact_span, quote};
@@ -18,6 +19,7 @@ pub(super) struct ConditionFixer<'a> {
     pub(super) document: Document<'a>,
     pub(super) tree: &'a ValueTree<'a>,
     pub(super) condition: &'a ConstantCondition<'a>,
+    pub(super) cause: ConstantCause,
 }
 
 impl ConditionFixer<'_> {
@@ -31,8 +33,11 @@ impl ConditionFixer<'_> {
             self.document,
             self.tree.span_in_file(self.span(decided.taken)),
         ));
-        let safety =
-            if self.is_equivalent_to_branch(decided) { Safety::Safe } else { Safety::Unsafe };
+        let safety = if self.is_equivalent_to_branch(decided) {
+            self.safety_without_condition()
+        } else {
+            Safety::Unsafe
+        };
 
         // `"a-${true ? "b" : "c"}"` becomes `"a-b"`.
         if let ExpressionPosition::Interpolated { template, interpolation } = decided.position
@@ -161,7 +166,7 @@ impl ConditionFixer<'_> {
 
         // A reference gives its type and sensitivity to the result, and is a dependency, even in a branch that is
         // not taken.
-        if has_names(self.condition.expression) || has_names(decided.skipped) {
+        if has_names(decided.skipped) {
             return false;
         }
 
@@ -184,7 +189,9 @@ impl ConditionFixer<'_> {
 
     /// Returns the safety of removing the condition. `false && var.enabled` still depends on the variable.
     fn safety_without_condition(&self) -> Safety {
-        if has_names(self.condition.expression) { Safety::Unsafe } else { Safety::Safe }
+        let is_plain =
+            self.cause == ConstantCause::Deliberate && !has_names(self.condition.expression);
+        if is_plain { Safety::Safe } else { Safety::Unsafe }
     }
 
     fn with_deletions(

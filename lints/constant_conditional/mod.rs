@@ -10,12 +10,14 @@
 //! | File | Job |
 //! | --- | --- |
 //! | [`places`] | finds the conditionals, directives and filters that a constant decides |
+//! | [`causes`] | tells a constant that is meant from the result of another mistake |
 //! | [`fixes`], [`template_edits`] | replace them with the code that is used |
 //! | [`useless_tests`] | finds the tests of a value that every value passes |
 //! | [`rootform`], [`template_files`] | apply these checks to Rootform sources and to the files of `templatefile` |
 
 pub(crate) mod messages;
 
+mod causes;
 mod fixes;
 mod places;
 mod rootform;
@@ -31,6 +33,7 @@ use crate::rootform::passes::SourcePass;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::pass::ModulePass;
+use causes::ConstantCause;
 use places::{ConditionPlace, ConstantCondition, constant_value, visit_constant_conditions};
 use useless_tests::UselessTest;
 
@@ -95,8 +98,12 @@ fn diagnostic(
 ) -> Diagnostic {
     let diagnostic =
         Diagnostic::new(NAME, tree.span_in_file(condition.span), always(condition.value));
-    let fixer = fixes::ConditionFixer { document, tree, condition };
+    let cause = ConstantCause::of(condition.expression);
+    if let Some(help) = cause.correction() {
+        return diagnostic.help(help);
+    }
 
+    let fixer = fixes::ConditionFixer { document, tree, condition, cause };
     match &condition.place {
         ConditionPlace::Conditional(conditional) => fixer.keep_branch(diagnostic, conditional),
         ConditionPlace::Directive { template, directive } => {

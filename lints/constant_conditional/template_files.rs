@@ -5,49 +5,29 @@
 
 use super::places::visit_constant_conditions;
 use super::{NAME, useless_tests};
-use crate::condition::{Observation, review, visit_conditions};
+use crate::condition::{Observation, review_except_null_guards, visit_conditions};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use crate::syntax::reach::visit_parts;
 use crate::terraform::pass::ModuleContext;
 use crate::types::TemplateFile;
 use foldhash::HashSet;
-use hcl_edit::expr::Expression;
 use std::path::Path;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
     // Several calls can read the same template.
     let mut checked_templates = HashSet::default();
 
-    for (file, _) in context.module.configuration_files() {
-        let Some(document) = context.sources().valid_document(file) else { continue };
-
-        document.visit_trees_with(&["templatefile"], |tree| {
-            visit_parts(tree.expression(), &mut |part, _| {
-                let Some(argument) = path_argument(part) else { return };
-                let span = tree.span_of(argument);
-
-                if let Some(path) = find_template(context, file, span)
-                    && checked_templates.insert(path)
-                {
-                    for diagnostic in check_template(&context.files().get(path), path, span) {
-                        context.report(file, diagnostic);
-                    }
-                }
-            });
-        });
-    }
-}
-
-/// Returns `path` for `templatefile(path, variables)`.
-fn path_argument(expression: &Expression) -> Option<&Expression> {
-    let call = expression.as_func_call()?;
-    if call.name.is_namespaced() || call.name.name.as_str() != "templatefile" {
-        return None;
-    }
-    call.args.get(0)
+    context.visit_first_arguments("templatefile", &mut |file, span| {
+        if let Some(path) = find_template(context, file, span)
+            && checked_templates.insert(path)
+        {
+            for diagnostic in check_template(&context.files().get(path), path, span) {
+                context.report(file, diagnostic);
+            }
+        }
+    });
 }
 
 /// Returns the file that inference has read for the path at `span`, unless that path depends on the inputs.
@@ -92,7 +72,7 @@ fn constant_conditions(tree: &ValueTree<'_>) -> Vec<(Span, bool)> {
 
     // `contradictory-comparisons` does not read templates.
     visit_conditions(tree, &mut |condition, _| {
-        for observation in review(condition) {
+        for observation in review_except_null_guards(condition) {
             if let Observation::Never { of: comparisons } = observation
                 && let [first, _, ..] = &comparisons[..]
             {

@@ -14,6 +14,7 @@ use crate::condition::{Observation, Term, is_boolean, is_independent, review, vi
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
+use crate::syntax::parse::{builtin_call, unwrapped};
 use crate::syntax::reach::visit_parts;
 use crate::types::{FailureSearch, STANDARD_FUNCTIONS, UnknownTypes};
 use hcl_edit::expr::Expression;
@@ -87,7 +88,7 @@ fn is_inequality(term: &Term) -> bool {
     comparison.operator == if term.negated { Operator::Equal } else { Operator::NotEqual }
 }
 
-/// Reports each `can(test)` whose test only fails for `null`. It is true even if the test is false.
+/// Reports each `can(test)` that accepts the values for which the test is false.
 pub(super) fn check_calls_of_can(context: &UnitContext<'_>) {
     context.visit_values(&["can"], |file, tree| {
         let search = FailureSearch {
@@ -100,27 +101,40 @@ pub(super) fn check_calls_of_can(context: &UnitContext<'_>) {
         };
 
         visit_parts(tree.expression(), &mut |part, _| {
-            if let Some(test) = argument_of_can(part)
-                && is_boolean(test)
-                && !search.may_fail(test)
-            {
-                let diagnostic = Diagnostic::new(
-                    NAME,
-                    tree.span_of(part),
-                    "`can` ignores the result of this test",
-                )
-                .label("this is true even if the test is false")
-                .help("remove `can`, or write `try(…, false)` if the value can be `null`");
+            let Some(test) = builtin_call(part, "can").and_then(|call| call.args.get(0)) else {
+                return;
+            };
+            if let Some(diagnostic) = check_can(unwrapped(test), tree.span_of(part), &search) {
                 context.report(file, diagnostic);
             }
         });
     });
 }
 
-fn argument_of_can(expression: &Expression) -> Option<&Expression> {
-    let call = expression.as_func_call()?;
-    if call.name.is_namespaced() || call.name.name.as_str() != "can" {
+/// Checks the argument of the call of `can` at `span`.
+fn check_can(test: &Expression, span: Span, search: &FailureSearch<'_>) -> Option<Diagnostic> {
+    let diagnostic = || {
+        Diagnostic::new(NAME, span, "`can` ignores the result of this test")
+            .label("this is true even if the test is false")
+    };
+
+    // can(contains(["dev", "prod"], var.stage))
+    if is_boolean(test) && !search.may_fail(test) {
+        return Some(
+            diagnostic().help("remove `can`, or write `try(…, false)` if the value can be `null`"),
+        );
+    }
+
+    // The elements may fail, so `can` has an effect. But the only purpose of these functions is their result.
+    if ["alltrue", "anytrue"].iter().any(|name| builtin_call(test, name).is_some()) {
+        return Some(diagnostic().help("write `try(…, false)` in place of `can(…)`"));
+    }
+
+    // If the pattern is an input, `can` tests whether the pattern is valid.
+    let pattern = builtin_call(test, "regexall")?.args.get(0)?;
+    if !(search.type_at)(search.tree.span_of(pattern)).is_constant() {
         return None;
     }
-    call.args.get(0)
+    let help = "use `regex`, which fails without a match, or write `length(regexall(…)) > 0`";
+    Some(diagnostic().label("this is true even if the pattern does not match").help(help))
 }

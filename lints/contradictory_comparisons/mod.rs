@@ -37,12 +37,16 @@ fn check(text: ConditionText<'_>, observation: &Observation) -> Option<Diagnosti
     let Observation::Never { of: comparisons } = observation else { return None };
     let (last, earlier) = comparisons.split_last()?;
 
-    let quoted = text.quote_term(last);
     let message = match earlier {
         // A single comparison that is never true is reported by `constant-condition`.
         [] => return None,
-        [first] => format!("`{}` and `{quoted}` are never true together", text.quote_term(first)),
-        _ => format!("`{quoted}` is never true together with the other comparisons"),
+        [first] => {
+            let [first, last] = text.quote_pair(first, last);
+            format!("`{first}` and `{last}` are never true together")
+        }
+        _ => {
+            format!("`{}` is never true together with the other comparisons", text.quote_term(last))
+        }
     };
 
     let mut diagnostic = Diagnostic::new(NAME, last.expr.span, message);

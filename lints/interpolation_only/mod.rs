@@ -99,8 +99,8 @@ fn is_string(tokens: &[Token]) -> bool {
         && group(tokens) == Some(tokens.len())
 }
 
-/// Checks whether `wrapper` is the whole value of an attribute, argument or item, and not a key of an
-/// object or an operand. `before` and `after` are the tokens around it.
+/// Checks whether `wrapper` is the whole value of an attribute, argument or item, or the key of a `for` expression,
+/// and not a key of an object or an operand. `before` and `after` are the tokens around it.
 fn is_whole_value(text: &str, before: &[Token], wrapper: &[Token], after: &[Token]) -> bool {
     let Some(previous) = before.iter().rfind(|token| !is_trivia(token.kind)) else { return false };
     starts_value(text, previous.kind, wrapper) && ends_value(previous.kind, after)
@@ -121,7 +121,8 @@ fn starts_value(text: &str, previous: T, wrapper: &[Token]) -> bool {
 /// Checks whether the tokens `after` a wrapper end the value, which started after a token of the kind `previous`.
 fn ends_value(previous: T, after: &[Token]) -> bool {
     let Some(next) = after.iter().find(|token| !is_trivia(token.kind)) else { return true };
-    if matches!(next.kind, T::Comma | T::CloseBracket | T::CloseParen | T::CloseBrace) {
+    if matches!(next.kind, T::Comma | T::CloseBracket | T::CloseParen | T::CloseBrace | T::FatArrow)
+    {
         return true;
     }
 

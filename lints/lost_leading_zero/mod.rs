@@ -7,6 +7,8 @@
 //! }
 //! ```
 
+mod yaml;
+
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::id::FileId;
@@ -28,7 +30,7 @@ declare_lint! {
     summary: "number with a leading zero that becomes a string",
     languages: [Terraform],
     fix: Unsafe,
-    passes: [ModulePass(check)],
+    passes: [ModulePass(check), ModulePass(yaml::check)],
 }
 
 /// The number of digits in the ID of an AWS account. Such a number is reported wherever it is.

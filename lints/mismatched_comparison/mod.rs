@@ -21,7 +21,7 @@ declare_lint! {
     name: "mismatched-comparison",
     group: Suspicious,
     summary: "comparison of values whose types are never equal",
-    languages: [Terraform],
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     passes: [UnitPass(check)],
 }
@@ -115,6 +115,11 @@ impl ComparisonChecker<'_> {
         let literal_span = self.tree.span_of(literal);
         let mut diagnostic =
             Diagnostic::new(NAME, span, message).fix(Fix::call(literal_span, conversion));
+        if !self.context.has_function(conversion) {
+            return Some(
+                Diagnostic { fix: None, ..diagnostic }.help("give both sides the same type"),
+            );
+        }
         if !self.has_same_element_type(literal_span, &collection_type)
             || !self.is_fixable_at(literal_span)
         {

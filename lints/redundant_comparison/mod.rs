@@ -6,7 +6,7 @@
 //! ```
 
 use crate::analysis::DocumentPass;
-use crate::condition::expr::{Binary, Expr, Kind, Operator};
+use crate::condition::expr::Operator;
 use crate::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, Part, Term, is_null_test, visit_observations,
 };
@@ -22,14 +22,14 @@ declare_lint! {
     group: Suspicious,
     summary: "comparison that is implied by another one",
     languages: [All],
-    fix: Either,
+    fix: Unsafe,
     passes: [SourcePass(check_rootform), DocumentPass(check_document)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for observation in source.observations() {
         if let Observation::Implied { part, by, operator } = observation {
-            out.push(redundant_comparison(source.text(), part, by, *operator, Safety::Safe));
+            out.push(redundant_comparison(source.text(), part, by, *operator));
         }
     }
 }
@@ -43,8 +43,7 @@ fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Dia
             return;
         }
 
-        let safety = removal_safety(part.expr, by.expr);
-        out.push(redundant_comparison(ConditionText::new(document), part, by, *operator, safety));
+        out.push(redundant_comparison(ConditionText::new(document), part, by, *operator));
     });
 }
 
@@ -54,10 +53,9 @@ fn redundant_comparison(
     redundant: &Part,
     other: &Term,
     operator: Operator,
-    safety: Safety,
 ) -> Diagnostic {
-    let redundant_text = text.quote(redundant.expr);
-    let other_text = text.quote_term(other);
+    let [redundant_text, other_text] =
+        text.quote_pair(&Term { expr: redundant.expr, negated: false }, other);
     let message = if operator == Operator::Or {
         format!("`{redundant_text}` is redundant, because it implies `{other_text}`")
     } else {
@@ -66,28 +64,7 @@ fn redundant_comparison(
 
     let diagnostic = Diagnostic::new(NAME, redundant.expr.span, message)
         .related(other.expr.span, "other comparison");
-    text.with_removal(diagnostic, redundant, "remove it", safety)
-}
 
-/// Returns the safety of removing an operand, outside of Rootform. It is only safe if no failure and no
-/// reference disappears with the operand.
-fn removal_safety(redundant: &Expr, other: &Expr) -> Safety {
-    let (Some(redundant), Some(other)) = (as_comparison(redundant), as_comparison(other)) else {
-        return Safety::Unsafe;
-    };
-
-    // `var.size > 3` fails for `null`, and `var.size == 5` does not.
-    if redundant.operator.is_ordering() && !other.operator.is_ordering() {
-        return Safety::Unsafe;
-    }
-    Safety::Safe
-}
-
-/// Returns the comparison in an operand that consists of nothing else, apart from negations.
-fn as_comparison<'e, 't>(operand: &'e Expr<'t>) -> Option<&'e Binary<'t>> {
-    match &operand.bare().kind {
-        Kind::Not(inner) => as_comparison(inner),
-        Kind::Binary(binary) if !binary.operator.is_logical() => Some(binary),
-        _ => None,
-    }
+    // One of the comparisons may have a wrong value or operator, which nothing would show after the fix.
+    text.with_removal(diagnostic, redundant, "remove it", Safety::Unsafe)
 }

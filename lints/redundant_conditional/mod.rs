@@ -15,10 +15,10 @@ use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::without_parentheses;
+use crate::syntax::parse::{builtin_call, without_parentheses};
 use crate::syntax::reach::visit_parts;
 use crate::types::TypeShape;
-use hcl_edit::expr::{BinaryOperator, Conditional, Expression};
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOp, UnaryOperator};
 
 declare_lint! {
     name: "redundant-conditional",
@@ -26,7 +26,7 @@ declare_lint! {
     summary: "conditional that repeats its condition, or has the same branches",
     languages: [All],
     fix: Either,
-    no_fix: "the conditional may convert a string to a bool",
+    no_fix: "only its author knows what the conditional is meant to do",
     passes: [DocumentPass(check_document), UnitPass(check_with_types)],
 }
 
@@ -43,7 +43,7 @@ fn check_document(document: Document<'_>, language: &Language, out: &mut Vec<Dia
             if let Some(diagnostic) = check_same_branches(tree, conditional) {
                 out.push(diagnostic);
             } else if let Some(repetition) = RepeatedCondition::new(tree, conditional) {
-                if is_boolean(&conditional.cond_expr) {
+                if repetition.converted_value().is_none() {
                     out.push(repetition.diagnostic(document, Some(Safety::Safe)));
                 } else if !has_types {
                     out.push(repetition.diagnostic(document, None));
@@ -58,12 +58,10 @@ fn check_with_types(context: &UnitContext<'_>) {
     context.visit_values(&["?"], |file, tree| {
         visit_conditionals(tree, |conditional| {
             let Some(repetition) = RepeatedCondition::new(tree, conditional) else { return };
-            if is_boolean(&conditional.cond_expr) {
-                return;
-            }
+            let Some(value) = repetition.converted_value() else { return };
 
             // For a string, the conditional is a way to write a conversion.
-            let condition = tree.span_of(&conditional.cond_expr);
+            let condition = tree.span_of(value);
             if matches!(context.type_at(file, condition).shape(), TypeShape::String(_)) {
                 return;
             }
@@ -120,77 +118,99 @@ impl<'a> RepeatedCondition<'a> {
         Some(Self { tree, conditional, is_negated: if_false })
     }
 
-    /// Returns the diagnostic. `safety` is that of the fix if the condition is a bool, and `None` if its type is
-    /// not known.
+    /// Returns the value that the conditional converts to a bool, and that nothing would convert after the fix. That is
+    /// `x` in `x ? true : false` and in `!x ? false : true`. A new `!` converts its operand just as the conditional does.
+    fn converted_value(&self) -> Option<&'a Expression> {
+        let condition = &self.conditional.cond_expr;
+        let value = if self.is_negated { &as_negation(condition)?.expr } else { condition };
+        if is_boolean(value) { None } else { Some(value) }
+    }
+
+    /// Returns the diagnostic, with a fix of this `safety`. There is none for a converted value of an unknown type.
     fn diagnostic(&self, document: Document<'_>, safety: Option<Safety>) -> Diagnostic {
         let condition = self.span(&self.conditional.cond_expr);
         let whole = condition.to(self.span(&self.conditional.false_expr));
         let branches = Span { start: condition.end, end: whole.end };
-        let mut replacements = vec![(branches, "")];
 
-        let text = ConditionText::new(document);
-        if self.is_negated {
-            let diagnostic =
-                Diagnostic::new(NAME, whole, "this conditional only negates its condition");
-            self.add_negation(&mut replacements);
-
-            // Like the conditional, `!` converts its operand, so a fix is possible for any type.
-            let safety = safety.unwrap_or(Safety::Unsafe);
-            return text.with_replacements(
-                diagnostic,
-                &replacements,
+        let (message, title, replacements) = if self.is_negated {
+            (
+                "this conditional only negates its condition",
                 "negate the condition",
-                safety,
-            );
-        }
+                self.negation(branches),
+            )
+        } else {
+            (
+                "this conditional only repeats its condition",
+                "use the condition itself",
+                vec![(branches, "")],
+            )
+        };
 
-        let diagnostic =
-            Diagnostic::new(NAME, whole, "this conditional only repeats its condition");
+        let diagnostic = Diagnostic::new(NAME, whole, message);
         match safety {
-            Some(safety) => text.with_replacements(
+            Some(safety) => ConditionText::new(document).with_replacements(
                 diagnostic,
                 &replacements,
-                "use the condition itself",
+                title,
                 safety,
             ),
             None => {
-                diagnostic.help("use the condition itself, or `tobool(…)` if it can be a string")
+                diagnostic.help("use the tested value itself, or `tobool(…)` if it can be a string")
             }
         }
     }
 
-    /// Adds the replacements that negate the condition.
-    fn add_negation(&self, replacements: &mut Vec<(Span, &str)>) {
+    /// Returns the replacements that negate the condition, and remove the `branches`.
+    fn negation(&self, branches: Span) -> Vec<(Span, &'static str)> {
         let condition = &self.conditional.cond_expr;
-        let span = self.span(condition);
-        let start = Span::at(span.start as usize);
 
-        // `!can(x)` becomes `can(x)`, and not `!!can(x)`.
-        if let Some(negation) = condition.as_unary_op()
-            && is_boolean(&negation.expr)
-        {
-            replacements
-                .push((Span { start: span.start, end: self.span(&negation.expr).start }, ""));
-            return;
+        // `!x` becomes `x`, and not `!!x`.
+        if let Some(negation) = as_negation(condition) {
+            let operator = Span {
+                start: self.span(&negation.operator).start,
+                end: self.span(&negation.expr).start,
+            };
+            return vec![(operator, ""), (branches, "")];
         }
 
-        let Expression::BinaryOp(operation) = without_parentheses(condition) else {
-            replacements.push((start, "!"));
-            return;
-        };
-        match *operation.operator {
-            BinaryOperator::Eq => replacements.push((self.span(&operation.operator), "!=")),
-            BinaryOperator::NotEq => replacements.push((self.span(&operation.operator), "==")),
-            _ if condition.is_parenthesis() => replacements.push((start, "!")),
-            _ => {
-                replacements.push((start, "!("));
-                // The closing parenthesis takes the place of the branches.
-                replacements[0].1 = ")";
-            }
+        if let Expression::BinaryOp(comparison) = without_parentheses(condition)
+            && let Some(opposite) = opposite_operator(comparison)
+        {
+            return vec![(self.span(&comparison.operator), opposite), (branches, "")];
+        }
+
+        let start = Span::at(self.span(condition).start as usize);
+        if condition.is_binary_op() {
+            vec![(start, "!("), (branches, ")")]
+        } else {
+            vec![(start, "!"), (branches, "")]
         }
     }
 
     fn span(&self, node: &impl hcl_edit::Span) -> Span {
         self.tree.span_in_file(exact_span(self.tree, node))
     }
+}
+
+fn as_negation(condition: &Expression) -> Option<&UnaryOp> {
+    without_parentheses(condition)
+        .as_unary_op()
+        .filter(|operation| *operation.operator == UnaryOperator::Not)
+}
+
+/// Returns the operator that gives a comparison the opposite result.
+fn opposite_operator(comparison: &BinaryOp) -> Option<&'static str> {
+    let is_length_and_zero = builtin_call(&comparison.lhs_expr, "length").is_some()
+        && comparison.rhs_expr.as_number().is_some_and(|number| number.as_u64() == Some(0));
+
+    Some(match *comparison.operator {
+        BinaryOperator::Greater if is_length_and_zero => "==",
+        BinaryOperator::Greater => "<=",
+        BinaryOperator::GreaterEq => "<",
+        BinaryOperator::Less => ">=",
+        BinaryOperator::LessEq => ">",
+        BinaryOperator::Eq => "!=",
+        BinaryOperator::NotEq => "==",
+        _ => return None,
+    })
 }

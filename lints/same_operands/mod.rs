@@ -6,7 +6,6 @@
 //! ```
 
 use crate::analysis::DocumentPass;
-use crate::condition::expr::{Expr, Kind};
 use crate::condition::{ConditionText, OPERATORS, Observation, visit_observations};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
@@ -20,7 +19,7 @@ declare_lint! {
     group: Suspicious,
     summary: "operator with the same expression on both sides",
     languages: [All],
-    fix: Either,
+    fix: Unsafe,
     passes: [SourcePass(check_rootform), DocumentPass(check_document)],
 }
 
@@ -54,17 +53,10 @@ fn check(text: ConditionText<'_>, observation: &Observation) -> Option<Diagnosti
             let diagnostic = Diagnostic::new(NAME, repetition.expr.span, message)
                 .related(first.span, "first occurrence");
 
-            // `var.a && var.a` converts a string to a bool, which `var.a` alone does not. And in `!!var.a && var.a`,
-            // only the second operand accepts `null`.
-            let has_plain_value = is_plain_value(first) || is_plain_value(repetition.expr);
-            let safety = if has_plain_value { Safety::Unsafe } else { Safety::Safe };
-            Some(text.with_removal(diagnostic, repetition, "remove the repeated operand", safety))
+            // The copy was probably meant to test something else, and the fix erases the only sign of that.
+            let title = "remove the repeated operand, unless it should test something else";
+            Some(text.with_removal(diagnostic, repetition, title, Safety::Unsafe))
         }
         _ => None,
     }
-}
-
-/// Checks whether an operand is a value such as `var.a`, and not the result of an operator.
-fn is_plain_value(operand: &Expr) -> bool {
-    matches!(operand.bare().kind, Kind::Traversal(_))
 }

@@ -3,6 +3,7 @@
 use super::comments::with_own_comments;
 use super::effects::data_source_has_effect;
 use super::failures::may_fail;
+use crate::db::Files;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
@@ -12,13 +13,14 @@ use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::model::{Declaration, Module, ModuleReferences, Symbol, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::purpose::ModuleExamples;
 use crate::terraform::scripts::{RepositoryScripts, find_copying_script};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
 use std::cell::OnceCell;
+use std::path::Path;
 use std::sync::Arc;
 
 /// Adds a fix to each diagnostic whose definition has no effect, and is not used from outside of the module.
@@ -34,6 +36,8 @@ struct DefinitionRemover<'a> {
     /// The symbols that are defined once, by the file and the span of their header.
     by_header: HashMap<(FileId, Span), &'a Declaration>,
     has_invalid_reference: OnceCell<bool>,
+    /// The modules in the directories below the module.
+    nested_modules: OnceCell<Vec<Arc<Module>>>,
     scripts: OnceCell<Arc<RepositoryScripts>>,
     setters: OnceCell<VariableSetters<'a>>,
     /// A refusal if other repositories may call the module.
@@ -52,6 +56,7 @@ impl<'a> DefinitionRemover<'a> {
             context,
             by_header,
             has_invalid_reference: OnceCell::new(),
+            nested_modules: OnceCell::new(),
             scripts: OnceCell::new(),
             setters: OnceCell::new(),
             publication_check: OnceCell::new(),
@@ -66,6 +71,7 @@ impl<'a> DefinitionRemover<'a> {
         let declaration =
             self.by_header.get(&(file, header)).ok_or(RemovalRefusal::NotSingleDefinition)?;
         let node = context.sources().nodes(declaration).next().ok_or(Refusal::UnreadableCode)?;
+        self.check_unknown_names(&declaration.symbol)?;
         self.check_scripts(declaration)?;
 
         let symbol = &declaration.symbol;
@@ -91,6 +97,38 @@ impl<'a> DefinitionRemover<'a> {
             .has_invalid_reference
             .get_or_init(|| self.context.typing().has_invalid_reference());
         refuse_if(*has_invalid_reference, RemovalRefusal::InvalidReference)
+    }
+
+    /// Refuses if a reference to an unknown name may be meant for a symbol. In the module itself, the reference may have
+    /// any name. A directory below it may have fragments that a build adds to the module.
+    fn check_unknown_names(&self, symbol: &Symbol) -> OrRefusal<()> {
+        let module = self.context.module;
+        let files = self.context.files();
+
+        let mut unknown = self.context.references().undefined_references(module);
+        refuse_if(
+            unknown.any(|(_, reference)| reference.symbol.kind == symbol.kind),
+            RemovalRefusal::InvalidReference,
+        )?;
+
+        for nested in self.nested_modules.get_or_init(|| modules_below(&module.directory, files)) {
+            // Fast path: most modules define the name themselves, or do not mention it.
+            if nested.symbol(&symbol.address).is_some()
+                || !nested.files.iter().any(|file| files.may_contain(&file.path, symbol.name()))
+            {
+                continue;
+            }
+
+            let references = ModuleReferences::of(nested, files);
+            let mut unknown =
+                references.undefined_references(nested).map(|(_, reference)| &reference.symbol);
+            if unknown.any(|unknown| unknown.kind == symbol.kind && unknown.name() == symbol.name())
+            {
+                let directory = files.shown(&nested.directory).display().to_string();
+                return Err(RemovalRefusal::UsedBelow { directory }.into());
+            }
+        }
+        Ok(())
     }
 
     /// Refuses if a script mentions a definition, or copies its file to a place where it may be used.
@@ -129,6 +167,10 @@ impl<'a> DefinitionRemover<'a> {
 
         self.publication_check.get_or_init(|| self.context.refuse_if_published()).clone()
     }
+}
+
+fn modules_below(directory: &Path, files: Files<'_>) -> Vec<Arc<Module>> {
+    files.tree(directory).directories_below(directory).map(|nested| files.get(nested)).collect()
 }
 
 /// Checks whether a single block or attribute defines a symbol, so that one edit removes all of it.

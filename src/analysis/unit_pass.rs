@@ -9,7 +9,7 @@ use crate::languages::Family;
 use crate::languages::literal_json::literal_values;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::types::{Marks, Type, TypeShape};
+use crate::types::{Marks, STANDARD_FUNCTIONS, Type, TypeShape};
 use hcl_edit::expr::Expression;
 use std::cell::RefCell;
 use std::path::Path;
@@ -33,6 +33,11 @@ pub(crate) trait TypedUnit {
     /// Checks whether the expression at a span is not `null` for any known input of the unit.
     fn is_never_null(&self, _file: FileId, _span: Span, _expression: &Expression) -> bool {
         false
+    }
+
+    /// Checks whether the language has a function with this name.
+    fn has_function(&self, name: &str) -> bool {
+        STANDARD_FUNCTIONS.get(name).is_some()
     }
 
     /// Checks whether an address belongs to a resource without `count` and `for_each`, which takes no index.
@@ -84,6 +89,11 @@ impl UnitContext<'_> {
     pub(crate) fn document(&self, file: FileId) -> Document<'_> {
         let file = self.files.iter().find(|member| member.index == file);
         file.expect("only the files of the unit are visited").document
+    }
+
+    /// See [`TypedUnit::has_function`].
+    pub(crate) fn has_function(&self, name: &str) -> bool {
+        self.unit.has_function(name)
     }
 
     /// See [`TypedUnit::is_single_instance`].

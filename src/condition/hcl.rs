@@ -4,7 +4,7 @@
 
 use super::expr::{Expr, Operator};
 use super::lower::{lower, operator_of};
-use super::{Observation, is_independent, review};
+use super::{Observation, is_independent, review_except_null_guards};
 use crate::languages::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
@@ -36,7 +36,7 @@ pub(crate) fn visit_observations(
     document.visit_trees_with(operators, |tree| {
         visit_conditions(tree, &mut |condition, _| {
             if !is_independent(condition) {
-                review(condition).iter().for_each(&mut visit);
+                review_except_null_guards(condition).iter().for_each(&mut visit);
             }
         });
     });

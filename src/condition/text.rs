@@ -8,7 +8,8 @@ use crate::diagnostic::edit::{Fix, Safety};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json::JsonString;
-use crate::text::shorten;
+use crate::text::{shorten, shorten_pair};
+use std::borrow::Cow;
 
 /// The document in which conditions are written.
 #[derive(Clone, Copy)]
@@ -28,15 +29,14 @@ impl<'t> ConditionText<'t> {
 
     /// Returns a part of a condition for a message, with the negation that applies to it.
     pub(crate) fn quote_term(self, term: &Term) -> String {
-        let text = self.quote(term.expr);
-        if !term.negated {
-            return text;
-        }
+        with_negation(term, self.quote(term.expr))
+    }
 
-        match term.expr.kind {
-            Kind::Binary(_) => format!("!({text})"),
-            _ => format!("!{text}"),
-        }
+    /// Like [`Self::quote_term`], for two parts in one message. Long parts keep the place at which they differ.
+    pub(crate) fn quote_pair(self, first: &Term, second: &Term) -> [String; 2] {
+        let source = |term: &Term| unescaped_source(self.document, term.expr.span);
+        let [first_text, second_text] = shorten_pair(&source(first), &source(second));
+        [with_negation(first, first_text), with_negation(second, second_text)]
     }
 
     /// Adds a fix to `diagnostic` that removes an operand with its operator.
@@ -85,11 +85,37 @@ impl<'t> ConditionText<'t> {
 /// Returns the source at `span` for a message: on one line, shortened, and without the escapes of a
 /// JSON string.
 pub fn quote(document: Document<'_>, span: Span) -> String {
+    shorten(&unescaped_source(document, span))
+}
+
+fn unescaped_source(document: Document<'_>, span: Span) -> Cow<'_, str> {
     let text = document.text();
     let source = text.get(span.range()).unwrap_or_default();
     if document.is_json() && source.contains('\\') && span.start > 0 {
         let string = Span { start: span.start - 1, end: span.end + 1 };
-        return shorten(&JsonString { span: string, escaped: true }.value(text));
+        return JsonString { span: string, escaped: true }.value(text);
     }
-    shorten(source)
+    source.into()
+}
+
+/// Adds the negation of a term to its quoted `text`.
+fn with_negation(term: &Term, text: String) -> String {
+    match term.expr.kind {
+        _ if !term.negated => text,
+        Kind::Binary(_) => format!("!({text})"),
+        _ => format!("!{text}"),
+    }
+}
+
+/// The help for a condition with a string that [may spell a reference](may_spell_reference).
+pub(crate) const UNQUOTE_REFERENCE: &str =
+    "if the text is meant as a reference, write it without quotes";
+
+/// Checks whether a string has a word in the form of a reference, as in `"var.stage"` or `"{local.zone}-a"`.
+pub(crate) fn may_spell_reference(text: &str) -> bool {
+    let starts_like_name = |text: &str| text.starts_with(|c: char| c.is_alphabetic() || c == '_');
+
+    text.split(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '.'))
+        .filter_map(|word| word.split_once('.'))
+        .any(|(root, steps)| starts_like_name(root) && starts_like_name(steps))
 }

@@ -137,9 +137,14 @@ impl Files<'_> {
         self.text(path)
     }
 
-    /// Returns the name of the last file among `paths` that has this text.
-    pub(crate) fn name_of_file_with_text(self, paths: &[PathBuf], text: &str) -> Option<String> {
-        let path = paths.iter().rfind(|path| self.text(path).as_deref() == Some(text))?;
+    /// Returns the name of the last file among `paths` whose text `is_wanted` accepts.
+    pub(crate) fn name_of_file_with_text(
+        self,
+        paths: &[PathBuf],
+        is_wanted: &dyn Fn(&str) -> bool,
+    ) -> Option<String> {
+        let text_of = |path: &Path| self.text_up_to(path, FileLookup::MAX_TEXT_SIZE);
+        let path = paths.iter().rfind(|path| text_of(path).is_some_and(|text| is_wanted(&text)))?;
         Some(self.shown_name(path))
     }
 

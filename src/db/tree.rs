@@ -4,7 +4,7 @@ use super::{
     AllEntries, Derived, EntryKind, Files, Listing, ListingEntry, SMALL_FILE, Storage, parent,
 };
 use crate::languages::FileType;
-use crate::path::{by_path, file_name, is_hidden};
+use crate::path::{by_path, file_name, is_hidden, is_within};
 use crate::sort;
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
@@ -62,6 +62,13 @@ impl RepositoryTree {
     /// Returns the value of each directory, in their order.
     pub(crate) fn get_all<T: Derived>(&self, files: Files<'_>) -> Vec<Arc<T>> {
         files.in_parallel(&self.directories, |(directory, _)| files.get(directory))
+    }
+
+    /// Returns the directories inside of `directory`, at any depth.
+    pub(crate) fn directories_below(&self, directory: &Path) -> impl Iterator<Item = &Path> {
+        let first = self.directories.partition_point(|(path, _)| by_path(path, directory).is_le());
+        let paths = self.directories[first..].iter().map(|(path, _)| path.as_path());
+        paths.take_while(move |path| is_within(path, directory))
     }
 
     /// Returns all HCL files.

@@ -161,4 +161,8 @@ impl TypedUnit for LintedUnit<'_> {
     fn type_at(&self, file: FileId, span: Span) -> Option<Type> {
         self.files.get::<UnitAnalysis>(self.path).types.get(file, span)
     }
+
+    fn has_function(&self, name: &str) -> bool {
+        self.tool.functions.get(name).is_some()
+    }
 }

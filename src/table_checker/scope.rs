@@ -3,6 +3,7 @@
 use super::{NameMention, TableChecker, TableItem};
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::types::{
@@ -82,8 +83,22 @@ impl InferenceScope for CheckerScope<'_, '_> {
             Some((path, EntryKind::File)) if request == FileRequest::Template => {
                 FileLookup::Template(files.get(&path), Marks::OF_FILE)
             }
+            Some((path, EntryKind::File)) if request == FileRequest::Text => {
+                if let Some(encoding) = files.other_encoding(&path) {
+                    return FileLookup::NotUtf8(encoding);
+                }
+                let Some(text) = files.text_up_to(&path, FileLookup::MAX_TEXT_SIZE) else {
+                    self.record_omission(UncheckedValues::UnreadableDataFile);
+                    return FileLookup::Unknown;
+                };
+                FileLookup::Text(text, Marks::OF_FILE)
+            }
             Some(_) => FileLookup::Unknown,
         }
+    }
+
+    fn record_omission(&mut self, reason: UncheckedValues) {
+        self.checker.omissions.add(OmissionKind::Values, reason, None);
     }
 
     fn observe(&mut self, span: Span, value: &Type) {

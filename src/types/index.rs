@@ -1,6 +1,5 @@
 //! Inference of indexes, such as `var.zones[0]` and `var.ports["http"]`.
 
-use super::functions::explain_missing_column;
 use super::infer::Inference;
 use super::marks::Marks;
 use super::partial::may_equal;
@@ -70,7 +69,11 @@ impl Inference<'_> {
         {
             return match value.field(name) {
                 Some(element) => element.clone().marked(deferred),
-                None => self.fail(certainty, missing_key(value, key, span)),
+                None => {
+                    let diagnostic =
+                        self.explain_missing_column(missing_key(value, key, span), value, name);
+                    self.fail(certainty, diagnostic)
+                }
             };
         }
 
@@ -121,6 +124,5 @@ fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
     let is_key_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
     let visible_name = if is_key_secret { None } else { key.as_str() };
     let visible_keys = if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
-    let diagnostic = invalid_index::unknown_key(span, visible_name, &visible_keys);
-    explain_missing_column(diagnostic, value, key.as_str().unwrap_or_default())
+    invalid_index::unknown_key(span, visible_name, &visible_keys)
 }

@@ -5,9 +5,12 @@ use super::scope::{InferenceScope, TypeProblem};
 use super::source::{InferredValue, infer_tree};
 use super::value::{CollectionKind, ObjectField, Type};
 use crate::eval::Number;
+use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::json::{self, JsonString, Kind};
 use crate::syntax::template::is_template;
+use foldhash::HashMap;
+use std::mem::discriminant;
 
 /// Maximum nesting depth of JSON values that are visited.
 const MAX_JSON_DEPTH: usize = 64;
@@ -18,10 +21,20 @@ pub(super) fn infer_json(
     text: &str,
     json: &json::Value,
 ) -> InferredValue {
-    let mut inference = JsonInference { scope, text, problems: Vec::new() };
+    let mut inference = JsonInference { scope, text, problems: Vec::new(), conflict: None };
     let value = inference.infer_value(json, 0);
     InferredValue { value, problems: inference.problems }
 }
+
+/// Returns the result of `jsondecode` for a parsed `text`.
+pub(super) fn decode_json_value(text: &str, json: &json::Value) -> Result<Type, ConflictingKey> {
+    let mut inference = JsonInference { scope: None, text, problems: Vec::new(), conflict: None };
+    let value = inference.infer_value(json, 0);
+    inference.conflict.map_or(Ok(value), Err)
+}
+
+/// The span of a key that its object already has, with a value of another type. With equal types, the last value wins.
+pub(super) struct ConflictingKey(pub(super) Span);
 
 /// State of the inference of a JSON value.
 struct JsonInference<'s, 't> {
@@ -29,6 +42,20 @@ struct JsonInference<'s, 't> {
     scope: Option<&'s mut dyn InferenceScope>,
     text: &'t str,
     problems: Vec<TypeProblem>,
+    conflict: Option<ConflictingKey>,
+}
+
+/// Checks whether two decoded values have different types. The keys of an object and the length of an array are a part of
+/// the type.
+fn differ_in_type(a: &Type, b: &Type) -> bool {
+    if a.exceeds_limits() || b.exceeds_limits() {
+        return false;
+    }
+
+    discriminant(a.shape()) != discriminant(b.shape())
+        || a.names() != b.names()
+        || a.parts().count() != b.parts().count()
+        || a.parts().zip(b.parts()).any(|(a, b)| differ_in_type(a, b))
 }
 
 impl JsonInference<'_, '_> {
@@ -66,11 +93,21 @@ impl JsonInference<'_, '_> {
             }
         }
 
-        if fields.len() == properties.len() {
-            Type::object(fields)
-        } else {
-            Type::collection(CollectionKind::Mapping, Type::UNKNOWN)
+        if fields.len() != properties.len() {
+            return Type::collection(CollectionKind::Mapping, Type::UNKNOWN);
         }
+
+        let object = Type::object(fields.iter().cloned());
+        if object.length() != Some(fields.len()) && self.conflict.is_none() {
+            let mut earlier_values = HashMap::default();
+            let position = fields.iter().position(|ObjectField { name, value, .. }| {
+                earlier_values
+                    .insert(name, value)
+                    .is_some_and(|earlier| differ_in_type(earlier, value))
+            });
+            self.conflict = position.map(|position| ConflictingKey(properties[position].name.span));
+        }
+        object
     }
 
     fn infer_string(&mut self, string: JsonString) -> Type {

@@ -138,8 +138,8 @@ pub(crate) trait InferenceScope {
         FileLookup::Unknown
     }
 
-    /// Returns the file that the scope has read `text` from, so that a message can name a file that cannot be decoded.
-    fn file_with_text(&self, _text: &str) -> Option<String> {
+    /// Returns the name of a file that the scope has read and whose text `is_wanted` accepts, for a message.
+    fn name_of_read_file(&self, _is_wanted: &dyn Fn(&str) -> bool) -> Option<String> {
         None
     }
 
@@ -185,7 +185,7 @@ impl InferenceScope for NoScope {
 pub(crate) enum FileRequest {
     /// The file only has to exist.
     Existence,
-    /// The text of a data file.
+    /// The text.
     Text,
     /// The parsed template.
     Template,

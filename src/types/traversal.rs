@@ -9,7 +9,6 @@
 //!
 //! The step `.size` is *inside* the splat `[*]`: it is applied to each disk.
 
-use super::functions::explain_missing_column;
 use super::infer::Inference;
 use super::marks::Marks;
 use super::scope::{Certainty, ResolvedSymbol, StepAccess, TraversalStep, ValueReference};
@@ -208,7 +207,9 @@ impl<'a> Inference<'a> {
             return value.element().marked(late);
         }
 
-        self.fail(Certainty::of(value), missing_attribute(value, name, span))
+        let diagnostic =
+            self.explain_missing_column(missing_attribute(value, name, span), value, name);
+        self.fail(Certainty::of(value), diagnostic)
     }
 }
 
@@ -251,5 +252,5 @@ fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
     let is_secret =
         marks.has(Marks::HIDDEN) || (marks.has(Marks::CONFIDENTIAL) && value.is_present());
     let names = if is_secret { Vec::new() } else { value.names() };
-    explain_missing_column(unknown_attribute::missing_in_object(span, name, &names), value, name)
+    unknown_attribute::missing_in_object(span, name, &names)
 }

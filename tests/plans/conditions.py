@@ -20,6 +20,7 @@ LINTS = [
     "constant-conditional",
     "contradictory-comparisons",
     "double-negation",
+    "interpolation-only",
     "redundant-comparison",
     "redundant-conditional",
     "same-operands",
@@ -102,6 +103,14 @@ class Condition:
         self.chains[chain] = operator
         return chain
 
+    def guarded_twice(self) -> str:
+        """Returns a condition with a needless test for `null`."""
+        subject = self.subject()
+        inner = f"{subject} == null || {self.test()}"
+        outer = f"{subject} != null && ({inner})"
+        self.chains |= {inner: "||", outer: "&&"}
+        return outer
+
     def expression(self) -> str:
         choose = self.generator.choice
         condition = choose([self.test, self.chain])()
@@ -119,6 +128,12 @@ class Condition:
             f'"a %{{{strip} if {constant} {strip}}} b %{{ else }} ${{{self.subject()}}}%{{ endif {strip}}} "': 1,
             f"[for name in [1, 2] : name if {choose([constant, condition])}]": 1,
             f"can({condition})": 2,
+            f"can({choose(['alltrue', 'anytrue'])}([{condition}, {self.test()}]))": 1,
+            f'can(regexall("^a$", {self.subject()}))': 1,
+            f"{choose(['', '!', '!!'])}{self.subject()} ? false : true": 1,
+            f"length({self.subject()}) > 0 ? false : true": 1,
+            f'{{ for name in [{self.subject()}] : "${{name}}" => 1 }}': 1,
+            self.guarded_twice(): 1,
         }
         return self.generator.choices(list(forms), list(forms.values()))[0]
 
@@ -186,9 +201,17 @@ def claim_of(diagnostic: Diagnostic, condition: Condition, expression: str) -> s
 
     if always := re.search(r"always (true|false)", message):
         return f"({code}) == {always.group(1)}"
+    # These calls can fail. The diagnostic only says that `can` accepts the values for which the test is false.
+    if code.startswith("can(regexall("):
+        return f"length{code.removeprefix('can')} > 0 || {code}"
+    if message.startswith("`can`") and "in place of" in diagnostic["help"]:
+        return f"{code.removeprefix('can')} || {code}"
     if message.startswith("`can`"):
         null_tests = [f"{variable} == null" for variable in re.findall(r"var\.\w+", code)]
         return " || ".join([*null_tests, code])
+    # One of the two may be an alternative in a condition that can still be true, unless it is a test for `null`.
+    if (pair := re.fullmatch("`(.*)` and `(.*)` are never true together", message)) and "null" not in code:
+        return f"!(({pair.group(1)}) && ({pair.group(2)}))"
     if "never true" in message:
         other_parts = [columns(related["span"]) for related in diagnostic["related"]]
         chain = enclosing_chain(condition, expression, [part, *other_parts])
@@ -207,10 +230,10 @@ def claim_of(diagnostic: Diagnostic, condition: Condition, expression: str) -> s
     for edit in sorted(diagnostic["fix"]["edits"], key=lambda edit: edit["start"], reverse=True):
         fixed = fixed[: edit["start"] - expression_offset] + edit["text"] + fixed[edit["end"] - expression_offset :]
 
-    # An unsafe fix may remove a failure, which `can` would show, or the conversion of `"true"` to a bool.
+    # An unsafe fix may remove a failure, which `can` would show, or the conversion of `"true"` or `null` to a bool.
     if expression.startswith("can("):
         expression, fixed = expression.removeprefix("can"), fixed.removeprefix("can")
-    return f"({expression}) == ({fixed}) || jsonencode({expression}) == ({fixed})"
+    return f"({expression}) == ({fixed}) || jsonencode({expression}) == ({fixed}) || ({fixed}) == null"
 
 
 def compare(program: Path, conditions: list[Condition], counts: Counter[str]) -> list[str]:

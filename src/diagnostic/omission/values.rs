@@ -45,7 +45,9 @@ pub(crate) enum UncheckedValues {
     InvalidJson,
     #[error("a CSV file has syntax that `rf` cannot decode")]
     UnsupportedCsv,
-    #[error("a YAML file has syntax that `rf` cannot decode")]
+    #[error(
+        "a YAML file has syntax that `rf` cannot decode, such as a list after `<<`, which Terraform rejects"
+    )]
     UnsupportedYaml,
     #[error("`fileset` meets a symlink, or too many files")]
     IncompleteFileset,

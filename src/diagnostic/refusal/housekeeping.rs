@@ -8,6 +8,8 @@ use thiserror::Error;
 pub(crate) enum RemovalRefusal {
     #[error("an invalid reference may mean it")]
     InvalidReference,
+    #[error("a reference in `{directory}` may mean it")]
+    UsedBelow { directory: String },
     #[error("it has several definitions, or is in a test")]
     NotSingleDefinition,
     #[error("a script or a template mentions it")]

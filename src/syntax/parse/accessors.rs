@@ -3,7 +3,7 @@
 use crate::span::Span;
 use crate::syntax::reach::visit_parts;
 use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, ObjectKey, TraversalOperator};
+use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::template::Element;
 
 /// Removes the parentheses and the wrappers `"${…}"` around a whole expression.
@@ -41,6 +41,16 @@ pub(crate) fn key_name(key: &ObjectKey) -> Option<&str> {
         ObjectKey::Ident(name) => Some(name.as_str()),
         ObjectKey::Expression(key) => unwrapped(key).as_str(),
     }
+}
+
+/// Returns the name of the function that a call runs, unless it has a namespace, as in `provider::aws::arn_parse`.
+pub(crate) fn builtin_name(call: &FuncCall) -> Option<&str> {
+    if call.name.is_namespaced() { None } else { Some(call.name.name.as_str()) }
+}
+
+/// Returns the call if `expr` is a call of the built-in function `name`.
+pub(crate) fn builtin_call<'e>(expr: &'e Expression, name: &str) -> Option<&'e FuncCall> {
+    expr.as_func_call().filter(|call| builtin_name(call) == Some(name))
 }
 
 /// Checks whether `expr` contains a call of a built-in function whose name `is_wanted`.

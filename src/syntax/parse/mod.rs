@@ -13,7 +13,9 @@ mod limits;
 mod simplify;
 
 pub use accessors::unwrapped;
-pub(crate) use accessors::{calls_any, key_name, keys, step_name, without_parentheses};
+pub(crate) use accessors::{
+    builtin_call, calls_any, key_name, keys, step_name, without_parentheses,
+};
 
 use hcl_edit::expr::Expression;
 use hcl_edit::parser::{self, parse_expr};

@@ -15,6 +15,7 @@ use crate::syntax::document::Node;
 use crate::terraform::typing::context::{Occasions, ValueContext};
 use crate::terraform::typing::walk::{ModuleWalk, WalkEvent};
 use crate::types::{Certainty, Marks, Type, TypeProblem};
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -27,8 +28,8 @@ pub(super) struct Focus {
     pub(super) has_secret: bool,
     /// The values in the current instance, if a lint may ask for them.
     observed_values: Option<ObservedValues>,
-    /// The data files and templates that were read, each with the declaration that reads it.
-    pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
+    /// The data files and templates that the module has read so far, each with the declaration that reads it.
+    pub(super) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     /// Whether each item is evaluated in each instance.
     pub(super) covers_all_items: bool,
     /// See [`Scenario::callers`].
@@ -90,10 +91,16 @@ impl ModuleWalk for Focus {
     fn on_event(&mut self, event: WalkEvent<'_>) {
         match event {
             WalkEvent::Secret => self.has_secret = true,
-            WalkEvent::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
+            WalkEvent::ReadFile(reader, path) => {
+                _ = self.read_files.insert((reader, path.to_owned()))
+            }
             WalkEvent::ReplacedFile(_) => self.depends_on_callers = true,
             _ => {}
         }
+    }
+
+    fn read_files(&self) -> Vec<PathBuf> {
+        self.read_files.iter().map(|(_, path)| path.clone()).collect()
     }
 
     /// Only an item that refers to a refined declaration or to an iterator can have a new value.

@@ -288,12 +288,14 @@ impl<'m> Planner<'m> {
         if records_values {
             focus.observe_values();
         }
+        focus.read_files = mem::take(&mut self.results.read_files);
         let mut visit = DeclarationVisit::new(declaration, scenario, focus);
 
         if let Some(lints) = &mut self.custom_lints {
             lints.decisions.restart(id);
         }
         let instances = self.update_value(&mut visit);
+        self.results.read_files.append(&mut visit.focus.read_files);
 
         // The mistakes in a child module are found in its own scenarios.
         if self.purpose == EvaluationPurpose::Outputs {
@@ -301,7 +303,6 @@ impl<'m> Planner<'m> {
         }
 
         self.report_problems(&mut visit);
-        self.results.read_files.extend(visit.focus.read_files.drain(..));
         if records_values {
             self.record_values(&visit, instances);
         }

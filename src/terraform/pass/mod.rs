@@ -32,6 +32,8 @@ use crate::lint_files::migrations::Migration;
 use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::syntax::parse::builtin_call;
+use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::GuardContext;
 use crate::terraform::model::ModuleFile;
 use crate::terraform::tool::Toolchain;
@@ -165,6 +167,27 @@ impl<'a> ModuleContext<'a> {
     /// Returns an argument of a declaration, after override files are applied.
     pub(crate) fn argument(&self, declaration: &Declaration, name: &str) -> Option<Node<'a>> {
         self.sources().argument(declaration, name)
+    }
+
+    /// Calls `visit` with the place of the first argument of each call of a `function` in the configuration.
+    pub(crate) fn visit_first_arguments(
+        &self,
+        function: &str,
+        visit: &mut dyn FnMut(FileId, Span),
+    ) {
+        for (file, _) in self.module.configuration_files() {
+            let Some(document) = self.sources().valid_document(file) else { continue };
+
+            document.visit_trees_with(&[function], |tree| {
+                visit_parts(tree.expression(), &mut |part, _| {
+                    if let Some(argument) =
+                        builtin_call(part, function).and_then(|call| call.args.get(0))
+                    {
+                        visit(file, tree.span_of(argument));
+                    }
+                });
+            });
+        }
     }
 
     /// Returns the places at which the value of an attribute is written. May search the repository.

@@ -14,7 +14,7 @@ use crate::terraform::model::{Module, ModuleSources, SymbolKind, callers, reacha
 use crate::terraform::overlay::{Replacement, Replacements};
 use crate::terraform::test_run::TestRun;
 use crate::types::partial::ROOT_GAP;
-use crate::types::{FileLookup, FileRequest, Marks, Type};
+use crate::types::{FileLookup, FileRequest, Marks, Type, is_data_file};
 use serde::de::IgnoredAny;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -145,11 +145,14 @@ fn classify_absent_file(
 /// Reads a data file. Records an omission if its content cannot be checked.
 fn read_text(evaluator: &mut BlockEvaluator<'_>, path: &Path) -> Option<Arc<str>> {
     let files = evaluator.facts.files;
-    let max_size =
-        if is_only_passed_on(evaluator) { MAX_PASSED_SIZE } else { FileLookup::MAX_TEXT_SIZE };
+    let is_passed_on = is_only_passed_on(evaluator);
+    let max_size = if is_passed_on { MAX_PASSED_SIZE } else { FileLookup::MAX_TEXT_SIZE };
 
     let Some(text) = files.text_up_to(path, max_size) else {
-        evaluator.omit(UncheckedValues::UnreadableDataFile);
+        // Nothing would be checked in a long script that is only passed on.
+        if !is_passed_on || is_data_file(&path.to_string_lossy()) {
+            evaluator.omit(UncheckedValues::UnreadableDataFile);
+        }
         return None;
     };
     if files.get::<JsonValidity>(path).is_broken {

@@ -81,6 +81,10 @@ impl ModuleWalk for RecordingWalk<'_> {
         self.records.types.record(file, span, value);
     }
 
+    fn read_files(&self) -> Vec<PathBuf> {
+        self.records.read_files.iter().map(|(_, path)| path.clone()).collect()
+    }
+
     fn on_event(&mut self, event: WalkEvent<'_>) {
         let Self { facts, records, forwards } = self;
         match event {

@@ -86,8 +86,11 @@ impl InferenceScope for BlockEvaluator<'_> {
         file
     }
 
-    fn file_with_text(&self, text: &str) -> Option<String> {
-        self.facts.files.name_of_file_with_text(&self.read_data_files, text)
+    fn name_of_read_file(&self, is_wanted: &dyn Fn(&str) -> bool) -> Option<String> {
+        let files = self.facts.files;
+        files
+            .name_of_file_with_text(&self.read_data_files, is_wanted)
+            .or_else(|| files.name_of_file_with_text(&self.walk.read_files(), is_wanted))
     }
 
     fn record_omission(&mut self, reason: UncheckedValues) {

@@ -26,6 +26,11 @@ pub(crate) trait ModuleWalk {
     /// Receives all other events of the evaluation.
     fn on_event(&mut self, event: WalkEvent<'_>);
 
+    /// Returns the files that the declarations have read so far, so that a message can name one of them.
+    fn read_files(&self) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
     /// Checks whether an argument or a nested block has to be evaluated.
     fn needs_item(&self, _item: Node<'_>, _context: &ValueContext) -> bool {
         true

@@ -215,9 +215,9 @@ impl InferenceScope for ConfigScope<'_, '_> {
         self.look_up_file(path, request).unwrap_or(FileLookup::Unknown)
     }
 
-    fn file_with_text(&self, text: &str) -> Option<String> {
+    fn name_of_read_file(&self, is_wanted: &dyn Fn(&str) -> bool) -> Option<String> {
         let UnitConfig { evaluator, files, .. } = self.config;
-        files.name_of_file_with_text(&evaluator.text_files.borrow(), text)
+        files.name_of_file_with_text(&evaluator.text_files.borrow(), is_wanted)
     }
 
     fn record_omission(&mut self, reason: UncheckedValues) {

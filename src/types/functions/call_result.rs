@@ -123,7 +123,8 @@ impl Inference<'_> {
         if !argument.marks().has(Marks::FROM_FILE) {
             return None;
         }
-        self.scope.file_with_text(argument.as_str()?)
+        let content = argument.as_str()?;
+        self.scope.name_of_read_file(&|text| text == content)
     }
 }
 

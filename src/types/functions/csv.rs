@@ -2,6 +2,8 @@
 
 use super::rule::{RuleResult, invalid_value, list_of};
 use crate::diagnostic::Diagnostic;
+use crate::types::Marks;
+use crate::types::infer::Inference;
 use crate::types::value::{ObjectField, Type};
 use csv::{ReaderBuilder, StringRecord};
 
@@ -73,17 +75,63 @@ fn has_stray_quote(text: &str) -> bool {
     })
 }
 
-/// Explains why a row from `csvdecode` lacks the column `name`, if the cause is a byte order mark.
-pub(in crate::types) fn explain_missing_column(
-    diagnostic: Diagnostic,
-    row: &Type,
-    name: &str,
-) -> Diagnostic {
-    if row.field(&format!("\u{feff}{name}")).is_none() {
-        return diagnostic;
-    }
+impl Inference<'_> {
+    /// Adds the file and the likely cause to a diagnostic, if `row` comes from `csvdecode` and lacks the column `name`.
+    pub(in crate::types) fn explain_missing_column(
+        &self,
+        diagnostic: Diagnostic,
+        row: &Type,
+        name: &str,
+    ) -> Diagnostic {
+        let is_from_file = row.marks().has(Marks::FROM_FILE);
+        if !is_from_file && row.field(&format!("\u{feff}{name}")).is_none() {
+            return diagnostic;
+        }
 
-    Diagnostic { fix: None, ..diagnostic }
-        .label("a byte order mark is a part of the first column name")
-        .help("save the CSV file as UTF-8 without a byte order mark")
+        let columns = row.names();
+        let file = self.scope.name_of_read_file(&|text| has_header(text, &columns));
+        let subject = file.as_ref().map_or("the file".to_owned(), |file| format!("`{file}`"));
+
+        let help = match columns.iter().find_map(|column| explain_mismatch(column, name)) {
+            Some(cause) => format!("{subject} {cause}"),
+            None if file.is_some() => format!("the first line of {subject} has no such column"),
+            None => return diagnostic,
+        };
+        Diagnostic { fix: None, ..diagnostic }.help(help)
+    }
+}
+
+/// Checks whether the first line of a text has exactly these `columns`.
+fn has_header(text: &str, columns: &[&str]) -> bool {
+    // Most files are ruled out without decoding them.
+    let header = text.lines().find(|line| !line.is_empty()).unwrap_or_default();
+    if columns.is_empty() || !columns.iter().all(|column| header.contains(column)) {
+        return false;
+    }
+    matches!(decode(header), Ok(Some(rows)) if rows.element().names() == columns)
+}
+
+/// Says what is wrong with a file if its `column` is meant to be `name`. The text follows the name of the file, and
+/// does not quote its content.
+fn explain_mismatch(column: &str, name: &str) -> Option<&'static str> {
+    let is_name =
+        |text: &str| text.trim_start_matches('\u{feff}').trim().eq_ignore_ascii_case(name);
+    let is_among =
+        |separator: char| column.contains(separator) && column.split(separator).any(is_name);
+
+    if is_among(';') {
+        Some("separates its columns with semicolons, but `csvdecode` needs commas")
+    } else if is_among('\t') {
+        Some("separates its columns with tabs, but `csvdecode` needs commas")
+    } else if !is_name(column) {
+        None
+    } else if column.starts_with('\u{feff}') {
+        Some(
+            "has a byte order mark in its first column name; save it as UTF-8 without a byte order mark",
+        )
+    } else if column.trim() != column {
+        Some("has spaces around this name")
+    } else {
+        Some("has this name in another letter case")
+    }
 }

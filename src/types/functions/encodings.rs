@@ -5,7 +5,7 @@ use super::yaml::YamlRefusal;
 use super::{csv, encode_json, yaml, yaml_writer};
 use crate::syntax::json;
 use crate::syntax::recent::RecentCache;
-use crate::types::json::infer_json;
+use crate::types::json::{ConflictingKey, decode_json_value};
 use crate::types::value::Type;
 use base64::Engine;
 use base64::engine::general_purpose::{GeneralPurpose, PAD};
@@ -57,12 +57,28 @@ fn decode_json(text: &str) -> RuleResult {
         return invalid_value(0, "expected JSON without a byte order mark");
     }
 
-    match json::parse(text) {
-        Ok(document) => Ok(Some(infer_json(None, text, &document.value).value)),
+    let line_of = |offset: u32| text[..offset as usize].matches('\n').count() + 1;
+    let document = match json::parse(text) {
+        Ok(document) => document,
         Err(errors) => {
-            let offset = errors.first().map_or(0, |error| error.span.start as usize);
-            let line = text[..offset].matches('\n').count() + 1;
-            invalid_value(0, &format!("expected valid JSON, found a syntax error in line {line}"))
+            let line = errors.first().map_or(1, |error| line_of(error.span.start));
+            return invalid_value(
+                0,
+                &format!("expected valid JSON, found a syntax error in line {line}"),
+            );
+        }
+    };
+
+    match decode_json_value(text, &document.value) {
+        Ok(value) => Ok(Some(value)),
+        Err(ConflictingKey(key)) => {
+            let line = line_of(key.start);
+            invalid_value(
+                0,
+                &format!(
+                    "the key in line {line} repeats an earlier key whose value has another type"
+                ),
+            )
         }
     }
 }

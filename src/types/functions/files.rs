@@ -2,8 +2,8 @@
 //!
 //! The content of a file never appears in a message.
 //!
-//! Lints read as little as they can: the text of a data file such as `file("users.json")`, and the template of
-//! `templatefile`. Any other file only has to exist. If a user asks for a value, as with `rf eval`, all files are read.
+//! Lints read the files of `file` and `templatefile`. The file of a function such as `filemd5` only has to exist. If a
+//! user asks for a value, as with `rf eval`, all files are read.
 
 use super::FunctionSignature;
 use super::hashes::digest;
@@ -17,7 +17,7 @@ use crate::types::value::Type;
 use hcl_edit::expr::FuncCall;
 use std::sync::Arc;
 
-/// Suffixes of the files whose text is read as a known value.
+/// Suffixes of data files, which people write and commit. A build may create any other file.
 const DATA_SUFFIXES: [&str; 4] = [".csv", ".json", ".yaml", ".yml"];
 
 /// Extensions of keys and certificates. Each user has their own, so they are not expected in the repository.
@@ -109,7 +109,7 @@ impl Inference<'_> {
         path: &Type,
     ) -> Option<Type> {
         let name = file_name(path)?;
-        let request = self.request_for(reader, name);
+        let request = self.request_for(reader);
 
         match self.scope.file(path, request) {
             FileLookup::Unknown => None,
@@ -150,10 +150,10 @@ impl Inference<'_> {
         }
     }
 
-    /// Returns the form in which the file `name` is needed.
-    fn request_for(&self, reader: FileReader<'_>, name: &str) -> FileRequest {
+    /// Returns the form in which a file is needed.
+    fn request_for(&self, reader: FileReader<'_>) -> FileRequest {
         match reader {
-            FileReader::Text if is_data_file(name) => FileRequest::Text,
+            FileReader::Text => FileRequest::Text,
             FileReader::Template { .. } if self.work.has_fuel() => FileRequest::Template,
             _ if self.answering.is_some() => FileRequest::Text,
             _ => FileRequest::Existence,
@@ -194,6 +194,6 @@ pub(super) fn display_name(path: &Type) -> &str {
     }
 }
 
-fn is_data_file(path: &str) -> bool {
+pub(crate) fn is_data_file(path: &str) -> bool {
     DATA_SUFFIXES.iter().any(|suffix| path.ends_with(suffix))
 }

@@ -43,13 +43,13 @@ mod yaml;
 mod yaml_mistakes;
 mod yaml_writer;
 
-pub(super) use csv::explain_missing_column;
+pub(crate) use files::is_data_file;
 pub(crate) use json_writer::encode_json;
 pub(crate) use network::IpNetwork;
 pub(crate) use property::FunctionProperty;
 pub(crate) use signature::FunctionSignature;
 pub(crate) use templates::{TemplateSpans, check_template_file};
-pub(crate) use yaml::decode as decode_yaml;
+pub(crate) use yaml::{decode as decode_yaml, lines_of_plain_scalars};
 
 use foldhash::HashMap;
 use std::sync::LazyLock;

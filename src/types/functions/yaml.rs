@@ -40,6 +40,15 @@ pub(crate) fn decode(text: &str) -> Result<Type, YamlRefusal> {
     }
 }
 
+/// Returns the lines of the keys and values without quotes or a tag that `is_wanted` accepts, up to the first syntax error.
+pub(crate) fn lines_of_plain_scalars(text: &str, is_wanted: fn(&str) -> bool) -> Vec<usize> {
+    Parser::new_from_str(text.trim_start_matches('\u{feff}'))
+        .map_while(Result::ok)
+        .filter(|(event, _)| matches!(event, Event::Scalar(scalar, ScalarStyle::Plain, _, None) if is_wanted(scalar)))
+        .map(|(_, span)| span.start.line())
+        .collect()
+}
+
 /// The reason why a text is not decoded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum YamlRefusal {
@@ -168,6 +177,12 @@ impl<'t> YamlDecoder<'t> {
         let mut keys = mapping.parts.iter().step_by(2);
         if keys.any(|key| key.is_null() || key.is_keyed() || key.is_sequence()) {
             return Err(YamlMistake::InvalidKey { line: mapping.line }.into());
+        }
+
+        // OpenTofu 1.12 merges each mapping of `<<: [*a, *b]`, while Terraform 1.15 rejects the list.
+        let (entries, _) = mapping.parts.as_chunks();
+        if entries.iter().any(|[key, value]| key.as_str() == Some(MERGE_KEY) && !value.is_keyed()) {
+            return Err(YamlRefusal::Unsupported);
         }
 
         let entry_count = count_entries(&mapping.parts);

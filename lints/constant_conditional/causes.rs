@@ -1,0 +1,59 @@
+//! Why a condition is constant. If another mistake is the cause, a fix would remove the code that has to be corrected.
+
+use crate::condition::{UNQUOTE_REFERENCE, may_spell_reference};
+use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_parts;
+use hcl_edit::expr::{BinaryOperator, Expression};
+use std::mem::discriminant;
+
+/// The reason why a condition is constant, from the least to the most likely mistake.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum ConstantCause {
+    /// `true` or `1 == 1`
+    Deliberate,
+    /// `"stage" == "live"`, where one string may stand for a variable.
+    DifferentStrings,
+    /// `1 == "1"`
+    DifferentTypes,
+    /// `"var.stage" == "live"`
+    QuotedReference,
+}
+
+impl ConstantCause {
+    pub(super) fn of(condition: &Expression) -> Self {
+        let mut cause = Self::Deliberate;
+        visit_parts(condition, &mut |part, _| cause = cause.max(Self::of_part(part)));
+        cause
+    }
+
+    fn of_part(part: &Expression) -> Self {
+        if part.as_str().is_some_and(may_spell_reference) {
+            return Self::QuotedReference;
+        }
+
+        let Some(operation) = part.as_binary_op() else { return Self::Deliberate };
+        let [left, right] = [&operation.lhs_expr, &operation.rhs_expr].map(unwrapped);
+        let is_literal =
+            |operand: &Expression| operand.is_str() || operand.is_number() || operand.is_bool();
+        let is_equality = matches!(*operation.operator, BinaryOperator::Eq | BinaryOperator::NotEq);
+
+        if !is_equality || !is_literal(left) || !is_literal(right) {
+            Self::Deliberate
+        } else if discriminant(left) != discriminant(right) {
+            Self::DifferentTypes
+        } else if left.as_str() != right.as_str() {
+            Self::DifferentStrings
+        } else {
+            Self::Deliberate
+        }
+    }
+
+    /// Returns the help that takes the place of a fix, if the cause is a mistake of its own.
+    pub(super) const fn correction(self) -> Option<&'static str> {
+        match self {
+            Self::Deliberate | Self::DifferentStrings => None,
+            Self::DifferentTypes => Some("give both sides of the comparison the same type"),
+            Self::QuotedReference => Some(UNQUOTE_REFERENCE),
+        }
+    }
+}

@@ -35,10 +35,10 @@ impl ConfigDecoder<'_> {
                 "canonical-json" => table.canonical_json = self.boolean(name, value),
                 "terraform-order" => table.terraform_order = self.boolean(name, value),
                 "sort-blocks" => {
-                    table.sort_blocks = Some(self.block_types(name, value, &SORTABLE_BLOCKS))
+                    table.sort_blocks = Some(self.block_types(name, value, &SORTABLE_BLOCKS));
                 }
                 "sort-attributes" => {
-                    table.sort_attributes = Some(self.block_types(name, value, &SORTABLE_BODIES))
+                    table.sort_attributes = Some(self.block_types(name, value, &SORTABLE_BODIES));
                 }
                 _ => self.report_unknown_key(key, place, &KEYS),
             }

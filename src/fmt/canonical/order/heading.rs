@@ -81,6 +81,9 @@ pub(super) fn find_heading(
                 follows_directive = true;
                 is_open = false;
             }
+            CommentRole::Text if block > 0 && is_framed_sentence(doc, comment, first_comment) => {
+                return Some(ItemHeading::Inseparable);
+            }
             CommentRole::Title | CommentRole::Text if is_open => last_comment = Some(comment),
             CommentRole::Title => {
                 // In the middle of a longer comment, the title may be a part of the text about the block.
@@ -91,8 +94,7 @@ pub(super) fn find_heading(
                 last_comment = Some(comment);
             }
             CommentRole::Text
-                if Some(comment) == only_comment
-                    && may_be_title(doc.tokens[comment].text(doc.text)) =>
+                if Some(comment) == only_comment && may_be_title(doc, comment, block) =>
             {
                 return Some(ItemHeading::Inseparable);
             }
@@ -210,15 +212,15 @@ fn is_title(comment: &str) -> bool {
     let signs_before = content.chars().take_while(|c| is_sign(*c)).count();
     let signs_after = content.chars().rev().take_while(|c| is_sign(*c)).count();
 
-    // Some authors start the description of each block with `##` or `# --`. A title is not a sentence.
-    let has_hash_signs = comment.starts_with("##") && !comment.ends_with('.');
+    // Some authors start the description of each block with `##` or `# --`.
+    let has_hash_signs = comment.starts_with("##")
+        && words_of_title(comment)
+            .is_some_and(|words| comment.starts_with("###") || starts_with_capital(&words));
     has_hash_signs || signs_before >= 3 || (signs_before >= 2 && signs_after >= 2)
 }
 
-/// Checks for a comment such as `# NETWORK` or `# Optional inputs`, which may be about a section or about one block.
-fn may_be_title(comment: &str) -> bool {
-    const MAX_WORDS: usize = 4;
-    const NOTES: [&str; 7] = ["DEPRECATED", "FIXME", "HACK", "NOTE", "TODO", "WARNING", "XXX"];
+/// Checks for a `comment` such as `# NETWORK` or `# Optional inputs`, which may be about a section or about one `item`.
+fn may_be_title(doc: &TokenDocument, comment: usize, item: usize) -> bool {
     const LAST_WORDS: [&str; 8] = [
         "inputs",
         "optional",
@@ -230,14 +232,44 @@ fn may_be_title(comment: &str) -> bool {
         "vars",
     ];
 
-    let words: Vec<&str> =
-        comment.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let (Some(first), Some(last)) = (words.first(), words.last()) else { return false };
-    if words.len() > MAX_WORDS || NOTES.contains(first) || comment.trim_end().ends_with('.') {
-        return false;
+    let text = doc.tokens[comment].text(doc.text);
+    let Some(words) = words_of_title(text) else { return text.starts_with("###") };
+    let is_in_capitals = text.contains(char::is_uppercase) && !text.contains(char::is_lowercase);
+    let names_a_group =
+        words.last().is_some_and(|last| LAST_WORDS.contains(&&*last.to_lowercase()));
+    if text.starts_with("##") || is_in_capitals || names_a_group {
+        return true;
     }
 
-    let is_in_capitals =
-        comment.contains(char::is_uppercase) && !comment.contains(char::is_lowercase);
-    is_in_capitals || LAST_WORDS.iter().any(|word| last.eq_ignore_ascii_case(word))
+    // `# Network` says nothing about `variable "cidr"` in particular.
+    let header = &doc.text[doc.outline.item(item).header(doc.tokens).range()];
+    doc.is_block(item)
+        && words.len() <= 2
+        && starts_with_capital(&words)
+        && words.iter().all(|word| !header.contains(&word.to_lowercase()))
+}
+
+/// Returns the words of a comment that is short enough for a title, and is neither a sentence nor a note.
+fn words_of_title(comment: &str) -> Option<Vec<&str>> {
+    const MAX_WORDS: usize = 4;
+    const NOTES: [&str; 7] = ["DEPRECATED", "FIXME", "HACK", "NOTE", "TODO", "WARNING", "XXX"];
+
+    let words: Vec<&str> =
+        comment.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let is_note = NOTES.contains(&&*words.first()?.to_uppercase());
+    (words.len() <= MAX_WORDS && !is_note && !is_sentence(comment)).then_some(words)
+}
+
+fn starts_with_capital(words: &[&str]) -> bool {
+    words.first().is_some_and(|first| first.starts_with(char::is_uppercase))
+}
+
+fn is_sentence(comment: &str) -> bool {
+    comment.trim_end().ends_with('.')
+}
+
+/// Checks for a sentence below an empty `#`. Some authors frame the description of one block in that way.
+fn is_framed_sentence(doc: &TokenDocument, comment: usize, first_comment: usize) -> bool {
+    let [frame, text] = [first_comment, comment].map(|token| doc.tokens[token].text(doc.text));
+    comment == first_comment + 1 && frame.trim_end() == "#" && is_sentence(text)
 }

@@ -14,7 +14,9 @@ use crate::condition::{Observation, Term, is_boolean, is_independent, review, vi
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use crate::syntax::parse::{builtin_call, unwrapped};
+use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::parse::{builtin_call, builtin_name, unwrapped};
+use crate::syntax::pattern;
 use crate::syntax::reach::visit_parts;
 use crate::types::{FailureSearch, STANDARD_FUNCTIONS, UnknownTypes};
 use hcl_edit::expr::Expression;
@@ -126,15 +128,47 @@ fn check_can(test: &Expression, span: Span, search: &FailureSearch<'_>) -> Optio
     }
 
     // The elements may fail, so `can` has an effect. But the only purpose of these functions is their result.
-    if ["alltrue", "anytrue"].iter().any(|name| builtin_call(test, name).is_some()) {
+    if ["alltrue", "anytrue"].iter().any(|name| builtin_call(test, name).is_some())
+        && !tests_by_failing(test)
+        && !is_repeated(test, search.tree)
+    {
         return Some(diagnostic().help("write `try(…, false)` in place of `can(…)`"));
     }
 
     // If the pattern is an input, `can` tests whether the pattern is valid.
     let pattern = builtin_call(test, "regexall")?.args.get(0)?;
-    if !(search.type_at)(search.tree.span_of(pattern)).is_constant() {
+    let pattern = (search.type_at)(search.tree.span_of(pattern));
+    if pattern.as_str().is_none_or(|source| pattern::groups(source).is_err())
+        || is_repeated(test, search.tree)
+    {
         return None;
     }
     let help = "use `regex`, which fails without a match, or write `length(regexall(…)) > 0`";
     Some(diagnostic().label("this is true even if the pattern does not match").help(help))
+}
+
+/// Checks whether the same code as in `test` is written elsewhere in its tree. `can(test) && test` uses the result.
+fn is_repeated(test: &Expression, tree: &ValueTree<'_>) -> bool {
+    let Some(function) = test.as_func_call().and_then(builtin_name) else { return false };
+    let fingerprint = |part: &Expression| Fingerprint::exact(part, tree.source());
+
+    let mut count = 0;
+    visit_parts(tree.expression(), &mut |part, _| {
+        count += usize::from(
+            builtin_call(part, function).is_some() && fingerprint(part) == fingerprint(test),
+        );
+    });
+    count > 1
+}
+
+/// Checks for a test such as `regex("^a", name) != ""`, which rejects a value by failing.
+fn tests_by_failing(test: &Expression) -> bool {
+    const PARSERS: [&str; 5] = ["cidrhost", "cidrnetmask", "cidrsubnet", "index", "regex"];
+
+    let mut has_parser = false;
+    visit_parts(test, &mut |part, reach| {
+        has_parser |=
+            !reach.is_caught && PARSERS.iter().any(|name| builtin_call(part, name).is_some());
+    });
+    has_parser
 }

@@ -166,11 +166,15 @@ impl<'a> RepeatedCondition<'a> {
 
         // `!x` becomes `x`, and not `!!x`.
         if let Some(negation) = as_negation(condition) {
-            let operator = Span {
-                start: self.span(&negation.operator).start,
-                end: self.span(&negation.expr).start,
-            };
-            return vec![(operator, ""), (branches, "")];
+            // Parentheses are only needed to continue on the next line.
+            let is_on_one_line =
+                !self.tree.source()[exact_span(self.tree, condition).range()].contains('\n');
+            if is_on_one_line {
+                let kept = self.span(without_parentheses(&negation.expr));
+                let before = Span { start: self.span(condition).start, end: kept.start };
+                return vec![(before, ""), (Span { start: kept.end, end: branches.end }, "")];
+            }
+            return vec![(self.span(&negation.operator), ""), (branches, "")];
         }
 
         if let Expression::BinaryOp(comparison) = without_parentheses(condition)

@@ -9,6 +9,8 @@ mod rootform;
 mod spelling;
 mod terraform;
 
+pub(super) use spelling::spelled_addresses;
+
 use crate::lint::declare_lint;
 use crate::rootform::passes::SourcePass;
 use crate::terraform::pass::ModulePass;

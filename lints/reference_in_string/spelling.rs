@@ -1,6 +1,10 @@
 //! Finds the references of Terraform that the text of a string spells.
 
+use crate::syntax::document::Document;
+use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::pass::ModuleContext;
+use foldhash::HashSet;
 
 /// Returns the declaration that a text such as `aws_vpc.main.id` would refer to if it were not in quotes.
 pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration> {
@@ -33,6 +37,25 @@ pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m D
         return None;
     }
     module.find_by_names(kind, address)
+}
+
+/// Returns the addresses of the declarations that any quoted string in a module spells.
+pub(crate) fn spelled_addresses<'a>(context: &ModuleContext<'a>) -> HashSet<&'a str> {
+    let module = context.module;
+
+    let mut addresses = HashSet::default();
+    for document in module.file_ids().filter_map(|file| context.sources().valid_document(file)) {
+        let Document::Native { text, tokens, .. } = document else { continue };
+
+        for string in tokens.iter().filter(|token| token.kind == TokenKind::QuotedText) {
+            let string = string.text(text);
+            let names = names_in_braces(string).map(|braced| braced.name).chain([string]);
+            addresses.extend(
+                names.filter_map(|name| Some(&*spelled_symbol(module, name)?.symbol.address)),
+            );
+        }
+    }
+    addresses
 }
 
 /// Returns the name in `name`, `name[0]` or `name[*]`.

@@ -8,6 +8,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
 use crate::id::FileId;
+use crate::lints::reference_in_string::spelled_addresses;
 use crate::schema::removal::removal_with_comments;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
@@ -18,7 +19,7 @@ use crate::terraform::pass::ModuleContext;
 use crate::terraform::purpose::ModuleExamples;
 use crate::terraform::scripts::{RepositoryScripts, find_copying_script};
 use crate::terraform::variable_setters::VariableSetters;
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use std::cell::OnceCell;
 use std::path::Path;
 use std::sync::Arc;
@@ -38,6 +39,7 @@ struct DefinitionRemover<'a> {
     has_invalid_reference: OnceCell<bool>,
     /// The modules in the directories below the module.
     nested_modules: OnceCell<Vec<Arc<Module>>>,
+    spelled_addresses: OnceCell<HashSet<&'a str>>,
     scripts: OnceCell<Arc<RepositoryScripts>>,
     setters: OnceCell<VariableSetters<'a>>,
     /// A refusal if other repositories may call the module.
@@ -57,6 +59,7 @@ impl<'a> DefinitionRemover<'a> {
             by_header,
             has_invalid_reference: OnceCell::new(),
             nested_modules: OnceCell::new(),
+            spelled_addresses: OnceCell::new(),
             scripts: OnceCell::new(),
             setters: OnceCell::new(),
             publication_check: OnceCell::new(),
@@ -72,6 +75,10 @@ impl<'a> DefinitionRemover<'a> {
             self.by_header.get(&(file, header)).ok_or(RemovalRefusal::NotSingleDefinition)?;
         let node = context.sources().nodes(declaration).next().ok_or(Refusal::UnreadableCode)?;
         self.check_unknown_names(&declaration.symbol)?;
+        refuse_if(
+            self.is_spelled_in_string(&declaration.symbol),
+            RemovalRefusal::InvalidReference,
+        )?;
         self.check_scripts(declaration)?;
 
         let symbol = &declaration.symbol;
@@ -129,6 +136,13 @@ impl<'a> DefinitionRemover<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Checks for a string such as `"local.stage"` or `"{local.stage}-a"`, which `reference-in-string` reports.
+    fn is_spelled_in_string(&self, symbol: &Symbol) -> bool {
+        self.spelled_addresses
+            .get_or_init(|| spelled_addresses(self.context))
+            .contains(&*symbol.address)
     }
 
     /// Refuses if a script mentions a definition, or copies its file to a place where it may be used.

@@ -59,6 +59,7 @@ macro_rules! declare_lint {
 pub(crate) use declare_lint;
 
 /// The description of a lint, with its passes.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct LintDeclaration {
     /// The name in kebab-case, as in `allow(NAME)`.
     pub(crate) name: &'static str,

@@ -91,7 +91,13 @@ impl<'a> TableChecker<'a> {
                 let expected =
                     "a sentence that starts with a capital letter and ends with a period";
                 let diagnostic = invalid_value::expected(message.span(), message.name(), expected);
-                self.report_structure(message, diagnostic.at_most(severity));
+                let diagnostic = match severity {
+                    Severity::Error => diagnostic,
+                    Severity::Warning => {
+                        diagnostic.warning().label("older releases reject this message")
+                    }
+                };
+                self.report_structure(message, diagnostic);
             }
         }
     }

@@ -67,14 +67,12 @@ impl Inference<'_> {
         if let Some(name) = key.as_str()
             && length.is_some()
         {
-            return match value.field(name) {
-                Some(element) => element.clone().marked(deferred),
-                None => {
-                    let diagnostic =
-                        self.explain_missing_column(missing_key(value, key, span), value, name);
-                    self.fail(certainty, diagnostic)
-                }
-            };
+            if let Some(element) = value.field(name) {
+                return element.clone().marked(deferred);
+            }
+            let diagnostic =
+                self.explain_missing_column(missing_key(value, key, span), value, name);
+            return self.fail(certainty, diagnostic);
         }
 
         if let Some(number) = key.as_number() {

@@ -14,7 +14,7 @@ mod simplify;
 
 pub use accessors::unwrapped;
 pub(crate) use accessors::{
-    builtin_call, calls_any, key_name, keys, step_name, without_parentheses,
+    builtin_call, builtin_name, calls_any, key_name, keys, step_name, without_parentheses,
 };
 
 use hcl_edit::expr::Expression;

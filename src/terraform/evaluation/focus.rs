@@ -92,7 +92,7 @@ impl ModuleWalk for Focus {
         match event {
             WalkEvent::Secret => self.has_secret = true,
             WalkEvent::ReadFile(reader, path) => {
-                _ = self.read_files.insert((reader, path.to_owned()))
+                self.read_files.insert((reader, path.to_owned()));
             }
             WalkEvent::ReplacedFile(_) => self.depends_on_callers = true,
             _ => {}

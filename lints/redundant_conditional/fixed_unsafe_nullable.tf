@@ -1,0 +1,7 @@
+variable "is_public" {
+  type = bool
+}
+
+output "is_open" {
+  value = var.is_public
+}

@@ -17,7 +17,7 @@ mod unrelated;
 pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
 pub(crate) use family::Family;
 pub(crate) use scripts::may_run_terraform;
-pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_script};
+pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};
 
 use crate::syntax::json;
 use std::path::Path;

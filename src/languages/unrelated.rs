@@ -59,6 +59,14 @@ pub(crate) fn is_script(text: &str) -> bool {
     first_line.starts_with("#!") && !hcl_programs.iter().any(|name| first_line.contains(name))
 }
 
+/// Checks whether a text starts with a section such as `[metadata]`, as an INI file does.
+pub(crate) fn is_ini(text: &str) -> bool {
+    let first_line =
+        text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with(['#', ';']));
+    let section = first_line.and_then(|line| line.strip_prefix('[')?.strip_suffix(']'));
+    section.is_some_and(|name| name.starts_with(char::is_alphabetic))
+}
+
 /// Checks whether a text only sets environment variables, as in `REGION="north"`.
 pub(crate) fn is_environment(text: &str) -> bool {
     let mut lines =

@@ -51,6 +51,7 @@ pub(crate) fn has_other_format(entry: &FileEntry, workspace: &Workspace) -> bool
     // The name does not show whether the file is HCL, so the content decides.
     let text = &parsed().text;
     languages::is_script(text)
+        || languages::is_ini(text)
         || (!languages::has_hcl_name(path) && languages::is_environment(text))
 }
 

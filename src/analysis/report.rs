@@ -25,6 +25,8 @@ pub(crate) struct FileReport {
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The reasons why some of the diagnostics have no fix. The public [`Diagnostic`] has no room for them.
     pub(crate) refusals: Vec<RefusedFix>,
+    /// What the check against its schema has left out.
+    pub(crate) omissions: Omissions,
     /// The spans of sensitive values, in order.
     pub(crate) sensitive: Vec<Span>,
     /// The data for the check of its unit. It is taken out before the report is stored; see
@@ -56,6 +58,7 @@ impl FileReport {
             text: Arc::clone(&file.text),
             diagnostics: Vec::new(),
             refusals: Vec::new(),
+            omissions: Omissions::default(),
             sensitive: Vec::new(),
             summary: None,
         }

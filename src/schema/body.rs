@@ -5,6 +5,7 @@ use super::tool_deprecation::ToolDeprecation;
 use super::{BodyId, Name};
 use crate::syntax::document::Document;
 use foldhash::HashMap;
+use std::collections::BTreeMap;
 
 /// Maximum number of items that are searched linearly, without an index.
 const MAX_UNINDEXED_ITEMS: usize = 10;
@@ -24,6 +25,8 @@ pub struct Body {
     pub origin: Option<Origin>,
     /// The deprecations of items that depend on the release of a tool. Only built-in schemas have any.
     pub(crate) tool_deprecations: Vec<ToolDeprecation>,
+    /// The `replaced_by` of deprecated attributes, by their names. Only the schemas of users have any.
+    pub(crate) replacements: BTreeMap<String, DeclaredReplacement>,
     /// Positions of the items by name. Only filled if there are more than [`MAX_UNINDEXED_ITEMS`].
     pub(crate) index: ItemsByName,
 }
@@ -124,6 +127,14 @@ pub enum Value {
     List(Box<Value>),
     /// Single value of this kind or a list of them.
     OneOrList(Box<Value>),
+}
+
+/// What `replaced_by` says about a deprecated attribute.
+#[derive(Clone, Debug)]
+pub(crate) struct DeclaredReplacement {
+    pub(crate) name: String,
+    /// The settings `converted_to` and `moves_with` with their values. A rename is only enough without them.
+    pub(crate) further_changes: Vec<(&'static str, String)>,
 }
 
 impl Body {

@@ -94,6 +94,12 @@ impl SchemaBundler<'_> {
                 self.out.set("required", "true");
             }
             self.write_attribute_rules(rules);
+            if let Some(replacement) = parent.replacements.get(&*attribute.name) {
+                self.out.set("replaced_by", &in_quotes(&replacement.name));
+                for (setting, value) in &replacement.further_changes {
+                    self.out.set(setting, &in_quotes(value));
+                }
+            }
 
             for group in parent.groups.iter().filter(|group| group.is_declared_by(&attribute.name))
             {

@@ -12,10 +12,11 @@ pub use cache::Schemas;
 use super::load::Loaded;
 use super::meta_schema::LANGUAGE;
 use super::rules::Origin;
-use super::validate::{Checked, check_document};
+use super::validate::{Checked, check_with_omissions};
 use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::Omissions;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::path::in_current_directory;
@@ -45,6 +46,15 @@ impl Subject<'_> {
     /// Checks a document without syntax errors against the schema that applies to it, if there is
     /// one. Schema documents are checked against the schema language.
     pub fn check(&self, document: Document<'_>) -> Checked {
+        self.check_with_omissions(document, &mut Omissions::default())
+    }
+
+    /// Like [`Self::check`], and records the attributes whose rules could not be applied.
+    pub(crate) fn check_with_omissions(
+        &self,
+        document: Document<'_>,
+        omissions: &mut Omissions,
+    ) -> Checked {
         if self.is_schema_document() {
             return self.check_schema_document(document.text());
         }
@@ -58,7 +68,7 @@ impl Subject<'_> {
             has_schema: !schemas.is_empty(),
         };
         for schema in &schemas {
-            let checked = self.check_against(schema, &reference);
+            let checked = self.check_against(schema, &reference, omissions);
             result.diagnostics.extend(checked.diagnostics);
             result.sensitive.extend(checked.sensitive);
         }
@@ -146,7 +156,12 @@ impl Subject<'_> {
     }
 
     /// Checks the document of `reference` against one schema.
-    fn check_against(&self, selected: &SelectedSchema, reference: &SchemaReference<'_>) -> Checked {
+    fn check_against(
+        &self,
+        selected: &SelectedSchema,
+        reference: &SchemaReference<'_>,
+        omissions: &mut Omissions,
+    ) -> Checked {
         let cached = match self.schemas.get(&selected.path, self.config) {
             Ok(cached) => cached,
             Err(reason) => {
@@ -158,7 +173,7 @@ impl Subject<'_> {
 
         // The check also runs for a schema that cannot be used, so that sensitive values are hidden.
         let mut checked = match loaded.root {
-            Some(root) => check_document(reference.document, &loaded.schema, root),
+            Some(root) => check_with_omissions(reference.document, &loaded.schema, root, omissions),
             None => Checked::default(),
         };
 

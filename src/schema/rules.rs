@@ -1,5 +1,5 @@
 //! Rules of schema documents for attributes, blocks and bodies, in addition to names and counts.
-//! The Rootform grammar does not use them. They are checked by [`super::validate`].
+//! The Rootform grammar only uses their descriptions. They are checked by [`super::validate`].
 
 use super::types::Type;
 use super::{BodyId, Name};

@@ -51,6 +51,9 @@ pub(crate) enum UncheckedValues {
     UnsupportedYaml,
     #[error("`fileset` meets a symlink, or too many files")]
     IncompleteFileset,
+
+    #[error("the rules of the schema cannot be applied to a value with a variable or a function")]
+    UnknownToSchema,
 }
 
 impl UncheckedValues {

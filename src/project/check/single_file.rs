@@ -21,6 +21,7 @@ use crate::syntax::document::Document;
 use crate::syntax::generated::is_markdown_marked_as_generated;
 use crate::terraform::purpose::VariableFileTemplate;
 use crate::types::StepBudget;
+use std::mem;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -83,7 +84,7 @@ impl SingleFileChecker<'_> {
             report.diagnostics.retain(|diagnostic| diagnostic.lint != interpolation_only::NAME);
         }
 
-        let mut omissions = Omissions::default();
+        let mut omissions = mem::take(&mut report.omissions);
         let mut unformatted = None;
         if !is_attachment {
             self.run_custom_lints(&subject, &mut report, &mut omissions);

@@ -11,13 +11,14 @@
 //!
 //! The attributes in such a block, such as `default`, are called *settings*.
 
-use super::SchemaLoader;
 use super::body::RawBody;
 use super::bounds::ValueBounds;
 use super::settings::{ParsedSchemaFile, SchemaSettings};
+use super::{SchemaAuthor, SchemaLoader};
 use crate::diagnostic::Diagnostic;
 use crate::eval::Value;
 use crate::messages::{invalid_schema, invalid_type};
+use crate::schema::body::DeclaredReplacement;
 use crate::schema::evaluate::place;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::meta_schema::LANGUAGE;
@@ -86,6 +87,19 @@ impl SchemaLoader<'_> {
             conflicts_with: sibling_names(&settings, "conflicts_with"),
             required_with: sibling_names(&settings, "required_with"),
         };
+
+        if self.author != SchemaAuthor::BuiltIn
+            && let Some(successor) = settings.string("replaced_by")
+        {
+            let further_changes = ["converted_to", "moves_with"]
+                .into_iter()
+                .filter_map(|key| Some((key, settings.string(key)?.value)))
+                .collect();
+            parent.replacements.insert(
+                name.to_owned(),
+                DeclaredReplacement { name: successor.value, further_changes },
+            );
+        }
 
         parent.sibling_names.extend(rules.conflicts_with.iter().cloned());
         parent.sibling_names.extend(rules.required_with.iter().cloned());

@@ -5,13 +5,14 @@ use super::variants::RawVariant;
 use super::{Draft, SchemaAuthor, SchemaLoader, tool_deprecation};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_schema;
+use crate::schema::body::DeclaredReplacement;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Group, Located, Origin};
 use crate::schema::tool_deprecation::ToolDeprecation;
 use crate::schema::{BodyId, Item, SchemaItemKind};
 use crate::span::Span;
 use crate::syntax::document::BodyRef;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 /// Maximum nesting depth of bodies that are read.
 const MAX_DEPTH: usize = 200;
@@ -23,6 +24,7 @@ pub(super) struct RawBody {
     pub(super) open: bool,
     pub(super) groups: Vec<Group>,
     pub(super) tool_deprecations: Vec<ToolDeprecation>,
+    pub(super) replacements: BTreeMap<String, DeclaredReplacement>,
     /// Variants of each `one_of` block.
     pub(super) one_ofs: Vec<Vec<RawVariant>>,
     /// Names of siblings that rules refer to. They are checked after all items have been read.

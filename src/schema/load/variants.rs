@@ -102,7 +102,7 @@ impl SchemaLoader<'_> {
             .map(|combination| self.add_combination(file, combination))
             .collect();
 
-        let RawBody { items, open, groups, tool_deprecations, origin, .. } = body;
+        let RawBody { items, open, groups, tool_deprecations, replacements, origin, .. } = body;
         self.schema.add(Body {
             items,
             open,
@@ -110,6 +110,7 @@ impl SchemaLoader<'_> {
             groups,
             origin,
             tool_deprecations,
+            replacements,
             ..Body::default()
         })
     }
@@ -179,9 +180,10 @@ fn merge(body: &RawBody, variant: &RawBody) -> RawBody {
     for item in &variant.items {
         merged.items.retain(|inherited| !inherited.is(item.kind(), item.name()));
 
-        // A group is replaced together with the attribute that declares it.
+        // A group and a replacement are overridden together with the attribute that declares them.
         if let Item::Attribute(attribute) = item {
             merged.groups.retain(|group| !group.is_declared_by(&attribute.name));
+            merged.replacements.remove(&*attribute.name);
         }
     }
 
@@ -190,6 +192,7 @@ fn merge(body: &RawBody, variant: &RawBody) -> RawBody {
         merged.add_group(group.clone());
     }
     merged.one_ofs.extend(variant.one_ofs.iter().cloned());
+    merged.replacements.extend(variant.replacements.clone());
     merged.open |= variant.open;
     merged
 }

@@ -205,12 +205,15 @@ impl<'t> SchemaValidator<'t, '_> {
         wrong_type::mismatch(span, &path, &mismatch.reason, example.as_deref())
     }
 
-    /// Records that rules for an attribute could not be checked, if a variant is being checked.
+    /// Records that rules for an attribute could not be checked.
     pub(super) fn note_undecided(
         &mut self,
         attribute: &CheckedAttribute<'_>,
         fingerprint: impl FnOnce() -> String,
     ) {
+        if matches!(self.role, SchemaRole::User) && attribute.rules.has_limits() {
+            self.notes.unchecked.push(attribute.name.to_owned());
+        }
         if self.variant_depth > 0 {
             let rules =
                 UndecidedRules { attribute: attribute.name_span, fingerprint: fingerprint() };

@@ -13,11 +13,14 @@ use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::schema::body::DeclaredReplacement;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block};
+use crate::text::find_word;
 use foldhash::HashSet;
+use std::borrow::Cow;
 
 /// A change of the name of a JSON property to another block type.
 #[derive(PartialEq, Eq, Hash)]
@@ -41,10 +44,15 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
 
         let span = attribute.name.span;
-        let mut diagnostic = deprecated_attribute::attribute(span, &declared.name, &message.value);
+        let replacement = contents.declared.replacements.get(&*declared.name);
+        let text = with_replacement(&message.value, replacement);
+        let mut diagnostic = deprecated_attribute::attribute(span, &declared.name, &text);
 
         if let Some(successor) = mentioned_attribute(declared, contents.declared)
-            && states_replacement(&message.value, &successor.name)
+            && replacement.map_or_else(
+                || states_replacement(&text, &successor.name),
+                |replacement| replacement.further_changes.is_empty(),
+            )
             && self.try_attribute_rename(attribute, successor, contents)
         {
             diagnostic = diagnostic.fix(self.rename_fix(span, &successor.name));
@@ -212,6 +220,21 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let name =
             if self.document.is_json() { format!("\"{successor}\"") } else { successor.to_owned() };
         deprecated_attribute::replacement(successor, Edit::replace(span, name))
+    }
+}
+
+/// Adds the name of a `replacement` to a deprecation `message` that lacks it.
+fn with_replacement<'m>(
+    message: &'m str,
+    replacement: Option<&DeclaredReplacement>,
+) -> Cow<'m, str> {
+    let Some(DeclaredReplacement { name, .. }) = replacement else { return message.into() };
+    match message.trim().trim_end_matches('.') {
+        "" => format!("use `{name}` instead").into(),
+        reason if find_word(reason, name).is_none() => {
+            format!("{reason}; use `{name}` instead").into()
+        }
+        _ => message.into(),
     }
 }
 

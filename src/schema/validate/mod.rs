@@ -29,12 +29,14 @@ use super::built_in::{BodyCallback, VisitedBody};
 use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
 use deprecated::PropertyRename;
 use foldhash::{HashMap, HashSet};
 use notes::ValidationNotes;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Maximum nesting depth of blocks that are checked, because the check is recursive.
@@ -56,9 +58,23 @@ pub struct Checked {
 
 /// Checks `document` against the body `root` of `schema`.
 pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
+    check_with_omissions(document, schema, root, &mut Omissions::default())
+}
+
+/// Like [`check_document`], and records the attributes whose rules could not be applied.
+pub(super) fn check_with_omissions(
+    document: Document<'_>,
+    schema: &Schema,
+    root: BodyId,
+    omissions: &mut Omissions,
+) -> Checked {
     let mut validator = SchemaValidator::new(document, schema, SchemaRole::User);
     let diagnostics =
         validator.check_body(document.root(), root, BodyPosition::top_level(document));
+
+    for name in BTreeSet::from_iter(validator.notes.unchecked) {
+        omissions.add(OmissionKind::Values, UncheckedValues::UnknownToSchema, [name]);
+    }
 
     let mut sensitive = validator.notes.sensitive;
     sensitive.sort_unstable();

@@ -9,6 +9,8 @@ pub(super) struct ValidationNotes {
     pub(super) sensitive: Vec<Span>,
     /// Rules that could not be checked in variants, because a value is unknown.
     pub(super) undecided: Vec<UndecidedRules>,
+    /// The names of the attributes with a rule besides `type` that could not be applied.
+    pub(super) unchecked: Vec<String>,
 }
 
 /// The rules for an attribute that could not be checked.
@@ -25,11 +27,16 @@ pub(super) struct UndecidedRules {
 pub(super) struct NotesCheckpoint {
     sensitive: usize,
     undecided: usize,
+    unchecked: usize,
 }
 
 impl ValidationNotes {
     pub(super) fn checkpoint(&self) -> NotesCheckpoint {
-        NotesCheckpoint { sensitive: self.sensitive.len(), undecided: self.undecided.len() }
+        NotesCheckpoint {
+            sensitive: self.sensitive.len(),
+            undecided: self.undecided.len(),
+            unchecked: self.unchecked.len(),
+        }
     }
 
     /// Returns the notes that were added after `checkpoint`.
@@ -37,6 +44,7 @@ impl ValidationNotes {
         Self {
             sensitive: self.sensitive[checkpoint.sensitive..].to_vec(),
             undecided: self.undecided_since(checkpoint).to_vec(),
+            unchecked: self.unchecked[checkpoint.unchecked..].to_vec(),
         }
     }
 
@@ -47,10 +55,16 @@ impl ValidationNotes {
     /// Removes the undecided rules that were added after `checkpoint`. Sensitive values stay hidden.
     pub(super) fn forget_undecided_since(&mut self, checkpoint: NotesCheckpoint) {
         self.undecided.truncate(checkpoint.undecided);
+        self.forget_unchecked_since(checkpoint);
+    }
+
+    pub(super) fn forget_unchecked_since(&mut self, checkpoint: NotesCheckpoint) {
+        self.unchecked.truncate(checkpoint.unchecked);
     }
 
     pub(super) fn extend(&mut self, other: &Self) {
         self.sensitive.extend_from_slice(&other.sensitive);
         self.undecided.extend_from_slice(&other.undecided);
+        self.unchecked.extend_from_slice(&other.unchecked);
     }
 }

@@ -1,6 +1,6 @@
 //! Finds the item that replaces a deprecated item.
 //!
-//! The message that the author of the schema has written is the only place that says so:
+//! The author of the schema names it with `replaced_by`, or in the message:
 //!
 //! ```hcl
 //! attribute "host" { deprecated = "Use `hostname` instead." }
@@ -27,13 +27,19 @@ static REPLACEMENT_STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
 /// Words that negate a statement, or limit it to some cases.
 const QUALIFIERS: [&str; 8] = ["not", "never", "cannot", "if", "unless", "when", "for", "or"];
 
-/// Returns the attribute of `parent` that the deprecation message of `declared` mentions.
+/// Returns the attribute of `parent` that `declared` mentions in its `replaced_by`, or else in its deprecation message.
 #[inline]
 pub(super) fn mentioned_attribute<'s>(
     declared: &Attribute,
     parent: &'s Body,
 ) -> Option<&'s Attribute> {
     let message = &declared.deprecation()?.value;
+    if let Some(replacement) = parent.replacements.get(&*declared.name) {
+        return parent
+            .attribute(&replacement.name)
+            .filter(|successor| successor.deprecation().is_none());
+    }
+
     let name = only_mentioned_sibling(message, SchemaItemKind::Attribute, &declared.name, parent)?;
     parent.attribute(name)
 }

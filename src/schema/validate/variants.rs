@@ -71,7 +71,13 @@ impl<'t, 's> SchemaValidator<'t, 's> {
 
         let mut undecided = self.notes.undecided_since(checkpoint).to_vec();
         undecided.sort_unstable();
-        VariantResult { variant, diagnostics, undecided }
+        let result = VariantResult { variant, diagnostics, undecided };
+
+        // The rules of a variant that does not match need not be applied.
+        if result.error_count() > 0 {
+            self.notes.forget_unchecked_since(checkpoint);
+        }
+        result
     }
 
     fn report_ambiguity(

@@ -61,7 +61,7 @@ policy "query-compared" {
     rules = [aws.rule.subnet]
   }
 
-  assert  = contexts(rf.context.network) == 1
+  assert  = length(contexts(rf.context.network)) == 1
   message = "Put it in a network."
 }
 

@@ -43,14 +43,19 @@ pub(crate) fn dialect(span: Span, name: &str, reason: &str, example: &str) -> Di
 
 /// Reports a number where a boolean is needed. `place` is an operator or `assert`.
 pub(crate) fn non_boolean_operand(span: Span, place: &str) -> Diagnostic {
-    error(span, format!("expected a boolean for `{place}`, found a number"))
-        .help("add a comparison such as `>= 1`")
+    // `!` binds more tightly than a comparison.
+    let help = if place == "!" {
+        "remove the `!`, and compare with `== 0`"
+    } else {
+        "add a comparison such as `>= 1`"
+    };
+    error(span, format!("expected a boolean for `{place}`, found a number")).help(help)
 }
 
 /// Reports a boolean where the operator needs a number.
 pub(crate) fn non_numeric_operand(span: Span, operator: &str) -> Diagnostic {
     error(span, format!("expected a number for `{operator}`, found a boolean"))
-        .help("compare booleans with `==` or `!=`")
+        .help("use the boolean without a comparison, or count the links with `length(…)`")
 }
 
 /// Reports a comparison of a boolean with a number.
@@ -80,9 +85,8 @@ pub(crate) fn path_as_value(span: Span, source: &str) -> Diagnostic {
 }
 
 /// Reports a query that is not an argument of `exists()` or `length()`.
-pub(crate) fn bare_query(span: Span, function: &str, source: &str) -> Diagnostic {
+pub(crate) fn bare_query(span: Span, function: &str) -> Diagnostic {
     error(span, format!("`{function}()` must be an argument of `exists()` or `length()`"))
-        .help(format!("write `exists({source})`"))
 }
 
 /// Reports an unknown function.

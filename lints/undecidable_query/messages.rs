@@ -18,7 +18,16 @@ pub(crate) enum QueryRemedy {
 
 /// Reports a query that the `rules` do not support. `query_count` is the number of queries in its policy.
 pub(crate) fn unknown(span: Span, rules: &[String], query_count: usize) -> Diagnostic {
-    let message = format!("this query is always unknown for {}", listed(rules, "and"));
+    unknown_for(span, &listed(rules, "and"), query_count)
+}
+
+/// Like [`unknown`], for a query that no rule with a `concept` supports.
+pub(crate) fn unknown_for_concept(span: Span, concept: &str, query_count: usize) -> Diagnostic {
+    unknown_for(span, &format!("every rule with `{concept}`"), query_count)
+}
+
+fn unknown_for(span: Span, rules: &str, query_count: usize) -> Diagnostic {
+    let message = format!("this query is always unknown for {rules}");
     let label = if query_count > 1 {
         "neither a pass nor a violation, unless another query decides"
     } else {

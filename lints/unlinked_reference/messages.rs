@@ -1,7 +1,7 @@
 //! Messages of `unlinked-reference`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
@@ -56,4 +56,15 @@ pub(crate) fn unknown(
 /// Adds the location of the dialect that was read.
 pub(crate) fn with_dialect(diagnostic: Diagnostic, dialect: Location) -> Diagnostic {
     diagnostic.related_at(dialect, "checked against this dialect")
+}
+
+/// Adds the fix that replaces the guessed name at `span` with the `rule` for a type.
+pub(crate) fn with_rule(
+    diagnostic: Diagnostic,
+    span: Span,
+    rule: &str,
+    type_name: &str,
+) -> Diagnostic {
+    let title = format!("use `{rule}`, which matches `{type_name}`");
+    diagnostic.fix(Fix::risky(title, [Edit::replace(span, rule)]))
 }

@@ -43,12 +43,14 @@ pub(crate) struct EditorTarget {
     pub(crate) span: Span,
 }
 
-/// The names that a language has, but that the tool in use does not accept.
+/// The names that a language has, but that the tool in use does not accept or has no use for.
 #[derive(Default)]
 pub(crate) struct ForeignNames {
     /// Attributes and blocks of the body at the cursor.
     pub(crate) items: Vec<&'static str>,
     pub(crate) functions: Vec<&'static str>,
+    /// Keywords, and strings without their quotes.
+    pub(crate) values: Vec<&'static str>,
 }
 
 impl EditorCursor<'_> {
@@ -111,6 +113,12 @@ pub(crate) trait LanguageEditor {
 
     /// Returns all completions for the value of `attribute`, or `None` if it takes any expression.
     fn values(&self, _cursor: &EditorCursor<'_>, _attribute: &str) -> Option<Vec<String>> {
+        None
+    }
+
+    /// Returns the value with which a quick fix adds an `attribute` that the body at the cursor lacks. By default, a
+    /// required attribute gets the emptiest value of its type.
+    fn placeholder(&self, _cursor: &EditorCursor<'_>, _attribute: &str) -> Option<&'static str> {
         None
     }
 

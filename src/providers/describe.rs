@@ -1,12 +1,35 @@
 //! Members as they are shown to users.
 
-use super::{MemberRules, SchemaMember, flag};
+use super::{DefinitionKind, MemberRules, ProviderSchema, SchemaMember, flag};
 use crate::eval::{Number, Value};
 use crate::schema::Item;
 use crate::schema::rules::{AttributeRules, BlockRules, Located};
 use crate::schema::types::Type;
 use crate::syntax::parse::expression;
 use crate::text::listed;
+
+impl ProviderSchema {
+    /// Returns the description of the member of a type that `names` lead to, some `notes`, and the name of the schema
+    /// with a link to the documentation.
+    pub(crate) fn describe(
+        &self,
+        kind: DefinitionKind,
+        type_name: &str,
+        names: &[&str],
+        notes: &str,
+    ) -> String {
+        let path = [&[type_name], names].concat();
+        let description = self.description(kind, &path).unwrap_or_default();
+
+        let url = self.documentation(kind, type_name);
+        let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
+        let source = format!("`{}`{link}", self.label);
+
+        let mut paragraphs = vec![description.trim(), notes, &source];
+        paragraphs.retain(|paragraph| !paragraph.is_empty());
+        paragraphs.join("\n\n")
+    }
+}
 
 impl SchemaMember {
     /// Returns its flags and its rules as sentences, such as "Required. Length: 1 to 64 characters."

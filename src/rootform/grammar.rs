@@ -6,6 +6,7 @@
 use crate::schema::Value::{
     Assertion, Enum, List, OneOrList, Predicate, Reference, Static, Traversal,
 };
+use crate::schema::rules::{AttributeRules, BlockRules};
 use crate::schema::{Attribute, Block, Body, BodyId, Item, Labels, Schema, Value};
 use std::sync::LazyLock;
 
@@ -42,49 +43,52 @@ pub static STRUCTURE: LazyLock<Structure> = LazyLock::new(structure);
 #[rustfmt::skip]
 fn structure() -> Structure {
     let mut schema = Schema::default();
-    let mut body = |items: Vec<Item>| schema.add(Body { items, ..Body::default() });
+    let mut body = |section: &str, items: Vec<Item>| {
+        let items = items.into_iter().map(|item| described(section, item)).collect();
+        schema.add(Body { items, ..Body::default() })
+    };
 
     // Manifests and definitions
-    let versioned = body(vec![
+    let provider = body("provider", vec![
         required("version", Static),
     ]);
-    let dialect = body(vec![
+    let dialect = body("dialect", vec![
         required("version", Static),
-        block("provider", LABELED, Occurs::Any, versioned),
+        block("provider", LABELED, Occurs::Any, provider),
     ]);
-    let definition = body(vec![
+    let definition = body("definition", vec![
         optional("description", Static),
     ]);
 
     // Rules
-    let instance_match = body(vec![
+    let instance_match = body("match", vec![
         optional("kind", Enum(MATCH_KINDS)),
         required("type", Static),
         optional("where", Predicate),
     ]);
-    let identity = body(vec![
+    let identity = body("identity", vec![
         required("attributes", list(Static)),
         optional("scope", Enum(&["provider", "global"])),
     ]);
-    let endpoint = body(vec![
+    let endpoint = body("endpoint", vec![
         required("attributes", list(Static)),
     ]);
-    let fact_match = body(vec![
+    let fact_match = body("match of a link", vec![
         required("by", OneOrList(Box::new(Traversal))),
         required("strategy", Enum(&["exact", "dot-ancestor", "last-segment"])),
     ]);
     let mut fact_items = vec![optional("as", Reference)];
     fact_items.extend(emission_items(fact_match));
-    let fact = body(fact_items);
-    let contribution = body(emission_items(fact_match));
-    let member = body(vec![
+    let fact = body("link", fact_items);
+    let contribution = body("link", emission_items(fact_match));
+    let member = body("member", vec![
         required("via", Traversal),
         block("match", UNLABELED, Occurs::Once, instance_match),
     ]);
-    let composition = body(vec![
+    let composition = body("composition", vec![
         block("member", LABELED, Occurs::AtLeastOnce, member),
     ]);
-    let rule = body(vec![
+    let rule = body("rule", vec![
         block("match", UNLABELED, Occurs::Once, instance_match),
         optional("as", Reference),
         block("identity", UNLABELED, Occurs::AtMostOnce, identity),
@@ -96,27 +100,49 @@ fn structure() -> Structure {
     ]);
 
     // Policies
-    let target = body(vec![
+    let pack = body("policy_pack", vec![
+        required("version", Static),
+    ]);
+    let target = body("target", vec![
         optional("concept", Reference),
         optional("rules", list(Reference)),
         optional("dialects", list(Static)),
     ]);
-    let policy = body(vec![
+    let policy = body("policy", vec![
         block("target", UNLABELED, Occurs::Once, target),
         required("assert", Assertion),
         required("message", Static),
     ]);
 
-    let file = body(vec![
+    let file = body("file", vec![
         block("dialect", LABELED, Occurs::AtMostOnce, dialect),
         block("concept", LABELED, Occurs::Any, definition),
         block("context", LABELED, Occurs::Any, definition),
         block("relation", LABELED, Occurs::Any, definition),
         block("rule", LABELED, Occurs::Any, rule),
-        block("policy_pack", LABELED, Occurs::AtMostOnce, versioned),
+        block("policy_pack", LABELED, Occurs::AtMostOnce, pack),
         block("policy", LABELED, Occurs::Any, policy),
     ]);
     Structure { schema, file }
+}
+
+/// Adds the description that an item has in a `section` of `descriptions.txt`.
+fn described(section: &str, mut item: Item) -> Item {
+    let lines = include_str!("descriptions.txt").lines().skip_while(|line| *line != section);
+    let description = lines
+        .take_while(|line| !line.is_empty())
+        .find_map(|line| line.trim_start().strip_prefix(&**item.name())?.strip_prefix(": "))
+        .map(str::to_owned);
+
+    match &mut item {
+        Item::Attribute(attribute) => {
+            attribute.rules = Some(Box::new(AttributeRules { description, ..Default::default() }));
+        }
+        Item::Block(block) => {
+            block.rules = Some(Box::new(BlockRules { description, ..Default::default() }));
+        }
+    }
+    item
 }
 
 /// Returns the items that all kinds of emissions have.

@@ -8,7 +8,7 @@ use super::declarations::MissingDeclaration;
 use super::dispatch::RequestError;
 use super::required;
 use super::session::{DocumentContext, Session};
-use crate::diagnostic::edit::{Fix, Safety, apply};
+use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
 use crate::project::FileEdits;
@@ -19,7 +19,7 @@ use gen_lsp_types::{
 };
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 /// The kind of the code action that applies all safe fixes.
 pub(super) const FIX_ALL: CodeActionKind =
@@ -91,7 +91,7 @@ enum DocumentChange {
     Fix(DiagnosticId),
     /// Adds what is missing in the block of a diagnostic.
     AddRequired(DiagnosticId),
-    /// Declares the variable or the local value that a diagnostic misses.
+    /// Declares the name that a diagnostic misses.
     Declare(DiagnosticId),
     /// Suppresses one diagnostic.
     Allow(DiagnosticId),
@@ -157,8 +157,7 @@ fn quick_fixes(
         if end < range.start || range.end < start {
             continue;
         }
-        // Each diagnostic other than a syntax error has added one suppression.
-        if menu.suppressions.len() >= MAX_DIAGNOSTICS {
+        if next_numbers.len() >= MAX_DIAGNOSTICS {
             break;
         }
 
@@ -219,6 +218,10 @@ struct QuickFixMenu {
     fix_counts: HashMap<(&'static str, Safety), usize>,
     /// The last block for which an action adds what is missing. One action is enough for all its diagnostics.
     completed_block: Option<Span>,
+    /// The edits of the fixes in the menu. Several diagnostics can have the same fix.
+    offered_edits: Vec<Vec<Edit>>,
+    /// The lints that can be suppressed, each with its line. One comment is enough for a line.
+    suppressed_lines: HashSet<(&'static str, u32)>,
 }
 
 impl QuickFixMenu {
@@ -244,7 +247,10 @@ impl QuickFixMenu {
         if !is_unsafe {
             entry.action.is_preferred = Some(true);
         }
-        self.single_fixes.push(entry);
+        if !self.offered_edits.contains(&fix.edits) {
+            self.offered_edits.push(fix.edits.clone());
+            self.single_fixes.push(entry);
+        }
 
         let lint = target.diagnostic.lint;
         if self.count_fixes(lint, fix.safety) > 1 {
@@ -281,7 +287,8 @@ impl QuickFixMenu {
     }
 
     fn add_suppression(&mut self, target: &QuickFixTarget<'_>) {
-        if is_syntax_error(target.diagnostic) {
+        let line = (target.diagnostic.lint, target.converted.range.start.line);
+        if is_syntax_error(target.diagnostic) || !self.suppressed_lines.insert(line) {
             return;
         }
 

@@ -1,5 +1,5 @@
-//! The quick fix that declares a missing variable or local value. Its value is a placeholder, so it is not a fix of
-//! the diagnostic, which `rf lint --fix` would apply.
+//! The quick fix that declares a missing name, such as a variable or a concept. The name may also be a typo, so this is
+//! not a fix of the diagnostic, which `rf lint --fix` would apply.
 
 use super::required::{append_items, body_span};
 use super::session::DocumentContext;
@@ -10,11 +10,13 @@ use crate::messages::unknown_symbol;
 use crate::project::FileEdits;
 use crate::symbol::Symbol;
 
-/// The kinds of symbols that can be declared. All languages that have them use the syntax of Terraform.
-const VARIABLE: &str = "variable";
+/// The kinds of symbols that a block declares, such as `variable "zone" {}`. The type of the block is the kind.
+const BLOCK_KINDS: [&str; 4] = ["concept", "context", "relation", "variable"];
+
+/// The kind of symbol that an attribute in `locals` declares.
 const LOCAL_VALUE: &str = "local value";
 
-/// A variable or a local value that a document uses, but that is not declared.
+/// A symbol that a document uses, but that is not declared.
 pub(super) struct MissingDeclaration {
     symbol: Symbol,
 }
@@ -29,7 +31,8 @@ impl MissingDeclaration {
 
         let DocumentContext { project, path, text, .. } = document;
         let symbol = project.symbol_at(path, text, diagnostic.span.end as usize)?.symbol;
-        if !matches!(symbol.kind, VARIABLE | LOCAL_VALUE) || symbol.owner.is_some() {
+        let can_be_declared = BLOCK_KINDS.contains(&symbol.kind) || symbol.kind == LOCAL_VALUE;
+        if !can_be_declared || symbol.owner.is_some() {
             return None;
         }
 
@@ -44,21 +47,21 @@ impl MissingDeclaration {
 
     /// Returns the edits that add the declaration.
     pub(super) fn edits(&self, document: &DocumentContext<'_>) -> FileEdits {
-        if self.symbol.kind == VARIABLE {
-            self.declare_variable(document)
-        } else {
+        if self.symbol.kind == LOCAL_VALUE {
             self.declare_local_value(document)
+        } else {
+            self.declare_with_block(document)
         }
     }
 
-    /// Adds a block to the file that has the other variables, or else to the document.
-    fn declare_variable(&self, document: &DocumentContext<'_>) -> FileEdits {
+    /// Adds a block to the file that has the other blocks of its type, or else to the document.
+    fn declare_with_block(&self, document: &DocumentContext<'_>) -> FileEdits {
         let (path, text) = document
             .project
             .file_with_most_definitions(&document.path, &self.symbol)
             .unwrap_or_else(|| (document.path.clone(), document.text.into()));
 
-        let block = format!("variable \"{}\" {{\n}}\n", self.symbol.name);
+        let block = format!("{} \"{}\" {{\n}}\n", self.symbol.kind, self.symbol.name);
         let edits = vec![append_block(&text, &block)];
         FileEdits { path, text, edits }
     }

@@ -116,23 +116,26 @@ fn describe_declared_item(context: &CursorContext<'_>) -> Option<HoverText> {
     Some(HoverText { markdown, span: name_span })
 }
 
-/// Returns the signature of the function whose name is at the cursor.
+/// Returns the signature and the description of the function whose name is at the cursor.
 fn describe_function(context: &CursorContext<'_>) -> Option<HoverText> {
     let name_span = context.syntax.token_at(context.cursor.offset)?.span;
     let next_token = context.syntax.tokens_before(name_span.end as usize).len();
     let signature = context.called_function(next_token)?;
-    Some(HoverText { markdown: code_block(signature.label), span: name_span })
+
+    let mut markdown = code_block(signature.label);
+    if let Some(description) = signature.description {
+        markdown.extend(["\n\n", description]);
+    }
+    Some(HoverText { markdown, span: name_span })
 }
 
 /// Returns the documentation of an attribute in Markdown.
 pub(super) fn attribute_docs(attribute: &Attribute) -> String {
     let name = &attribute.name;
-    let mut signature = if let Some(rules) = &attribute.rules {
-        format!("{name}: {}", rules.of)
-    } else if let Value::Enum(values) = &attribute.value {
-        format!("{name}: {}", values.join(" | "))
-    } else {
-        name.to_string()
+    let mut signature = match (&attribute.value, &attribute.rules) {
+        (Value::Enum(values), _) => format!("{name}: {}", values.join(" | ")),
+        (Value::Any, Some(rules)) => format!("{name}: {}", rules.of),
+        _ => name.to_string(),
     };
     if attribute.required {
         signature.push_str(" (required)");

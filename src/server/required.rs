@@ -6,7 +6,9 @@ use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::messages::{missing_argument, missing_attribute, too_few_blocks};
+use crate::messages::{
+    invalid_fact, missing_argument, missing_attribute, missing_null_policy, too_few_blocks,
+};
 use crate::schema::types::Type;
 use crate::schema::{Item, Labels};
 use crate::sort;
@@ -14,10 +16,16 @@ use crate::span::Span;
 
 /// Returns the fix for a diagnostic about something that is missing in a block.
 pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
-    let is_about_missing_item =
-        [missing_argument::NAME, missing_attribute::NAME, too_few_blocks::NAME]
-            .contains(&diagnostic.lint);
-    if !is_about_missing_item || diagnostic.fix.is_some() {
+    let is_about_missing_item = match diagnostic.lint {
+        // Its own fix only adds one attribute of a link.
+        missing_null_policy::NAME => true,
+        invalid_fact::NAME
+        | missing_argument::NAME
+        | missing_attribute::NAME
+        | too_few_blocks::NAME => diagnostic.fix.is_none(),
+        _ => false,
+    };
+    if !is_about_missing_item {
         return None;
     }
 
@@ -25,13 +33,16 @@ pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Op
     let block = syntax.item_at(diagnostic.span.start as usize)?;
     let body = body_span(&syntax, block)?;
 
-    let mut declared = CursorContext::new(document, &syntax, body.start as usize).declared_items();
+    let context = CursorContext::new(document, &syntax, body.start as usize);
+    let mut declared = context.declared_items();
     declared.retain(|item| !has_item(&syntax, block, item.name()));
     // Attributes come before blocks.
     sort::by_key(&mut declared, |item| matches!(item, Item::Block(_)));
 
-    let new_items: Vec<String> = declared.iter().filter_map(placeholder).collect();
-    if new_items.is_empty() {
+    let new_items: Vec<String> =
+        declared.iter().filter_map(|item| placeholder(item, &context)).collect();
+    let repeats_own_fix = diagnostic.fix.is_some() && new_items.len() == 1;
+    if new_items.is_empty() || repeats_own_fix {
         return None;
     }
     Some(Fix::risky("add the required arguments", append_items(&syntax, block, body, &new_items)))
@@ -93,7 +104,11 @@ fn new_line_at(text: &str, offset: usize) -> String {
 }
 
 /// Returns the code of a required item with an empty value or body, such as `name = ""`.
-fn placeholder(item: &Item) -> Option<String> {
+fn placeholder(item: &Item, context: &CursorContext<'_>) -> Option<String> {
+    if let Some(value) = context.editor.placeholder(&context.cursor, item.name()) {
+        return Some(format!("{} = {value}", item.name()));
+    }
+
     match item {
         Item::Attribute(attribute) if attribute.required => {
             Some(format!("{} = {}", attribute.name, empty_value(&attribute.rules.as_ref()?.of)))

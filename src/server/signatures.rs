@@ -5,7 +5,7 @@ use super::session::Session;
 use super::syntax::DocumentSyntax;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
-    ActiveParameter, ParameterInformation, ParameterInformationLabel, SignatureHelp,
+    ActiveParameter, Documentation, ParameterInformation, ParameterInformationLabel, SignatureHelp,
     SignatureHelpParams, SignatureInformation,
 };
 
@@ -34,7 +34,7 @@ pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Optio
     Some(SignatureHelp {
         signatures: vec![SignatureInformation {
             label: signature.label.to_owned(),
-            documentation: None,
+            documentation: signature.description.map(|text| Documentation::String(text.to_owned())),
             parameters: Some(parameters.collect()),
             active_parameter: None,
         }],

@@ -142,6 +142,10 @@ pub(crate) enum UnknownDialect {
     UnreadableLock,
     #[error("one of its rules matches the same type, with a `where` that is not known")]
     UnknownCondition,
+    #[error(
+        "only a dialect that `rf` cannot read may decide the policy; add its directory to `[link] dialects`"
+    )]
+    MayAnswerQuery,
 }
 
 impl UnknownDialect {
@@ -152,6 +156,9 @@ impl UnknownDialect {
             Self::NotInRelease { release } => format!("{release} does not have it"),
             Self::UnknownLinks => "the links of its rules are not known".to_owned(),
             Self::UnreadableLock => "`rootform.lock` cannot be read".to_owned(),
+            Self::MayAnswerQuery => {
+                "only a dialect that `rf` cannot read may decide the policy".to_owned()
+            }
             Self::UnknownCondition => self.to_string(),
         }
     }

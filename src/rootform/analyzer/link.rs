@@ -10,7 +10,6 @@ use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, Unkno
 use crate::diagnostic::{Assumptions, FileDiagnostic};
 use crate::rootform::built_in_dialects::{BuiltInDialect, RELEASE};
 use crate::rootform::root::{Linked, Root};
-use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -41,9 +40,15 @@ pub(super) fn link_pack(
             dialects.iter().find(|dialect| std::ptr::eq(Arc::as_ptr(&dialect.root), root))?;
         dialect.manifest_location(files)
     };
+    // A lock file that cannot be read probably selects the built-in dialects, and may select any other dialect.
+    let lock = RootformLock::nearest(unit, files);
+    let lacks_selected_dialect = !available.missing_directories.is_empty()
+        || lock
+            .as_ref()
+            .is_none_or(|lock| lock.selects_other_than(&|name| available.contains(name)));
     let linked =
         Linked::new(dialects.iter().map(|dialect| &*dialect.root), is_complete, &locate_manifest)
-            .without_built_in(deselected_dialects(unit, &pack.root, files));
+            .in_project(lock.unwrap_or_default().deselected_dialects(), lacks_selected_dialect);
     diagnostics.extend(linked.check(&pack.root));
 
     for name in pack.root.used_dialects() {
@@ -60,21 +65,14 @@ pub(super) fn link_pack(
         };
         report.omissions.add(OmissionKind::Dialect, reason, [name.to_owned()]);
     }
+    for policy in linked.policies_for_missing_dialects(&pack.root) {
+        report.omissions.add(OmissionKind::Condition, UnknownDialect::MayAnswerQuery, [policy]);
+    }
     record_gaps_in_tables(&pack.root, &linked, &mut report.omissions);
 
     // These diagnostics replace the diagnostics of the single files, which assume that the owner is not known.
     report_unqualified_references(pack, files, diagnostics);
     linked.refuted.and(Assumptions::UNKNOWN_OWNER)
-}
-
-/// Returns the names of the built-in dialects that the project of a pack excludes or replaces.
-fn deselected_dialects(unit: &Path, pack: &Root, files: Files<'_>) -> BTreeSet<String> {
-    if !pack.used_dialects().into_iter().any(|name| BuiltInDialect::named(name).is_some()) {
-        return BTreeSet::new();
-    }
-
-    // The pack names a built-in dialect, so a lock file that cannot be read probably selects it.
-    RootformLock::nearest(unit, files).unwrap_or_default().deselected_dialects()
 }
 
 /// Records the references and the queries that the tables of the built-in dialects cannot answer.

@@ -1,7 +1,7 @@
-//! The built-in dialects that a project does not select, according to its `rootform.lock`.
+//! The dialects that a project adds, and the built-in dialects that it does not select, according to its `rootform.lock`.
 //!
 //! ```json
-//! { "excluded_owners": ["aws"], "replacements": ["google"] }
+//! { "dialects": [{ "owner": "google" }], "excluded_owners": ["aws"], "replacements": ["google"] }
 //! ```
 
 use crate::db::{EntryKind, Files};
@@ -15,6 +15,7 @@ const FILE_NAME: &str = "rootform.lock";
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct RootformLock {
+    dialects: serde_json::Value,
     excluded_owners: BTreeSet<String>,
     replacements: BTreeSet<String>,
 }
@@ -38,6 +39,14 @@ impl RootformLock {
         files: Files<'_>,
     ) -> impl Iterator<Item = PathBuf> {
         files.ancestors(directory).map(|ancestor| ancestor.join(FILE_NAME))
+    }
+
+    /// Checks whether the project selects a dialect whose name `is_known` rejects, or whose entry has no known form.
+    pub(super) fn selects_other_than(&self, is_known: &dyn Fn(&str) -> bool) -> bool {
+        let added =
+            self.dialects.as_array().into_iter().flatten().map(|entry| entry["owner"].as_str());
+        let mut names = added.chain(self.replacements.iter().map(|name| Some(name.as_str())));
+        names.any(|name| !name.is_some_and(is_known))
     }
 
     /// Returns the names of the built-in dialects that are excluded or replaced.

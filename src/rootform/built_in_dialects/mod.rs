@@ -33,24 +33,24 @@ macro_rules! dialect {
 }
 
 pub(crate) static BUILT_IN_DIALECTS: [BuiltInDialect; 18] = [
-    dialect!("auth0", WithoutLinks),
-    dialect!("aws", WithLinks),
-    dialect!("azure", WithLinks),
-    dialect!("cloudflare", WithoutLinks),
-    dialect!("confluent", WithoutLinks),
-    dialect!("consul", WithoutLinks),
-    dialect!("databricks", WithoutLinks),
-    dialect!("datadog", WithoutLinks),
-    dialect!("google", WithLinks),
-    dialect!("grafana", WithoutLinks),
-    dialect!("hcp", WithoutLinks),
-    dialect!("kestra", WithoutLinks),
-    dialect!("kubernetes", WithLinks),
-    dialect!("mongodb-atlas", WithoutLinks),
-    dialect!("newrelic", WithoutLinks),
-    dialect!("okta", WithoutLinks),
-    dialect!("snowflake", WithoutLinks),
-    dialect!("vault", WithoutLinks),
+    dialect!("auth0", SharedConcepts),
+    dialect!("aws", AllRules),
+    dialect!("azure", AllRules),
+    dialect!("cloudflare", SharedConcepts),
+    dialect!("confluent", SharedConcepts),
+    dialect!("consul", SharedConcepts),
+    dialect!("databricks", SharedConcepts),
+    dialect!("datadog", SharedConcepts),
+    dialect!("google", AllRules),
+    dialect!("grafana", SharedConcepts),
+    dialect!("hcp", SharedConcepts),
+    dialect!("kestra", SharedConcepts),
+    dialect!("kubernetes", AllRules),
+    dialect!("mongodb-atlas", SharedConcepts),
+    dialect!("newrelic", SharedConcepts),
+    dialect!("okta", SharedConcepts),
+    dialect!("snowflake", SharedConcepts),
+    dialect!("vault", SharedConcepts),
 ];
 
 /// A dialect that is built into Rootform.
@@ -67,9 +67,9 @@ pub(crate) struct BuiltInDialect {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TableDetail {
     /// All links and all identities.
-    WithLinks,
-    /// No links, and only the identities of the rules that assign a concept of `rf`.
-    WithoutLinks,
+    AllRules,
+    /// Only the links and the identities of the rules that assign a concept of `rf`.
+    SharedConcepts,
 }
 
 impl BuiltInDialect {
@@ -94,6 +94,28 @@ impl BuiltInDialect {
     /// Checks whether one of its providers has this name, as `hashicorp/azurerm` has `azurerm`.
     pub(crate) fn has_provider_named(&self, name: &str) -> bool {
         self.providers().any(|address| address.rsplit('/').next() == Some(name))
+    }
+
+    /// Returns the rules whose name someone may guess to be `name`. A resource is more likely than a data source.
+    pub(crate) fn rules_guessed_as(&self, name: &str) -> Vec<&TableRule> {
+        let type_name = name.replace('-', "_");
+        let is_guessed = |rule: &&TableRule| {
+            // `kubernetes_deployment_v1` is known as a `deployment`.
+            let without_version = rule.type_name.trim_end_matches("_v1").trim_end_matches("_v2");
+            let has_type = [rule.type_name, without_version].iter().any(|known| {
+                *known == type_name
+                    || known.split_once('_').is_some_and(|(_, rest)| rest == type_name)
+            });
+            has_type
+                || rule.name.strip_prefix(self.name).and_then(|rest| rest.strip_prefix('-'))
+                    == Some(name)
+        };
+
+        let mut rules: Vec<&TableRule> = self.table().rules.iter().filter(is_guessed).collect();
+        if rules.iter().any(|rule| rule.kind == "resource") {
+            rules.retain(|rule| rule.kind == "resource");
+        }
+        rules
     }
 
     /// Checks whether another dialect binds one of its providers.

@@ -24,8 +24,8 @@ mod usage_check;
 
 pub(crate) use check::check;
 pub(crate) use kind::{type_kind, with_kind};
-pub(crate) use providers::{DialectProviders, ProviderBinding};
-pub(crate) use steps::type_at;
+pub(crate) use providers::{DialectProviders, ProviderBinding, TypeDefinition};
+pub(crate) use steps::{member_at, type_at};
 
 use crate::providers::DefinitionKind;
 use crate::span::Span;

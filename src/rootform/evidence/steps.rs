@@ -50,6 +50,11 @@ pub(crate) fn type_at(start: &SchemaMember, path: &str) -> Option<Type> {
     Some(Type::object(members.iter().map(|member| ObjectField::new(&*member.name, member.value()))))
 }
 
+/// Returns the last attribute or block on a path.
+pub(crate) fn member_at<'m>(start: &'m SchemaMember, path: &str) -> Option<&'m SchemaMember> {
+    Some(follow(start, path).ok()?.member)
+}
+
 /// The value at a path.
 #[derive(Clone, Copy)]
 pub(super) struct ValueAtPath<'m> {

@@ -11,6 +11,7 @@
 //! ```
 
 use super::decoder::{CheckedBody, FileDecoder};
+use super::destinations::describe_fault;
 use super::misplaced_items::IntendedName;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
@@ -109,7 +110,7 @@ impl<'t> FileDecoder<'_, 't> {
                 continue;
             }
 
-            let mut diagnostic = self.with_advice(fault.diagnostic(context), fault, owner);
+            let mut diagnostic = self.with_advice(describe_fault(fault, context), fault, owner);
             if let Some((unknown, _)) = fault.unknown_name()
                 && let Some(intended) = intended_names.iter().find(|name| name.span == unknown.span)
             {

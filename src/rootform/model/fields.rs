@@ -15,7 +15,8 @@ use crate::schema::{self, Value};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::duplicates::for_each_twice;
-use crate::text::shorten;
+use crate::syntax::escape::in_quotes;
+use crate::text::{listed, shorten};
 use smallvec::SmallVec;
 use std::fmt::Arguments;
 
@@ -64,7 +65,17 @@ impl<'t> FileDecoder<'_, 't> {
         lint: LintCode,
     ) -> Option<Field<Static<'t>>> {
         let name = &*declared.name;
-        let string = self.decode_string(attribute.value, format_args!("`{name}`"))?;
+        let first_diagnostic = self.diagnostics.len();
+        let Some(string) = self.decode_string(attribute.value, format_args!("`{name}`")) else {
+            let source = &self.text()[attribute.value.span().range()];
+            if let Some(help) = help_beyond_quotes(declared, source)
+                && let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic)
+            {
+                diagnostic.fix = None;
+                diagnostic.help = Some(help);
+            }
+            return None;
+        };
 
         if let Value::Enum(keywords) = declared.value
             && !keywords.contains(&&*string.value)
@@ -241,6 +252,24 @@ impl<'t> FileDecoder<'_, 't> {
     }
 }
 
+/// Returns the help for a value that is not a string, if quotes around its `source` would not make it valid.
+fn help_beyond_quotes(declared: &schema::Attribute, source: &str) -> Option<String> {
+    let Value::Enum(keywords) = declared.value else { return None };
+    if keywords.contains(&source) {
+        return None;
+    }
+
+    // external = true
+    let strings: Vec<String> =
+        useful_keywords(&declared.name, keywords).iter().map(|word| in_quotes(word)).collect();
+    Some(format!("write {}", listed(&strings, "or")))
+}
+
+/// Returns the `keywords` of an attribute that are worth suggesting. Most kinds of `match` blocks never match.
+fn useful_keywords<'k>(attribute: &str, keywords: &'k [&'k str]) -> &'k [&'k str] {
+    if attribute == "kind" { &builtins::REACHABLE_KINDS } else { keywords }
+}
+
 /// Returns the diagnostic for a `string` that is not among the `keywords` of its attribute.
 fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagnostic {
     let is_quoted = string.written == Written::Quoted;
@@ -249,11 +278,8 @@ fn unknown_keyword(attribute: &str, string: &Static, keywords: &[&str]) -> Diagn
         AcceptedWords::Similar(similar, string.inner())
     } else if is_quoted && string.value.starts_with("${") {
         AcceptedWords::NotInterpolated
-    } else if attribute == "kind" {
-        // The other kinds of `match` blocks are valid, but never match.
-        AcceptedWords::Words(&builtins::REACHABLE_KINDS)
     } else {
-        AcceptedWords::Words(keywords)
+        AcceptedWords::Words(useful_keywords(attribute, keywords))
     };
     invalid_value::unknown_word(string.span, attribute, &string.value, accepted)
 }

@@ -8,6 +8,7 @@ mod bodies;
 mod composition;
 mod decoder;
 mod definition;
+mod destinations;
 mod emission;
 mod emission_identity;
 mod fields;

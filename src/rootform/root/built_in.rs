@@ -29,7 +29,7 @@ impl Root {
             ..FileIndex::default()
         };
 
-        Self { lacks_links: dialect.detail == TableDetail::WithoutLinks, ..Self::new([index]) }
+        Self { lacks_links: dialect.detail == TableDetail::SharedConcepts, ..Self::new([index]) }
     }
 }
 

@@ -14,7 +14,9 @@ use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
 use crate::messages::{legacy_syntax, unlinked_reference};
 use crate::rootform::built_in_dialects::{BuiltInDialect, as_of_release};
 use crate::rootform::builtins;
+use crate::rootform::typing::SymbolKind;
 use crate::suggest::{are_siblings, similar_name};
+use crate::text::listed;
 use foldhash::{HashMap, HashMapExt};
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -34,6 +36,8 @@ pub struct Linked<'a> {
     pub(super) complete: bool,
     /// The names of the built-in dialects that the project excludes or replaces.
     deselected: BTreeSet<String>,
+    /// Whether the project selects a dialect that is not available.
+    pub(super) lacks_selected_dialect: bool,
     /// Assumptions made when checking packs that do not hold.
     pub refuted: Assumptions,
     locate: Locate<'a>,
@@ -58,6 +62,7 @@ impl<'a> Linked<'a> {
             dialects: HashMap::new(),
             complete,
             deselected: BTreeSet::new(),
+            lacks_selected_dialect: false,
             refuted: Assumptions::UNLINKED,
             locate,
         };
@@ -78,9 +83,14 @@ impl<'a> Linked<'a> {
         linked
     }
 
-    /// Makes the built-in dialects with these names unavailable.
-    pub(crate) fn without_built_in(self, deselected: BTreeSet<String>) -> Self {
-        Self { deselected, ..self }
+    /// Applies the choices of a project: the built-in dialects that it has `deselected`, and whether it selects a
+    /// dialect that is not available.
+    pub(crate) fn in_project(
+        self,
+        deselected: BTreeSet<String>,
+        lacks_selected_dialect: bool,
+    ) -> Self {
+        Self { deselected, lacks_selected_dialect, ..self }
     }
 
     /// Reports references in `pack` to symbols that the dialects do not define, targets that
@@ -234,7 +244,7 @@ impl<'a> Linked<'a> {
 }
 
 /// Checks a reference to a dialect that is built into Rootform. An unknown name is only reported if
-/// it is close to a known name, since any other may be from a later release.
+/// it is close to a known name or type, since any other may be from a later release.
 fn check_built_in_symbol(key: &Key, dialect: &BuiltInDialect) -> Option<Diagnostic> {
     let name = &*key.name.name;
     let names = &dialect.root().names;
@@ -243,6 +253,25 @@ fn check_built_in_symbol(key: &Key, dialect: &BuiltInDialect) -> Option<Diagnost
     }
     if let Some(fix) = key.to_built_in() {
         return Some(unknown_symbol(key, dialect.name, &[]).fix(fix));
+    }
+
+    if key.kind == SymbolKind::Rule {
+        let diagnostic = || unknown_symbol(key, dialect.name, &[]);
+        match &dialect.rules_guessed_as(name)[..] {
+            [] => {}
+            [rule] => {
+                return Some(unlinked_reference::with_rule(
+                    diagnostic(),
+                    key.name.span,
+                    rule.name,
+                    rule.type_name,
+                ));
+            }
+            rules => {
+                let names: Vec<&str> = rules.iter().map(|rule| rule.name).collect();
+                return Some(diagnostic().help(format!("use {}", listed(&names, "or"))));
+            }
+        }
     }
 
     let similar = similar_name(name, &names.of_kind(key.kind))?;
@@ -266,7 +295,7 @@ impl Root {
 
     /// Checks whether a policy applies to dialects that the pack does not name.
     pub(crate) fn targets_any_dialect(&self) -> bool {
-        self.policies().any(|policy| policy.targets_built_in_concept() && policy.dialects.is_none())
+        self.policies().any(PolicyIndex::targets_any_dialect)
     }
 
     pub(super) fn policies(&self) -> impl Iterator<Item = &PolicyIndex> {

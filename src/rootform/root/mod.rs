@@ -76,7 +76,7 @@ pub struct Root {
     pub incomplete: bool,
     /// Whether the root contains rules that could not be read.
     has_broken_rules: bool,
-    /// Whether this is a built-in dialect whose table does not have the links of its rules.
+    /// Whether this is a built-in dialect whose table only has the links of the rules with a concept of `rf`.
     lacks_links: bool,
     /// The cached result of [`Root::is_resolved`].
     is_resolved: OnceLock<bool>,

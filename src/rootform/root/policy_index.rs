@@ -83,6 +83,11 @@ impl PolicyIndex {
         self.rules.is_empty() && self.concept.as_ref().and_then(Key::owner) == Some(builtins::OWNER)
     }
 
+    /// Checks whether it applies to dialects that it does not name.
+    pub(super) fn targets_any_dialect(&self) -> bool {
+        self.targets_built_in_concept() && self.dialects.is_none()
+    }
+
     /// Returns the rules that the target lists, or else its concept.
     pub(super) fn selectors(&self) -> &[Key] {
         if self.rules.is_empty() { self.concept.as_slice() } else { &self.rules }

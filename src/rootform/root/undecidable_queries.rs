@@ -13,7 +13,7 @@ use super::policy_index::PolicyIndex;
 use super::{Key, Link, Linked, Root, RuleIndex};
 use crate::diagnostic::Diagnostic;
 use crate::messages::undecidable_query::{self, QueryRemedy};
-use crate::rootform::built_in_dialects::as_of_release;
+use crate::rootform::built_in_dialects::{BUILT_IN_DIALECTS, as_of_release};
 use crate::rootform::builtins;
 use crate::rootform::model::EmissionKind;
 use crate::rootform::typing::SymbolKind;
@@ -31,6 +31,7 @@ impl Linked<'_> {
         for (span, query) in self.queries(policy) {
             let rules = self.undecided_rules(policy, &owners, query);
             if rules.is_empty() {
+                diagnostics.extend(self.check_in_all_dialects(policy, span, query));
                 continue;
             }
 
@@ -48,22 +49,99 @@ impl Linked<'_> {
         diagnostics
     }
 
+    /// Reports the query at `span` if the policy applies to any dialect, and none of them can answer the query.
+    fn check_in_all_dialects(
+        &self,
+        policy: &PolicyIndex,
+        span: Span,
+        query: LinkQuery<'_>,
+    ) -> Option<Diagnostic> {
+        if self.lacks_selected_dialect {
+            return None;
+        }
+
+        let rules = self.rules_without_any_answer(policy, query)?;
+        let concept = QualifiedName::in_policy(policy.concept.as_ref()?).to_string();
+        let help = self.help(policy, &self.all_dialects(), query, &rules);
+        let diagnostic =
+            undecidable_query::unknown_for_concept(span, &concept, policy.queries.len());
+        Some(as_of_release(diagnostic.help(help)))
+    }
+
+    /// Returns the names of the policies in `pack` with a query that only a missing dialect could answer.
+    pub(crate) fn policies_for_missing_dialects(&self, pack: &Root) -> Vec<String> {
+        if !self.lacks_selected_dialect {
+            return Vec::new();
+        }
+
+        let has_no_answer = |policy: &&PolicyIndex| {
+            self.queries(policy)
+                .any(|(_, query)| self.rules_without_any_answer(policy, query).is_some())
+        };
+        pack.policies()
+            .filter(has_no_answer)
+            .filter_map(|policy| Some(policy.name.as_ref()?.name.to_string()))
+            .collect()
+    }
+
+    /// Returns the rules of all dialects that a policy for a shared concept selects, unless one of them may answer
+    /// the `query`.
+    fn rules_without_any_answer(
+        &self,
+        policy: &PolicyIndex,
+        query: LinkQuery<'_>,
+    ) -> Option<Vec<TargetedRule<'_>>> {
+        if !policy.targets_any_dialect() {
+            return None;
+        }
+
+        let owners = self.all_dialects();
+        let roots =
+            || owners.iter().flat_map(|&owner| self.copies(owner).map(move |root| (owner, root)));
+        let may_answer = |rule: TargetedRule<'_>| match query.contributor_owner() {
+            Some(builtins::OWNER) => roots().any(|(_, root)| rule.may_receive(query.subject, root)),
+            _ => self.may_decide(rule, query),
+        };
+
+        let mut rules = Vec::new();
+        for (owner, root) in roots() {
+            let targeted = targeted_rules(policy, root, owner);
+            if !root.is_resolved() || targeted.iter().copied().any(may_answer) {
+                return None;
+            }
+            rules.extend(targeted);
+        }
+        Some(rules)
+    }
+
+    /// Returns the sorted names of the dialects that were found or are built in.
+    fn all_dialects(&self) -> Vec<&str> {
+        let built_in = BUILT_IN_DIALECTS.iter().map(|dialect| dialect.name);
+        let names: BTreeSet<&str> = built_in.chain(self.dialects.keys().copied()).collect();
+        Vec::from_iter(names)
+    }
+
     /// Returns the names of the built-in dialects whose tables lack the links that the queries in `pack` ask for.
     pub(crate) fn dialects_with_unchecked_links<'a>(&'a self, pack: &'a Root) -> BTreeSet<&'a str> {
         let mut owners = BTreeSet::new();
         for policy in pack.policies() {
             let mut targeted = self.targeted_dialects(policy);
             targeted.retain(|owner| {
-                self.copies(owner).any(|root| !targeted_rules(policy, root, owner).is_empty())
+                self.copies(owner).any(|root| {
+                    targeted_rules(policy, root, owner)
+                        .iter()
+                        .any(|rule| root.lacks_links_of(rule.index))
+                })
             });
 
             for (_, query) in self.queries(policy) {
                 owners.extend(&targeted);
-                owners.extend(query.contributor_owner());
+                let lacks_links = |owner: &&str| {
+                    self.copies(owner).any(|root| root.lacks_links_for(query.subject))
+                };
+                owners.extend(query.contributor_owner().filter(lacks_links));
             }
         }
-
-        owners.retain(|owner| self.copies(owner).any(|root| root.lacks_links));
         owners
     }
 
@@ -130,12 +208,10 @@ impl Linked<'_> {
                     earlier.binary_search_by_key(&rule.label, |earlier| earlier.label).is_ok()
                 });
             }
-            rules.retain(|rule| !self.may_decide(*rule, query));
+            rules.retain(|rule| !root.lacks_links_of(rule.index) && !self.may_decide(*rule, query));
 
-            if rules.is_empty() {
-                return Vec::new();
-            }
-            if root.may_have_unknown_links() {
+            // A mistake in the dialect may hide a link.
+            if rules.is_empty() || !root.is_resolved() {
                 return Vec::new();
             }
 
@@ -237,9 +313,14 @@ impl Linked<'_> {
 }
 
 impl Root {
-    /// Checks whether a link may be hidden by a mistake in the dialect, or be missing from its table.
-    fn may_have_unknown_links(&self) -> bool {
-        self.lacks_links || !self.is_resolved()
+    /// Checks whether the table of a built-in dialect does not have the links of a rule.
+    fn lacks_links_of(&self, rule: &RuleIndex) -> bool {
+        self.lacks_links && rule.concept.as_ref().and_then(Key::owner) != Some(builtins::OWNER)
+    }
+
+    /// Like [`Self::lacks_links_of`], for the rules that a reference to a concept or a rule stands for.
+    fn lacks_links_for(&self, key: &Key) -> bool {
+        self.rules_of(key).iter().any(|(_, rule)| self.lacks_links_of(rule))
     }
 }
 
@@ -366,6 +447,6 @@ impl<'a> TargetedRule<'a> {
             .filter_map(|link| Some(QualifiedName::in_dialect(link.to.as_ref()?, owner)))
             .any(|to| to == self.name() || Some(to) == self.concept());
 
-        has_contribution || root.may_have_unknown_links()
+        has_contribution || root.lacks_links_for(contributor) || !root.is_resolved()
     }
 }

@@ -13,7 +13,7 @@ use super::reference::{Position, check_symbol, not_a_reference, starts_path};
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, fits, form, limits};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::unresolved_predicate;
 use crate::rootform::condition_syntax::{parentheses, without_parentheses};
@@ -52,10 +52,12 @@ enum AssertionType {
 /// How the result of a part of an assertion is used, according to the nearest binary operator around it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ResultUse {
-    /// There is no such operator, or it is `&&` or `||`.
+    /// There is no such operator, or it is `&&` or `||`, or it compares the result with a boolean.
     Condition,
-    /// The operator is a comparison, such as `==` or `<`.
-    Comparison,
+    /// The operator compares the result with a number.
+    Number,
+    /// The operator compares the result with something that is neither, such as `null`.
+    InvalidComparison,
 }
 
 /// Functions that assertions can call.
@@ -99,7 +101,9 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             Kind::Bool(_) => Some(AssertionType::Boolean),
             Kind::Integer(_) => Some(AssertionType::Number),
             Kind::Paren(inner) => self.infer(inner, usage),
-            Kind::Not(inner) => self.expect(inner, AssertionType::Boolean, "!", usage),
+            Kind::Not(inner) => {
+                self.expect(inner, AssertionType::Boolean, "!", ResultUse::Condition)
+            }
             Kind::Binary(binary) => self.infer_binary(expr.span, binary),
             Kind::Call(call) => self.infer_call(expr.span, call, usage),
             Kind::Rejected(_) | Kind::Wrapper(_) => {
@@ -153,9 +157,9 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             self.report_chain(span, binary, inner);
             None
         } else {
-            self.infer_operand(left, *operator)
+            self.infer_operand(left, *operator, right)
         };
-        let right_type = self.infer_operand(right, *operator);
+        let right_type = self.infer_operand(right, *operator, left);
 
         // exists(facts) == 1
         if left_type? != right_type? {
@@ -165,23 +169,34 @@ impl<'t> AssertionChecker<'_, '_, 't> {
         Some(AssertionType::Boolean)
     }
 
-    /// Returns the type of an `operand`, or reports why `operator` does not accept it.
-    fn infer_operand(&mut self, operand: &Expr<'t>, operator: Operator) -> Option<AssertionType> {
+    /// Returns the type of an `operand`, or reports why `operator` does not accept it beside the `other` operand.
+    fn infer_operand(
+        &mut self,
+        operand: &Expr<'t>,
+        operator: Operator,
+        other: &Expr<'t>,
+    ) -> Option<AssertionType> {
         let symbol = operator.as_str();
         if operator.is_logical() {
             self.expect(operand, AssertionType::Boolean, symbol, ResultUse::Condition)
         } else if operator.is_ordering() {
-            self.expect(operand, AssertionType::Number, symbol, ResultUse::Comparison)
+            self.expect(operand, AssertionType::Number, symbol, ResultUse::Number)
         } else {
             // `==` and `!=` accept both types.
-            self.infer(operand, ResultUse::Comparison)
+            let usage = match &other.bare().kind {
+                Kind::Bool(_) | Kind::Not(_) | Kind::Binary(_) => ResultUse::Condition,
+                Kind::Call(call) if call.name.text == "exists" => ResultUse::Condition,
+                Kind::Integer(_) | Kind::Call(_) => ResultUse::Number,
+                _ => ResultUse::InvalidComparison,
+            };
+            self.infer(operand, usage)
         }
     }
 
     /// Reports `a < x < b` at `span`, where `inner` is the left side of `outer`.
     fn report_chain(&mut self, span: Span, outer: &Binary<'t>, inner: &Binary<'t>) {
         // A mistake in `a < x` is reported first.
-        if self.infer(&outer.left, ResultUse::Comparison).is_none() {
+        if self.infer(&outer.left, ResultUse::Number).is_none() {
             return;
         }
 
@@ -223,13 +238,21 @@ impl<'t> AssertionChecker<'_, '_, 't> {
 
     /// Reports a query that is not inside of `exists` or `length`.
     fn report_bare_query(&mut self, span: Span, query: &str, usage: ResultUse) {
-        let mut diagnostic = invalid_policy::bare_query(span, query, &self.report.quote(span));
+        let source = self.report.quote(span);
+        let diagnostic = invalid_policy::bare_query(span, query);
 
-        // A query that is compared with a number needs `length()` instead.
-        if usage == ResultUse::Condition {
-            diagnostic = diagnostic.fix_from_help(Some(Edit::around(span, "exists(", ")")));
-        }
-        self.report.push(diagnostic);
+        let function = match usage {
+            ResultUse::Condition => "exists",
+            ResultUse::Number => "length",
+            ResultUse::InvalidComparison => {
+                let help =
+                    format!("replace the whole comparison with `exists({source})` or its negation");
+                return self.report.push(diagnostic.help(help));
+            }
+        };
+        let edits = Edit::around(span, format!("{function}("), ")");
+        self.report
+            .push(diagnostic.fix(Fix::risky(format!("write `{function}({source})`"), edits)));
     }
 
     /// Checks the argument of `exists` or `length`, which must be a query.

@@ -45,9 +45,13 @@ pub(super) const fn help(form: Form) -> &'static str {
         Form::For | Form::Splat | Form::ComputedIndex | Form::NoIndex(_) => {
             "select one element by its index, such as `x[0]`"
         }
-        Form::StringIndex => "write `x.key` instead of `x[\"key\"]`",
+        Form::StringIndex => {
+            "write `x.key` instead of `x[\"key\"]`; a key can only have letters, digits and `_`"
+        }
         Form::RelativeTraversal => "write only names and indexes, such as `x.list[0].name`",
-        Form::Null => "compare with a literal such as `true` or `1`",
+        Form::Null => {
+            "remove this test, since a condition cannot ask whether a value is set; in a link, `on_null` says what an unset value means"
+        }
         Form::Fraction => "compare with an integer: write `x > 1` instead of `x > 1.5`",
         Form::OutOfRange => "write an integer up to 9223372036854775807",
         Form::TooDeep => "remove unnecessary parentheses",
@@ -71,7 +75,14 @@ impl<'a> Report<'a> {
         }
 
         let fix = self.index_as_attribute(form, expr.span).map(|index| index.fix());
-        self.push(unsupported(expr.span, attribute, noun(form), help(form)).fix_if_any(fix));
+        let help = match form {
+            // An assertion has no values to compare, and no paths.
+            Form::Null | Form::Tuple | Form::Object | Form::For if attribute == "assert" => {
+                "test a query with `exists(…)`, or compare its `length(…)` with a number"
+            }
+            _ => help(form),
+        };
+        self.push(unsupported(expr.span, attribute, noun(form), help).fix_if_any(fix));
     }
 
     /// Returns the diagnostic for a JSON string that does not contain exactly one valid expression, or

@@ -169,6 +169,9 @@ impl Completion {
             CompletionItemKind::Property | CompletionItemKind::Class => {
                 foreign_names.items.contains(&name)
             }
+            CompletionItemKind::EnumMember | CompletionItemKind::Keyword => {
+                foreign_names.values.contains(&name.trim_matches('"'))
+            }
             _ => false,
         }
     }

@@ -173,7 +173,9 @@ fn add_keywords_and_functions(context: &CursorContext<'_>, candidates: &mut Vec<
     let mut signatures: Vec<&FunctionSignature> = functions.signatures().collect();
     sort::by_key(&mut signatures, |signature| signature.name);
     for signature in signatures {
-        candidates.push(function_completion(context, signature.name, signature.label));
+        let completion = function_completion(context, signature.name, signature.label);
+        candidates
+            .push(Completion { docs: signature.description.map(str::to_owned), ..completion });
     }
 
     candidates.extend(plugin_functions(context));

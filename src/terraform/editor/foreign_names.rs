@@ -32,7 +32,8 @@ pub(super) fn find_foreign_names(cursor: &EditorCursor<'_>) -> ForeignNames {
         }
     }
 
-    ForeignNames { items, functions: missing_features(tool, FeatureKind::Function).collect() }
+    let functions = missing_features(tool, FeatureKind::Function).collect();
+    ForeignNames { items, functions, values: Vec::new() }
 }
 
 /// Returns the tool that runs the module with the cursor, if the repository shows it.

@@ -76,19 +76,9 @@ impl ResourceSchema {
         Some(member)
     }
 
-    /// Returns the description of the member that `names` lead to, some `notes`, and the name of the schema with a
-    /// link to the documentation.
+    /// See [`ProviderSchema::describe`].
     pub(super) fn describe(&self, names: &[&str], notes: &str) -> String {
-        let path = [&[&*self.member.name], names].concat();
-        let description = self.provider.description(self.kind, &path).unwrap_or_default();
-
-        let url = self.provider.documentation(self.kind, &self.member.name);
-        let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
-        let source = format!("`{}`{link}", self.provider.label);
-
-        let mut paragraphs = vec![description.trim(), notes, &source];
-        paragraphs.retain(|paragraph| !paragraph.is_empty());
-        paragraphs.join("\n\n")
+        self.provider.describe(self.kind, &self.member.name, names, notes)
     }
 }
 

@@ -9,6 +9,7 @@
 //! | `name(a: string, b...: any) -> any` | `b` can be repeated or left out |
 //! | `name(a: any) -> any = other` | the rule of `other` applies; `= none` for no rule |
 //! | `name(a: any) -> any \| total not-null` | it has each [`FunctionProperty`] after the bar |
+//! | an indented line | the description of the function above it, for editors |
 //! | `name => other` | `name` does not exist, and `other` is probably meant |
 //! | `removed name: other(a)` | `name` was removed, and this call replaces it |
 //! | `name::` | the functions are also in this namespace |
@@ -82,7 +83,8 @@ impl FunctionTable {
     pub(crate) fn new(tables: &[&'static str]) -> Self {
         let mut functions = Self::default();
         let lines = tables.iter().flat_map(|table| table.lines());
-        for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        let mut lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#')).peekable();
+        while let Some(line) = lines.next() {
             if let Some((name, replacement)) = line.split_once(" => ") {
                 functions.signatures.remove(name);
                 functions.replacements.insert(name, replacement);
@@ -91,7 +93,8 @@ impl FunctionTable {
             } else if let Some(namespace) = line.strip_suffix("::") {
                 functions.namespace = Some(namespace);
             } else {
-                let signature = FunctionSignature::parse(line).expect(line);
+                let description = lines.next_if(|next| next.starts_with(' ')).map(str::trim_start);
+                let signature = FunctionSignature::parse(line, description).expect(line);
                 functions.signatures.insert(signature.name, signature);
             }
         }

@@ -11,6 +11,7 @@ pub(crate) struct FunctionSignature {
     pub(crate) name: &'static str,
     /// The signature as it is written in the table.
     pub(crate) label: &'static str,
+    pub(crate) description: Option<&'static str>,
     pub(crate) parameters: Vec<FunctionParameter>,
     pub(super) result: Type,
     /// Name of the rule that checks and evaluates calls.
@@ -23,7 +24,7 @@ pub(crate) struct FunctionSignature {
 
 impl FunctionSignature {
     /// Parses an entry such as `name(a: string, [b]: any) -> any = other | total`.
-    pub(super) fn parse(line: &'static str) -> Option<Self> {
+    pub(super) fn parse(line: &'static str, description: Option<&'static str>) -> Option<Self> {
         let (declaration, properties) = line.split_once(" | ").unwrap_or((line, ""));
         let (name, _) = declaration.split_once('(')?;
         let (label, rule) = declaration.split_once(" = ").unwrap_or((declaration, name));
@@ -41,6 +42,7 @@ impl FunctionSignature {
         Some(Self {
             name,
             label,
+            description,
             result: parse_type(result)?,
             rule,
             min_arguments: required.count(),

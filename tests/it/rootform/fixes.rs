@@ -33,7 +33,7 @@ fn constant_conditionals_in_conditions_are_replaced() {
 
 #[test]
 fn guesses_that_would_be_wrong_are_not_fixes() {
-    for text in [rule("!source.a == !source.b"), policy("contexts(rf.context.network) > 1")] {
+    for text in [rule("!source.a == !source.b"), policy("contexts(rf.context.network) != null")] {
         assert_fixed(&text, &text);
     }
 }

@@ -106,7 +106,7 @@ policy "isolated" {
     concept = core.concept.subnet
   }
 
-  assert  = exists(contexts(context.core.network, rule.acme.queue))
+  assert  = exists(contexts(context.core.network, concept.core.virtual-network))
   message = "Put every subnet in a network."
 }
 "#;

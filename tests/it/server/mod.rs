@@ -13,6 +13,7 @@ mod properties;
 mod protocol;
 mod providers;
 pub(crate) mod rename;
+mod rootform;
 mod structure;
 mod types;
 mod values;

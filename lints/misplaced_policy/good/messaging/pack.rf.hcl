@@ -4,7 +4,7 @@ policy_pack "messaging" {
 
 policy "queues-are-read" {
   target {
-    concept = rf.concept.service-identity
+    concept = rf.concept.subnet
   }
 
   assert  = exists(contexts(rf.context.network))

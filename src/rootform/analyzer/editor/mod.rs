@@ -1,14 +1,18 @@
 //! Completion and hover in rules and policies. The model cannot be used for them, since it leaves out
 //! blocks with syntax errors.
 
+mod schema_hover;
+mod strings;
+
 use super::{Rootform, built_in_hover};
 use crate::analysis::Analyzer;
-use crate::analysis::editor::{EditorCursor, LanguageEditor};
+use crate::analysis::editor::{EditorCursor, ForeignNames, LanguageEditor};
 use crate::analysis::symbols::occurrences;
 use crate::db::ParsedFile;
 use crate::providers::DefinitionKind;
-use crate::rootform::builtins::OWNER;
-use crate::rootform::evidence::{DialectProviders, type_at, type_kind};
+use crate::rootform::builtins::{OWNER, REACHABLE_KINDS};
+use crate::rootform::evidence::{DialectProviders, TypeDefinition, type_at, type_kind};
+use crate::rootform::grammar::MATCH_KINDS;
 use crate::rootform::typing::SymbolKind;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
@@ -19,69 +23,82 @@ use std::path::PathBuf;
 use std::sync::LazyLock;
 
 /// The functions of assertions.
-static FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
-    FunctionTable::new(&["\
-exists(facts: any) -> bool
-length(facts: any) -> number
-contexts(context: any, [concept_or_rule]: any) -> any
-relations(relation: any, [concept_or_rule]: any) -> any
-contributions(concept_or_rule: any) -> any"])
-});
+static FUNCTIONS: LazyLock<FunctionTable> =
+    LazyLock::new(|| FunctionTable::new(&[include_str!("functions.txt")]));
 
 impl LanguageEditor for Rootform {
     fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {
         if cursor.block_types() == ["policy"] { Some(&FUNCTIONS) } else { None }
     }
 
-    /// Describes a symbol of `rf` or of a built-in dialect.
     fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
-        let Occurrence { symbol, name: span, .. } = occurrences(&cursor.path, cursor.files)
-            .into_iter()
-            .find(|occurrence| occurrence.name.contains(cursor.offset))?;
-
-        let text = if symbol.owner.as_deref() == Some(OWNER) {
-            describe_shared_symbol(&symbol, cursor)?
-        } else {
-            built_in_hover::describe_symbol(&symbol, cursor)?
-        };
-        Some((text, span))
+        describe_built_in_symbol(cursor).or_else(|| schema_hover::hover(cursor))
     }
 
-    /// Completes the `type` in the `match` block of a rule or a member.
     fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
-        let is_in_match = matches!(cursor.block_types()[..], [.., "rule" | "member", "match"]);
-        if attribute != "type" || !is_in_match {
-            return None;
+        let names = match (&cursor.block_types()[..], attribute) {
+            ([.., "rule" | "member", "match"], "type") => strings::type_names(cursor)?,
+            (["rule", "identity" | "endpoint"], "attributes") => strings::attribute_names(cursor)?,
+            (["policy", "target"], "dialects") => strings::dialect_names(cursor),
+            _ => return None,
+        };
+        Some(names.iter().map(|name| format!("\"{name}\"")).collect())
+    }
+
+    fn foreign_names(&self, cursor: &EditorCursor<'_>) -> ForeignNames {
+        let mut values = vec!["null"];
+        if matches!(cursor.block_types()[..], [.., "rule" | "member", "match"]) {
+            values.extend(MATCH_KINDS.iter().filter(|kind| !REACHABLE_KINDS.contains(kind)));
         }
+        ForeignNames { values, ..ForeignNames::default() }
+    }
 
-        let providers = dialect_providers(cursor)?;
-        let MatchTarget { kind, .. } = match_target(cursor, enclosing_member(cursor))?;
-
-        let mut completions: Vec<String> = providers
-            .with_schema
-            .iter()
-            .flat_map(|provider| provider.names(kind))
-            .map(|name| format!("\"{name}\""))
-            .collect();
-        completions.sort_unstable();
-        completions.dedup();
-        Some(completions)
+    fn placeholder(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<&'static str> {
+        let block = cursor.blocks.last()?;
+        Some(match (block.block_type.as_str(), attribute) {
+            // A link has either a label or `as`.
+            ("context", "as") if block.labels.is_empty() => "context.name",
+            ("relation", "as") if block.labels.is_empty() => "relation.name",
+            (_, "to") => "concept.name",
+            (_, "via") => "source.name",
+            (_, "on_null" | "on_empty") => "\"indeterminate\"",
+            (_, "by") => "target.id",
+            (_, "strategy") => "\"exact\"",
+            (_, "attributes") => "[\"id\"]",
+            ("provider", "version") => "\">= 1.0.0\"",
+            (_, "version") => "\"0.1.0\"",
+            (_, "assert") => "exists(contexts(rf.context.name))",
+            (_, "type" | "message") => "\"\"",
+            _ => return None,
+        })
     }
 
     fn type_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
-        let (root, path) = split_first_name(source);
-        match root {
-            "target" if path.is_empty() => target_type(cursor),
-            "member" if path.is_empty() => earlier_members_type(cursor),
-            "member" => {
-                let (member, path) = split_first_name(path);
-                type_in_resource(cursor, Some(member), path)
+        match source {
+            "target" => target_type(cursor),
+            "member" => earlier_members_type(cursor),
+            _ => {
+                let providers = dialect_providers(cursor)?;
+                let SchemaPath { definition, path, .. } =
+                    SchemaPath::resolve(cursor, source, &providers)?;
+                type_at(&definition.schema, path)
             }
-            "source" => type_in_resource(cursor, enclosing_member(cursor), path),
-            "provider" => type_in_provider(cursor, path),
-            _ => None,
         }
     }
+}
+
+/// Describes the symbol at the cursor, if it belongs to `rf` or to a built-in dialect.
+fn describe_built_in_symbol(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
+    let Occurrence { symbol, name: span, .. } = occurrences(&cursor.path, cursor.files)
+        .into_iter()
+        .find(|occurrence| occurrence.name.contains(cursor.offset))?;
+
+    let text = if symbol.owner.as_deref() == Some(OWNER) {
+        describe_shared_symbol(&symbol, cursor)?
+    } else {
+        built_in_hover::describe_symbol(&symbol, cursor)?
+    };
+    Some((text, span))
 }
 
 /// Describes a symbol of `rf`, such as `rf.concept.subnet`.
@@ -111,22 +128,39 @@ fn split_first_name(path: &str) -> (&str, &str) {
     path.split_once('.').unwrap_or((path, ""))
 }
 
-/// Returns the type at a path in the resources that the rule at the cursor matches, or that one of its members
-/// matches.
-fn type_in_resource(cursor: &EditorCursor<'_>, member: Option<&str>, path: &str) -> Option<Type> {
-    let providers = dialect_providers(cursor)?;
-    let MatchTarget { kind, type_name } = match_target(cursor, member)?;
-    let definition = providers.definitions(kind, &type_name?).pop()?;
-    type_at(&definition.schema, path)
+/// A path such as `source.vpc_config[0]`, with the schema of its first name.
+struct SchemaPath<'p, 's> {
+    definition: TypeDefinition<'p>,
+    kind: DefinitionKind,
+    /// The steps in the schema: `vpc_config[0]`.
+    path: &'s str,
 }
 
-/// Returns the type at a path in the configuration of the provider that has the matched type.
-fn type_in_provider(cursor: &EditorCursor<'_>, path: &str) -> Option<Type> {
-    let providers = dialect_providers(cursor)?;
-    let MatchTarget { kind, type_name } = match_target(cursor, enclosing_member(cursor))?;
-    let definition = providers.definitions(kind, &type_name?).pop()?;
-    let configuration = definition.provider.get(DefinitionKind::Configuration, "")?;
-    type_at(&configuration, path)
+impl<'p, 's> SchemaPath<'p, 's> {
+    /// Finds the schema of a `traversal` that starts with `source`, `member.NAME` or `provider`.
+    fn resolve(
+        cursor: &EditorCursor<'_>,
+        traversal: &'s str,
+        providers: &'p DialectProviders,
+    ) -> Option<Self> {
+        let (root, rest) = split_first_name(traversal);
+        let (member, path) = match root {
+            "source" | "provider" => (enclosing_member(cursor), rest),
+            "member" => {
+                let (member, path) = split_first_name(rest);
+                (Some(member), path)
+            }
+            _ => return None,
+        };
+
+        let MatchTarget { mut kind, type_name } = match_target(cursor, member)?;
+        let mut definition = providers.definitions(kind, &type_name?).pop()?;
+        if root == "provider" {
+            kind = DefinitionKind::Configuration;
+            definition.schema = definition.provider.get(kind, "")?;
+        }
+        Some(Self { definition, kind, path })
+    }
 }
 
 /// Returns an object with the identities of the rules that the emission at the cursor can refer to.
@@ -276,4 +310,35 @@ fn blocks_of_type<'t>(
         Item::Block(block) if block.block_type.text == block_type => Some(block),
         _ => None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rootform::grammar::STRUCTURE;
+    use crate::schema::Item;
+
+    #[test]
+    fn each_block_and_attribute_has_a_description() {
+        let mut bodies = vec![STRUCTURE.file];
+        while let Some(body) = bodies.pop() {
+            for item in &STRUCTURE.schema.body(body).items {
+                let description = match item {
+                    Item::Attribute(attribute) => &attribute.rules.as_ref().unwrap().description,
+                    Item::Block(block) => {
+                        bodies.push(block.body);
+                        &block.rules.as_ref().unwrap().description
+                    }
+                };
+                assert!(description.is_some(), "{}", item.name());
+            }
+        }
+    }
+
+    #[test]
+    fn each_function_has_a_description() {
+        for function in FUNCTIONS.signatures() {
+            assert!(function.description.is_some(), "{}", function.name);
+        }
+    }
 }

@@ -15,7 +15,7 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::{builtin_call, builtin_name, unwrapped};
+use crate::syntax::parse::{builtin_call, builtin_name, first_argument, unwrapped};
 use crate::syntax::pattern;
 use crate::syntax::reach::visit_parts;
 use crate::types::{FailureSearch, STANDARD_FUNCTIONS, UnknownTypes};
@@ -98,12 +98,12 @@ pub(super) fn check_calls_of_can(context: &UnitContext<'_>) {
             functions: &STANDARD_FUNCTIONS,
             type_at: &|span| context.type_at(file, span),
             // `can(aws_vpc.main.id != "")` may test whether the resource has the attribute.
-            is_resource: &|_, _| false,
+            block_address_steps: &|_| None,
             unknown_types: UnknownTypes::MayNotFit,
         };
 
         visit_parts(tree.expression(), &mut |part, _| {
-            let Some(test) = builtin_call(part, "can").and_then(|call| call.args.get(0)) else {
+            let Some(test) = first_argument(part, "can") else {
                 return;
             };
             if let Some(diagnostic) = check_can(unwrapped(test), tree.span_of(part), &search) {
@@ -136,7 +136,7 @@ fn check_can(test: &Expression, span: Span, search: &FailureSearch<'_>) -> Optio
     }
 
     // If the pattern is an input, `can` tests whether the pattern is valid.
-    let pattern = builtin_call(test, "regexall")?.args.get(0)?;
+    let pattern = first_argument(test, "regexall")?;
     let pattern = (search.type_at)(search.tree.span_of(pattern));
     if pattern.as_str().is_none_or(|source| pattern::groups(source).is_err())
         || is_repeated(test, search.tree)

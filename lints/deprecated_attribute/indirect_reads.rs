@@ -17,7 +17,7 @@ use crate::diagnostic::omission::OmissionKind;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::literal::is_trivia;
-use crate::syntax::parse::step_name;
+use crate::syntax::parse::{is_call_of, step_name};
 use crate::syntax::reach::visit_parts;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::nested_blocks::attributes_in;
@@ -106,8 +106,7 @@ impl ReadChecker<'_> {
 
     /// Checks `lookup(object, "name", …)`.
     fn check_lookup(&self, call: &FuncCall) {
-        if !call.name.is_namespaced()
-            && call.name.name.as_str() == "lookup"
+        if is_call_of(call, &["lookup"])
             && let Some(object) = call.args.get(0)
             && let Some(key) = call.args.get(1)
             && let Some(name) = key.as_str()

@@ -18,7 +18,7 @@ use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::ValueTree;
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{is_call_of, unwrapped};
 use crate::syntax::reach::visit_for_template_expr;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
@@ -214,7 +214,7 @@ impl Visit for TryChecker<'_> {
     }
 
     fn visit_func_call(&mut self, node: &FuncCall) {
-        if node.name.namespace.is_empty() && node.name.name.as_str() == "try" {
+        if is_call_of(node, &["try"]) {
             self.check_try(node);
         }
         visit_func_call(self, node);

@@ -20,7 +20,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::step_name;
+use crate::syntax::parse::{builtin_name, step_name};
 use crate::syntax::reach::visit_parts;
 use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::origins::{ValueOrigin, origins_of_part};
@@ -104,7 +104,8 @@ impl FormerListChecker<'_> {
 
     /// Checks `one(list)` and `lookup(resource, "name", …)`.
     fn check_call(&self, call: &FuncCall, call_span: Span) {
-        match (call.name.name.as_str(), call.args.get(0), call.args.get(1)) {
+        let Some(function) = builtin_name(call) else { return };
+        match (function, call.args.get(0), call.args.get(1)) {
             ("one", Some(argument @ Expression::Traversal(list)), None) => {
                 let list_use = ListUse::One { call: call_span };
                 self.check_list_use(AccessPath::of(list), list_use, self.tree.span_of(argument));

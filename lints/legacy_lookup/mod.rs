@@ -13,11 +13,12 @@ use crate::diagnostic::edit::{Fix, Safety};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;
+use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::{ExpressionReach, visit_parts};
 use crate::terraform::identifiers::plain_reference;
+use crate::terraform::model::ReferenceRoot;
 use crate::types::{CollectionKind, Marks};
 use edits::{LookupSource, trimmed_range};
-use hcl_edit::Ident;
 use hcl_edit::expr::{Expression, FuncCall};
 
 declare_lint! {
@@ -47,10 +48,7 @@ struct LookupCall<'e> {
 
 impl<'e> LookupCall<'e> {
     fn of(expression: &'e Expression) -> Option<Self> {
-        let call = expression.as_func_call()?;
-        if !call.name.namespace.is_empty() || call.name.name.as_str() != "lookup" {
-            return None;
-        }
+        let call = builtin_call(expression, "lookup")?;
         // In `lookup(map, arguments...)`, the list can contain a default.
         if call.args.len() != 2 || call.args.expand_final() {
             return None;
@@ -169,12 +167,9 @@ fn is_attribute_name(key: &Expression) -> bool {
 /// after such a reference as the key of an instance.
 fn may_have_instances(expr: &Expression) -> bool {
     let Expression::Traversal(traversal) = expr else { return false };
+    let Some(root) = traversal.expr.as_variable() else { return false };
 
-    // The number of names after the root: two in `data.TYPE.NAME`, one in `TYPE.NAME` and `module.NAME`.
-    let name_count = match traversal.expr.as_variable().map(Ident::as_str) {
-        None | Some("var" | "local" | "each" | "self") => return false,
-        Some("data" | "ephemeral" | "resource") => 2,
-        Some(_) => 1,
-    };
-    traversal.operators.len() == name_count
+    let ReferenceRoot { kind, form } = ReferenceRoot::of(root);
+    let is_value = kind.is_named_value() || matches!(root.as_str(), "each" | "self");
+    !is_value && traversal.operators.len() == form.step_count()
 }

@@ -6,7 +6,7 @@ use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::{Guard, GuardSource};
-use crate::terraform::model::{Declaration, Module, Repetition, SymbolKind};
+use crate::terraform::model::{Declaration, Module, ReferencedAddress, Repetition};
 use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Traversal, TraversalOperator};
 
@@ -69,18 +69,8 @@ fn unguarded_use<'a>(
     source: GuardSource<'_>,
     module: &'a Module,
 ) -> Option<InstanceUse<'a>> {
-    let name = |step: usize| match traversal.operators.get(step)?.value() {
-        TraversalOperator::GetAttr(name) => Some(name.as_str()),
-        _ => None,
-    };
-
-    // `address_steps` is the number of names between the root and the index: two in `data.aws_vpc.main[0]`.
-    let (target, address_steps) = match traversal.expr.as_variable()?.as_str() {
-        "module" => (module.find_by_names(SymbolKind::Module, &[name(0)?])?, 1),
-        "data" => (module.find_by_names(SymbolKind::Data, &[name(0)?, name(1)?])?, 2),
-        "ephemeral" => (module.find_by_names(SymbolKind::Ephemeral, &[name(0)?, name(1)?])?, 2),
-        type_name => (module.find_by_names(SymbolKind::Resource, &[type_name, name(0)?])?, 1),
-    };
+    let address = ReferencedAddress::of_traversal(traversal)?;
+    let target = module.referenced(address)?;
     if target.repetition != Some(Repetition::Count) {
         return None;
     }
@@ -90,7 +80,7 @@ fn unguarded_use<'a>(
         return None;
     }
 
-    let index_step = traversal.operators.get(address_steps)?;
+    let index_step = traversal.operators.get(address.step_count)?;
     let index = match index_step.value() {
         TraversalOperator::Index(index) => unwrapped(index).as_number()?.as_u64()?,
         TraversalOperator::LegacyIndex(index) => *index.value(),

@@ -69,19 +69,12 @@ impl<'a> DefinedName<'a> {
     /// Returns `None` for a `provider` block, since the provider decides its name.
     fn of_definition(definition: &'a WrittenDefinition) -> Option<Self> {
         let kind = definition.symbol.kind;
-        let block_type = match kind {
-            SymbolKind::Provider => return None,
-            SymbolKind::Data => "data",
-            SymbolKind::Local => "locals",
-            SymbolKind::Ephemeral => "ephemeral",
-            SymbolKind::Module => "module",
-            SymbolKind::Output => "output",
-            SymbolKind::Resource => "resource",
-            SymbolKind::Variable => "variable",
-        };
+        if kind == SymbolKind::Provider {
+            return None;
+        }
 
         Some(Self {
-            block_type,
+            block_type: kind.block_type(),
             noun: kind.noun(),
             text: definition.symbol.name(),
             span: definition.name,

@@ -13,7 +13,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::wrong_type;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{builtin_name, unwrapped};
 use crate::syntax::reach;
 use crate::terraform::typing::FUNCTIONS;
 use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForCond, ForIntro, FuncCall, UnaryOp};
@@ -56,7 +56,7 @@ impl PlaceFinder<'_> {
 
     /// Checks whether the argument at `index` has to be a collection, or is in a `coalesce` without a fallback.
     fn is_reported_argument(&self, call: &FuncCall, index: usize) -> bool {
-        let name = call.name.name.as_str();
+        let Some(name) = builtin_name(call) else { return false };
         if name == "coalesce" {
             // `coalesce` skips empty strings as well as `null`.
             let last = call.args.iter().last().map(unwrapped);

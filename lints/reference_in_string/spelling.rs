@@ -2,7 +2,7 @@
 
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
-use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::model::{AddressForm, Declaration, Module, ReferenceRoot, ReferencedAddress};
 use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
@@ -12,31 +12,22 @@ pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m D
     let root_length =
         text.bytes().position(|byte| !matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))?;
     let (root, rest) = text.split_at(root_length);
-    let rest = rest.strip_prefix('.')?;
 
-    let (kind, path) = match root {
-        "var" => (SymbolKind::Variable, rest),
-        "local" => (SymbolKind::Local, rest),
-        "module" => (SymbolKind::Module, rest),
-        "data" => (SymbolKind::Data, rest),
-        // The type of a resource, such as `aws_vpc`, is a part of its address.
-        _ if root.contains('_') => (SymbolKind::Resource, text),
-        _ => return None,
-    };
-
-    let names = path.split('.').map(name_of_step).collect::<Option<Vec<&str>>>()?;
-    let address = match kind {
-        SymbolKind::Variable | SymbolKind::Local | SymbolKind::Module => names.get(..1)?,
-        // Resources and data sources have a type and a name.
-        _ => names.get(..2)?,
-    };
-
-    // The address of a resource or a module call without an attribute is often meant as its name.
-    let needs_attribute = !matches!(kind, SymbolKind::Variable | SymbolKind::Local);
-    if needs_attribute && names.len() == address.len() {
+    // Unlike the first word of a host name, the type of a resource contains a `_`.
+    let is_plain_word =
+        ReferenceRoot::of(root).form == AddressForm::Resource && !root.contains('_');
+    if !rest.starts_with('.') || is_plain_word {
         return None;
     }
-    module.find_by_names(kind, address)
+
+    let names = text.split('.').map(name_of_step).collect::<Option<Vec<&str>>>()?;
+    let (address, attributes) = ReferencedAddress::split(&names)?;
+
+    // The address of a resource or a module call without an attribute is often meant as its name.
+    if attributes.is_empty() && !address.kind.is_named_value() {
+        return None;
+    }
+    module.referenced(address)
 }
 
 /// Returns the addresses of the declarations that any quoted string in a module spells.

@@ -6,7 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueRef, ValueTree};
-use crate::syntax::parse::{key_name, step_name};
+use crate::syntax::parse::{is_call_of, key_name, step_name};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, Module};
 use crate::terraform::pass::ModuleContext;
@@ -174,7 +174,7 @@ impl Visit for StringChecker<'_> {
 
     fn visit_func_call(&mut self, call: &FuncCall) {
         let was_in_replace = self.is_in_replace;
-        self.is_in_replace |= call.name.name.as_str() == "replace";
+        self.is_in_replace |= is_call_of(call, &["replace"]);
         visit_func_call(self, call);
         self.is_in_replace = was_in_replace;
     }

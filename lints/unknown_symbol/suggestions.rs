@@ -71,11 +71,7 @@ pub(super) fn how_to_define(symbol: &Symbol) -> String {
             "use `each`, or the label or `iterator` of a `dynamic` block around it".to_owned()
         }
         (kind, type_name) => {
-            let block_type = match kind {
-                SymbolKind::Data => "data",
-                SymbolKind::Ephemeral => "ephemeral",
-                _ => "resource",
-            };
+            let block_type = kind.block_type();
             let type_name = type_name.unwrap_or_default();
             format!("define it with `{block_type} \"{type_name}\" \"{name}\" {{ … }}`")
         }

@@ -18,6 +18,7 @@ use crate::span::Span;
 use crate::terraform::model::ModuleFile;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::{LockedProviders, ProviderLock};
+use crate::terraform::purpose::is_run_by_others;
 use crate::version::MinorRelease;
 
 /// Returns the fix for the provider that is declared or used at a span, and the file that it edits.
@@ -35,8 +36,7 @@ pub(super) fn pin(
     refuse_if(!lock.version.prerelease.is_empty(), VersionRefusal::LockedPreRelease)?;
 
     // A lock file only applies to runs in its own directory.
-    let runs_elsewhere = module.is_deployed || !context.callers().is_empty();
-    refuse_if(runs_elsewhere, VersionRefusal::OtherLockFile)?;
+    refuse_if(is_run_by_others(module, context.files()), VersionRefusal::OtherLockFile)?;
 
     let may_have_unread_entry =
         module.may_be_overridden() || module.may_hide(&["required_providers"]);

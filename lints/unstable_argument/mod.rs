@@ -11,7 +11,7 @@ use crate::lint::declare_lint;
 use crate::migration::setting_name;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::syntax::parse::key_name;
+use crate::syntax::parse::{builtin_name, is_call_of, key_name};
 use crate::syntax::reach::visit_for_template_expr;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -150,10 +150,7 @@ impl Visit for UnstableCallFinder<'_> {
 impl UnstableCallFinder<'_> {
     /// Reports a call without arguments if its function is unstable.
     fn check_call(&self, call: &FuncCall, span: Span) {
-        if call.name.is_namespaced() {
-            return;
-        }
-        let function = call.name.name.as_str();
+        let Some(function) = builtin_name(call) else { return };
         let Some((_, replacement)) = UNSTABLE_FUNCTIONS.iter().find(|(name, _)| *name == function)
         else {
             return;
@@ -166,5 +163,5 @@ impl UnstableCallFinder<'_> {
 }
 
 fn is_fallback(call: &FuncCall) -> bool {
-    FALLBACK_FUNCTIONS.contains(&call.name.name.as_str())
+    is_call_of(call, &FALLBACK_FUNCTIONS)
 }

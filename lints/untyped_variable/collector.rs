@@ -11,9 +11,11 @@ use super::attributes::usage_of_attribute;
 use super::usage::{AS_BOOL, AS_NUMBER, PrimitiveType, ValueUsage};
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::{step_name, unwrapped};
+use crate::syntax::parse::{builtin_name, step_name, unwrapped};
 use crate::syntax::reach::{catches_failures, visit_for_template_expr};
-use crate::terraform::model::{Declaration, FileReferences, Module, Reference, SymbolKind};
+use crate::terraform::model::{
+    Declaration, FileReferences, Module, Reference, ReferencedAddress, SymbolKind,
+};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
 use crate::types::{CollectionKind, FunctionProperty, Type};
@@ -145,10 +147,10 @@ impl UsageCollector<'_> {
         position: usize,
         argument: &Expression,
     ) -> ValueUsage {
-        let name = call.name.name.as_str();
+        let Some(name) = builtin_name(call) else { return ValueUsage::Encoded };
 
-        // No signature applies to `provider::aws::f(…)`, or to the arguments in `f(list...)`.
-        let has_signature = !call.name.is_namespaced() && !call.args.expand_final();
+        // No signature applies to the arguments in `f(list...)`.
+        let has_signature = !call.args.expand_final();
         if has_signature && let Some(usage) = usage_by_signature(name, position) {
             return usage;
         }
@@ -305,11 +307,7 @@ fn usage_by_signature(function: &str, position: usize) -> Option<ValueUsage> {
 
 /// Returns the variable or the local value that a traversal such as `var.a[0]` starts with.
 fn referenced_value<'m>(traversal: &Traversal, module: &'m Module) -> Option<&'m Declaration> {
-    let kind = match traversal.expr.as_variable()?.as_str() {
-        "var" => SymbolKind::Variable,
-        "local" => SymbolKind::Local,
-        _ => return None,
-    };
-    let name = step_name(traversal.operators.first()?)?;
-    module.find_by_names(kind, &[name])
+    let root = traversal.expr.as_variable()?;
+    let address = ReferencedAddress::read(root, |step| step_name(traversal.operators.get(step)?))?;
+    if address.kind.is_named_value() { module.referenced(address) } else { None }
 }

@@ -3,7 +3,7 @@
 //! Terraform evaluates every local value, and people use that to check inputs.
 
 use crate::syntax::document::Node;
-use crate::terraform::model::SymbolKind;
+use crate::terraform::model::{ReferencedAddress, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
 use crate::types::{FailureSearch, UnknownTypes};
@@ -21,8 +21,12 @@ pub(super) fn may_fail(attribute: Node<'_>, context: &ModuleContext<'_>) -> bool
         tree: &tree,
         functions: &FUNCTIONS,
         type_at: &|span| context.type_at(attribute.file, span),
-        is_resource: &|type_name, name| {
-            context.module.find_by_names(SymbolKind::Resource, &[type_name, name]).is_some()
+        block_address_steps: &|traversal| {
+            let address = ReferencedAddress::of_traversal(traversal)?;
+            // Without a prefix, the root may be the iterator of a loop.
+            let is_block = address.kind != SymbolKind::Resource
+                || context.module.referenced(address).is_some();
+            is_block.then_some(address.step_count)
         },
         unknown_types: UnknownTypes::Fit,
     };

@@ -9,7 +9,7 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::identifiers::reference_names;
-use crate::terraform::model::SymbolKind;
+use crate::terraform::model::ReferencedAddress;
 use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Expression, TraversalOperator};
 
@@ -51,19 +51,16 @@ impl<'e> IdentifierReference<'e> {
         tree: &ValueTree<'_>,
         context: &ModuleContext<'_>,
     ) -> Option<Self> {
-        let (kind, resource_type, label, attribute) = match reference_names(expression)?[..] {
-            ["data", type_name, label, attribute] => {
-                (SymbolKind::Data, type_name, label, attribute)
-            }
-            [type_name, label, attribute] => (SymbolKind::Resource, type_name, label, attribute),
-            _ => return None,
-        };
+        let names = reference_names(expression)?;
+        let (address, &[attribute]) = ReferencedAddress::split(&names)? else { return None };
+        let resource_type = address.type_name?;
+
         let is_identifier = match attribute {
             "id" | "arn" | "name" => resource_type.starts_with("aws_"),
             "email" => resource_type.starts_with("google_"),
             _ => false,
         };
-        if !is_identifier || context.module.find_by_names(kind, &[resource_type, label]).is_none() {
+        if !is_identifier || context.module.referenced(address).is_none() {
             return None;
         }
 
@@ -73,11 +70,7 @@ impl<'e> IdentifierReference<'e> {
             return None;
         };
 
-        // After `data`, the label is the second step. After the type of a resource, it is the first.
-        let label_step = match kind {
-            SymbolKind::Data => &traversal.operators[1],
-            _ => &traversal.operators[0],
-        };
+        let label_step = &traversal.operators[address.step_count - 1];
         Some(Self {
             resource_type,
             address_span: tree.span_of(&traversal.expr).to(tree.span_of(label_step)),

@@ -92,8 +92,8 @@ fn is_condition(expression: &Expression) -> bool {
 pub(crate) fn is_boolean(expression: &Expression) -> bool {
     match unwrapped(expression) {
         Expression::Bool(_) => true,
-        Expression::FuncCall(call) if !call.name.is_namespaced() => {
-            STANDARD_FUNCTIONS.get(&call.name.name).is_some_and(FunctionSignature::is_test)
+        Expression::FuncCall(call) => {
+            STANDARD_FUNCTIONS.called_by(call).is_some_and(FunctionSignature::is_test)
         }
         other => is_condition(other),
     }

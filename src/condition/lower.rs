@@ -17,7 +17,7 @@ use crate::eval::{Constant, Number, Value, evaluate};
 use crate::span::{Name, Span};
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::{calls_any, unwrapped};
+use crate::syntax::parse::{builtin_call, calls_any, unwrapped};
 use crate::types::{FunctionProperty, STANDARD_FUNCTIONS};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, UnaryOperator};
 use indexmap::IndexSet;
@@ -205,10 +205,7 @@ impl ConditionTranslator<'_> {
 
     /// Translates `length(x)`. Returns `None` for any other expression.
     fn length(&mut self, expression: &Expression) -> Option<Expr<'static>> {
-        let call = unwrapped(expression).as_func_call()?;
-        if call.name.is_namespaced() || call.name.name.as_str() != "length" {
-            return None;
-        }
+        builtin_call(unwrapped(expression), "length")?;
 
         let span = self.span(expression);
         let name = Name { text: "length".into(), span };

@@ -13,7 +13,8 @@ use super::value::{Type, Value};
 use super::{EvalError, NotConstant};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
-use hcl_edit::expr::{Expression, FuncCall, Object, ObjectKey};
+use crate::syntax::parse::qualified_function_name;
+use hcl_edit::expr::{Expression, Object, ObjectKey};
 use std::collections::BTreeMap;
 
 /// Maximum cost of an evaluation: the number of visited nodes plus the size of the created values.
@@ -61,7 +62,8 @@ impl<'a> ConstantEvaluator<'a> {
             Expression::Variable(name) => self.evaluate_variable(name.as_str(), span),
             Expression::Conditional(conditional) => self.evaluate_conditional(conditional),
             Expression::FuncCall(call) => {
-                let function = NotConstant { name: qualified_name(call), is_function: true, span };
+                let function =
+                    NotConstant { name: qualified_function_name(call), is_function: true, span };
                 Err(EvalFailure::new(FailureCause::NotConstant(function)))
             }
             Expression::Traversal(traversal) => self.evaluate_traversal(traversal),
@@ -190,17 +192,6 @@ pub(crate) fn number_literal(source: &str) -> Option<Number> {
 
     let digits = lex(source).last()?.text(source);
     Number::parse(digits).map(Number::negated)
-}
-
-/// Returns the name of the called function with its namespaces, such as `provider::aws::arn_parse`.
-fn qualified_name(call: &FuncCall) -> String {
-    let mut name = String::new();
-    for namespace in &call.name.namespace {
-        name.push_str(namespace.as_str());
-        name.push_str("::");
-    }
-    name.push_str(call.name.name.as_str());
-    name
 }
 
 pub(super) fn span_of(node: &impl hcl_edit::Span) -> Option<Span> {

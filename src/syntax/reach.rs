@@ -1,7 +1,7 @@
 //! Visits the parts of an expression, and determines for each part when it is evaluated and whether its
 //! failure counts.
 
-use super::parse::unwrapped;
+use super::parse::{is_call_of, unwrapped};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall};
 use hcl_edit::template::{Directive, ForTemplateExpr};
 use hcl_edit::visit::{self, Visit};
@@ -45,7 +45,7 @@ impl<'a> ExpressionReach<'a> {
 
 /// Checks whether a call is `try(…)` or `can(…)`.
 pub(crate) fn catches_failures(call: &FuncCall) -> bool {
-    !call.name.is_namespaced() && matches!(call.name.name.as_str(), "try" | "can")
+    is_call_of(call, &["try", "can"])
 }
 
 /// Returns `x` and the operator for `x == null` or `x != null`.

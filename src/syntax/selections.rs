@@ -6,7 +6,7 @@
 //! `module` and four *steps*, of which the last has no name. `index` is a chain of its own, without steps.
 
 use super::document::{Document, ValueTree};
-use super::parse::unwrapped;
+use super::parse::{is_call_of, unwrapped};
 use super::reach::visit_loop_body;
 use crate::span::{Name, Span};
 use hcl_edit::Span as _;
@@ -126,7 +126,7 @@ impl<'a> SelectionFinder<'a> {
                 }
                 chain
             }
-            Expression::FuncCall(call) if is_lookup(call) => self.read_lookup(call),
+            Expression::FuncCall(call) if is_call_of(call, &["lookup"]) => self.read_lookup(call),
             other => {
                 visit_expr(self, other);
                 SelectionChain::default()
@@ -211,10 +211,6 @@ impl Visit for SelectionFinder<'_> {
         let variables = header.key_var.iter().chain([&header.value_var]).map(|name| name.as_str());
         self.in_loop(variables, |finder| finder.visit_template(&header.template));
     }
-}
-
-fn is_lookup(call: &FuncCall) -> bool {
-    call.name.name.as_str() == "lookup" && !call.name.is_namespaced()
 }
 
 fn owned_name(text: &str, span: Span) -> Name<'static> {

@@ -1,6 +1,7 @@
 //! Addresses such as `module.a["x"].aws_instance.b`, which are read and not evaluated.
 
 use super::SymbolKind;
+use super::model::{AddressForm, ReferenceRoot};
 use crate::syntax::document::ValueRef;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, number_as_text, quoted};
@@ -134,16 +135,18 @@ impl ObjectAddress {
 
     /// Returns the object that starts at the step `start`.
     fn object_at(&self, start: usize) -> Option<AddressedObject> {
-        let (kind, name_count) = match self.name(start)? {
-            "module" => (SymbolKind::Module, 2),
-            "data" => (SymbolKind::Data, 3),
-            "ephemeral" => (SymbolKind::Ephemeral, 3),
+        let root = self.name(start)?;
+        let ReferenceRoot { kind, form } = ReferenceRoot::of(root);
+        let form = match (root, self.name(start + 2)) {
             // These words are only a prefix if a type and a name follow, as in `resource.aws_instance.a`.
-            "resource" | "action" if self.name(start + 2).is_some() => (SymbolKind::Resource, 3),
-            _ => (SymbolKind::Resource, 2),
+            ("resource" | "action", Some(_)) => AddressForm::PrefixedResource,
+            ("resource" | "action", None) => AddressForm::Resource,
+            _ => form,
         };
+        // In an address, `var.a` is a resource of the type `var`.
+        let kind = if kind.is_named_value() { SymbolKind::Resource } else { kind };
 
-        let end = start + name_count;
+        let end = start + 1 + form.step_count();
         if (start..end).any(|position| self.name(position).is_none()) {
             return None;
         }

@@ -12,6 +12,7 @@ use super::model::{
     ConstantScope, LocalCalls, Module, ModuleFile, ModuleSources, Role, has_finite_calls,
     module_paths,
 };
+use super::purpose::is_deployed_in_place;
 use super::typing::ModuleInterface;
 use crate::analysis::{EdgeReason, PathCollector, UnitEdge};
 use crate::db::{Derived, EntryKind, Files, ParsedFile};
@@ -99,14 +100,12 @@ fn edges_to_matching_directories(
 
     // A source that is completely unknown fits every directory, but it probably does not name a root module.
     let has_known_part = path.contains(char::is_alphanumeric);
-    let is_root = |directory: &Path| {
-        files.get::<Module>(directory).has_backend()
-            || orchestrator(files).is_planned_in_place(directory, files)
-    };
 
     let mut edges = Vec::new();
     for (directory, _) in &files.tree(start).directories {
-        if pattern_edge.fits(directory) && (has_known_part || !is_root(directory)) {
+        if pattern_edge.fits(directory)
+            && (has_known_part || !is_deployed_in_place(directory, files))
+        {
             edges.push(UnitEdge::new(reason, directory).possible());
         }
     }

@@ -14,6 +14,8 @@
 //! `test.tfvars` that sets `zones`.
 
 use super::evaluation::{MistakeCause, ScenarioResults};
+use super::model::has_callers;
+use super::purpose::is_certain_root;
 use super::typing::context::Occasions;
 use super::typing::{Typing, legacy};
 use crate::db::Files;
@@ -22,7 +24,7 @@ use crate::diagnostic::{Diagnostic, Related, RelatedFile, Severity};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::messages::exposed_value;
 use crate::span::Span;
-use crate::terraform::model::{Module, callers};
+use crate::terraform::model::Module;
 use crate::terraform::purpose::is_library;
 use crate::types::{Certainty, Type, TypeProblem};
 use foldhash::HashMap;
@@ -255,10 +257,10 @@ impl ModuleReporter {
         files: Files<'_>,
         is_wanted: impl Fn(FileId, &Diagnostic) -> bool,
     ) {
-        let is_root = module.has_backend() || module.is_deployed;
+        let is_root = is_certain_root(module);
         // These search the repository, so they are only computed for a finding that needs them.
         let is_called = LazyCell::new(|| {
-            (!is_root && is_library(module, files)) || !callers(&module.directory, files).is_empty()
+            (!is_root && is_library(module, files)) || has_callers(&module.directory, files)
         });
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &typing.findings, files));
 

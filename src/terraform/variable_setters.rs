@@ -5,7 +5,7 @@ use super::assignments::{RepositoryAssignments, ValueReceiver, argument_names};
 use super::deployment::orchestrator;
 use super::environments::declared::DeclaredEnvironments;
 use super::environments::value_files::hidden_value_files;
-use super::model::{Module, SymbolKind, callers};
+use super::model::{Module, SymbolKind, callers, has_callers};
 use super::scripts::RepositoryScripts;
 use crate::db::{Derived, Files};
 use crate::diagnostic::refusal::VariableSetter;
@@ -34,7 +34,7 @@ pub(crate) struct VariableSetters<'a> {
 impl<'a> VariableSetters<'a> {
     /// Finds the setters for the module in `directory`. Searches the repository.
     pub(crate) fn of(directory: &'a Path, files: Files<'a>) -> Self {
-        let is_called = !callers(directory, files).is_empty();
+        let is_called = has_callers(directory, files);
         let arguments = files.get(directory);
         let assignments = files.get::<RepositoryAssignments>(&files.repository(directory));
 

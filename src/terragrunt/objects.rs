@@ -1,6 +1,6 @@
 //! The shapes in which objects such as `inputs` and `values` are written.
 
-use crate::syntax::parse::{keys, unwrapped};
+use crate::syntax::parse::{is_call_of, keys, unwrapped};
 use hcl_edit::expr::Expression;
 
 /// Returns the arguments of `merge` at any depth, or else the expression itself.
@@ -8,9 +8,7 @@ use hcl_edit::expr::Expression;
 /// For `merge(a, merge(b, { c = 1 }))`, these are `a`, `b` and `{ c = 1 }`.
 pub(super) fn merged_parts(expression: &Expression) -> Vec<&Expression> {
     match unwrapped(expression) {
-        Expression::FuncCall(call)
-            if call.name.name.as_str() == "merge" && !call.args.expand_final() =>
-        {
+        Expression::FuncCall(call) if is_call_of(call, &["merge"]) && !call.args.expand_final() => {
             call.args.iter().flat_map(merged_parts).collect()
         }
         other => vec![other],

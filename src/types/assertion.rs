@@ -4,7 +4,7 @@
 //! zone = var.zone != "" ? var.zone : tobool("the zone is missing")
 //! ```
 
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{is_call_of, unwrapped};
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use hcl_edit::template::Element;
@@ -19,7 +19,7 @@ const FAILING_FUNCTIONS: [&str; 12] = [
 pub(crate) fn is_assertion(expr: &Expression) -> bool {
     let operands: Vec<&Expression> = match unwrapped(expr) {
         // tobool("no such zone")
-        Expression::FuncCall(call) if FAILING_FUNCTIONS.contains(&call.name.name.as_str()) => {
+        Expression::FuncCall(call) if is_call_of(call, &FAILING_FUNCTIONS) => {
             call.args.iter().collect()
         }
         // {}["no such zone"]

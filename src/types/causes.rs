@@ -8,6 +8,7 @@
 
 use super::infer::Inference;
 use super::{Certainty, FunctionProperty, STANDARD_FUNCTIONS, Type, TypeProblem};
+use crate::syntax::parse::builtin_name;
 use hcl_edit::expr::FuncCall;
 use indexmap::IndexSet;
 use std::num::NonZeroU32;
@@ -239,10 +240,9 @@ impl Inference<'_> {
 
 /// Says why the result of a call with known arguments is not known.
 fn why_call_is_unknown(call: &FuncCall) -> String {
-    let name = call.name.name.as_str();
-    if call.name.is_namespaced() {
-        return format!("the function `{name}` comes from a provider");
-    }
+    let Some(name) = builtin_name(call) else {
+        return format!("the function `{}` comes from a provider", call.name.name.as_str());
+    };
     if name.starts_with("file") || name == "templatefile" {
         return format!("`{name}` needs a file that is missing here, is no text or is too large");
     }

@@ -12,7 +12,6 @@ use super::{FunctionProperty, FunctionTable, Marks, Type, TypeShape, convert};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
-use hcl_edit::Decorated;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
     TraversalOperator, UnaryOperator,
@@ -34,8 +33,8 @@ pub(crate) struct FailureSearch<'a> {
     pub(crate) functions: &'static FunctionTable,
     /// Returns the type of the expression at a span of the file.
     pub(crate) type_at: &'a dyn Fn(Span) -> Type,
-    /// Checks whether a type and a name, such as `aws_vpc` and `main`, are the address of a resource.
-    pub(crate) is_resource: &'a dyn Fn(&str, &str) -> bool,
+    /// Returns the number of steps in the address of the resource or the module call that a traversal starts with.
+    pub(crate) block_address_steps: &'a dyn Fn(&Traversal) -> Option<usize>,
     pub(crate) unknown_types: UnknownTypes,
 }
 
@@ -167,9 +166,7 @@ impl FailureSearch<'_> {
         // `aws_vpc.a.id` and `module.a.output`, and three in `data.aws_vpc.a.id`.
         let mut declared_names = match traversal.expr.as_variable().map(hcl_edit::Ident::as_str) {
             Some("var" | "local" | "path" | "terraform") => 1,
-            Some("data") => 3,
-            Some(root) if root == "module" || self.is_resource_type(root, traversal) => 2,
-            _ => 0,
+            _ => (self.block_address_steps)(traversal).map_or(0, |steps| steps + 1),
         };
 
         let mut span = self.tree.span_of(&traversal.expr);
@@ -185,16 +182,6 @@ impl FailureSearch<'_> {
         self.may_fail(&traversal.expr)
     }
 
-    /// Checks whether `root` and the first step of a traversal are the address of a resource of the module.
-    fn is_resource_type(&self, root: &str, traversal: &Traversal) -> bool {
-        let Some(TraversalOperator::GetAttr(name)) =
-            traversal.operators.first().map(Decorated::value)
-        else {
-            return false;
-        };
-        (self.is_resource)(root, name)
-    }
-
     /// Checks whether the value at `span` is an object that has an attribute, whatever the inputs are.
     fn always_has_attribute(&self, span: Span, attribute: &str) -> bool {
         let value = (self.type_at)(span);
@@ -206,15 +193,13 @@ impl FailureSearch<'_> {
     }
 
     fn call_may_fail(&self, call: &FuncCall) -> bool {
-        let name = call.name.name.as_str();
         // Nothing is known about `provider::aws::f(…)`, or about the arguments in `f(list...)`.
-        let is_plain = call.name.namespace.is_empty() && !call.args.expand_final();
-        if !is_plain {
+        let Some(signature) = self.functions.called_by(call) else { return true };
+        if call.args.expand_final() {
             return true;
         }
-        let Some(signature) = self.functions.get(name) else { return true };
 
-        let never_fails = match name {
+        let never_fails = match signature.name {
             "can" => return false,
             // `try` only fails if its last argument does.
             "try" => return call.args.iter().last().is_none_or(|last| self.may_fail(last)),

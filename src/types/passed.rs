@@ -78,7 +78,7 @@ fn passed_by_loop<'e>(for_expr: &'e ForExpr, is_wanted: KeyFilter<'_>) -> Vec<Pa
 }
 
 fn passed_by_call<'e>(call: &'e FuncCall, is_wanted: KeyFilter<'_>) -> Vec<PassedReference<'e>> {
-    let Some(function) = STANDARD_FUNCTIONS.get(&call.name.name) else { return Vec::new() };
+    let Some(function) = STANDARD_FUNCTIONS.called_by(call) else { return Vec::new() };
 
     if function.is(FunctionProperty::Passing) || function.is(FunctionProperty::Collecting) {
         return call

@@ -16,6 +16,7 @@ use crate::diagnostic::verdict::Verdict;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::builtin_name;
 use crate::syntax::reach::visit_parts;
 use crate::types::{
     Certainty, CollectionKind, FunctionTable, InferenceScope, InferredValue, Marks, ResolvedSymbol,
@@ -277,8 +278,8 @@ impl InferenceScope for AnyBlockScope {
         problems: &mut Vec<TypeProblem>,
     ) -> bool {
         let name = call.name.name.as_str();
-        let is_never_known = !call.name.namespace.is_empty()
-            || self.functions.get(name).is_some_and(|function| !function.is_evaluated());
+        let is_never_known = builtin_name(call).is_none()
+            || self.functions.called_by(call).is_some_and(|function| !function.is_evaluated());
         if is_never_known {
             problems.push(TypeProblem::mistake(unknown_function::not_evaluated(span, name)));
         }

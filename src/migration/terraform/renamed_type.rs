@@ -13,6 +13,7 @@ use crate::migration::rewriter::{ItemRewriter, ItemRule};
 use crate::migration::setting::BlockSetting;
 use crate::providers::DefinitionKind;
 use crate::span::Span;
+use crate::syntax::parse::builtin_call;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::types::CollectionKind;
@@ -139,10 +140,7 @@ impl<'a> MigrationFixer<'a> {
 
         let mut is_argument = false;
         visit_parts(tree.expression(), &mut |part, _| {
-            if let Some(call) = part.as_func_call()
-                && call.name.name.as_str() == "toset"
-                && !call.name.is_namespaced()
-            {
+            if let Some(call) = builtin_call(part, "toset") {
                 is_argument |= call.args.iter().any(|argument| tree.span_of(argument) == span);
             }
         });

@@ -7,7 +7,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::migration::error::{MigrationError, MigrationResult};
 use crate::span::{Name, Span};
 use crate::syntax::selections::{SelectionChain, Selections};
-use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
+use crate::terraform::model::{Declaration, Module, ModuleSources, ReferencedAddress, SymbolKind};
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -106,12 +106,9 @@ pub(super) fn selected_resource<'m>(
     selection: &SelectionChain,
     module: &'m Module,
 ) -> Option<&'m Declaration> {
-    let first_step = &selection.step(0)?.text;
-    let declaration = match &*selection.root.as_ref()?.text {
-        "data" => module.find_by_names(SymbolKind::Data, &[first_step, &selection.step(1)?.text]),
-        type_name => module.find_by_names(SymbolKind::Resource, &[type_name, first_step]),
-    };
-    declaration.filter(|declaration| declaration.resource().is_some())
+    let root = &selection.root.as_ref()?.text;
+    let address = ReferencedAddress::read(root, |step| Some(&selection.step(step)?.text))?;
+    module.referenced(address).filter(|declaration| declaration.resource().is_some())
 }
 
 /// Returns the names after the address and the instance key of a resource: `tags` and `Name` in

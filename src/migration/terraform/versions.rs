@@ -5,7 +5,7 @@ use crate::db::Files;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint_files::migrations::Migration;
 use crate::migration::error::{MigrationError, MigrationResult};
-use crate::terraform::model::{Module, callers, reachable_directories};
+use crate::terraform::model::{Module, callers, has_callers, reachable_directories};
 use crate::terraform::providers::{LockedProviders, provider_usage};
 use crate::terraform::purpose::may_rely_on_lock_file;
 use crate::version::{Version, VersionConstraint};
@@ -102,5 +102,5 @@ fn is_locked_library_without_callers(module: &Module, files: Files<'_>) -> bool 
     !files.get::<LockedProviders>(&module.directory).providers.is_empty()
         && !may_rely_on_lock_file(module, files)
         && !module.is_deployed
-        && callers(&module.directory, files).is_empty()
+        && !has_callers(&module.directory, files)
 }

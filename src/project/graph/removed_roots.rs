@@ -6,9 +6,9 @@
 use super::changed_file::{ChangedFiles, FileCategory};
 use super::roots::RootIndex;
 use crate::db::{EntryKind, Files, Listing, parent};
-use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::{Module, Role};
+use crate::terraform::model::Role;
 use crate::terraform::providers::LOCK_FILE;
+use crate::terraform::purpose::is_deployed_in_place;
 use foldhash::HashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -75,11 +75,7 @@ fn has_roots_as_children(directory: &Path, index: &RootIndex<'_>, files: Files<'
 
     // Below `modules`, a module that nothing calls is not enough.
     if files.ancestors(directory).any(|above| above.ends_with("modules")) {
-        let is_deployed = |sibling: &&Path| {
-            files.get::<Module>(sibling).has_backend()
-                || orchestrator(files).is_planned_in_place(sibling, files)
-        };
-        return siblings.iter().any(is_deployed);
+        return siblings.iter().any(|sibling| is_deployed_in_place(sibling, files));
     }
 
     // The top of a repository can have directories of all kinds.

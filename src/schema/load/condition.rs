@@ -18,6 +18,7 @@ use crate::schema::rules::Validation;
 use crate::schema::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Block;
+use crate::syntax::parse::qualified_function_name;
 use crate::syntax::reach::visit_parts;
 use crate::types::{FunctionSignature, STANDARD_FUNCTIONS};
 use hcl_edit::Span as _;
@@ -251,9 +252,7 @@ impl ConditionNames {
                 self.variables.push(NameInCondition { name: name.as_str().to_owned(), span });
             }
             Expression::FuncCall(call) => {
-                let segments = call.name.namespace.iter().chain([&call.name.name]);
-                let segments: Vec<&str> = segments.map(|segment| segment.as_str()).collect();
-                self.functions.push(NameInCondition { name: segments.join("::"), span });
+                self.functions.push(NameInCondition { name: qualified_function_name(call), span });
             }
             Expression::ForExpr(for_expr) => {
                 let variables = for_expr.intro.key_var.iter().chain([&for_expr.intro.value_var]);

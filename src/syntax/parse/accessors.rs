@@ -43,9 +43,25 @@ pub(crate) fn key_name(key: &ObjectKey) -> Option<&str> {
     }
 }
 
-/// Returns the name of the function that a call runs, unless it has a namespace, as in `provider::aws::arn_parse`.
+/// Returns the name of the called function with its namespaces, such as `provider::aws::arn_parse`.
+pub(crate) fn qualified_function_name(call: &FuncCall) -> String {
+    let segments = call.name.namespace.iter().chain([&call.name.name]);
+    segments.map(|segment| segment.as_str()).collect::<Vec<_>>().join("::")
+}
+
+/// Returns the name of the built-in function that a call runs: `upper` for both `upper(…)` and `core::upper(…)`.
+/// Returns `None` for a function of a provider or a library.
 pub(crate) fn builtin_name(call: &FuncCall) -> Option<&str> {
-    if call.name.is_namespaced() { None } else { Some(call.name.name.as_str()) }
+    match &call.name.namespace[..] {
+        [] => Some(call.name.name.as_str()),
+        [namespace] if namespace.as_str() == "core" => Some(call.name.name.as_str()),
+        _ => None,
+    }
+}
+
+/// Checks whether a call runs one of the built-in functions with these `names`.
+pub(crate) fn is_call_of(call: &FuncCall, names: &[&str]) -> bool {
+    builtin_name(call).is_some_and(|name| names.contains(&name))
 }
 
 /// Returns the call if `expr` is a call of the built-in function `name`.
@@ -53,13 +69,16 @@ pub(crate) fn builtin_call<'e>(expr: &'e Expression, name: &str) -> Option<&'e F
     expr.as_func_call().filter(|call| builtin_name(call) == Some(name))
 }
 
+/// Returns the first argument if `expr` is a call of the built-in function `name`.
+pub(crate) fn first_argument<'e>(expr: &'e Expression, name: &str) -> Option<&'e Expression> {
+    builtin_call(expr, name)?.args.get(0)
+}
+
 /// Checks whether `expr` contains a call of a built-in function whose name `is_wanted`.
 pub(crate) fn calls_any(expr: &Expression, is_wanted: &dyn Fn(&str) -> bool) -> bool {
     let mut has_call = false;
     visit_parts(expr, &mut |part, _| {
-        if let Expression::FuncCall(call) = part {
-            has_call |= !call.name.is_namespaced() && is_wanted(&call.name.name);
-        }
+        has_call |= part.as_func_call().and_then(builtin_name).is_some_and(is_wanted);
     });
     has_call
 }

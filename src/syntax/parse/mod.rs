@@ -14,7 +14,8 @@ mod simplify;
 
 pub use accessors::unwrapped;
 pub(crate) use accessors::{
-    builtin_call, builtin_name, calls_any, key_name, keys, step_name, without_parentheses,
+    builtin_call, builtin_name, calls_any, first_argument, is_call_of, key_name, keys,
+    qualified_function_name, step_name, without_parentheses,
 };
 
 use hcl_edit::expr::Expression;

@@ -15,10 +15,10 @@ use crate::languages::Family;
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::deployed;
-use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::{ScenarioResults, evaluated_callers};
 use crate::terraform::model::{Module, ModuleSources};
 use crate::terraform::pass::ModuleAnalysis;
+use crate::terraform::purpose::may_be_run_by_unit;
 use crate::terraform::typing::ModuleInterface;
 use foldhash::HashSet;
 use std::path::Path;
@@ -188,8 +188,7 @@ fn may_need_interface(module: &Module, files: Files<'_>) -> bool {
     }
 
     // A Terragrunt unit compares its inputs with the variables.
-    module.has_variables()
-        && !orchestrator(files).deployments_of(&module.directory, files).is_empty()
+    module.has_variables() && may_be_run_by_unit(&module.directory, files)
 }
 
 /// Checks the requested callers of a module before the module itself. The module is evaluated with the

@@ -16,10 +16,11 @@ use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::evaluation::ScenarioResults;
-use crate::terraform::model::{Module, ModuleFile, ModuleGap, NameAbsence, SymbolKind, callers};
+use crate::terraform::model::{Module, ModuleFile, ModuleGap, NameAbsence, SymbolKind};
 use crate::terraform::pass::{
     ModuleAnalysis, ModuleContext, ModuleFixer, ModulePass, ModuleQueries,
 };
+use crate::terraform::purpose::is_run_by_others;
 use crate::terraform::reporter::ModuleReporter;
 use crate::terraform::{checks, upgrade};
 use crate::types::StepBudget;
@@ -273,7 +274,7 @@ fn is_whole_module(module: &Module, files: Files<'_>) -> bool {
         return true;
     }
 
-    module.is_deployed || !callers(&module.directory, files).is_empty()
+    is_run_by_others(module, files)
 }
 
 /// Returns the file and the start of each `output` in `module.name.output` that a local module lacks.

@@ -5,6 +5,7 @@
 use crate::db::Files;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::model::{Module, ModuleDirectories, callers, reachable_directories};
+use crate::terraform::purpose::is_root;
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
@@ -92,8 +93,7 @@ fn read_root(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
         return Some(Arc::new(extended));
     }
 
-    let is_root = module.has_backend() || callers(directory, files).is_empty();
-    is_root.then_some(module)
+    is_root(&module, files).then_some(module)
 }
 
 #[cfg(test)]

@@ -1,10 +1,10 @@
 //! Decides whether code that cannot be read may affect the checks of other files.
 
 use crate::db::{Files, parent};
-use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{
-    Module, Role, SymbolKind, callers, local_calls, module_directory, reachable_directories,
+    Module, Role, SymbolKind, has_callers, local_calls, module_directory, reachable_directories,
 };
+use crate::terraform::purpose::may_be_run_by_unit;
 use crate::text::find_word;
 use std::path::Path;
 
@@ -42,6 +42,5 @@ pub(crate) fn may_concern_other_units(broken_file: &Path, files: Files<'_>) -> b
 
     // The file may define a variable or an output that a caller or a Terragrunt unit uses.
     let directory = parent(broken_file);
-    !callers(directory, files).is_empty()
-        || !orchestrator(files).deployments_of(directory, files).is_empty()
+    has_callers(directory, files) || may_be_run_by_unit(directory, files)
 }

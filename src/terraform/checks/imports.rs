@@ -12,7 +12,7 @@ use super::refactoring::AddressArgument;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_address, unknown_block};
 use crate::terraform::address::{AddressStep, is_string_key};
-use crate::terraform::model::{Module, Repetition, SymbolKind, callers};
+use crate::terraform::model::{Module, Repetition, SymbolKind, has_callers};
 use crate::version::MinorRelease;
 use foldhash::HashMap;
 use std::sync::Arc;
@@ -26,7 +26,7 @@ impl BuiltInChecks<'_> {
         let mut targets = HashMap::default();
         for block in self.primary_blocks("import") {
             let file = block.file;
-            let is_child_module = !callers(&self.module.directory, self.files).is_empty();
+            let is_child_module = has_callers(&self.module.directory, self.files);
             if is_child_module && !self.toolchain().is_at_least(IMPORT_IN_MODULES) {
                 self.report(file, unknown_block::import_in_called_module(block.header()));
             }

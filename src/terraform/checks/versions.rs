@@ -24,8 +24,9 @@ use crate::id::{FileId, Id};
 use crate::messages::invalid_version;
 use crate::path::is_same_path;
 use crate::providers::CORE;
-use crate::terraform::model::{FileAudience, Module, VersionDemand, callers};
+use crate::terraform::model::{FileAudience, Module, VersionDemand};
 use crate::terraform::providers::LockedProviders;
+use crate::terraform::purpose::is_root_without_terragrunt;
 use crate::version::{VersionConstraint, VersionOperator};
 use foldhash::HashSet;
 
@@ -157,7 +158,7 @@ impl BuiltInChecks<'_> {
 
             // Terraform only reads the lock file of a root module. This is tested late, because finding the
             // callers searches the repository.
-            if !module.has_backend() && !callers(&module.directory, self.files).is_empty() {
+            if !is_root_without_terragrunt(module, self.files) {
                 return;
             }
 

@@ -5,7 +5,7 @@ use crate::eval;
 use crate::schema::rules::{AttributeRules, Located};
 use crate::schema::{self, Attribute, Value};
 use crate::syntax::document::Node;
-use crate::syntax::parse::{expression, unwrapped};
+use crate::syntax::parse::{builtin_call, expression, unwrapped};
 use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
 use crate::text::shorten;
@@ -67,10 +67,7 @@ fn describe_variable(variable: &Declaration, sources: &ModuleSources<'_>) -> Att
 /// ```
 fn permitted_values(validation: Node<'_>, variable: &Declaration) -> Option<Vec<eval::Value>> {
     let tree = validation.attribute("condition")?.tree()?;
-    let call = unwrapped(tree.expression()).as_func_call()?;
-    if call.name.name.as_str() != "contains" {
-        return None;
-    }
+    let call = builtin_call(unwrapped(tree.expression()), "contains")?;
 
     let list = call.args.get(0)?;
     let element = call.args.get(1)?;

@@ -24,7 +24,7 @@ use crate::terraform::environments::declared::{
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{
     CallSelector, FileDefinitions, FileReferences, Module, ModuleReferences, Role, SymbolKind,
-    callers, module_directory, module_paths,
+    callers, has_callers, module_directory, module_paths,
 };
 use crate::text::find_word;
 use std::path::{Path, PathBuf};
@@ -289,11 +289,11 @@ impl UseSearch<'_> {
             self.refuse_if_name_is_in(path, "a module with a computed `source` may use it")?;
         }
 
-        let is_root_module = callers(self.home, self.files).is_empty();
-        if is_root_module && self.renames_kind(SymbolKind::Output) {
+        let is_uncalled = !has_callers(self.home, self.files);
+        if is_uncalled && self.renames_kind(SymbolKind::Output) {
             self.check_remote_state(path)?;
         }
-        if is_root_module && self.renames_kind(SymbolKind::Variable) {
+        if is_uncalled && self.renames_kind(SymbolKind::Variable) {
             self.check_values_outside_module(path, &file, owner)?;
         }
         Ok(())

@@ -13,7 +13,7 @@ use crate::terraform::evaluation::{
     AnswerValues, DeclarationValues, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
 };
 use crate::terraform::model::{
-    Declaration, FileDefinitions, FileReferences, ModuleSources, Role, SymbolKind, module_directory,
+    Declaration, FileDefinitions, FileReferences, ModuleSources, Role, module_directory,
 };
 use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::typing::Typing;
@@ -68,7 +68,7 @@ fn symbol_hover(
         references.references.iter().map(|reference| (&reference.symbol, reference.name));
     let (symbol, span) =
         defined_names.chain(used_names).find(|(_, name)| name.contains(*offset))?;
-    if !matches!(symbol.kind, SymbolKind::Variable | SymbolKind::Local) {
+    if !symbol.kind.is_named_value() {
         return None;
     }
 

@@ -24,8 +24,7 @@ use crate::diagnostic::verdict::Verdict;
 use crate::id::DeclarationId;
 use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
 use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::unwrapped;
-use crate::syntax::reach::visit_parts;
+use crate::syntax::parse::{calls_any, unwrapped};
 use crate::terraform::environments::guess::EnvironmentGuess;
 use crate::terraform::model::{Module, ModuleSources, SymbolKind};
 use crate::terraform::reporter::ValueFinding;
@@ -301,11 +300,7 @@ impl Assertion<'_> {
 
 /// Checks whether an expression calls `file`, `fileexists` or a similar function.
 fn reads_files(expression: &Expression) -> bool {
-    let mut has_call = false;
-    visit_parts(expression, &mut |part, _| {
-        has_call |= part.as_func_call().is_some_and(|call| call.name.name.starts_with("file"));
-    });
-    has_call
+    calls_any(expression, &|name| name.starts_with("file"))
 }
 
 fn is_failed_selection(problem: &TypeProblem) -> bool {

@@ -15,7 +15,7 @@ use crate::db::{Derived, Files};
 use crate::syntax::document::Node;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::model::{
-    Declaration, Module, ModuleSources, PassedProviders, callers, has_finite_calls,
+    Declaration, Module, ModuleSources, PassedProviders, callers, has_callers, has_finite_calls,
 };
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
@@ -119,20 +119,20 @@ impl DefaultTags {
         let typing = files.get::<Typing>(directory);
         let module = &typing.interface.module;
         let sources = ModuleSources::new(module, files);
-        let is_root = callers(directory, files).is_empty();
+        let is_uncalled = !has_callers(directory, files);
 
         let mut tags = Self::default();
         for declaration in &module.declarations {
             let Some(block) = declaration.provider() else { continue };
 
             // In a child module, an empty block stands for a configuration of the caller.
-            if block.has_settings || (is_root && !block.is_passed_by_caller) {
+            if block.has_settings || (is_uncalled && !block.is_passed_by_caller) {
                 tags.add_provider(declaration, &typing, &sources, files);
             }
         }
 
         // A root module with a backend is complete, so a provider without a block has no settings.
-        let is_complete = is_root
+        let is_complete = is_uncalled
             && module.has_backend()
             && with_added_files(module, files).is_none()
             && module.missing_files().is_empty();

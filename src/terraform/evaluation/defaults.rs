@@ -9,7 +9,7 @@ use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{DeclarationId, Id};
 use crate::terraform::environments::guess::EnvironmentGuess;
-use crate::terraform::model::{ModuleSources, SymbolKind};
+use crate::terraform::model::ModuleSources;
 use crate::terraform::typing::cycles::DependencyEdge;
 use crate::terraform::typing::{ModuleInterface, Typing};
 
@@ -54,7 +54,7 @@ fn users_of_null_defaults(typing: &Typing) -> TopologicalOrder {
     for id in dependencies_first(count, DeclarationId::all(count), targets_of).vertices {
         let passes_null_on = |target: DeclarationId| {
             let kind = module.declarations[target].symbol.kind;
-            is_user[target] && matches!(kind, SymbolKind::Variable | SymbolKind::Local)
+            is_user[target] && kind.is_named_value()
         };
         is_user[id] = typing.is_null_by_default(&module.declarations[id])
             || targets_of(id).any(passes_null_on);

@@ -98,7 +98,7 @@ impl ModuleRun {
         if let Some(declared) = reader.declared.clone() {
             return Self::from_declared_environments(&declared, &automatic_layers, &mut reader);
         }
-        if !guess.is_plain_root(module, files) {
+        if !guess.can_run_without_unit(module, files) {
             return Vec::new();
         }
 

@@ -173,7 +173,7 @@ impl ModuleScenarios {
     ) {
         let files = reader.files;
         let module = &reader.typing.interface.module;
-        if !guess.is_root(module, files) {
+        if !guess.can_run(module, files) {
             return;
         }
 

@@ -18,6 +18,7 @@ use crate::config::terraform::TerraformTool;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
+use crate::syntax::parse::builtin_name;
 use crate::syntax::reach::visit_parts;
 use foldhash::HashMap;
 use std::fmt;
@@ -177,11 +178,8 @@ impl FeatureSearch<'_> {
         document.visit_trees_with(&names, |tree| {
             visit_parts(tree.expression(), &mut |part, _| {
                 let Some(call) = part.as_func_call() else { return };
-                if call.name.is_namespaced() {
-                    return;
-                }
+                let Some(name) = builtin_name(call) else { return };
 
-                let name = call.name.name.as_str();
                 if let Some(function) = functions.iter().find(|function| function.name == name) {
                     let feature = Feature::Named(format!("`{name}`"));
                     self.add(feature, function.since, file, tree.span_of(call));

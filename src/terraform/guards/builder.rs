@@ -8,7 +8,7 @@ use super::{Guard, GuardContext, GuardSource};
 use crate::id::FileId;
 use crate::syntax::document::ValueTree;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{first_argument, unwrapped};
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::SymbolKind;
 use crate::types::Type;
@@ -279,8 +279,5 @@ impl<'a> GuardBuilder<'a> {
 
 /// Returns `x` for `length(x)`, and any other operand as it is.
 fn without_length(operand: &Expression) -> &Expression {
-    match unwrapped(operand).as_func_call() {
-        Some(call) if call.name.name.as_str() == "length" => call.args.get(0).unwrap_or(operand),
-        _ => operand,
-    }
+    first_argument(unwrapped(operand), "length").unwrap_or(operand)
 }

@@ -33,6 +33,11 @@ impl FromIterator<PathBuf> for ModuleDirectories {
     }
 }
 
+/// Checks whether any module calls the module in `directory`. Searches the repository.
+pub(crate) fn has_callers(directory: &Path, files: Files<'_>) -> bool {
+    !files.get::<ModuleCallers>(directory).directories.is_empty()
+}
+
 /// Returns the modules that call the module in `directory`. Searches the repository.
 pub(crate) fn callers(directory: &Path, files: Files<'_>) -> ModuleDirectories {
     files.get::<ModuleCallers>(directory).directories.clone()

@@ -13,6 +13,7 @@
 use super::{ModuleSources, SymbolKind, ToolFlavor};
 use crate::id::DeclarationId;
 use crate::syntax::document::Node;
+use crate::syntax::parse::builtin_name;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::types::{
     FunctionTable, InferenceScope, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,
@@ -89,7 +90,7 @@ impl InferenceScope for ConstantScope<'_> {
 
     /// Evaluates functions for paths to an equivalent path, since the real result depends on where Terraform runs.
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
-        match call.name.name.as_str() {
+        match builtin_name(call)? {
             "abspath" | "pathexpand" => Some(Type::partial(arguments[0].text()?)),
             "dirname" => Some(Type::partial(&format!("{}/..", arguments[0].text()?))),
             _ => None,

@@ -22,6 +22,7 @@ mod missing_files;
 mod module;
 mod module_source;
 mod pinned;
+mod referenced_address;
 mod references;
 mod requirements;
 mod role;
@@ -32,7 +33,7 @@ mod symbol;
 pub(crate) use absence::NameAbsence;
 pub(crate) use call_details::{CallDetails, PassedProviders, VariableArgument};
 pub(crate) use call_graph::{
-    ModuleDirectories, callers, calls_directory, child_directories, has_finite_calls,
+    ModuleDirectories, callers, calls_directory, child_directories, has_callers, has_finite_calls,
     reachable_directories,
 };
 pub(crate) use calling_files::CallingFiles;
@@ -49,6 +50,7 @@ pub(crate) use missing_files::missing_generated_files;
 pub(crate) use module::{Declaration, Module, ToolFlavor};
 pub(crate) use module_source::{ModuleSource, SourceKind};
 pub(crate) use pinned::{ToolPins, pinned_version};
+pub(crate) use referenced_address::{AddressForm, ReferenceRoot, ReferencedAddress};
 pub(crate) use references::{CallSelector, CallUse, FileReferences, ModuleReferences};
 pub(crate) use requirements::{ModuleRequirements, VersionDemand};
 pub use role::Role;

@@ -38,6 +38,25 @@ impl SymbolKind {
         }
     }
 
+    /// Returns the type of the blocks that define symbols of this kind.
+    pub(crate) const fn block_type(self) -> &'static str {
+        match self {
+            Self::Variable => "variable",
+            Self::Local => "locals",
+            Self::Output => "output",
+            Self::Resource => "resource",
+            Self::Data => "data",
+            Self::Ephemeral => "ephemeral",
+            Self::Module => "module",
+            Self::Provider => "provider",
+        }
+    }
+
+    /// Checks for a variable or a local value. A reference to one is a value, and not a block with instances.
+    pub(crate) const fn is_named_value(self) -> bool {
+        matches!(self, Self::Variable | Self::Local)
+    }
+
     /// Checks whether the address can have a type before the name, such as `aws_vpc` in `aws_vpc.main`. In the
     /// provider configuration `aws.west`, `aws` counts as the type.
     const fn has_type(self) -> bool {

@@ -10,7 +10,7 @@
 use super::{EnteredModule, EnteredValue, ValueOrigin, WantedPart};
 use crate::db::Files;
 use crate::syntax::document::Node;
-use crate::syntax::parse::{keys, unwrapped};
+use crate::syntax::parse::{builtin_name, keys, unwrapped};
 use crate::syntax::reach::visit_parts;
 use crate::terraform::model::Declaration;
 use hcl_edit::expr::{Conditional, Expression, FuncCall};
@@ -121,9 +121,7 @@ impl<'f> OriginSearch<'f> {
             Expression::ForExpr(for_expr) => {
                 self.follow(value, &for_expr.value_expr, &wanted.for_elements());
             }
-            Expression::FuncCall(call) if !call.name.is_namespaced() => {
-                self.follow_call(value, call, wanted);
-            }
+            Expression::FuncCall(call) => self.follow_call(value, call, wanted),
             Expression::Traversal(traversal) => {
                 self.follow(
                     value,
@@ -169,16 +167,14 @@ impl<'f> OriginSearch<'f> {
     }
 
     fn follow_call(&mut self, value: EnteredValue<'_>, call: &FuncCall, wanted: &WantedPart) {
-        let name = call.name.name.as_str();
-        if name == "try" {
+        match builtin_name(call) {
             // The result is one of the arguments, unchanged.
-            self.follow_all(value, &call.args, wanted);
-        } else if name == "lookup" {
-            self.follow_lookup(value, call, wanted);
-        } else if PASSING_FUNCTIONS.contains(&name) {
-            self.follow_all(value, &call.args, &wanted.for_elements());
-        } else {
-            self.origins.push(ValueOrigin::Other);
+            Some("try") => self.follow_all(value, &call.args, wanted),
+            Some("lookup") => self.follow_lookup(value, call, wanted),
+            Some(name) if PASSING_FUNCTIONS.contains(&name) => {
+                self.follow_all(value, &call.args, &wanted.for_elements());
+            }
+            _ => self.origins.push(ValueOrigin::Other),
         }
     }
 

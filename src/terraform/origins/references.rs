@@ -8,8 +8,10 @@ use super::{
 use crate::db::Files;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::syntax::parse::unwrapped;
-use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind, callers};
+use crate::syntax::parse::{builtin_call, unwrapped};
+use crate::terraform::model::{
+    Declaration, Module, ModuleSources, ReferencedAddress, SymbolKind, callers,
+};
 use crate::terraform::typing::ModuleInterface;
 
 impl OriginSearch<'_> {
@@ -46,18 +48,14 @@ impl OriginSearch<'_> {
 
     /// Follows a reference to a declaration. Its address is `root` with the first wanted names.
     fn follow_symbol(&mut self, module: EnteredModule<'_>, root: &str, wanted: &WantedPart) {
-        // `data.TYPE.NAME` has three names. `var.NAME`, `local.NAME`, `module.NAME` and `TYPE.NAME` have two.
-        let (address, wanted) = if root == "data" {
-            (format!("data.{}.{}", wanted.name_at(0), wanted.name_at(1)), wanted.skip_names(2))
-        } else {
-            (format!("{root}.{}", wanted.name_at(0)), wanted.skip_names(1))
-        };
-
         let sources = module.sources;
-        let Some(declaration) = sources.module.symbol(&address) else {
+        let address = ReferencedAddress::read(root, |step| Some(wanted.name_at(step)));
+        let declaration = address.and_then(|address| sources.module.referenced(address));
+        let (Some(address), Some(declaration)) = (address, declaration) else {
             self.origins.push(ValueOrigin::Other);
             return;
         };
+        let wanted = wanted.skip_names(address.step_count);
 
         match declaration.symbol.kind {
             SymbolKind::Local => {
@@ -69,7 +67,7 @@ impl OriginSearch<'_> {
             SymbolKind::Module => self.follow_output(module, declaration, &wanted),
             _ => self.origins.push(ValueOrigin::Attribute(ResourceAttribute {
                 directory: sources.module.directory.clone(),
-                address,
+                address: declaration.symbol.address.to_string(),
                 path: wanted.path,
             })),
         }
@@ -178,9 +176,7 @@ impl OriginSearch<'_> {
 /// Checks for `for_each = toset(…)`.
 fn is_converted_to_set(for_each: Node<'_>) -> bool {
     let Some(tree) = for_each.tree() else { return false };
-    unwrapped(tree.expression())
-        .as_func_call()
-        .is_some_and(|call| !call.name.is_namespaced() && call.name.name.as_str() == "toset")
+    builtin_call(unwrapped(tree.expression()), "toset").is_some()
 }
 
 /// Checks whether the wanted part of a variable is an `optional` attribute without a default, as `id` is in

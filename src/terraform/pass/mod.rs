@@ -32,7 +32,7 @@ use crate::lint_files::migrations::Migration;
 use crate::providers::SchemaMember;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::syntax::parse::builtin_call;
+use crate::syntax::parse::first_argument;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::GuardContext;
 use crate::terraform::model::ModuleFile;
@@ -180,9 +180,7 @@ impl<'a> ModuleContext<'a> {
 
             document.visit_trees_with(&[function], |tree| {
                 visit_parts(tree.expression(), &mut |part, _| {
-                    if let Some(argument) =
-                        builtin_call(part, function).and_then(|call| call.args.get(0))
-                    {
+                    if let Some(argument) = first_argument(part, function) {
                         visit(file, tree.span_of(argument));
                     }
                 });

@@ -6,9 +6,9 @@
 use super::part::{PolicyEntry, PolicyPart, PolicyPlace, PolicyValue};
 use crate::id::FileId;
 use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::{keys, unwrapped};
+use crate::syntax::parse::{first_argument, keys, unwrapped};
 use crate::terraform::identifiers::{partial_arn_text, plain_reference, reference_names};
-use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::model::{Declaration, Module, ReferencedAddress, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ScenarioInstance};
 use crate::types::{NoScope, Type, infer};
 use hcl_edit::expr::Expression;
@@ -71,9 +71,7 @@ impl<'a> PolicyReader<'_, 'a> {
 
         // policy = jsonencode({ … })
         if let Some(tree) = native_tree(argument)
-            && let Expression::FuncCall(call) = unwrapped(tree.expression())
-            && call.name.name.as_str() == "jsonencode"
-            && let Some(encoded) = call.args.get(0)
+            && let Some(encoded) = first_argument(unwrapped(tree.expression()), "jsonencode")
         {
             return self.read_expression(&tree, encoded, argument.file);
         }
@@ -157,10 +155,8 @@ impl<'a> PolicyReader<'_, 'a> {
 /// Checks whether an expression refers to a resource or a data source of AWS. Only then is its `arn` certainly a
 /// string: `var.bucket.arn` could be `null` or a list.
 fn refers_to_aws_object(expression: &Expression) -> bool {
-    match reference_names(expression).as_deref() {
-        Some(["data", type_name, ..] | [type_name, ..]) => type_name.starts_with("aws_"),
-        _ => false,
-    }
+    let address = expression.as_traversal().and_then(ReferencedAddress::of_traversal);
+    address.and_then(|address| address.type_name).is_some_and(|name| name.starts_with("aws_"))
 }
 
 /// Returns the tree of the value of an attribute, unless the attribute is in JSON.

@@ -4,7 +4,7 @@ use super::{LockedProviders, ProviderLock};
 use crate::db::{Derived, Files};
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{
-    Module, ModuleFile, ModuleRequirements, callers, local_calls, reachable_directories,
+    Module, ModuleFile, ModuleRequirements, has_callers, local_calls, reachable_directories,
 };
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
@@ -102,10 +102,7 @@ impl Derived for RootRuns {
         let locks = files.get::<LockedProviders>(directory);
 
         // A child module only counts as a root module if it is also deployed or has a lock file.
-        if deployments.is_empty()
-            && locks.providers.is_empty()
-            && !callers(directory, files).is_empty()
-        {
+        if deployments.is_empty() && locks.providers.is_empty() && has_callers(directory, files) {
             return Self { runs: Vec::new() };
         }
 

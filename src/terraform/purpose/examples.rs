@@ -9,7 +9,7 @@ use super::shown_calls::{ShownAssignment, ShownCall};
 use crate::db::{Derived, EntryKind, Files, Listing, SMALL_FILE};
 use crate::source::absolute;
 use crate::source::text::strip_bom;
-use crate::terraform::model::callers;
+use crate::terraform::model::has_callers;
 use crate::types::Type;
 use std::path::Path;
 
@@ -36,7 +36,7 @@ impl Derived for ModuleExamples {
         examples.add_subdirectories(module, module, MAX_DEPTH, files);
 
         // With `-var-file`, a root module can get a file from anywhere.
-        if callers(module, files).is_empty() {
+        if !has_callers(module, files) {
             for path in &files.get::<LooseSamples>(&files.repository(module)).paths {
                 examples.add_sample(path, files);
             }

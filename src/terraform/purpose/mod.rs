@@ -5,17 +5,22 @@ mod example_files;
 mod examples;
 mod input_lists;
 mod placeholders;
+mod roots;
 mod shown_calls;
 mod values;
 
 pub(crate) use examples::ModuleExamples;
 pub(crate) use placeholders::{EmptyValues, is_placeholder, without_placeholders};
+pub(crate) use roots::{
+    has_state, is_certain_root, is_deployed_in_place, is_initialized_root, is_root,
+    is_root_without_terragrunt, is_run_by_others, may_be_root, may_be_run_by_unit,
+};
 pub(crate) use shown_calls::ShownCall;
 pub(crate) use values::{
     VariableFilePurpose, VariableFileTemplate, has_backend_settings, has_variable_file_name,
 };
 
-use super::model::{Module, Role, callers};
+use super::model::{Module, Role, callers, has_callers};
 use crate::db::Files;
 use crate::diagnostic::refusal::PublicationSign;
 use std::path::Path;
@@ -42,7 +47,7 @@ pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
     if module.has_backend() {
         return true;
     }
-    if !callers(&module.directory, files).is_empty() {
+    if has_callers(&module.directory, files) {
         return false;
     }
 

@@ -9,8 +9,8 @@
 
 use super::evaluator::BlockEvaluator;
 use crate::path::{absolute, relative_path, with_slashes};
-use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::callers;
+use crate::terraform::model::has_callers;
+use crate::terraform::purpose::may_be_run_by_unit;
 use crate::types::partial::{CALLER_GAPS, MODULE_GAP, ROOT_GAP};
 use crate::types::{Type, UNKNOWN_GAP};
 use std::path::{Path, PathBuf};
@@ -90,8 +90,7 @@ pub(super) fn resolve_gap(evaluator: &mut BlockEvaluator<'_>, gap: char) -> Opti
     // A module with callers can be run from the directory of any caller. Only `rf eval` assumes that the
     // outermost module is the root module.
     let outermost = call_chain.first().unwrap_or(module_directory);
-    if !evaluator.values.is_for_question() && !callers(outermost, evaluator.facts.files).is_empty()
-    {
+    if !evaluator.values.is_for_question() && has_callers(outermost, evaluator.facts.files) {
         return None;
     }
     Some(outermost.clone())
@@ -123,7 +122,7 @@ pub(super) fn absolute_path(evaluator: &mut BlockEvaluator<'_>, path: &str) -> O
     let root = assumed_working_directory(evaluator)?;
 
     // Terragrunt may run the module in a copy.
-    if !orchestrator(files).deployments_of(&root, files).is_empty() {
+    if may_be_run_by_unit(&root, files) {
         return None;
     }
     Some(Type::string(with_slashes(&absolute(&root, path.as_ref()))))

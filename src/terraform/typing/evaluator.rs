@@ -21,7 +21,7 @@ use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, Unchecke
 use crate::id::FileId;
 use crate::messages::wrong_type;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::model::{Declaration, ReferencedAddress, SymbolKind};
 use crate::terraform::reporter::ValueFinding;
 use crate::types::{Certainty, InferredValue, Type, TypeProblem, convert, infer_attribute};
 use std::path::PathBuf;
@@ -121,6 +121,11 @@ impl<'a> BlockEvaluator<'a> {
     /// Returns the file that was [entered](Self::enter_file) last.
     pub(super) const fn current_file(&self) -> FileId {
         self.current_file
+    }
+
+    /// Like [`Self::declaration`], for the address in a reference.
+    pub(super) fn referenced(&self, address: ReferencedAddress<'_>) -> Option<&'a Declaration> {
+        address.with_names(|names| self.declaration(address.kind, names))
     }
 
     /// Returns the declaration that an address such as `["aws_vpc", "main"]` refers to in the current file.

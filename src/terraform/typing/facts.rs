@@ -6,7 +6,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::model::{
-    Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, callers,
+    Declaration, Module, ModuleSources, SymbolKind, ToolFlavor, has_callers,
 };
 use crate::terraform::overlay::FileOverlay;
 use crate::terraform::providers::SchemaBindings;
@@ -44,7 +44,7 @@ impl<'m> ModuleFacts<'m> {
 
     /// Checks whether another module calls this module. This is slow, since it searches the repository.
     pub(super) fn has_callers(&self) -> bool {
-        !callers(&self.module.directory, self.files).is_empty()
+        has_callers(&self.module.directory, self.files)
     }
 
     /// Returns the declaration that an address such as `["aws_vpc", "main"]` refers to in a file, unless the

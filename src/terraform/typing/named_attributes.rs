@@ -6,7 +6,7 @@ use super::bodies::add_dependencies;
 use super::evaluator::BlockEvaluator;
 use crate::messages::unknown_attribute;
 use crate::syntax::document::Node;
-use crate::terraform::model::SymbolKind;
+use crate::terraform::model::ReferencedAddress;
 use crate::terraform::providers::BoundMember;
 use crate::types::{
     Certainty, InferenceScope, ResolvedSymbol, TypeProblem, ValueReference, infer_tree,
@@ -18,15 +18,13 @@ pub(super) fn find_unknown_attribute(
     evaluator: &BlockEvaluator<'_>,
     reference: &ValueReference<'_>,
 ) -> Option<TypeProblem> {
-    let first_name = reference.name(0)?;
-    let (resource, address_steps) = match reference.root {
-        "data" => (evaluator.declaration(SymbolKind::Data, &[first_name, reference.name(1)?])?, 2),
-        type_name => (evaluator.declaration(SymbolKind::Resource, &[type_name, first_name])?, 1),
-    };
+    let address = ReferencedAddress::read(reference.root, |step| reference.name(step))?;
+    let resource =
+        evaluator.referenced(address).filter(|declaration| declaration.resource().is_some())?;
 
     let BoundMember { schema_fit, member } = evaluator.facts.schemas.resource_member(resource)?;
     let collection = resource.repetition.map(collection_of);
-    let steps = &reference.steps[address_steps..];
+    let steps = &reference.steps[address.step_count..];
     let diagnostic =
         schema_fit.follow_path(resource, member, collection, None, steps).into_mistake()?;
     if diagnostic.lint != unknown_attribute::NAME {

@@ -12,6 +12,7 @@ use crate::path::absolute;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::model::{Module, ModuleSources, SymbolKind, callers, reachable_directories};
 use crate::terraform::overlay::{Replacement, Replacements};
+use crate::terraform::purpose::is_root;
 use crate::terraform::test_run::TestRun;
 use crate::types::partial::ROOT_GAP;
 use crate::types::{FileLookup, FileRequest, Marks, Type, is_data_file};
@@ -185,10 +186,13 @@ fn is_only_passed_on(evaluator: &BlockEvaluator<'_>) -> bool {
 fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> bool {
     let ModuleFacts { module, files, .. } = *evaluator.facts;
 
-    let is_root = |directory: &PathBuf| {
-        callers(directory, files).is_empty()
-            || files.get::<Module>(directory).has_backend()
-            || (module.is_deployed && *directory == module.directory)
+    // Only `module` knows whether Terragrunt runs it.
+    let has_root = |directory: &PathBuf| {
+        if *directory == module.directory {
+            is_root(module, files)
+        } else {
+            is_root(&files.get(directory), files)
+        }
     };
     let is_missing = |root: PathBuf| {
         files.locate(&root, relative).is_none()
@@ -197,7 +201,7 @@ fn is_missing_in_all_roots(evaluator: &BlockEvaluator<'_>, relative: &Path) -> b
     };
 
     reachable_directories(&module.directory, |directory| callers(directory, files))
-        .filter(is_root)
+        .filter(has_root)
         .all(is_missing)
 }
 

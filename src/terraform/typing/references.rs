@@ -16,7 +16,9 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::reference_cycle;
 use crate::span::Span;
-use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::model::{
+    AddressForm, Declaration, ReferenceRoot, ReferencedAddress, SymbolKind,
+};
 use crate::types::{Certainty, ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// Returns the value that a reference starts with, and the number of steps that lead to this value. See
@@ -39,13 +41,7 @@ pub(super) fn resolve_reference(
         return ResolvedSymbol::UNKNOWN;
     }
 
-    let (kind, form) = match root {
-        "var" => (SymbolKind::Variable, AddressForm::Prefixed),
-        "local" => (SymbolKind::Local, AddressForm::Prefixed),
-        "module" => (SymbolKind::Module, AddressForm::Prefixed),
-        "data" => (SymbolKind::Data, AddressForm::PrefixedResource),
-        "ephemeral" => (SymbolKind::Ephemeral, AddressForm::PrefixedResource),
-        "resource" => (SymbolKind::Resource, AddressForm::PrefixedResource),
+    match root {
         "caller" | "self" if evaluator.context.is_in_action => return ResolvedSymbol::UNKNOWN,
         // The values from a `symbols` block of OpenTofu, such as `symbols.library.name`, are not known.
         "symbols" if reference.name(1).is_some() => return ResolvedSymbol::UNKNOWN,
@@ -58,10 +54,14 @@ pub(super) fn resolve_reference(
         "each" | "count" | "path" | "terraform" | "tofu" => {
             return ResolvedSymbol::new(resolve_built_in(evaluator, reference), 1);
         }
-        // Any other root is the type of a resource, as in `aws_vpc.main`.
-        _ => (SymbolKind::Resource, AddressForm::Resource),
+        _ => {}
+    }
+
+    let Some(address) = ReferencedAddress::read(root, |step| reference.name(step)) else {
+        evaluator.report_mistake(diagnose_incomplete_address(evaluator, reference));
+        return ResolvedSymbol::UNKNOWN;
     };
-    let address_steps = form.step_count();
+    let address_steps = address.step_count;
 
     // The map is nearly always empty, so avoid building the address.
     let replacements = &evaluator.values.replaced_values;
@@ -71,7 +71,7 @@ pub(super) fn resolve_reference(
         return ResolvedSymbol::new(value.clone(), address_steps);
     }
 
-    if let Some(value) = resolve_symbol(evaluator, kind, form, reference, problems) {
+    if let Some(value) = resolve_symbol(evaluator, address, reference, problems) {
         return ResolvedSymbol::new(value, address_steps);
     }
 
@@ -80,27 +80,6 @@ pub(super) fn resolve_reference(
         format!("`{address}` has no single definition in the module")
     };
     ResolvedSymbol::root(evaluator.explain(Type::UNKNOWN, &reason))
-}
-
-/// The way in which the address of a declaration is written.
-#[derive(Clone, Copy)]
-enum AddressForm {
-    /// `var.size`
-    Prefixed,
-    /// `aws_vpc.main`
-    Resource,
-    /// `data.aws_ami.main`
-    PrefixedResource,
-}
-
-impl AddressForm {
-    /// Returns the number of steps that the address has after its root.
-    const fn step_count(self) -> usize {
-        match self {
-            Self::Prefixed | Self::Resource => 1,
-            Self::PrefixedResource => 2,
-        }
-    }
 }
 
 /// Reports an invalid reference, and returns its type.
@@ -128,25 +107,12 @@ fn address_text(reference: &ValueReference<'_>, address_steps: usize) -> String 
 /// Returns the value of the symbol that a reference starts with, and records the dependency on the symbol.
 fn resolve_symbol(
     evaluator: &mut BlockEvaluator<'_>,
-    kind: SymbolKind,
-    form: AddressForm,
+    address: ReferencedAddress<'_>,
     reference: &ValueReference<'_>,
     problems: &mut Vec<TypeProblem>,
 ) -> Option<Type> {
-    let declaration = match (form, reference.name(0), reference.name(1)) {
-        (AddressForm::Prefixed, Some(name), _) => evaluator.declaration(kind, &[name])?,
-        (AddressForm::Resource, Some(name), _) => {
-            evaluator.declaration(kind, &[reference.root, name])?
-        }
-        (AddressForm::PrefixedResource, Some(type_name), Some(name)) => {
-            evaluator.declaration(kind, &[type_name, name])?
-        }
-        _ => {
-            evaluator.report_mistake(diagnose_incomplete_address(evaluator, form, reference));
-            return None;
-        }
-    };
-    let address_steps = form.step_count();
+    let declaration = evaluator.referenced(address)?;
+    let ReferencedAddress { kind, step_count: address_steps, .. } = address;
 
     // A provisioner with `when = destroy` cannot refer to any declaration.
     if evaluator.context.section == BlockSection::BeforeDestroy {
@@ -169,7 +135,7 @@ fn resolve_symbol(
         record_dependency(evaluator, declaration, reference, address_steps);
     }
 
-    let value = if matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
+    let value = if kind.is_named_value() {
         // In a cycle, a local value is not inferred yet.
         evaluator.values.by_declaration[declaration.id].clone().unwrap_or(Type::UNKNOWN)
     } else {
@@ -245,10 +211,10 @@ fn record_dependency(
 /// Returns the diagnostic for a reference that ends before its address does, such as `var` alone.
 fn diagnose_incomplete_address(
     evaluator: &BlockEvaluator<'_>,
-    form: AddressForm,
+
     reference: &ValueReference<'_>,
 ) -> Diagnostic {
-    let missing_steps = match form {
+    let missing_steps = match ReferenceRoot::of(reference.root).form {
         AddressForm::Prefixed => "NAME",
         AddressForm::PrefixedResource => "TYPE.NAME",
         AddressForm::Resource => return diagnose_bare_name(evaluator, reference),

@@ -11,7 +11,7 @@ use crate::eval::Number;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{builtin_call, unwrapped};
 use crate::syntax::token::TokenKind;
 use crate::types::{
     Certainty, CollectionKind, Marks, ObjectField, Type, TypeProblem, TypeShape, convert,
@@ -218,7 +218,7 @@ fn is_guard(value: &Type) -> bool {
 /// Checks whether the value of an attribute is a call of `try`.
 fn is_try_call(attribute: Node<'_>) -> bool {
     let Some(tree) = attribute.tree() else { return false };
-    unwrapped(tree.expression()).as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
+    builtin_call(unwrapped(tree.expression()), "try").is_some()
 }
 
 /// Checks whether a fix can wrap a value, as in `toset(…)`. It cannot in JSON, or around a heredoc.

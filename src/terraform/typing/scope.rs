@@ -16,6 +16,7 @@ use super::references::resolve_reference;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::parse::builtin_name;
 use crate::terraform::providers::ModuleProviders;
 use crate::terraform::tool::Toolchain;
 use crate::terraform::tool::features::{MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS};
@@ -68,7 +69,7 @@ impl InferenceScope for BlockEvaluator<'_> {
     }
 
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
-        match (call.name.name.as_str(), arguments) {
+        match (builtin_name(call)?, arguments) {
             ("fileset", [directory, pattern]) => evaluate_fileset(self, directory, pattern),
             ("abspath", [path]) => {
                 let absolute = absolute_path(self, path.as_str()?)?;

@@ -9,7 +9,7 @@
 
 use super::evaluator::{BlockEvaluator, item_named};
 use crate::syntax::document::Node;
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{builtin_call, unwrapped};
 use crate::terraform::model::SymbolKind;
 use crate::types::{Marks, TemplateSpans, Type, TypeProblem, check_template_file, infer};
 
@@ -48,10 +48,7 @@ pub(crate) fn check_template_source(evaluator: &mut BlockEvaluator<'_>, items: &
 /// Returns the value of `PATH` in `template = file(PATH)`.
 fn infer_template_path(evaluator: &mut BlockEvaluator<'_>, attribute: Node<'_>) -> Option<Type> {
     let tree = attribute.document().template_tree(attribute.value()?)?;
-    let call = unwrapped(tree.expression()).as_func_call()?;
-    if call.name.name.as_str() != "file" || call.name.is_namespaced() {
-        return None;
-    }
+    let call = builtin_call(unwrapped(tree.expression()), "file")?;
 
     // The mistakes in the path are reported when the attribute itself is checked.
     evaluator.enter_file(attribute.file);

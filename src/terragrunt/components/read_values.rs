@@ -4,7 +4,7 @@
 use super::StackComponent;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
-use crate::syntax::parse::{keys, step_name, unwrapped};
+use crate::syntax::parse::{builtin_call, keys, step_name, unwrapped};
 use crate::syntax::reach::{ExpressionReach, visit_parts};
 use crate::terragrunt::evaluation::native_tree;
 use crate::terragrunt::objects::{has_only_literal_keys, merged_parts};
@@ -107,8 +107,7 @@ impl ReadValues {
         }
 
         // `lookup(values, "region", "eu-west-1")`
-        if let Expression::FuncCall(call) = part
-            && call.name.name.as_str() == "lookup"
+        if let Some(call) = builtin_call(part, "lookup")
             && call.args.get(0).is_some_and(is_all_values)
             && let Some(key) = call.args.get(1)
             && let Some(name) = unwrapped(key).as_str()

@@ -4,6 +4,7 @@ use super::UnitConfig;
 use super::scope::ConfigScope;
 use crate::db::parent;
 use crate::path::{relative_path, with_slashes};
+use crate::syntax::parse::builtin_name;
 use crate::types::Type;
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
@@ -49,8 +50,8 @@ impl ConfigScope<'_, '_> {
 /// Checks whether the called function can take the label of an `include`, as in
 /// `path_relative_to_include("root")`.
 pub(crate) fn takes_include_label(call: &FuncCall) -> bool {
-    let name = call.name.name.as_str();
-    name.ends_with("_include") || name == "get_parent_terragrunt_dir"
+    builtin_name(call)
+        .is_some_and(|name| name.ends_with("_include") || name == "get_parent_terragrunt_dir")
 }
 
 /// Returns a path as a string value.

@@ -5,7 +5,7 @@ use super::scope::{ConfigScope, EvaluationState};
 use super::{EnvVariables, UnitConfig};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::source::absolute;
-use crate::syntax::parse::expression;
+use crate::syntax::parse::{builtin_name, expression};
 use crate::syntax::template::JsonTemplate;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terragrunt::UNIT_FILE;
@@ -52,7 +52,7 @@ impl ConfigScope<'_, '_> {
 
     /// Like [`Self::call_function`], without the marks of the arguments.
     fn evaluate_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
-        Some(match (call.name.name.as_str(), arguments) {
+        Some(match (builtin_name(call)?, arguments) {
             (READ_CONFIG, [path, default]) if self.is_missing(path) => default.clone(),
             (READ_CONFIG, [path, ..]) => self.read_terragrunt_config(call, path)?,
             ("get_env", [_, default]) if self.has_empty_environment() => default.clone(),

@@ -8,6 +8,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::invalid_source;
 use crate::span::Span;
+use crate::syntax::parse::builtin_name;
 use crate::table_checker::has_placeholder;
 use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::checks::{has_certain_root, is_missing};
@@ -32,7 +33,7 @@ impl ConfigScope<'_, '_> {
         let shown_text = if path.marks().has(Marks::SECRET) { "…" } else { text };
         let has_fallback = arguments.len() > 1;
 
-        match call.name.name.as_str() {
+        match builtin_name(call)? {
             "find_in_parent_folders" if !has_fallback && self.is_missing_in_parents(text) => {
                 Some(invalid_source::not_above(span, shown_text))
             }

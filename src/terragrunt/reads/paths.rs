@@ -1,7 +1,7 @@
 //! Evaluates the paths of the files that one configuration reads. A path can have unknown parts.
 
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{first_argument, unwrapped};
 use crate::syntax::reach::visit_parts;
 use crate::terragrunt::evaluation::{UNKNOWN, UnitConfig, native_tree, unknown_texts};
 use crate::terragrunt::settings::may_be_true;
@@ -36,15 +36,7 @@ pub(super) fn paths_in_read_calls(document: Document<'_>, config: UnitConfig<'_>
 
 /// Returns the argument `path` if an expression is `read_terragrunt_config(path, …)`.
 pub(crate) fn read_config_path(expression: &Expression) -> Option<&Expression> {
-    first_argument_of(READ_CONFIG, expression)
-}
-
-fn first_argument_of<'e>(function: &str, expression: &'e Expression) -> Option<&'e Expression> {
-    let call = expression.as_func_call()?;
-    if call.name.name.as_str() != function {
-        return None;
-    }
-    call.args.get(0)
+    first_argument(expression, READ_CONFIG)
 }
 
 /// Adds the possible values of the expression `path` to `paths`.
@@ -64,7 +56,7 @@ fn add_possible_paths(
     // `find_in_parent_folders("env.hcl")` can fail here and succeed where the unit is copied to. So it may
     // read any file with that name.
     if texts == [UNKNOWN]
-        && let Some(argument) = first_argument_of("find_in_parent_folders", unwrapped(path))
+        && let Some(argument) = first_argument(unwrapped(path), "find_in_parent_folders")
         && let Some(name) = unwrapped(argument).as_str()
     {
         paths.push(format!("{UNKNOWN}{name}"));

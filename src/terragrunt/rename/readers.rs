@@ -9,6 +9,7 @@ use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::syntax::document::Document;
+use crate::syntax::parse::builtin_call;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terragrunt::ConfigReaders;
 use crate::terragrunt::evaluation::local_attributes;
@@ -120,8 +121,7 @@ fn config_locals(document: Document<'_>) -> Vec<ConfigLocal<'_>> {
     let mut locals = Vec::new();
     for local in local_attributes(document) {
         if let Some(tree) = local.tree()
-            && let Some(call) = tree.expression().as_func_call()
-            && call.name.name.as_str() == READ_CONFIG
+            && builtin_call(tree.expression(), READ_CONFIG).is_some()
         {
             locals.push(ConfigLocal { name: local.name(), call_start: local.value_span().start });
         }

@@ -52,7 +52,9 @@ pub(crate) use signature::FunctionSignature;
 pub(crate) use templates::{TemplateSpans, check_template_file};
 pub(crate) use yaml::{decode as decode_yaml, lines_of_plain_scalars};
 
+use crate::syntax::parse::builtin_name;
 use foldhash::HashMap;
+use hcl_edit::expr::FuncCall;
 use std::sync::LazyLock;
 
 /// The table of the functions of Terraform and OpenTofu, from which other languages take theirs.
@@ -103,6 +105,11 @@ impl FunctionTable {
 
     pub(crate) fn get(&self, name: &str) -> Option<&FunctionSignature> {
         self.signatures.get(name)
+    }
+
+    /// Returns the signature of the function that a call runs.
+    pub(crate) fn called_by(&self, call: &FuncCall) -> Option<&FunctionSignature> {
+        self.get(builtin_name(call)?)
     }
 
     /// Checks whether a function exists, and has a property.

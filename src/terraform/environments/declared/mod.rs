@@ -17,7 +17,8 @@ use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::FileUnavailability;
-use crate::terraform::model::{Module, Role, callers};
+use crate::terraform::model::Module;
+use crate::terraform::purpose::may_be_root;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -161,17 +162,6 @@ impl ValueSource {
             Self::Variable(inline) => inline.name == variable,
         }
     }
-}
-
-/// Checks whether a module may be run directly, so that flags such as `--var-file` apply to it.
-fn may_be_root(module: &Module, files: Files<'_>) -> bool {
-    if module.has_backend() || module.files.iter().any(|file| file.role == Role::Values) {
-        return true;
-    }
-
-    // Callers below the module are its examples and tests.
-    let directory = &module.directory;
-    callers(directory, files).iter().all(|caller| caller.starts_with(directory))
 }
 
 /// Checks whether runs of a module can differ: it has variables, or an environment may declare its workspace.

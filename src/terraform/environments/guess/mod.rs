@@ -20,8 +20,8 @@ use crate::id::DeclarationId;
 use crate::sort;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::evaluation::MAX_EVALUATIONS;
-use crate::terraform::model::{Declaration, FileDefinitions, Module, Role, callers};
-use crate::terraform::providers::LOCK_FILE;
+use crate::terraform::model::{Declaration, FileDefinitions, Module, Role};
+use crate::terraform::purpose::{is_initialized_root, is_root_without_terragrunt};
 use crate::terraform::typing::inputs::load_order;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -177,17 +177,16 @@ impl EnvironmentGuess {
             .collect()
     }
 
-    /// Checks for a root module. A module that has all it needs to run counts even if other modules call it.
-    pub(crate) fn is_root(&self, module: &Module, files: Files<'_>) -> bool {
-        let is_initialized = || files.file(&module.directory, LOCK_FILE).is_some();
-        module.has_backend()
-            || self.has_inputs()
-            || (module.has_provider_block() && is_initialized())
-            || callers(&module.directory, files).is_empty()
+    /// Checks whether the guessed environments apply to a module. If it has all it needs to run, they apply even if
+    /// other modules call it.
+    pub(crate) fn can_run(&self, module: &Module, files: Files<'_>) -> bool {
+        self.has_inputs()
+            || is_initialized_root(module, files)
+            || is_root_without_terragrunt(module, files)
     }
 
-    /// Checks for a root module that is run directly, and not only through a Terragrunt unit.
-    pub(crate) fn is_plain_root(&self, module: &Module, files: Files<'_>) -> bool {
+    /// Like [`Self::can_run`], unless the module is only run through a Terragrunt unit.
+    pub(crate) fn can_run_without_unit(&self, module: &Module, files: Files<'_>) -> bool {
         let units = orchestrator(files).deployments_of(&module.directory, files);
         let stands_alone = module.has_backend() && self.has_inputs();
 
@@ -196,7 +195,7 @@ impl EnvironmentGuess {
             unit.modules.contains(&module.directory)
                 && (!stands_alone || unit.directory == module.directory)
         };
-        self.is_root(module, files) && !units.iter().any(takes_over)
+        self.can_run(module, files) && !units.iter().any(takes_over)
     }
 
     /// Checks whether the module has a file with real inputs.

@@ -32,7 +32,7 @@ pub(super) fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
         return false;
     }
 
-    EnvironmentGuess::of(&module, files).is_plain_root(&module, files)
+    EnvironmentGuess::of(&module, files).can_run_without_unit(&module, files)
         && !only_shares_variables(&module, files)
         && !only_has_templates(&module, files)
 }

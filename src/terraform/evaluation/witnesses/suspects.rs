@@ -84,10 +84,9 @@ impl SuspectFinder<'_> {
 /// Returns the conditions under which a call gets a literal that its function may reject, as in
 /// `cidrsubnet(var.cidr, var.is_small ? 40 : 4, 1)`.
 fn suspect_arguments(call: &FuncCall, span: Span) -> Vec<SuspectCode<'_>> {
-    let name = call.name.name.as_str();
-
     // A total function accepts every value of the right type, and a passing function hands its argument on.
-    if FUNCTIONS.is(name, FunctionProperty::Total) || FUNCTIONS.is(name, FunctionProperty::Passing)
+    if let Some(function) = FUNCTIONS.called_by(call)
+        && (function.is(FunctionProperty::Total) || function.is(FunctionProperty::Passing))
     {
         return Vec::new();
     }

@@ -6,7 +6,8 @@ mod declaration;
 pub(crate) use declaration::{Declaration, ToolFlavor};
 
 use super::{
-    ModuleFile, ModuleGap, ModuleRequirements, Role, Symbol, SymbolKind, WrittenDefinition,
+    ModuleFile, ModuleGap, ModuleRequirements, ReferencedAddress, Role, Symbol, SymbolKind,
+    WrittenDefinition,
 };
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId, Id};
@@ -51,6 +52,11 @@ impl Module {
     /// Returns the first declaration of `address`, such as `var.region`.
     pub(crate) fn symbol(&self, address: &str) -> Option<&Declaration> {
         Some(&self.declarations[*self.ids.get(address.as_bytes())?])
+    }
+
+    /// Returns the declaration that a reference names.
+    pub(crate) fn referenced(&self, address: ReferencedAddress<'_>) -> Option<&Declaration> {
+        address.with_names(|names| self.find_by_names(address.kind, names))
     }
 
     /// Like [`Self::symbol`], for an address in parts: `["region"]`, or `["aws_vpc", "main"]` for a resource.

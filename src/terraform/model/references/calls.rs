@@ -4,7 +4,7 @@
 use super::expression::ExpressionVisitor;
 use super::traversal::{NameRef, TraversalStep};
 use super::uses::{CallUse, SymbolMention};
-use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
+use crate::terraform::model::{AddressForm, Place, ReferenceRoot, Symbol, SymbolKind, Usage};
 
 impl ExpressionVisitor<'_> {
     /// Records the `steps` that follow `module.NAME`. Returns the first attribute, which names the output,
@@ -29,11 +29,11 @@ impl ExpressionVisitor<'_> {
     fn add_address<'s>(&mut self, call: NameRef<'_>, mut names: impl Iterator<Item = NameRef<'s>>) {
         let mut calls = vec![call.text.into()];
         while let Some(first_name) = names.next() {
-            let (kind, type_name) = match first_name.text {
-                "module" => (SymbolKind::Module, None),
-                "data" => (SymbolKind::Data, names.next()),
-                "resource" => (SymbolKind::Resource, names.next()),
-                _ => (SymbolKind::Resource, Some(first_name)),
+            let ReferenceRoot { kind, form } = ReferenceRoot::of(first_name.text);
+            let type_name = match form {
+                AddressForm::Prefixed => None,
+                AddressForm::Resource => Some(first_name),
+                AddressForm::PrefixedResource => names.next(),
             };
             let Some(name) = names.next() else { return };
 

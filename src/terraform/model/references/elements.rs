@@ -4,7 +4,7 @@
 use super::expression::ExpressionVisitor;
 use super::traversal::TraversalStep;
 use super::uses::{CallSelector, CallUse};
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{is_call_of, unwrapped};
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::Visit;
 
@@ -13,9 +13,12 @@ pub(super) fn only_argument<'e>(
     function_call: &'e FuncCall,
     functions: &[&str],
 ) -> Option<&'e Expression> {
-    let FuncCall { name, args, .. } = function_call;
-    let is_wanted = !name.is_namespaced() && functions.contains(&name.name.as_str());
-    if is_wanted && args.len() == 1 { args.get(0) } else { None }
+    let arguments = &function_call.args;
+    if is_call_of(function_call, functions) && arguments.len() == 1 {
+        arguments.get(0)
+    } else {
+        None
+    }
 }
 
 /// Like [`only_argument`], for any expression and one function.

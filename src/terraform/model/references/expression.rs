@@ -1,14 +1,14 @@
 //! Finds the references in one expression, and skips the names that `for` or a block binds.
 
 use super::elements::only_argument;
-use super::traversal::{NameRef, TraversalStep, root_kind};
+use super::traversal::{NameRef, TraversalStep, is_built_in_root};
 use super::{CallUse, FileReferences};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::catches_failures;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::model::{Reference, Symbol, SymbolKind, Usage};
+use crate::terraform::model::{AddressForm, Reference, ReferenceRoot, Symbol, SymbolKind, Usage};
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal, TraversalOperator};
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{self, Visit};
@@ -80,7 +80,10 @@ impl ExpressionVisitor<'_> {
         steps: impl Iterator<Item = TraversalStep<'s>>,
     ) {
         if self.refers_to_providers {
-            self.add_reference(SymbolKind::Provider, root, steps);
+            // `aws.west` is written like the address of a resource.
+            let provider =
+                ReferenceRoot { kind: SymbolKind::Provider, form: AddressForm::Resource };
+            self.add_reference(provider, root, steps);
             return;
         }
 
@@ -92,16 +95,17 @@ impl ExpressionVisitor<'_> {
             return;
         }
 
-        match root_kind(root.text) {
-            Some(kind) => self.add_reference(kind, root, steps),
-            None => self.add_test_output(root.text, steps),
+        if is_built_in_root(root.text) {
+            self.add_test_output(root.text, steps);
+        } else {
+            self.add_reference(ReferenceRoot::of(root.text), root, steps);
         }
     }
 
     /// Adds a reference to the symbol that `root` and the first `steps` name.
     fn add_reference<'s>(
         &mut self,
-        kind: SymbolKind,
+        ReferenceRoot { kind, form }: ReferenceRoot,
         root: NameRef<'s>,
         mut steps: impl Iterator<Item = TraversalStep<'s>>,
     ) {
@@ -117,12 +121,10 @@ impl ExpressionVisitor<'_> {
             step => step.attribute(),
         };
 
-        // The type is a step in `data.aws_ami.main` and `resource.aws_vpc.main`, and the root in `aws_vpc.main`.
-        let type_name = match kind {
-            SymbolKind::Data | SymbolKind::Ephemeral => next_name(),
-            SymbolKind::Resource if root.text == "resource" => next_name(),
-            SymbolKind::Resource | SymbolKind::Provider => Some(root),
-            _ => None,
+        let type_name = match form {
+            AddressForm::Prefixed => None,
+            AddressForm::Resource => Some(root),
+            AddressForm::PrefixedResource => next_name(),
         };
         let Some(name) = next_name() else { return };
         let symbol = match type_name {

@@ -2,7 +2,7 @@
 
 use super::CallSelector;
 use crate::span::Span;
-use crate::terraform::model::{Place, SymbolKind};
+use crate::terraform::model::Place;
 
 /// A name in an expression, without quotes.
 #[derive(Clone, Copy)]
@@ -44,22 +44,9 @@ impl<'a> TraversalStep<'a> {
     }
 }
 
-/// Returns the kind of symbol that a traversal with this root refers to, or `None` if the root is built in.
-pub(super) fn root_kind(root: &str) -> Option<SymbolKind> {
-    match root {
-        "var" => Some(SymbolKind::Variable),
-        "local" => Some(SymbolKind::Local),
-        "module" => Some(SymbolKind::Module),
-        "data" => Some(SymbolKind::Data),
-        "ephemeral" => Some(SymbolKind::Ephemeral),
-        _ if is_built_in(root) => None,
-        _ => Some(SymbolKind::Resource),
-    }
-}
-
 /// Checks whether the first name of a traversal is built in, like `path`, and so is not the type of a
 /// resource. Some of these names, such as `run`, only exist in tests.
-fn is_built_in(root: &str) -> bool {
+pub(super) fn is_built_in_root(root: &str) -> bool {
     matches!(
         root,
         "action"

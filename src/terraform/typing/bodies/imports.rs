@@ -12,8 +12,8 @@ use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{invalid_address, invalid_value, late_repetition};
 use crate::syntax::document::Node;
 use crate::terraform::address::{AddressStep, ObjectAddress, lacks_key};
-use crate::terraform::deployment::orchestrator;
 use crate::terraform::providers::BoundMember;
+use crate::terraform::purpose::has_state;
 use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
 use crate::terraform::typing::facts::ModuleFacts;
 use crate::terraform::typing::inputs::ValueSite;
@@ -51,15 +51,12 @@ fn check_import_id(evaluator: &mut BlockEvaluator<'_>, id: Node<'_>) {
         let diagnostic = invalid_value::expected(span, "id", "a string that is not empty")
             .given(Assumptions::TERRAFORM_1_7);
         evaluator.report_failure(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
-    } else if value.marks().has(Marks::LATE) && !has_state(evaluator.facts) {
+    } else if value.marks().has(Marks::LATE)
+        && !has_state(evaluator.facts.module, evaluator.facts.files)
+    {
+        // With a state, an `id` such as `aws_vpc.main.id` is probably known in the plan.
         evaluator.report_failure(Certainty::Possible, late_repetition::import_id(span));
     }
-}
-
-/// Checks whether the module has a stored state. An `id` such as `aws_vpc.main.id` is then probably known in the
-/// plan, since the state has the resource that it refers to.
-fn has_state(&ModuleFacts { module, files, .. }: &ModuleFacts<'_>) -> bool {
-    module.has_backend() || !orchestrator(files).deployments_of(&module.directory, files).is_empty()
 }
 
 /// Returns the diagnostic for a target that starts with a literal key which a constant `count` or `for_each` does

@@ -21,7 +21,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{is_call_of, unwrapped};
 use crate::terraform::model::{ModuleSources, SymbolKind};
 use crate::terraform::providers::{SecretArgument, SecretParts, find_secret_arguments};
 use crate::terraform::test_run::TestRun;
@@ -232,7 +232,7 @@ fn may_show_value(attribute: Node<'_>) -> bool {
 
     // The path of a file is not a part of its content.
     let is_file = |tree: ValueTree<'_>| match unwrapped(tree.expression()) {
-        Expression::FuncCall(call) => matches!(call.name.name.as_str(), "file" | "filebase64"),
+        Expression::FuncCall(call) => is_call_of(call, &["file", "filebase64"]),
         _ => false,
     };
     has_literal(tokens) && !attribute.tree().is_some_and(is_file)

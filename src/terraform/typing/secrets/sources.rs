@@ -1,8 +1,8 @@
 //! Follows a secret value back to its sources: the variables, local values and collections that it is taken from.
 
 use crate::syntax::document::{Node, ValueRef, ValueTree};
-use crate::syntax::parse::unwrapped;
-use crate::terraform::model::{Declaration, Module, ModuleSources, SymbolKind};
+use crate::syntax::parse::{is_call_of, unwrapped};
+use crate::terraform::model::{Declaration, Module, ModuleSources, ReferenceRoot, SymbolKind};
 use crate::terraform::providers::{SecretArgument, SecretParts};
 use crate::types::{PassedReference, passed_references};
 use hcl_edit::expr::Expression;
@@ -18,7 +18,7 @@ pub(super) fn secret_references<'e>(
     match unwrapped(expr) {
         // In `jsonencode({ host = var.host, password = var.key })`, no schema says which key is secret, so the
         // names of the keys decide.
-        Expression::FuncCall(call) if ENCODERS.contains(&call.name.name.as_str()) => call
+        Expression::FuncCall(call) if is_call_of(call, &ENCODERS) => call
             .args
             .iter()
             .flat_map(|encoded| secret_references(encoded, &SecretParts::ByName))
@@ -48,11 +48,8 @@ pub(super) fn referenced_declaration<'m>(
     reference: &PassedReference<'_>,
     module: &'m Module,
 ) -> Option<&'m Declaration> {
-    match reference.root {
-        "var" => module.find_by_names(SymbolKind::Variable, &[reference.name?]),
-        "local" => module.find_by_names(SymbolKind::Local, &[reference.name?]),
-        _ => None,
-    }
+    let kind = ReferenceRoot::of(reference.root).kind;
+    if kind.is_named_value() { module.find_by_names(kind, &[reference.name?]) } else { None }
 }
 
 /// Returns the `for_each` that `iterator` iterates over, as seen from an `attribute` in a top-level `block`.

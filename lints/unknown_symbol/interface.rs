@@ -45,9 +45,12 @@ pub(crate) fn check_interface_name(
     }
 
     let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());
-    let diagnostic = match budget.similar_name(name, defined_names) {
+    let mut diagnostic = match budget.similar_name(name, defined_names) {
         Some(suggestion) => describe().suggest(place.span, suggestion),
         None => describe().help(format!("define `{} \"{name}\"` in the module", kind.noun())),
     };
-    Some(diagnostic.doubted_if(absence == NameAbsence::Probable))
+    if absence == NameAbsence::Probable {
+        diagnostic.doubt();
+    }
+    Some(diagnostic)
 }

@@ -105,8 +105,8 @@ fn help_for_missing_entry(context: &ModuleContext<'_>, name: &str) -> String {
 pub(super) fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) -> Option<String> {
     let address_here = context.module.requirements.address(name);
     let mut addresses =
-        context.callers().into_iter().map(|caller| caller.requirements.address(name));
-    addresses.find(|address| !address.is_empty() && *address != address_here)
+        context.callers().into_iter().filter_map(|caller| caller.requirements.known_address(name));
+    addresses.find(|address| *address != address_here)
 }
 
 fn missing_constraint(name: &str, span: Span) -> Diagnostic {

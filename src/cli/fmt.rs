@@ -9,7 +9,7 @@ use super::progress::with_progress;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
-use crate::project::{FormatMode, FormatOutcome, FormatResult, Project, SkippedFile};
+use crate::project::{FormatFailure, FormatMode, FormatResult, Project, SkippedFile};
 use crate::report::{FileReport, Format, Reporter, unformatted};
 use crate::source::raw_bytes::encode;
 use std::ffi::OsString;
@@ -121,10 +121,10 @@ fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult>
     // The `-diff` of Terraform needs a second pass, which writes the files. Each file is reported once: changes by the
     // first pass, and failures by the second.
     if on_change.shows_diff && on_change.action == FmtAction::Write {
-        results.retain(|result| matches!(result, Ok(FormatOutcome::Diff(_))));
+        results.retain(|result| matches!(result, FormatResult::Diff(_)));
 
         let mut failures = project.format_files(FormatMode::Write);
-        failures.retain(|result| !matches!(result, Ok(FormatOutcome::Changed(_))));
+        failures.retain(|result| !matches!(result, FormatResult::Changed(_)));
         results.extend(failures);
     }
     results
@@ -133,7 +133,7 @@ fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult>
 fn count_changes(results: &[FormatResult]) -> usize {
     results
         .iter()
-        .filter(|result| matches!(result, Ok(FormatOutcome::Changed(_) | FormatOutcome::Diff(_))))
+        .filter(|result| matches!(result, FormatResult::Changed(_) | FormatResult::Diff(_)))
         .count()
 }
 
@@ -148,21 +148,21 @@ fn report_results(
 
     for result in results {
         let file_status = match result {
-            Ok(FormatOutcome::Changed(path)) => {
+            FormatResult::Changed(path) => {
                 if on_change.shows_name {
                     output.print_path(&path);
                 }
                 on_change.status
             }
-            Ok(FormatOutcome::Diff(change)) => {
+            FormatResult::Diff(change) => {
                 if on_change.shows_name {
                     output.print_path(&change.path);
                 }
                 output.print(unified(&change, output.diff_style()));
                 on_change.status
             }
-            Ok(failure) => report_failure(failure, &mut reporter, output),
-            Err(file) => {
+            FormatResult::Failed(failure) => report_failure(failure, &mut reporter, output),
+            FormatResult::Skipped(file) => {
                 warn_of_skipped(file, output);
                 Status::Success
             }
@@ -177,7 +177,7 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
     let path = project.paths().next().unwrap_or(Path::new(""));
 
     match project.format_files(FormatMode::Diff).pop() {
-        Some(Ok(FormatOutcome::Diff(change))) => {
+        Some(FormatResult::Diff(change)) => {
             output.print_content(&encode(&change.after.text));
             if on_change.status != Status::Success {
                 let path = path.display();
@@ -187,12 +187,12 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
             }
             return on_change.status;
         }
-        Some(Ok(failure)) => {
+        Some(FormatResult::Failed(failure)) => {
             let mut reporter = Reporter::new(Format::Text, output.error_style());
             return report_failure(failure, &mut reporter, output);
         }
-        Some(Err(file)) => warn_of_skipped(file, output),
-        None => {}
+        Some(FormatResult::Skipped(file)) => warn_of_skipped(file, output),
+        Some(FormatResult::Changed(_)) | None => {}
     }
 
     // The text is skipped or formatted already, and is passed on as it is.
@@ -209,24 +209,21 @@ fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
 
 /// Reports why a file could not be formatted, and returns the exit status for that.
 fn report_failure(
-    outcome: FormatOutcome,
+    failure: FormatFailure,
     reporter: &mut Reporter,
     output: &mut CommandOutput,
 ) -> Status {
-    match outcome {
-        FormatOutcome::Changed(_) | FormatOutcome::Diff(_) | FormatOutcome::Skipped(..) => {
-            Status::Success
-        }
-        FormatOutcome::NotRead(problem) => report_problems(&[problem], output),
-        FormatOutcome::NotWritten(error) => {
+    match failure {
+        FormatFailure::NotRead(problem) => report_problems(&[problem], output),
+        FormatFailure::NotWritten(error) => {
             output.error(&error.to_string());
             Status::Io
         }
-        FormatOutcome::Rejected(path, failure) => {
+        FormatFailure::Rejected(path, failure) => {
             output.error(&format!("cannot format `{}`: {failure}", path.display()));
             Status::Diagnostics
         }
-        FormatOutcome::Invalid { path, text, errors } => {
+        FormatFailure::Invalid { path, text, errors } => {
             let path = path.display().to_string();
             let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
             let report = FileReport::new(&path, &text.text, errors).hiding(&text.sensitive);

@@ -59,6 +59,17 @@ pub struct Diagnostic {
     pub assumptions: Assumptions,
 }
 
+/// The code that the texts of a diagnostic may quote. If that code has a secret, the texts are withheld.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum QuotedCode {
+    /// The underlined place and the related places.
+    MarkedPlaces,
+    /// The code from this span to the underlined place.
+    Within(Span),
+    /// Only names, syntax, and values whose marks allow it.
+    NoSecret,
+}
+
 /// Diagnostic in one of several files that are checked together.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FileDiagnostic {
@@ -71,6 +82,33 @@ pub struct FileDiagnostic {
 /// Function that returns the path and text of the file with this index, for diagnostics that refer
 /// to two files. Called at most once per file.
 pub type Texts<'a> = &'a dyn Fn(usize) -> Arc<RelatedFile>;
+
+// The public fields `mild` and `about` store these two states. The engine only reads and writes them here.
+impl Diagnostic {
+    pub(crate) const fn severity(&self) -> Severity {
+        Severity::warning_if(self.mild)
+    }
+
+    pub(crate) fn set_severity(&mut self, severity: Severity) {
+        self.mild = severity == Severity::Warning;
+    }
+
+    pub(crate) fn quoted_code(&self) -> QuotedCode {
+        match self.about {
+            None => QuotedCode::MarkedPlaces,
+            Some(span) if span == Span::default() => QuotedCode::NoSecret,
+            Some(span) => QuotedCode::Within(span),
+        }
+    }
+
+    pub(crate) fn set_quoted_code(&mut self, code: QuotedCode) {
+        self.about = match code {
+            QuotedCode::MarkedPlaces => None,
+            QuotedCode::Within(span) => Some(span),
+            QuotedCode::NoSecret => Some(Span::default()),
+        };
+    }
+}
 
 impl Diagnostic {
     /// Creates a diagnostic of `lint` at `span` that has only a message.
@@ -116,14 +154,8 @@ impl Diagnostic {
     /// Lowers the severity to `severity`, unless it is lower already.
     #[must_use]
     pub(crate) fn at_most(mut self, severity: Severity) -> Self {
-        if severity == Severity::Warning {
-            self.mild = true;
-        }
+        self.set_severity(self.severity().min(severity));
         self
-    }
-
-    pub(crate) const fn severity(&self) -> Severity {
-        Severity::warning_if(self.mild)
     }
 
     /// Assigns it to another lint, with the code of that lint.
@@ -144,7 +176,7 @@ impl Diagnostic {
     /// underlined operand.
     #[must_use]
     pub fn about(mut self, span: Span) -> Self {
-        self.about = Some(span);
+        self.set_quoted_code(QuotedCode::Within(span));
         self
     }
 
@@ -152,18 +184,8 @@ impl Diagnostic {
     /// even if the diagnostic points at a secret.
     #[must_use]
     pub(crate) fn quoting_no_secret(mut self) -> Self {
-        self.mark_as_quoting_no_secret();
+        self.set_quoted_code(QuotedCode::NoSecret);
         self
-    }
-
-    /// Like [`Self::quoting_no_secret`], for a diagnostic that was built before.
-    pub(crate) fn mark_as_quoting_no_secret(&mut self) {
-        self.about = Some(Span::default());
-    }
-
-    /// Checks whether its texts may quote a secret, which they may unless [`Self::quoting_no_secret`] was called.
-    pub(crate) fn may_quote_secret(&self) -> bool {
-        self.about != Some(Span::default())
     }
 
     /// Sets the label of the underlined span.
@@ -255,7 +277,7 @@ impl Diagnostic {
 
     /// Makes it a warning without a fix.
     pub(crate) fn doubt(&mut self) {
-        self.mild = true;
+        self.set_severity(Severity::Warning);
         self.fix_in_words();
     }
 
@@ -265,15 +287,6 @@ impl Diagnostic {
         self.message
             .push_str(" (in the mapped checkout, which may differ from the pinned version)");
         self.doubt();
-        self
-    }
-
-    /// Applies [`Self::doubt`] under a condition.
-    #[must_use]
-    pub(crate) fn doubted_if(mut self, is_in_doubt: bool) -> Self {
-        if is_in_doubt {
-            self.doubt();
-        }
         self
     }
 

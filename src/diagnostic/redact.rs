@@ -5,6 +5,7 @@
 //! [is about](Diagnostic::about), and loses all its texts if that source is secret. No text is searched or rewritten.
 //! Excerpts of the source are masked by [`crate::report`].
 
+use super::QuotedCode;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::span::{Span, merged, overlapping};
@@ -64,21 +65,21 @@ impl<'a> SecretSource<'a> {
 
     /// Checks whether the texts of a diagnostic may quote a secret in this file.
     fn may_be_quoted_by(self, diagnostic: &Diagnostic) -> bool {
-        if let Some(about) = diagnostic.about {
-            return diagnostic.may_quote_secret() && self.is_secret(about.to(diagnostic.span));
+        match diagnostic.quoted_code() {
+            QuotedCode::NoSecret => false,
+            QuotedCode::Within(span) => self.is_secret(span.to(diagnostic.span)),
+            QuotedCode::MarkedPlaces => {
+                let mut related_here =
+                    diagnostic.related.iter().filter(|related| related.file.is_none());
+                self.is_secret(diagnostic.span)
+                    || related_here.any(|related| self.is_secret(related.span))
+            }
         }
-
-        // Without `about`, the texts may quote any place that the diagnostic points at.
-        self.is_secret(diagnostic.span)
-            || diagnostic
-                .related
-                .iter()
-                .any(|related| related.file.is_none() && self.is_secret(related.span))
     }
 
     /// Withholds the title of a fix that edits a secret, as in "replace it with `…`".
     pub(crate) fn hide_title(self, diagnostic: &mut Diagnostic) {
-        if diagnostic.may_quote_secret()
+        if diagnostic.quoted_code() != QuotedCode::NoSecret
             && let Some(fix) = &diagnostic.fix
             && fix.edits.iter().any(|edit| self.is_touched_by(edit))
         {
@@ -124,9 +125,10 @@ fn replace_title(diagnostic: &mut Diagnostic) {
 
 /// Withholds the labels at secrets in other files. Such a label can be an error that quotes its file.
 pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
+    let may_quote_related = diagnostic.quoted_code() == QuotedCode::MarkedPlaces;
     for related in &mut diagnostic.related {
         if let Some(source) = related.file.as_deref().map(SecretSource::of)
-            && diagnostic.about.is_none()
+            && may_quote_related
             && source.is_secret(related.span)
         {
             HIDDEN_LABEL.clone_into(&mut related.message);

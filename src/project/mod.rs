@@ -49,7 +49,7 @@ pub use file::FileDiagnostics;
 pub(crate) use file::FullDiagnostics;
 pub use fix::migrate::{Conflict, Migrated, Migration};
 pub use fix::{Change, Fixes, Text};
-pub(crate) use format::FormatResult;
+pub(crate) use format::{FormatFailure, FormatResult};
 pub use format::{FormatMode, FormatOutcome};
 pub use options::Overrides;
 pub(crate) use options::RunOptions;

@@ -18,7 +18,7 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
     let local_unit = orchestrator(files).deployment_in(directory, files);
 
     // If the directory is a Terragrunt unit that runs a different module, its files are copied there.
-    let is_copied = !local_unit.configs.is_empty() && local_unit.modules != [directory.as_path()];
+    let is_copied = local_unit.is_unit() && local_unit.modules != [directory.as_path()];
     if !is_copied && deployments.is_empty() {
         return None;
     }

@@ -37,6 +37,13 @@ pub(crate) struct Deployment {
     pub(crate) templates: Vec<PathBuf>,
 }
 
+impl Deployment {
+    /// Checks whether the directory has a unit at all.
+    pub(crate) const fn is_unit(&self) -> bool {
+        !self.configs.is_empty()
+    }
+}
+
 /// The settings that change which files of a unit are copied into its module. Their patterns are not read.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct CopyRules {

@@ -20,7 +20,7 @@ use super::typing::context::Occasions;
 use super::typing::{Typing, legacy};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::{Diagnostic, Related, RelatedFile, Severity};
+use crate::diagnostic::{Diagnostic, QuotedCode, Related, RelatedFile, Severity};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::messages::exposed_value;
 use crate::span::Span;
@@ -200,7 +200,7 @@ impl ModuleReporter {
     ) {
         // An exposed value keeps its severity, since a value is sensitive whatever its content is.
         if finding.diagnostic.lint != exposed_value::NAME {
-            finding.diagnostic.text_mut().mild = true;
+            finding.diagnostic.text_mut().set_severity(Severity::Warning);
         }
         finding.diagnostic.text_mut().fix_in_words();
         self.report_with_causes(finding, origin, causes);
@@ -371,8 +371,11 @@ fn add_cause(
 
     let diagnostic = diagnostic.text_mut();
     // The inputs are only named, and not quoted.
-    if !places.is_empty() && !diagnostic.span.is_empty() {
-        diagnostic.about.get_or_insert(diagnostic.span);
+    if !places.is_empty()
+        && !diagnostic.span.is_empty()
+        && diagnostic.quoted_code() == QuotedCode::MarkedPlaces
+    {
+        diagnostic.set_quoted_code(QuotedCode::Within(diagnostic.span));
     }
     add_related(diagnostic, places);
 }

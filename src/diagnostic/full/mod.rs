@@ -155,7 +155,8 @@ impl FullDiagnostic {
         // The level and the suppressions of the first failure have been applied, so its lint stays.
         let failure =
             self.inputs.further_failures.iter().find(|failure| has_a_name(&failure.runs))?;
-        let mut text = Diagnostic { lint: self.lint, mild: self.mild, ..failure.text.clone() };
+        let mut text = Diagnostic { lint: self.lint, ..failure.text.clone() };
+        text.set_severity(self.severity());
         text.fix_in_words();
         Some(text)
     }

@@ -17,7 +17,7 @@ use super::Directives;
 use super::parse::AllowScope;
 use super::spans::{OuterSpans, first_byte};
 use crate::db::ParsedFile;
-use crate::diagnostic::{Diagnostic, RelatedFile};
+use crate::diagnostic::{Diagnostic, QuotedCode, RelatedFile};
 use crate::id::FileId;
 use crate::languages::FileType;
 use crate::lints::tflint::rules;
@@ -122,8 +122,7 @@ impl CoversByLint {
     /// Checks whether the underlined span of a diagnostic, or its wider [`Diagnostic::about`] span, begins in
     /// a cover for its lint.
     pub(super) fn is_suppressed(&self, diagnostic: &Diagnostic) -> bool {
-        if let Some(about) = diagnostic.about
-            && !about.is_empty()
+        if let QuotedCode::Within(about) = diagnostic.quoted_code()
             && self.starts_in_cover(diagnostic.lint, about)
         {
             return true;

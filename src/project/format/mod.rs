@@ -66,8 +66,55 @@ pub enum FormatOutcome {
     NotRead(Problem),
 }
 
-/// A [`FormatOutcome`], or a skipped file with the cause, for which [`FormatOutcome::Skipped`] has no room.
-pub(crate) type FormatResult = Result<FormatOutcome, SkippedFile>;
+/// What happened to a file that was not formatted already. [`FormatOutcome`] is its public form.
+pub(crate) enum FormatResult {
+    /// It was written, or would be with [`FormatMode::Write`].
+    Changed(PathBuf),
+    /// It would change, with [`FormatMode::Diff`].
+    Diff(Change),
+    Skipped(SkippedFile),
+    Failed(FormatFailure),
+}
+
+/// Why a file was left unchanged, although it should have been formatted.
+pub(crate) enum FormatFailure {
+    /// It has syntax errors.
+    Invalid {
+        path: PathBuf,
+        text: Text,
+        errors: Vec<Diagnostic>,
+    },
+    /// The formatted text failed a check.
+    Rejected(PathBuf, Rejection),
+    NotWritten(ReplaceError),
+    NotRead(Problem),
+}
+
+impl From<FormatFailure> for FormatResult {
+    fn from(failure: FormatFailure) -> Self {
+        Self::Failed(failure)
+    }
+}
+
+impl FormatResult {
+    fn into_public(self) -> FormatOutcome {
+        match self {
+            Self::Changed(path) => FormatOutcome::Changed(path),
+            Self::Diff(change) => FormatOutcome::Diff(change),
+            Self::Skipped(file) => {
+                FormatOutcome::Skipped(file.path, closest_format(file.skip.cause))
+            }
+            Self::Failed(failure) => match failure {
+                FormatFailure::Invalid { path, text, errors } => {
+                    FormatOutcome::Invalid { path, text, errors }
+                }
+                FormatFailure::Rejected(path, reason) => FormatOutcome::Rejected(path, reason),
+                FormatFailure::NotWritten(error) => FormatOutcome::NotWritten(error),
+                FormatFailure::NotRead(problem) => FormatOutcome::NotRead(problem),
+            },
+        }
+    }
+}
 
 /// The memory that a thread reuses for all files that it formats.
 #[derive(Default)]
@@ -80,11 +127,7 @@ impl Project {
     /// Formats every requested file. Returns the files that were not formatted already and those
     /// with errors, in the order of their paths.
     pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
-        let to_outcome = |result: FormatResult| match result {
-            Ok(outcome) => outcome,
-            Err(file) => FormatOutcome::Skipped(file.path, closest_format(file.skip.cause)),
-        };
-        self.format_files(mode).into_iter().map(to_outcome).collect()
+        self.format_files(mode).into_iter().map(FormatResult::into_public).collect()
     }
 
     /// Like [`Project::format`], with the causes of skipped files.
@@ -98,7 +141,7 @@ impl Project {
             let format = || self.format_file(file, buffers, mode, &replacer);
             match Problem::catch(&file.entry.path, format) {
                 Ok(result) => result,
-                Err(panic) => Some(Ok(FormatOutcome::NotRead(panic))),
+                Err(panic) => Some(FormatFailure::NotRead(panic).into()),
             }
         });
         results.into_iter().flatten().collect()
@@ -115,7 +158,10 @@ impl Project {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
         if let CheckState::Skipped(skip @ FileSkip { cause: SkipCause::Unrelated, .. }) = file.state
         {
-            return Some(Err(SkippedFile { path: file.entry.path.clone(), skip }));
+            return Some(FormatResult::Skipped(SkippedFile {
+                path: file.entry.path.clone(),
+                skip,
+            }));
         }
 
         let buffer = mem::take(&mut buffers.text);
@@ -125,9 +171,9 @@ impl Project {
                 if error.is_git_crypt()
                     && let Some(skipped_file) = self.try_skip(file, SkipCause::GIT_CRYPT)
                 {
-                    return Some(Err(skipped_file));
+                    return Some(FormatResult::Skipped(skipped_file));
                 }
-                return Some(Ok(FormatOutcome::NotRead(error.into())));
+                return Some(FormatFailure::NotRead(error.into()).into());
             }
         };
 
@@ -136,7 +182,7 @@ impl Project {
         if let Some(cause) = self.skip_cause(file, &source.text, &result)
             && let Some(skipped_file) = self.try_skip(file, cause)
         {
-            return Some(Err(skipped_file));
+            return Some(FormatResult::Skipped(skipped_file));
         }
 
         let outcome = match result {
@@ -145,12 +191,12 @@ impl Project {
                 Some(self.apply_formatting(file, &source, text, mode, replacer))
             }
             Formatted::Rejected(reason) => {
-                Some(FormatOutcome::Rejected(file.entry.path.clone(), reason))
+                Some(FormatFailure::Rejected(file.entry.path.clone(), reason).into())
             }
             Formatted::Invalid(errors) => Some(self.invalid_outcome(file, &source, errors)),
         };
         buffers.text = source.text;
-        outcome.map(Ok)
+        outcome
     }
 
     /// Returns a file as skipped for `cause`, or `None` if the file has to be formatted anyway.
@@ -190,27 +236,27 @@ impl Project {
         text: String,
         mode: FormatMode,
         replacer: &Replacer,
-    ) -> FormatOutcome {
+    ) -> FormatResult {
         let path = file.entry.path.clone();
         match mode {
-            FormatMode::Check => FormatOutcome::Changed(path),
+            FormatMode::Check => FormatResult::Changed(path),
             // The file is a symlink whose target is outside of the searched directories.
             FormatMode::Write if file.purpose == FilePurpose::ReadOnly => {
                 let root = self.scope.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
                 let target = file.entry.target.clone().unwrap_or_default();
                 let kind = ProblemKind::OutsideRoot { root, target, first: None, more: 0 };
-                FormatOutcome::NotRead(Problem { path, kind })
+                FormatFailure::NotRead(Problem { path, kind }).into()
             }
             FormatMode::Write => match replacer.replace(source, &text) {
-                Ok(()) => FormatOutcome::Changed(path),
-                Err(error) => FormatOutcome::NotWritten(error),
+                Ok(()) => FormatResult::Changed(path),
+                Err(error) => FormatFailure::NotWritten(error).into(),
             },
             FormatMode::Diff => {
                 let with_spans =
                     |text: String| Text { sensitive: self.find_schema_secrets(file, &text), text };
                 let before = with_spans(source.text.clone());
                 let after = with_spans(text);
-                FormatOutcome::Diff(Change { path, fixes: 0, before, after })
+                FormatResult::Diff(Change { path, fixes: 0, before, after })
             }
         }
     }
@@ -221,7 +267,7 @@ impl Project {
         file: &ProjectFile,
         source: &Source,
         errors: Vec<Diagnostic>,
-    ) -> FormatOutcome {
+    ) -> FormatResult {
         let text = Text { text: source.text.clone(), sensitive: self.secrets(file) };
         let files = self.workspace.files();
         let mut redactor = Redactor::new(&file.key, &text.text, &text.sensitive, files);
@@ -231,7 +277,7 @@ impl Project {
             error.into_public()
         };
         let errors = errors.into_iter().map(redact).collect();
-        FormatOutcome::Invalid { path: file.entry.path.clone(), text, errors }
+        FormatFailure::Invalid { path: file.entry.path.clone(), text, errors }.into()
     }
 
     /// Returns the spans of the values in `text` that the schema of `file` marks as sensitive. A diff hides

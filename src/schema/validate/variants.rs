@@ -2,7 +2,7 @@
 
 use super::notes::UndecidedRules;
 use super::{BodyPosition, SchemaValidator};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{deprecated_attribute, deprecated_block, no_matching_variant};
 use crate::schema::Body;
 use crate::schema::rules::Variant;
@@ -152,6 +152,6 @@ fn is_same_problem(left: &Diagnostic, right: &Diagnostic) -> bool {
 
 /// Checks whether a diagnostic leaves the file valid.
 fn is_warning(diagnostic: &Diagnostic) -> bool {
-    diagnostic.mild
+    diagnostic.severity() == Severity::Warning
         || [deprecated_block::NAME, deprecated_attribute::NAME].contains(&diagnostic.lint)
 }

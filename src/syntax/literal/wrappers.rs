@@ -66,8 +66,8 @@ pub fn layers(tokens: &[Token]) -> Vec<Layer> {
     while let Some(kind) = LayerKind::opened_by(&tokens[value.clone()]) {
         // In `(a) + (b)`, the first parenthesis is closed before the end of the value.
         let width = kind.delimiter_count();
-        let encloses_value =
-            (0..width).all(|depth| closing_indexes[value.start + depth] == value.end - 1 - depth);
+        let encloses_value = (0..width)
+            .all(|depth| closing_indexes[value.start + depth] == Some(value.end - 1 - depth));
         if !encloses_value {
             break;
         }
@@ -113,17 +113,17 @@ impl LayerKind {
     }
 }
 
-/// Returns for each token the index of the delimiter that closes it, or `usize::MAX` if there is
-/// none. One pass finds them for all layers, however many there are.
-fn closing_indexes(tokens: &[Token]) -> Vec<usize> {
-    let mut closing_indexes = vec![usize::MAX; tokens.len()];
+/// Returns for each token the index of the delimiter that closes it. One pass finds them for all layers, however
+/// many there are.
+fn closing_indexes(tokens: &[Token]) -> Vec<Option<usize>> {
+    let mut closing_indexes = vec![None; tokens.len()];
     let mut open_delimiters = Vec::new();
     for (index, token) in tokens.iter().enumerate() {
         if token.kind.opens_group() {
             open_delimiters.push(index);
         } else if token.kind.closes_group() {
             let Some(opening) = open_delimiters.pop() else { break };
-            closing_indexes[opening] = index;
+            closing_indexes[opening] = Some(index);
         }
     }
     closing_indexes

@@ -49,7 +49,7 @@ pub(super) fn direct_demands<'a>(
 ) -> impl Iterator<Item = &'a VersionDemand> {
     let upgrades = if files.option::<UpgradeRun>().is_some() { upgrades(files) } else { &[] };
     module.requirements.demands.iter().take(MAX_DEMANDS).filter(move |demand| {
-        !demand.address.is_empty()
+        demand.is_for_known_provider()
             && !demand.constraint.is_contradictory()
             && upgrades.iter().all(|upgrade| upgrade.address != demand.address)
     })

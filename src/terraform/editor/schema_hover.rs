@@ -47,8 +47,7 @@ fn explain_missing_schema(
         .schema_fit(name, DefinitionKind::Resource)
         .err()?;
 
-    let address = module.requirements.address(name);
-    let provider = if address.is_empty() { name } else { &address };
+    let provider = module.requirements.shown_name(name);
     Some(format!(
         "`rf` has no schema for `{provider}`, so it does not check the arguments: {reason}.\n\n\
          To add one, run `terraform providers schema -json | rf providers --save -` after `terraform init`."

@@ -71,7 +71,7 @@ impl<'m> Planner<'m> {
         }
 
         // A value with a name is really written, so the value itself is the problem.
-        if layer.is_inline() || !given.name_span.is_empty() {
+        if layer.is_inline() || given.name_span.is_some() {
             return Some(UnknownInputReason::UnusableValue);
         }
 

@@ -48,7 +48,7 @@ impl QuestionSubject {
         };
 
         let module = files.get::<Module>(directory);
-        if module.configuration_files().next().is_none() && unit.configs.is_empty() {
+        if module.configuration_files().next().is_none() && !unit.is_unit() {
             return Err("it has no Terraform module and no Terragrunt unit".to_owned());
         }
         if let Some((_, broken_file)) =
@@ -74,7 +74,7 @@ impl QuestionSubject {
 
 /// Returns the run of the Terragrunt `unit` if there is one, or else the runs of the module in a directory.
 fn runs_to_answer(directory: &Path, unit: &Deployment, files: Files<'_>) -> Vec<ModuleRun> {
-    if !unit.configs.is_empty() {
+    if unit.is_unit() {
         return vec![ModuleRun::of_unit(unit, EvaluationPurpose::Answer, files)];
     }
 

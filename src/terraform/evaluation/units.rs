@@ -88,7 +88,7 @@ fn layer_of_known_keys(inputs: &InputsObject, reader: &ValueReader<'_>) -> Input
         let value = if is_secret { value.hidden() } else { value };
 
         let given = GivenValue {
-            name_span: input.name_span,
+            name_span: Some(input.name_span),
             value_span: input.value_span,
             ..GivenValue::unknown(variable)
         };

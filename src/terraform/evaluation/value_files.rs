@@ -258,9 +258,9 @@ impl<'a> ValueReader<'a> {
         if let Some(first) = values.first_mut()
             && let Some(input) = self.typing.interface.input(first.variable)
         {
-            first.name_span = block.name_span();
+            first.name_span = Some(block.name_span());
             let expected = "only assignments in the variable file, found a block";
-            let diagnostic = invalid_value::expected(first.name_span, &input.name, expected);
+            let diagnostic = invalid_value::expected(block.name_span(), &input.name, expected);
             first.rejection = Some(input.rejection(diagnostic.into()));
         }
         values

@@ -23,14 +23,17 @@ use std::sync::Arc;
 /// The providers and versions that a module requires, with override files applied.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct ModuleRequirements {
-    /// The addresses of the required providers by their local names. An unknown address is empty.
-    pub(crate) provider_addresses: BTreeMap<String, String>,
+    /// The addresses of the required providers by their local names. `None` if the `source` is not known.
+    pub(crate) provider_addresses: BTreeMap<String, Option<String>>,
     /// The version constraints that are known and valid.
     pub(crate) demands: Vec<VersionDemand>,
     /// The local names in called modules to which a call passes a provider with a different name, such as
     /// `google` in `providers = { google = google-beta }`.
     pub(crate) remapped_names: Vec<String>,
 }
+
+/// The key of providers whose `source` is not known. No schema and no lock has it.
+const UNKNOWN_ADDRESS: &str = "";
 
 /// A version constraint for a provider, or for Terraform itself if the address is [`CORE`].
 #[derive(Clone, PartialEq, Eq)]
@@ -41,6 +44,12 @@ pub(crate) struct VersionDemand {
     pub(crate) path: PathBuf,
     pub(crate) span: Span,
     pub(crate) audience: FileAudience,
+}
+
+impl VersionDemand {
+    pub(crate) fn is_for_known_provider(&self) -> bool {
+        self.address != UNKNOWN_ADDRESS
+    }
 }
 
 /// The requirements of the module in a directory. They are cached separately, because they change less
@@ -162,9 +171,9 @@ impl ModuleRequirements {
         for provider in &file.required_providers {
             let name = &*provider.name.name;
             let address = match &provider.source {
-                ProviderSource::Implied => implied_address(name),
-                ProviderSource::Explicit(source) => address(source),
-                ProviderSource::Unknown => String::new(),
+                ProviderSource::Implied => Some(implied_address(name)),
+                ProviderSource::Explicit(source) => Some(address(source)),
+                ProviderSource::Unknown => None,
             };
             self.provider_addresses.insert(name.to_owned(), address);
         }
@@ -185,14 +194,19 @@ impl ModuleRequirements {
         });
     }
 
-    /// Returns the address of the provider with a local name. It is empty if the `source` is not known.
-    pub(crate) fn address(&self, name: &str) -> String {
-        self.provider_addresses.get(name).cloned().unwrap_or_else(|| implied_address(name))
+    /// Returns the address of the provider with a local name, or `None` if its `source` is not known.
+    pub(crate) fn known_address(&self, name: &str) -> Option<String> {
+        self.provider_addresses.get(name).cloned().unwrap_or_else(|| Some(implied_address(name)))
     }
 
-    /// Like [`Self::address`], but returns `None` if the `source` of the provider is not known.
-    pub(crate) fn known_address(&self, name: &str) -> Option<String> {
-        Some(self.address(name)).filter(|address| !address.is_empty())
+    /// Like [`Self::known_address`], as a key for schemas, locks and constraints.
+    pub(crate) fn address(&self, name: &str) -> String {
+        self.known_address(name).unwrap_or_else(|| UNKNOWN_ADDRESS.to_owned())
+    }
+
+    /// Returns how messages name a provider: by its address, or else by its local name.
+    pub(crate) fn shown_name(&self, name: &str) -> String {
+        self.known_address(name).unwrap_or_else(|| name.to_owned())
     }
 
     /// Returns the constraint on the version of Terraform itself.

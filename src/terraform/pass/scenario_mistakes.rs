@@ -3,8 +3,8 @@
 //! See [`super::values`] for the terms *scenario* and *for all inputs*.
 
 use super::{InstanceId, InstanceValue, ModuleContext};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::id::FileId;
 use crate::span::Span;
 use crate::terraform::evaluation::MistakeCause;
@@ -25,7 +25,7 @@ impl ModuleContext<'_> {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
         let mut diagnostic = FullDiagnostic::from(diagnostic);
         if values.iter().any(|value| value.is_secret()) {
-            diagnostic.text_mut().mark_as_quoting_no_secret();
+            diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
         }
 
         let InstanceValue { instance, file, .. } = *values[0];

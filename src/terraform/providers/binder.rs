@@ -212,8 +212,7 @@ impl<'m> SchemaBinder<'m> {
         let schema_fit = match self.providers.schema_fit(local_name, kind) {
             Ok(schema_fit) => schema_fit,
             Err(cause) => {
-                let address = self.module.requirements.address(local_name);
-                let provider = if address.is_empty() { local_name.to_owned() } else { address };
+                let provider = self.module.requirements.shown_name(local_name);
                 let reason = SchemaLimit::NoSchema { provider, cause };
                 self.record_unchecked_resource(definition, reason);
                 return None;

@@ -192,8 +192,7 @@ pub(crate) fn provider_usage(module: &Module, files: Files<'_>) -> Vec<UsedProvi
         let versions = providers.find_constraints(&name);
         let schema = providers.choose_schema(&address, || versions.clone());
 
-        // A provider whose address is not known is listed under its local name.
-        let address = if address.is_empty() { name } else { address };
+        let address = module.requirements.shown_name(&name);
         used_providers.push(UsedProvider { address, versions, schema });
     }
     used_providers

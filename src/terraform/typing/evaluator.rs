@@ -15,9 +15,9 @@
 use super::context::{BlockSection, ValueContext};
 use super::facts::{ModuleFacts, ModuleValues};
 use super::walk::{ModuleWalk, WalkEvent};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, UncheckedValues};
+use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::id::FileId;
 use crate::messages::wrong_type;
 use crate::syntax::document::Node;
@@ -295,7 +295,7 @@ impl BlockEvaluator<'_> {
     ///
     /// The argument becomes the subject of the diagnostic, unless the problem is only in a part of its value.
     pub(super) fn report_in_argument(&mut self, argument: Node<'_>, mut problem: TypeProblem) {
-        problem.diagnostic.text_mut().mark_as_quoting_no_secret();
+        problem.diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
 
         let is_about_whole_argument =
             [argument.name_span(), argument.value_span()].contains(&problem.diagnostic.span);

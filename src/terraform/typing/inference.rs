@@ -199,7 +199,7 @@ fn into_version_warning(mut finding: ValueFinding, version: &SingleVersion) -> V
 
     let diagnostic = finding.diagnostic.text_mut();
     diagnostic.fix_in_words();
-    diagnostic.mild = true;
+    diagnostic.set_severity(Severity::Warning);
     diagnostic.label = format!("the module is also run with version `{}`", version.constraint);
     finding
 }

@@ -3,6 +3,7 @@
 use super::inputs::{CheckedValue, ValueSite, first_failure};
 use super::validation_blocks::ValidationBlock;
 use super::{FUNCTIONS, ModuleInterface};
+use crate::diagnostic::QuotedCode;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{failed_validation, wrong_type};
@@ -120,7 +121,7 @@ fn diagnose_violation(site: &ValueSite<'_>, value: &Type, message: &str) -> Type
         TypeProblem::failure(certainty, failed_validation::failed(site.span, &site.name, message));
 
     // The message is about the condition, and not about the value.
-    problem.diagnostic.text_mut().mark_as_quoting_no_secret();
+    problem.diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
     problem
 }
 

@@ -38,6 +38,8 @@ pub(crate) struct Type {
     weight: u32,
     /// Nesting depth, which is 0 for a primitive type.
     depth: u8,
+    /// Whether it is or contains [`Self::TOO_LARGE`].
+    is_too_large: bool,
     knowledge: Knowledge,
     /// Whether the type of any part is unknown.
     is_open: bool,
@@ -153,8 +155,7 @@ impl Type {
     /// The result of a function that does not build its value, since that would exceed the limits.
     pub(super) const TOO_LARGE: Self = {
         let mut unknown = Self::UNKNOWN;
-        // This depth makes `exceeds_limits` true.
-        unknown.depth = u8::MAX;
+        unknown.is_too_large = true;
         unknown
     };
 
@@ -165,6 +166,7 @@ impl Type {
             shape,
             weight: 1,
             depth: 0,
+            is_too_large: false,
             knowledge,
             is_open,
             marks: Marks::NONE,
@@ -179,6 +181,7 @@ impl Type {
         for part in parts {
             whole.weight = whole.weight.saturating_add(part.weight);
             whole.depth = whole.depth.max(part.depth.saturating_add(1));
+            whole.is_too_large |= part.is_too_large;
             whole.is_open |= part.is_open;
             whole.inner_marks = whole.inner_marks | part.all_marks();
             if !part.is_constant() {
@@ -286,11 +289,22 @@ impl Type {
         let Self { knowledge, marks, inner_marks, .. } = content;
         let weight = content.weight.saturating_add(element_type.weight);
         let depth = content.depth.max(element_type.depth.saturating_add(1));
+        let is_too_large = content.is_too_large || element_type.is_too_large;
         let is_open = element_type.is_open;
 
         let elements = CollectionElements { element_type, content: Some(content) };
         let shape = TypeShape::Collection(kind, Arc::new(elements));
-        Self { weight, depth, knowledge, is_open, marks, inner_marks, cause: CauseId::NONE, shape }
+        Self {
+            weight,
+            depth,
+            is_too_large,
+            knowledge,
+            is_open,
+            marks,
+            inner_marks,
+            cause: CauseId::NONE,
+            shape,
+        }
     }
 
     /// Applies `change` to each known element or attribute. `change` must keep their types.
@@ -322,7 +336,7 @@ impl Type {
 
     /// Checks whether the type is too large or too deeply nested to be inferred.
     pub(super) const fn exceeds_limits(&self) -> bool {
-        self.weight() > Self::MAX_WEIGHT || self.depth > MAX_DEPTH
+        self.is_too_large || self.weight() > Self::MAX_WEIGHT || self.depth > MAX_DEPTH
     }
 
     pub(crate) const fn shape(&self) -> &TypeShape {

@@ -1,8 +1,8 @@
 //! Decides which diagnostics of the affected files a change may have caused.
 
 use crate::db::{Files, parent};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument, unknown_symbol};
 use crate::project::check::results::CheckedFile;
@@ -124,7 +124,7 @@ fn has_input_from_change(
     }
 
     // The remaining reasons are for a mistake that only occurs with some inputs.
-    if !diagnostic.mild {
+    if diagnostic.severity() == Severity::Error {
         return false;
     }
 
@@ -162,7 +162,7 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &ProjectFile, project:
 /// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
 /// depends on the text of a file, and a value does not say from which file it comes.
 fn is_about_changed_data(diagnostic: &Diagnostic, file: &ProjectFile, project: &Project) -> bool {
-    if !diagnostic.mild {
+    if diagnostic.severity() == Severity::Error {
         return false;
     }
 

@@ -27,8 +27,7 @@ pub(super) fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
     }
 
     // The `*.tf` files in the directory of a unit are a part of that unit.
-    let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
-    if is_unit {
+    if orchestrator(files).deployment_in(directory, files).is_unit() {
         return false;
     }
 

@@ -70,18 +70,19 @@ impl CauseFinder<'_> {
     /// Returns the span of the entry that `steps` select in an input, or else the span of the name of the input.
     fn span_in_input(&self, input: ScenarioInput<'_>, steps: &EntrySteps) -> Span {
         let ScenarioInput { given, layer } = input;
+        let name_span = given.name_span.unwrap_or_default();
         let file = self.files.get::<ParsedFile>(&layer.path);
         let Some(attribute) = attribute_with_value(given, &file) else {
-            return given.name_span;
+            return name_span;
         };
 
         // In `inputs = { size = 2 }` of Terragrunt, the given value is only an entry of the attribute.
         let entry_name = if attribute.value_span() == given.value_span {
             None
         } else {
-            Some(attribute.text(given.name_span).trim_matches('"'))
+            Some(attribute.text(name_span).trim_matches('"'))
         };
-        steps.entry_in(attribute, entry_name).unwrap_or(given.name_span)
+        steps.entry_in(attribute, entry_name).unwrap_or(name_span)
     }
 
     /// Returns the entry that `steps` select in a local value which the expression at a span, or its repetition, uses.

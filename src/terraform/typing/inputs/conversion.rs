@@ -1,7 +1,7 @@
 //! Converts the value of an attribute to a type, and finds the place of each part that does not fit.
 
 use super::CheckedValue;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, QuotedCode};
 use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::evaluate::place;
 use crate::schema::misspellings::dropped_key;
@@ -59,7 +59,7 @@ impl<'a> ValueSite<'a> {
 
             let mut problem = TypeProblem::failure(certainty, diagnostic);
             if is_secret {
-                problem.diagnostic.text_mut().mark_as_quoting_no_secret();
+                problem.diagnostic.text_mut().set_quoted_code(QuotedCode::NoSecret);
             }
             problems.push(problem);
         }

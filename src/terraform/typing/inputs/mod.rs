@@ -137,7 +137,8 @@ pub(crate) struct GivenValue {
     pub(crate) variable: DeclarationId,
     /// The value, which is unknown if it has a mistake.
     pub(crate) value: Type,
-    pub(crate) name_span: Span,
+    /// `None` if the value is not written, and only stands for whatever its file may set.
+    pub(crate) name_span: Option<Span>,
     pub(crate) value_span: Span,
     /// The [rejection](CheckedValue::rejection), which each evaluation with this value reports.
     pub(crate) rejection: Option<Arc<UnitDiagnostic>>,
@@ -149,7 +150,7 @@ impl GivenValue {
         Self {
             variable,
             value: Type::UNKNOWN,
-            name_span: Span::at(0),
+            name_span: None,
             value_span: Span::at(0),
             rejection: None,
         }
@@ -159,7 +160,7 @@ impl GivenValue {
         Self {
             variable,
             value,
-            name_span: attribute.name_span(),
+            name_span: Some(attribute.name_span()),
             value_span: attribute.value_span(),
             rejection: None,
         }

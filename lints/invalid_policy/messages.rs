@@ -32,7 +32,7 @@ pub(crate) fn long_message(span: Span, length: usize, max: usize) -> Diagnostic 
 /// Reports a `target` without `concept` and `rules`.
 pub(crate) fn empty_target(span: Span) -> Diagnostic {
     error(span, "missing `concept` or `rules` in `target`".to_owned())
-        .help("add `concept = aws.concept.name` or `rules = [aws.rule.name]`")
+        .help("add an attribute such as `concept = rf.concept.subnet` or `rules = [aws.rule.vpc]`")
 }
 
 /// Reports an invalid dialect name. `example` is a valid name.

@@ -18,7 +18,7 @@ pub(crate) fn missing(span: Span, names: &[&str], addition: Option<Edit>) -> Dia
 
     let addition_title = match names {
         [name] => format!("add `{name} = \"indeterminate\"`"),
-        _ => "add both with the value `\"indeterminate\"`".to_owned(),
+        _ => "add `on_null` and `on_empty` with the value `\"indeterminate\"`".to_owned(),
     };
     let title = format!("{addition_title}, or `\"absent\"` if there is no link");
     match addition {

@@ -15,6 +15,13 @@ pub(crate) struct EditorCursor<'a> {
     pub(crate) files: Files<'a>,
 }
 
+/// The argument of a call that the cursor is in.
+#[derive(Clone, Copy)]
+pub(crate) struct CursorArgument<'a> {
+    pub(crate) function: &'a str,
+    pub(crate) index: usize,
+}
+
 /// The type and the labels of a block.
 pub(crate) struct CursorBlock {
     pub(crate) block_type: String,
@@ -114,6 +121,17 @@ pub(crate) trait LanguageEditor {
     /// Returns all completions for the value of `attribute`, or `None` if it takes any expression.
     fn values(&self, _cursor: &EditorCursor<'_>, _attribute: &str) -> Option<Vec<String>> {
         None
+    }
+
+    /// Checks whether a function, keyword or reference with this `name` can be written in an `attribute`. `argument` is
+    /// the place of the cursor in the innermost call.
+    fn fits_position(
+        &self,
+        _name: &str,
+        _attribute: &str,
+        _argument: Option<CursorArgument<'_>>,
+    ) -> bool {
+        true
     }
 
     /// Returns the value with which a quick fix adds an `attribute` that the body at the cursor lacks. By default, a

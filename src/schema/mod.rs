@@ -154,7 +154,13 @@ impl Schema {
             }
         }
 
-        // Blocks of one type can have different bodies in different parents.
+        // Blocks of one type can have different bodies in different parents. A reader would take the type for that of
+        // the body itself, or of a block in it.
+        parent_types.retain(|block_type| {
+            excluded
+                .block(block_type)
+                .is_none_or(|nested| self.body(nested.body).find(kind, name).is_some())
+        });
         parent_types.retain(|block_type| !excluded_types.contains(block_type));
         parent_types
     }

@@ -17,7 +17,7 @@ use crate::span::Span;
 /// Returns the fix for a diagnostic about something that is missing in a block.
 pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
     let is_about_missing_item = match diagnostic.lint {
-        // Its own fix only adds one attribute of a link.
+        // Its own fix only adds `on_null` and `on_empty`.
         missing_null_policy::NAME => true,
         invalid_fact::NAME
         | missing_argument::NAME
@@ -41,7 +41,8 @@ pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Op
 
     let new_items: Vec<String> =
         declared.iter().filter_map(|item| placeholder(item, &context)).collect();
-    let repeats_own_fix = diagnostic.fix.is_some() && new_items.len() == 1;
+    let repeats_own_fix = diagnostic.fix.is_some()
+        && new_items.iter().all(|item| item.starts_with("on_null") || item.starts_with("on_empty"));
     if new_items.is_empty() || repeats_own_fix {
         return None;
     }

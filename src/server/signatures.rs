@@ -17,7 +17,7 @@ pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Optio
     let offset = document.positions.offset(params.position);
     let context = CursorContext::new(&document, &syntax, offset);
 
-    let call = context.groups.iter().rfind(|group| is_argument_list(group, &syntax))?;
+    let call = innermost_call(&context)?;
     let signature = context.called_function(call.start)?;
 
     let parameters = signature.parameters.iter().map(|parameter| ParameterInformation {
@@ -50,4 +50,9 @@ fn is_argument_list(group: &OpenGroup<'_>, syntax: &DocumentSyntax<'_>) -> bool 
     group.kind == GroupKind::Parentheses
         && previous.kind == TokenKind::Identifier
         && !matches!(previous.text(syntax.text), "in" | "if")
+}
+
+/// Returns the arguments of the innermost call around the cursor.
+pub(super) fn innermost_call<'c>(context: &'c CursorContext<'_>) -> Option<&'c OpenGroup<'c>> {
+    context.groups.iter().rfind(|group| is_argument_list(group, context.syntax))
 }

@@ -146,6 +146,8 @@ pub(crate) enum UnknownDialect {
         "only a dialect that `rf` cannot read may decide the policy; add its directory to `[link] dialects`"
     )]
     MayAnswerQuery,
+    #[error("`rootform.lock` cannot be read, and may select a dialect that decides the policy")]
+    UnknownSelection,
 }
 
 impl UnknownDialect {
@@ -155,7 +157,9 @@ impl UnknownDialect {
             Self::Deselected => "`rootform.lock` excludes or replaces it".to_owned(),
             Self::NotInRelease { release } => format!("{release} does not have it"),
             Self::UnknownLinks => "the links of its rules are not known".to_owned(),
-            Self::UnreadableLock => "`rootform.lock` cannot be read".to_owned(),
+            Self::UnreadableLock | Self::UnknownSelection => {
+                "`rootform.lock` cannot be read".to_owned()
+            }
             Self::MayAnswerQuery => {
                 "only a dialect that `rf` cannot read may decide the policy".to_owned()
             }

@@ -42,6 +42,11 @@ pub(super) fn link_pack(
     };
     // A lock file that cannot be read probably selects the built-in dialects, and may select any other dialect.
     let lock = RootformLock::nearest(unit, files);
+    let why_undecided = if lock.is_some() {
+        UnknownDialect::MayAnswerQuery
+    } else {
+        UnknownDialect::UnknownSelection
+    };
     let lacks_selected_dialect = !available.missing_directories.is_empty()
         || lock
             .as_ref()
@@ -66,7 +71,7 @@ pub(super) fn link_pack(
         report.omissions.add(OmissionKind::Dialect, reason, [name.to_owned()]);
     }
     for policy in linked.policies_for_missing_dialects(&pack.root) {
-        report.omissions.add(OmissionKind::Condition, UnknownDialect::MayAnswerQuery, [policy]);
+        report.omissions.add(OmissionKind::Condition, why_undecided, [policy]);
     }
     record_gaps_in_tables(&pack.root, &linked, &mut report.omissions);
 

@@ -161,7 +161,7 @@ impl DialectProviders {
     }
 
     /// Checks whether a provider without a schema may have this type.
-    pub(super) fn may_lack_schema_for(&self, type_name: &str) -> bool {
+    pub(crate) fn may_lack_schema_for(&self, type_name: &str) -> bool {
         self.possible_owner_without_schema(type_name).is_some()
     }
 

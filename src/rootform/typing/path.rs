@@ -1,6 +1,7 @@
 //! Paths to values of the evidence, by position.
 
 use super::operand::noun;
+use super::reference::starts_path;
 use super::{Report, form, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
@@ -225,6 +226,11 @@ fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
     }
 
     let diagnostic = mismatch(root.span, &listed(roots, "or"), &format!("`{}`", root.text));
+
+    // `subnet_id` probably means `source.subnet_id`.
+    if traversal.steps.is_empty() && !starts_path(&root.text) {
+        return diagnostic.help(format!("write `{}.{}`", roots[0], root.text));
+    }
     match position.help(&root.text) {
         Some(help) => diagnostic.help(help),
         None => diagnostic,

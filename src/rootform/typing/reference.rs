@@ -188,7 +188,15 @@ pub(super) fn not_a_reference(expr: &Expr, position: Position, report: &Report) 
         return index.diagnostic(report);
     }
 
-    let diagnostic = mismatch(expr.span, &position.expected(&position.example()), &noun(expr));
+    let kind = position.kinds()[0];
+    let example = match &expr.kind {
+        // "subnet"
+        Kind::String(name) if kind.built_in().contains(&&**name) => {
+            format!("{}.{}.{name}", builtins::OWNER, kind.word())
+        }
+        _ => position.example(),
+    };
+    let diagnostic = mismatch(expr.span, &position.expected(&example), &noun(expr));
     match &expr.kind {
         // "concept.queue"
         Kind::String(text) if is_reference(text) => diagnostic.fix(Fix::unquote(expr.span, text)),

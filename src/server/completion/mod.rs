@@ -182,13 +182,13 @@ impl Completion {
         let docs = self.docs.map(|markdown| docs_format.convert(markdown));
 
         CompletionItem {
-            label: self.label.clone(),
+            label: self.label,
             kind: Some(self.kind),
             detail: self.detail,
             tags: self.is_deprecated.then(|| vec![CompletionItemTag::Deprecated]),
             // Clients sort by this text.
             sort_text: Some(format!("{rank:05}")),
-            filter_text: Some(self.label),
+            // `filter_text` is left out, since older versions of Neovim would then ignore the range of the edit.
             documentation: docs.map(Documentation::MarkupContent),
             insert_text_format: match self.format {
                 TextFormat::Plain => None,

@@ -1,11 +1,13 @@
 //! Completion in the value of an attribute: constants, references, keywords and functions.
 
 use super::{Completion, Completions, TextFormat, fields, is_word_char};
+use crate::analysis::editor::CursorArgument;
 use crate::schema::bundle::literal;
 use crate::schema::types::Type;
 use crate::schema::{Attribute, Item, Value};
 use crate::server::cursor_context::{CursorContext, GroupKind};
 use crate::server::loops::LoopScopes;
+use crate::server::signatures::innermost_call;
 use crate::sort;
 use crate::types::FunctionSignature;
 use gen_lsp_types::CompletionItemKind;
@@ -121,6 +123,12 @@ fn complete_expression(
     if is_first_name {
         add_keywords_and_functions(context, &mut candidates);
     }
+
+    let argument = innermost_call(context).map(|call| CursorArgument {
+        function: context.syntax.tokens()[call.start - 1].text(document.text),
+        index: call.commas,
+    });
+    candidates.retain(|candidate| editor.fits_position(&candidate.label, attribute, argument));
     Completions { start, candidates }
 }
 

@@ -87,7 +87,7 @@ fn roots_identities_and_functions_of_rootform_are_proposed() {
         &[
             (&format!("{link}    via = |"), "provider", "target"),
             (&format!("{link}    match {{\n      by = target.|"), "arn", "source"),
-            ("policy \"a\" {\n  assert = |", "contributions", "upper"),
+            ("policy \"a\" {\n  assert = exists(|", "contributions", "upper"),
         ],
     );
     client.open_file("subnet.rf.hcl");

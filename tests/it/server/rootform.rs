@@ -83,6 +83,16 @@ fn hover_explains_the_language_and_the_provider() {
 }
 
 #[test]
+fn hover_says_that_a_schema_is_missing() {
+    let dialect = DIALECT.replace("hashicorp/aws", "example/aws");
+    let mut client = Client::new(&[("harbor/dialect.rf.hcl", &dialect), (RULE_FILE, RULE)]);
+    client.open_file(RULE_FILE);
+
+    let hover = client.request("textDocument/hover", client.at(RULE_FILE, "\"aws_def", ""));
+    assert!(hover.to_string().contains("has no schema"), "{hover}");
+}
+
+#[test]
 fn completion_only_offers_what_can_work() {
     let mut client = client();
     for (file, before, offered, not_offered) in [
@@ -91,6 +101,9 @@ fn completion_only_offers_what_can_work() {
         (PACK_FILE, "dialects = [\"", "harbor", "rf"),
         (PACK_FILE, "dialects = [\"", "azure", "house"),
         (PACK_FILE, "assert  = ", "length", "null"),
+        (PACK_FILE, "assert  = ", "exists", "rf.concept.subnet"),
+        (PACK_FILE, "exists(", "contexts", "exists"),
+        (PACK_FILE, "contexts(", "rf.context.runtime", "rf.concept.subnet"),
     ] {
         let items = completions(&mut client, file, before);
         let has = |label: &str| items.iter().any(|item| item["label"] == label);

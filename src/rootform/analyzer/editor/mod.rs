@@ -6,7 +6,7 @@ mod strings;
 
 use super::{Rootform, built_in_hover};
 use crate::analysis::Analyzer;
-use crate::analysis::editor::{EditorCursor, ForeignNames, LanguageEditor};
+use crate::analysis::editor::{CursorArgument, EditorCursor, ForeignNames, LanguageEditor};
 use crate::analysis::symbols::occurrences;
 use crate::db::ParsedFile;
 use crate::providers::DefinitionKind;
@@ -53,6 +53,28 @@ impl LanguageEditor for Rootform {
         ForeignNames { values, ..ForeignNames::default() }
     }
 
+    fn fits_position(
+        &self,
+        name: &str,
+        attribute: &str,
+        argument: Option<CursorArgument<'_>>,
+    ) -> bool {
+        if attribute != "assert" {
+            return true;
+        }
+
+        // `context` in `rf.context.network`
+        let kind = name.split('.').nth(1);
+        let is_query = matches!(name, "contexts" | "relations" | "contributions");
+        match argument.map(|argument| (argument.function, argument.index)) {
+            None => kind.is_none() && !is_query,
+            Some(("exists" | "length", _)) => is_query,
+            Some(("contexts", 0)) => kind == Some("context"),
+            Some(("relations", 0)) => kind == Some("relation"),
+            Some(_) => matches!(kind, Some("concept" | "rule")),
+        }
+    }
+
     fn placeholder(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<&'static str> {
         let block = cursor.blocks.last()?;
         Some(match (block.block_type.as_str(), attribute) {
@@ -67,7 +89,7 @@ impl LanguageEditor for Rootform {
             (_, "attributes") => "[\"id\"]",
             ("provider", "version") => "\">= 1.0.0\"",
             (_, "version") => "\"0.1.0\"",
-            (_, "assert") => "exists(contexts(rf.context.name))",
+            (_, "assert") => "exists(contexts(rf.context.network))",
             (_, "type" | "message") => "\"\"",
             _ => return None,
         })

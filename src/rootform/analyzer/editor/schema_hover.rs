@@ -1,6 +1,6 @@
 //! Hover that describes a matched type, or one of its attributes, from the schema of the provider.
 
-use super::{SchemaPath, dialect_providers};
+use super::{SchemaPath, dialect_providers, enclosing_member, match_target};
 use crate::analysis::editor::EditorCursor;
 use crate::rootform::evidence::member_at;
 use crate::span::Span;
@@ -17,6 +17,17 @@ pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
     let written = &text[span.range()];
     let providers = dialect_providers(cursor)?;
     let resolve = |traversal| SchemaPath::resolve(cursor, traversal, &providers);
+
+    if before.ends_with('"')
+        && cursor.block_types().ends_with(&["match"])
+        && providers.may_lack_schema_for(written)
+        && match_target(cursor, enclosing_member(cursor))?.type_name.as_deref() == Some(written)
+    {
+        let text = format!(
+            "`rf` has no schema for `{written}`. Run `rf providers` to see how to add one."
+        );
+        return Some((text, span));
+    }
 
     let found = match cursor.block_types()[..] {
         _ if !before.ends_with('"') => resolve(written)?,

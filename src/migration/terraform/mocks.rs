@@ -149,8 +149,9 @@ fn document_mentioning<'f>(
     let text = &file.parsed.text;
     let document = file.parsed.valid_document();
 
-    // A test that is encrypted as a whole has no code to search.
-    if document.is_none() && !text.contains('{') {
+    // A test that is encrypted as a whole has no code to search. SOPS puts it into a JSON object.
+    let lacks_blocks = !text.contains('{') || text.trim_start().starts_with('{');
+    if document.is_none() && lacks_blocks {
         return Err(file.error(TestProblem::UnreadableMock));
     }
 

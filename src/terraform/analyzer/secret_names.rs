@@ -80,8 +80,9 @@ impl<'a> SecretNames<'a> {
         }
 
         // A misspelling of a secret variable counts too: the diagnostic for the typo would show the value.
+        // Without the time to compare it, any name may be such a misspelling.
         if !self.typo_budget.borrow_mut().spend() {
-            return false;
+            return !secret_names.is_empty();
         }
         secret_names.iter().take(MAX_TYPO_CANDIDATES).any(|secret| is_misspelled(name, secret))
     }

@@ -28,20 +28,6 @@ fn flags_of_terraform_fmt_keep_their_meaning() {
 }
 
 #[test]
-fn rules_are_names_of_lints() {
-    let rule = "terraform_unused_declarations";
-    let dir = TestDir::new(&[("a.tf", UNUSED)]);
-    dir.rf(&["lint", "--select", rule, "-D", rule]).status(1);
-    dir.write("a.tf", format!("# rf-lint: allow({rule}) for callers\n{UNUSED}"));
-    dir.rf(&["lint"]).status(0).out("");
-    dir.write("a.tf", UNUSED);
-    dir.write("rf-lint.toml", format!("[lints]\n{rule} = \"allow\"\n"));
-    dir.rf(&["lint"]).status(0).out("");
-    dir.write("rf-lint.toml", "lints.terraform_naming_convention = { pattern = \"b\" }");
-    assert_eq!(count(&dir, "naming_convention"), 1);
-}
-
-#[test]
 fn init_converts_rules_and_lists_the_rest() {
     let config = "plugin \"aws\" { enabled = true }\n\
         rule \"terraform_unused_declarations\" { enabled = false }\n\
@@ -218,13 +204,6 @@ fn init_converts_options() {
 }
 
 #[test]
-fn an_invalid_pattern_is_an_error() {
-    let config = "lints.naming-convention = { pattern = \"(\" }";
-    let dir = TestDir::new(&[("a.tf", ""), ("rf-lint.toml", config)]);
-    dir.rf(&["lint"]).status(2).err_holds(&["invalid regular expression in `pattern`"]);
-}
-
-#[test]
 fn configurations_in_subdirectories_are_named() {
     let dir = TestDir::new(&[
         ("a/.tflint.hcl", ""),
@@ -236,12 +215,4 @@ fn configurations_in_subdirectories_are_named() {
     dir.rf(&["lint", "b"]).err_holds(&["`b/.tflint.hcl` is not used; run `rf init` in its"]);
     dir.rf(&["init"]).status(0).err_holds(&["a/.tflint.hcl", "b/.tflint.hcl"]);
     assert!(!dir.rf(&["lint"]).err.contains("tflint"));
-}
-
-#[test]
-fn a_duplicate_key_does_not_hide_unused_definitions() {
-    let text =
-        "variable \"a\" {}\nvariable \"b-c\" {}\noutput \"o\" { value = { k = var.b-c, k = 2 } }\n";
-    let out = TestDir::new(&[("a.tf", text)]).rf(&["lint", "--select", "unused-definition"]).out;
-    assert!(out.contains("unused variable `a`") && !out.contains("`b-c`"), "{out}");
 }

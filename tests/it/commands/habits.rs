@@ -93,23 +93,6 @@ fn errors_name_the_right_spelling() {
 }
 
 #[test]
-fn a_configuration_with_another_name_gets_a_warning_unless_it_is_used() {
-    for name in [".rf-lint.toml", "live/rf.toml"] {
-        let dir = TestDir::new(&[("live/a.hcl", "a = 1\n"), (name, "[lints]\nstyle = \"deny\"\n")]);
-        let warning = format!(
-            "warning: `{name}` has no effect: the configuration must be named `rf-lint.toml`\n"
-        );
-        for line in ["lint", "fmt --check", "check live/a.hcl"] {
-            dir.rf(&words(line)).status(0).err(&warning);
-        }
-
-        dir.rf(&["lint", "--config", name]).status(0).err("");
-        dir.write("rf-lint.toml", format!("extend = \"{name}\"\n"));
-        dir.rf(&["lint"]).status(0).err("");
-    }
-}
-
-#[test]
 #[ignore = "needs script of util-linux"]
 fn a_terminal_gets_the_command_that_formats() {
     let dir = TestDir::new(&[("a.hcl", UNTIDY), ("my files/b.hcl", UNTIDY)]);

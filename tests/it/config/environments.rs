@@ -52,17 +52,3 @@ fn the_values_of_tflint_are_converted() {
         assert!(dir.rf(&["lint"]).status(0).out.contains("invalid-index"), "{setting}");
     }
 }
-
-#[test]
-fn a_named_file_with_a_syntax_error_fails_outside_of_the_checked_paths() {
-    let dir =
-        TestDir::new(&[("app/main.tf", MAIN), ("prod.tfvars", "a = 1\ntier = = \"marker77\"\n")]);
-
-    let run = dir.rf(&["lint", "app", "--var-file", "prod.tfvars"]).status(2);
-    assert!(
-        run.err.contains("`prod.tfvars` has a syntax error in line 2")
-            && !run.err.contains("marker77"),
-        "{}",
-        run.err
-    );
-}

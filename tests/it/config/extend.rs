@@ -33,26 +33,6 @@ fn settings_are_inherited_and_globs_stay_relative_to_their_file() {
 }
 
 #[test]
-fn broken_chain_is_an_error_with_its_place() {
-    for (base, pieces) in [
-        (Some("extend = \"sub/rf-lint.toml\"\n"), ["extends itself", "base.toml:1"]),
-        (Some("[lints]\nlegacy-indx = \"deny\"\n"), ["legacy-indx", "base.toml:2"]),
-        (Some("[lints]\nextend = \"a.toml\"\n"), ["extend", "base.toml:2"]),
-        (None, ["base.toml", "sub/rf-lint.toml:1"]),
-    ] {
-        let dir = TestDir::new(&[
-            ("sub/rf-lint.toml", "extend = \"../base.toml\"\n"),
-            ("sub/a.hcl", UNTIDY),
-        ]);
-        if let Some(text) = base {
-            dir.write("base.toml", text);
-        }
-        dir.rf(&["check", "--fix"]).status(2).err_holds(&pieces);
-        assert_eq!(dir.read("sub/a.hcl"), UNTIDY);
-    }
-}
-
-#[test]
 fn new_configuration_keeps_the_settings_from_above() {
     let tflint = r#"{"rule": {"terraform_comment_syntax": {"enabled": true}}}"#;
     let dir = TestDir::new(&[

@@ -25,30 +25,6 @@ fn named(dir: &TestDir, args: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn include_adds_files_to_the_search() {
-    let config = "[files]\ninclude = [\"config/**/*.conf\", \"*.txt\"]\n";
-    let dir = dir(&["a.rf.hcl", "config/x/b.conf", "b.conf", "a.txt", "d/a.txt"], config);
-    assert_eq!(named(&dir, &[]), ["a.rf.hcl", "a.txt", "config/x/b.conf"]);
-    assert_eq!(named(&dir, &["config"]), ["config/x/b.conf"]);
-    assert_eq!(named(&dir, &["--no-config"]), ["a.rf.hcl"]);
-}
-
-#[test]
-fn hcl_files_are_selected_without_configuration() {
-    let files = [
-        "app.rf.hcl",
-        "build.pkr.hcl",
-        "docker-bake.hcl",
-        "job.nomad.hcl",
-        "main.tf",
-        "prod.tfvars",
-        "terragrunt.hcl",
-    ];
-    let dir = dir(&files, "");
-    assert_eq!(named(&dir, &[]), files);
-}
-
-#[test]
 fn the_documentation_lists_the_files_of_all_languages() {
     let page = include_str!("../../../docs/files.md");
     for language in rf_lint::languages::ALL {
@@ -56,20 +32,6 @@ fn the_documentation_lists_the_files_of_all_languages() {
             assert!(page.contains(&format!("`{name}`")), "{name}");
         }
     }
-}
-
-#[test]
-fn languages_limit_a_walk() {
-    let files = ["app.rf.hcl", "job.nomad", "main.tf", "other.hcl", "a.conf"];
-    let config = "[files]\nlanguages = [\"rootform\", \"nomad\"]\ninclude = [\"*.conf\"]\n";
-    let dir = dir(&files, config);
-    assert_eq!(named(&dir, &[]), ["a.conf", "app.rf.hcl", "job.nomad"]);
-    assert_eq!(named(&dir, &["main.tf"]), ["main.tf"]);
-
-    dir.write("rf-lint.toml", "[files]\nlanguages = [\"teraform\"]\n");
-    let run = dir.rf(&["fmt"]).status(2);
-    assert!(run.err.contains("unknown language `teraform`"), "{}", run.err);
-    assert!(run.err.contains("did you mean `terraform`?"), "{}", run.err);
 }
 
 #[test]
@@ -84,30 +46,6 @@ fn other_formats_are_skipped_in_a_walk() {
     for command in ["fmt", "lint"] {
         dir.rf(&[command, "a.hcl"]).status(1);
     }
-}
-
-#[test]
-fn json_of_terraform_is_checked_but_not_formatted() {
-    let dir = TestDir::new(&[("main.tf.json", "{\"a\": \"\\x\"}"), ("a.hcl.json", "{\"a\":1}")]);
-    assert_eq!(named(&dir, &[]), ["a.hcl.json"]);
-    let run = dir.rf(&["lint", "--format", "concise"]).status(1);
-    assert!(run.out.starts_with("main.tf.json:1:"), "{}", run.out);
-}
-
-#[test]
-fn exclude_skips_files_unless_they_are_named() {
-    let config = "[files]\nexclude = [\"vendor\", \"*.gen.rf.hcl\"]\n";
-    let dir = dir(&["a.rf.hcl", "a.gen.rf.hcl", "vendor/b.rf.hcl", "d/vendor/c.rf.hcl"], config);
-    assert_eq!(named(&dir, &[]), ["a.rf.hcl", "d/vendor/c.rf.hcl"]);
-    assert_eq!(
-        named(&dir, &["vendor/b.rf.hcl", "a.gen.rf.hcl"]),
-        ["a.gen.rf.hcl", "vendor/b.rf.hcl"]
-    );
-    let forced = ["--force-exclude", "vendor/b.rf.hcl", "a.gen.rf.hcl", "a.rf.hcl"];
-    assert_eq!(named(&dir, &forced), ["a.rf.hcl"]);
-    let run = dir.rf(&["fmt", "--force-exclude", "a.gen.rf.hcl"]);
-    run.status(0).out("").err("warning: no HCL files found in `a.gen.rf.hcl`\n");
-    assert_eq!(dir.read("a.gen.rf.hcl"), UNTIDY);
 }
 
 #[test]
@@ -132,31 +70,11 @@ fn standard_input_with_an_excluded_name_is_not_changed() {
 }
 
 #[test]
-fn ignored_files_are_skipped_by_default() {
-    let dir = dir(&["a.rf.hcl", "b.rf.hcl", "c.rf.hcl", ".d.rf.hcl"], "");
-    dir.write(".gitignore", "b.rf.hcl\n");
-    dir.write(".ignore", "c.rf.hcl\n");
-    assert_eq!(named(&dir, &[]), ["a.rf.hcl"]);
-    assert_eq!(named(&dir, &["--no-ignore"]), ["a.rf.hcl", "b.rf.hcl", "c.rf.hcl"]);
-    assert_eq!(named(&dir, &["b.rf.hcl"]), ["b.rf.hcl"]);
-    assert_eq!(named(&dir, &[".d.rf.hcl"]), [".d.rf.hcl"]);
-}
-
-#[test]
 fn duplicate_paths_are_processed_once_and_in_order() {
     let dir = dir(&["b.rf.hcl", "a/a.rf.hcl", "a/b.rf.hcl"], "");
     let all = ["a/a.rf.hcl", "a/b.rf.hcl", "b.rf.hcl"];
     assert_eq!(named(&dir, &[]), all);
     assert_eq!(named(&dir, &["b.rf.hcl", "a", "a/b.rf.hcl", "./a"]), all);
-}
-
-#[test]
-fn configuration_can_be_selected_or_disabled() {
-    let dir = dir(&["a.rf.hcl", "x.txt"], "[files]\nexclude = [\"a.rf.hcl\"]\n");
-    dir.write("other.toml", "[files]\ninclude = [\"x.txt\"]\n");
-    assert_eq!(named(&dir, &[]), [""; 0]);
-    assert_eq!(named(&dir, &["--config", "other.toml"]), ["a.rf.hcl", "x.txt"]);
-    assert_eq!(named(&dir, &["--no-config"]), ["a.rf.hcl"]);
 }
 
 #[test]
@@ -234,11 +152,4 @@ fn configuration_errors_show_their_position() {
         dir.pipe(&["fmt", "-"], UNTIDY).status(2).out("").err_holds(&[shown]);
         assert_eq!(named(&dir, &["--no-config"]), ["a.rf.hcl"]);
     }
-}
-
-#[test]
-fn all_errors_of_all_configurations_are_reported() {
-    let dir = dir(&["a.rf.hcl", "sub/b.rf.hcl"], "[fmt]\nordr = 1\nliteral = 2\n");
-    dir.write("sub/rf-lint.toml", "[lint]\n");
-    dir.rf(&["fmt"]).status(2).err_holds(&["`ordr`", "`literal`", " --> sub/rf-lint.toml:1:2\n"]);
 }

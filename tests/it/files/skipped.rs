@@ -299,14 +299,3 @@ fn a_list_of_changes_can_contain_anything() {
     dir.write("Settings", "# a\nb = [\n");
     dir.rf(&["lint", "--affected", "Settings"]).status(1);
 }
-
-#[test]
-fn hooks_leave_the_directories_of_tools_alone() {
-    for path in [".rootform/a/a.rf.hcl", "a/.terraform/modules/b/a.tf", ".terragrunt-cache/a.tf"] {
-        let dir = TestDir::new(&[(path, "a=1\n")]);
-        dir.rf(&["fmt", "--force-exclude", path]).status(0);
-        dir.rf(&["lint", "--force-exclude", "--affected", path]).status(0);
-        assert_eq!(dir.read(path), "a=1\n");
-        dir.rf(&["fmt", "--check", path]).status(1);
-    }
-}

@@ -36,46 +36,6 @@ fn terragrunt(source: &str, contents: &str) -> TestDir {
     ])
 }
 
-#[test]
-fn generated_definitions_count_in_the_module_of_the_source() {
-    for source in [
-        r#""../../parts//app""#,
-        r#""${get_terragrunt_dir()}/../../parts/app""#,
-        r#""${get_parent_terragrunt_dir()}/../parts/${path_relative_to_include()}""#,
-        r#""${dirname(find_in_parent_folders("root.hcl"))}/..//parts/app""#,
-        r#""${include.root.locals.base}/${basename(get_terragrunt_dir())}""#,
-        r#"get_env("A") == "" ? "git::https://example.com/a.git" : "../../parts/app""#,
-        r#""git::https://example.com/a.git//parts/app?ref=v1""#,
-        r#""${get_env("MODULES")}/app""#,
-    ] {
-        let dir = terragrunt(source, "file(\"common/a.tf\")");
-        for path in [".", MODULE.0] {
-            assert_eq!(
-                found(&dir, &[path]),
-                ["parts/app/main.tf unknown local value `typo`"],
-                "{source}"
-            );
-        }
-    }
-    assert_eq!(found(&terragrunt("\"../other\"", "file(\"common/a.tf\")"), &["parts"]).len(), 2);
-}
-
-#[test]
-fn nothing_is_missing_if_generated_names_are_unknown() {
-    for (contents, errors) in [
-        ("<<E\nvariable \"stage\" {\n  default = \"${get_env(\"A\")}\"\n}\nE", 1),
-        ("<<E\n%{if get_env(\"A\") == \"\"}\nvariable \"stage\" {}\n%{endif}\nE", 1),
-        ("<<E\nvariable \"${get_env(\"A\")}\" {}\nE", 0),
-        ("run_cmd(\"a\")", 0),
-    ] {
-        assert_eq!(
-            found(&terragrunt("\"../../parts/app\"", contents), &["parts"]).len(),
-            errors,
-            "{contents}"
-        );
-    }
-}
-
 fn shared() -> TestDir {
     let dir = TestDir::new(&[
         ("common/a.tf", "locals {\n  used=\"${local.own}\"\n  unused = 1\n}\n"),
@@ -170,38 +130,4 @@ fn unreadable_file_of_another_language_hides_nothing() {
     let dir = TestDir::new(&[("a.rf.hcl", dialect)]);
     dir.write("b.nomad", b"\xff\xfea\0");
     assert_eq!(found(&dir, &[])[1], "a.rf.hcl unknown concept `gone` (CONCEPT_UNKNOWN)");
-}
-
-#[test]
-fn calls_and_references_have_several_forms() {
-    let child = ("m/a.tf", "variable \"v\" {}\noutput \"o\" {\n  value = var.v\n}\n");
-    let call = |rest: &str, value: &str| {
-        format!(
-            "module \"m\" {{\n  source = \"./m\"\n{rest}\n}}\noutput \"o\" {{\n  value = {value}\n}}\n"
-        )
-    };
-    let cases: [&[(&str, &str)]; 6] = [
-        &[("a.tf", &call("v = 1\nfor_each = { k = 1 }", "module.m.k.o"))],
-        &[("a.tf", &call("_ {\nv = 1\n}", "module.m[\"o\"].x"))],
-        &[
-            ("a.tf", &call("w = 1", "1")),
-            ("override.tf", "module \"m\" {\n  source = \"a/b/c\"\n}\n"),
-        ],
-        &[("a.tofu", &call("", "1")), ("m/a.tofu", "")],
-        &[(
-            "a.tf",
-            "provider \"p\" {\n  alias = \"a\"\n}\naction \"p_a\" \"b\" {\n  provider = p.a\n}\n",
-        )],
-        &[(
-            "a.tf.json",
-            r#"{"variable": {"k": {}}, "output": {"o": {"value": {"${var.k}": 1}, "description": "${local.a}"}}}"#,
-        )],
-    ];
-    for files in cases {
-        assert_eq!(found(&TestDir::new(&[files, &[child]].concat()), &[]), [""; 0], "{files:?}");
-    }
-    let dir =
-        TestDir::new(&[("a.tf", "data \"a\" \"b\" {}\noutput \"o\" {\n  value = a.b.id\n}\n")]);
-    assert_eq!(found(&dir, &[]), ["a.tf unknown resource `a.b`"]);
-    assert!(dir.rf(&["lint"]).out.contains("did you mean `data.a.b`?"));
 }

@@ -9,61 +9,6 @@ const BROKEN: &str = "a = [1 2]\n";
 const DIFF: &str = "@@ -1,3 +1,3 @@\n-context \"a\"{\n-description=  \"b\"\n+context \"a\" {\n+  description = \"b\"\n }\n";
 
 #[test]
-fn files_in_subdirectories_are_formatted_and_listed() {
-    let dir = TestDir::new(&[
-        ("b.rf.hcl", UNTIDY),
-        ("a/deep/c.rf", UNTIDY),
-        ("a.rf.json", "{\"concept\":{\"c\":{}}}"),
-        ("tidy.rf.hcl", TIDY),
-        ("other.hcl", UNTIDY),
-        ("main.tf", UNTIDY),
-        (".hidden/d.rf.hcl", UNTIDY),
-    ]);
-    dir.rf(&["fmt"])
-        .status(0)
-        .out("a/deep/c.rf\na.rf.json\nb.rf.hcl\nmain.tf\nother.hcl\n")
-        .err_holds(&["skipped `.hidden`"]);
-    assert_eq!(dir.read("b.rf.hcl"), TIDY);
-    assert_eq!(dir.read("a/deep/c.rf"), TIDY);
-    assert_eq!(dir.read("a.rf.json"), "{\n  \"concept\": {\n    \"c\": {}\n  }\n}\n");
-    assert_eq!(dir.read("main.tf"), TIDY);
-    assert_eq!(dir.read(".hidden/d.rf.hcl"), UNTIDY);
-    dir.rf(&["fmt"]).status(0).out("");
-}
-
-#[test]
-fn named_files_are_formatted_with_any_extension() {
-    let dir = TestDir::new(&[("job.nomad", UNTIDY), ("x", UNTIDY), ("d/a.rf.hcl", UNTIDY)]);
-    dir.rf(&["fmt", "x", "job.nomad", "d", "./x"])
-        .status(0)
-        .out("d/a.rf.hcl\njob.nomad\nx\n")
-        .err("");
-    assert_eq!(dir.read("x"), TIDY);
-    dir.write("-dash", UNTIDY);
-    dir.rf(&["fmt", "--", "-dash"]).status(0).out("-dash\n");
-}
-
-#[test]
-fn check_lists_unformatted_files_and_does_not_write() {
-    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY), ("b.rf.hcl", TIDY)]);
-    dir.rf(&["fmt", "--check"]).status(1).out("a.rf.hcl\n").err("");
-    dir.rf(&["fmt", "--check", "--quiet"]).status(1).out("").err("");
-    dir.rf(&["fmt", "--check", "b.rf.hcl"]).status(0).out("").err("");
-    assert_eq!(dir.read("a.rf.hcl"), UNTIDY);
-}
-
-#[test]
-fn diff_shows_changes_and_does_not_write() {
-    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY), ("b.rf.hcl", TIDY)]);
-    let shown = format!("--- a.rf.hcl\n+++ a.rf.hcl\n{DIFF}");
-    dir.rf(&["fmt", "--diff"]).status(1).out(&shown).err("");
-    dir.rf(&["fmt", "--diff", "--check"]).status(1).out(&format!("a.rf.hcl\n{shown}")).err("");
-    dir.rf(&["fmt", "--diff", "--check", "-q"]).status(1).out(&shown).err("");
-    dir.rf(&["fmt", "--diff", "b.rf.hcl"]).status(0).out("").err("");
-    assert_eq!(dir.read("a.rf.hcl"), UNTIDY);
-}
-
-#[test]
 fn diff_marks_a_missing_final_line_break() {
     let dir = TestDir::new(&[("a.hcl", "c \"a\"{}"), ("a.rf.hcl", "concept \"a\"{}")]);
     let missing = "\\ No newline at end of file\n";
@@ -99,13 +44,6 @@ fn carriage_return_does_not_end_a_diff_line() {
     let dir = TestDir::new(&[("a.hcl", "# a\rb\nc=1\n")]);
     let shown = "--- a.hcl\n+++ a.hcl\n@@ -1,2 +1,2 @@\n # a\rb\n-c=1\n+c = 1\n";
     dir.rf(&["fmt", "--diff", "a.hcl"]).status(1).out(shown).err("");
-}
-
-#[test]
-fn quiet_hides_file_names() {
-    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY)]);
-    dir.rf(&["fmt", "-q"]).status(0).out("").err("");
-    assert_eq!(dir.read("a.rf.hcl"), TIDY);
 }
 
 #[test]
@@ -155,16 +93,6 @@ fn invalid_files_are_reported_and_not_changed() {
     assert_eq!(dir.read("c.rf.json"), "{\"a\" 1}");
     dir.rf(&["fmt", "--check", "a.rf.hcl"]).status(1).out("").err_holds(&[" --> a.rf.hcl:1:8\n"]);
     dir.pipe(&["fmt", "-"], BROKEN).status(1).out("").err_holds(&[" --> stdin.tfvars:1:8\n"]);
-}
-
-#[test]
-fn line_endings_and_byte_order_marks_are_normalized() {
-    let mark = format!("\u{feff}{TIDY}");
-    let crlf = UNTIDY.replace('\n', "\r\n");
-    let dir = TestDir::new(&[("crlf.rf.hcl", &crlf), ("bom.rf.hcl", &mark)]);
-    dir.rf(&["fmt"]).status(0).out("bom.rf.hcl\ncrlf.rf.hcl\n").err("");
-    assert_eq!(dir.read("crlf.rf.hcl"), TIDY.replace('\n', "\r\n"));
-    assert_eq!(dir.read("bom.rf.hcl"), TIDY);
 }
 
 #[test]

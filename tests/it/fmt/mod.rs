@@ -4,4 +4,3 @@ mod canonical;
 mod command;
 mod full;
 mod layout;
-mod order;

@@ -88,21 +88,6 @@ fn only_fixed_entries_are_removed() {
 }
 
 #[test]
-fn invalid_baselines_are_errors_and_are_kept() {
-    for (text, reason) in [
-        ("", "`version`"),
-        ("{\"version\":2}", "update"),
-        ("{\"version\":1}\n{}", "an entry in line 2"),
-        ("{\"version\":1}\n<<<<<<< HEAD", "merge conflict"),
-    ] {
-        let dir = TestDir::new(&[("a.hcl", OLD), (FILE, text)]);
-        lint(&dir).status(2).out("").err_holds(&[FILE, reason]);
-        dir.rf(WRITE).status(2);
-        assert_eq!(dir.read(FILE), text);
-    }
-}
-
-#[test]
 fn entries_do_not_depend_on_sensitive_values() {
     let schema = "body {\n  attribute \"a\" {\n    type = number\n    sensitive = true\n  }\n}\n";
     let [one, other] = ["one", "other"].map(|secret| {

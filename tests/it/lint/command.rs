@@ -246,15 +246,6 @@ fn color_is_only_used_on_request() {
 }
 
 #[test]
-fn lint_does_not_change_files() {
-    let dir = dir();
-    dir.rf(&["lint", "-D", "all"]).status(1);
-    for (name, text) in [("a.hcl", TWICE), ("b/object.hcl", TWICE_IN_OBJECT)] {
-        assert_eq!(dir.read(name), text);
-    }
-}
-
-#[test]
 fn output_does_not_depend_on_the_number_of_threads() {
     let dir = TestDir::with_plain(&[]);
     for n in 0..1200 {

@@ -110,25 +110,6 @@ fn only_known_results_are_reported() {
 }
 
 #[test]
-fn values_come_from_scenarios_overrides_and_json() {
-    let named = "variable \"n\" {}\nresource \"aws_sqs_queue\" \"a\" {\n  name = var.n\n}\n";
-    let json = "{\"resource\": {\"aws_sqs_queue\":\n{\"a\": {\"name\": \"b\"}}}}";
-    let replaced = "resource \"aws_sqs_queue\" \"a\" {\n  name = \"b\"\n}\n";
-    for (files, expected) in [
-        (&[("main.tf", named), ("a.tfvars", "n = \"a\"\n")][..], &[][..]),
-        (&[("main.tf", named), ("a.tfvars", "n = \"a\"\n"), ("b.tfvars", "n = \"b\"\n")], &[2]),
-        (&[("main.tf", named), ("override.tf", replaced)], &[2]),
-        (&[("main.tf.json", json)], &[2]),
-    ] {
-        assert_eq!(
-            lines(&with_lint("resource", "self.name == \"a\"", files), "own"),
-            expected,
-            "{files:?}"
-        );
-    }
-}
-
-#[test]
 fn name_works_like_that_of_a_built_in_lint() {
     let dir = with_lint("resource", "self.tags != null", &[("main.tf", UNTAGGED)]);
     let has_own = |args: &[&str]| dir.rf(&[&["lint"], args].concat()).out.contains("[own]");
@@ -150,12 +131,6 @@ fn name_works_like_that_of_a_built_in_lint() {
     dir.rf(&["lint"]).status(1);
     dir.rf(&["lint", "--write-baseline"]).status(0);
     assert!(!has_own(&[]) && has_own(&["--no-baseline"]));
-}
-
-#[test]
-fn failing_condition_is_explained() {
-    let dir = with_lint("resource", "self.tags.owner != \"\"", &[("main.tf", UNTAGGED)]);
-    assert!(dir.rf(&["lint"]).out.contains("the condition fails: "));
 }
 
 #[test]

@@ -40,35 +40,6 @@ fn fixes_that_may_change_the_result_are_unsafe() {
 }
 
 #[test]
-fn fixes_that_keep_the_result_are_safe() {
-    for (before, after) in [
-        ("true ? var.a : null", "var.a"),
-        (r#"false ? 1 : "x${var.a}""#, r#""x${var.a}""#),
-        (r#"{ lookup(var.a, "b") = 1 }"#, r#"{ (var.a["b"]) = 1 }"#),
-        (r#"{ lookup(var.a, "b").c = 1 }"#, r#"{ (var.a["b"]).c = 1 }"#),
-        (r#"{ (lookup(var.a, "b")) = 1 }"#, r#"{ (var.a["b"]) = 1 }"#),
-        (r#"[try(1), lookup(var.a, "b")]"#, r#"[try(1), var.a["b"]]"#),
-    ] {
-        assert_eq!(fixed("main.tf", &local(before), &[]), local(after));
-    }
-}
-
-#[test]
-fn text_that_only_looks_like_an_expression_is_not_changed() {
-    for (name, text) in [
-        ("a.tfvars.json", r#"{"a": ["${b.0}", "${true ? 1 : 2}"]}"#),
-        ("a.pkrvars.json", r#"{"a": "${b.0}"}"#),
-        ("a.tf.json", r#"{"variable": [{"a": {"default": {"b": "${lookup(c.0, \"d\")}"}}}]}"#),
-        ("a.tf.json", r#"{"output": {"a": {"value": 1, "description": "${b.0}"}}}"#),
-        ("a.nomad", "job \"a\" {\n  region = \"x${lower(meta.disk.0)}\"\n  type = meta.a.0\n}\n"),
-    ] {
-        assert_eq!(fixed(name, text, &[]), text);
-    }
-    let text = r#"{"output": {"default": {"value": "${var.b.0}"}}}"#;
-    assert_eq!(fixed("a.tf.json", text, &[]), text.replace(".0", "[0]"));
-}
-
-#[test]
 fn deprecated_items_are_only_renamed_to_a_stated_replacement() {
     for (message, name) in [
         ("use allow", "allow"),

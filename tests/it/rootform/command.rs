@@ -140,71 +140,6 @@ fn configuration_disables_order_and_literals() {
     }
 }
 
-#[test]
-fn blank_lines_are_only_set_where_an_item_moves_unless_they_are_asked_for() {
-    let tight = "rule \"a\" {\n\n  match {\n    type = \"a\"\n  }\n  as = concept.a\n}\n";
-    let unsorted = "rule \"a\" {\n  as = concept.a\n  match {\n    type = \"a\"\n  }\n}\n";
-    let spaced = "rule \"a\" {\n  match {\n    type = \"a\"\n  }\n\n  as = concept.a\n}\n";
-
-    for (settings, expected) in [
-        ("", format!("{tight}{spaced}")),
-        ("blank-lines = true", format!("{spaced}\n{spaced}")),
-        ("style = \"full\"", format!("{spaced}\n{spaced}")),
-        (
-            "style = \"full\"\nblank-lines = false",
-            format!("{tight}{}", tight.replace("\n\n", "\n")),
-        ),
-    ] {
-        let config = format!("[fmt]\n{settings}\n");
-        let dir =
-            TestDir::new(&[("rf-lint.toml", &config), ("a.rf.hcl", &format!("{tight}{unsorted}"))]);
-        dir.rf(&["fmt"]).status(0);
-        assert_eq!(dir.read("a.rf.hcl"), expected, "{settings}");
-        dir.rf(&["fmt", "--check"]).status(0);
-    }
-}
-
-#[test]
-fn skipped_item_is_kept_unchanged() {
-    let skipped = format!("# rf-fmt: skip by hand\n{UNTIDY}");
-    let dir = TestDir::new(&[("a.rf.hcl", &skipped)]);
-    dir.rf(&["fmt"]).status(0).out("").err("");
-    let around = format!("concept a{{}}\n{skipped}concept b{{}}\n");
-    dir.write("a.rf.hcl", around);
-    dir.rf(&["fmt"]).status(0).out("a.rf.hcl\n").err("");
-    let expected = format!("concept \"a\" {{}}\n{skipped}concept \"b\" {{}}\n");
-    assert_eq!(dir.read("a.rf.hcl"), expected);
-    // The other items of the block are still sorted.
-    let inside = "  # rf-fmt: skip\n  match   {type=true ? \"a\" : \"b\"}\n";
-    dir.write("a.rf.hcl", format!("rule a {{\n  as = \"${{concept.a}}\"\n{inside}}}\n"));
-    dir.rf(&["fmt"]).status(0).out("a.rf.hcl\n").err("");
-    let got = dir.read("a.rf.hcl");
-    assert!(got.contains(inside), "{got}");
-    assert!(got.contains("rule \"a\" {\n") && got.contains("  as = concept.a\n"), "{got}");
-}
-
-#[test]
-fn fmt_formats_json_and_keeps_its_content() {
-    let text = r#"{"rule":{"a":{"match":{"where":"${source.n == 1.0}","type":"a"},"as":"${"${concept.a}"}"}}}"#;
-    let text = text.replace(r#""${"${concept.a}"}""#, r#""${\"${concept.a}\"}""#);
-    let dir = TestDir::new(&[("a.rf.json", &text)]);
-    dir.rf(&["fmt"]).status(0).out("a.rf.json\n").err("");
-    let expected = r#"{
-  "rule": {
-    "a": {
-      "match": {
-        "where": "${source.n == 1.0}",
-        "type": "a"
-      },
-      "as": "${\"${concept.a}\"}"
-    }
-  }
-}
-"#;
-    assert_eq!(dir.read("a.rf.json"), expected);
-    dir.rf(&["fmt"]).status(0).out("").err("");
-}
-
 /// Source with mistakes in most lines. Below each such line, marks show the columns of the
 /// diagnostics.
 const FAULTS: &str = r#"
@@ -325,13 +260,6 @@ fn syntax_error_does_not_hide_other_errors() {
             "8:3-9 unknown-attribute UNKNOWN_ATTRIBUTE",
         ]
     );
-}
-
-#[test]
-fn rootform_rules_do_not_apply_to_other_hcl_files() {
-    let (text, _) = marked(FAULTS);
-    let dir = TestDir::new(&[("a.hcl", &text), ("a.hcl.json", "{\"rule\": {\"Subnet\": {}}}")]);
-    dir.rf(&["lint", "a.hcl", "a.hcl.json"]).status(0).out("").err("");
 }
 
 /// Runs `rf` in the root directory of the project.

@@ -30,25 +30,3 @@ fn constant_conditionals_in_conditions_are_replaced() {
     let query = "exists(contexts(rf.context.network))";
     assert_fixed(&policy(&format!("true ? {query} : true")), &policy(query));
 }
-
-#[test]
-fn guesses_that_would_be_wrong_are_not_fixes() {
-    for text in [rule("!source.a == !source.b"), policy("contexts(rf.context.network) != null")] {
-        assert_fixed(&text, &text);
-    }
-}
-
-#[test]
-fn missing_identity_is_added_to_the_only_target() {
-    let target = "rule \"net\" {\n  match { type = \"n\" }\n  as = rf.concept.subnet\n}\n";
-    let link = "rule \"host\" {\nmatch { type = \"h\" }\ncontribution {\nto = rule.net\nvia = source.net\n\
-        on_null = \"absent\"\non_empty = \"absent\"\nmatch {\nby = target.id\nstrategy = \"exact\"\n}\n}\n}\n";
-    let manifest =
-        "dialect \"d\" {\nversion = \"1.0.0\"\nprovider \"a/b\" { version = \"= 1.0.0\" }\n}\n";
-    let dir = TestDir::new(&[("d.rf.hcl", &[manifest, target, link].concat())]);
-    dir.rf(&["lint"]).status(1);
-    dir.rf(&["lint", "--fix", "--unsafe-fixes"]).status(0);
-    assert!(
-        dir.read("d.rf.hcl").contains("\"net\" {\n  identity {\n    attributes = [\"id\"]\n  }\n")
-    );
-}

@@ -56,23 +56,6 @@ rule "worker" {
 "#;
 
 #[test]
-fn mermaid_diagrams_mark_what_is_unreachable() {
-    let dir = TestDir::new(&[("dialect.rf.hcl", DIALECT)]);
-    let run = dir.rf(&["graph", "--format", "mermaid"]).status(0).err("");
-    let expected = r#"flowchart LR
-  concept_queue["<b>queue</b><br>queue"]
-  concept_topic["<b>topic</b><br><i>no rule</i>"]:::unreachable
-  builtin_subnet["<b>rf.subnet</b>"]:::builtin
-  rule_worker["<b>rule.worker</b><br>acme_worker"]:::rule
-  rule_worker -->|"reads"| concept_queue
-  rule_worker ==> concept_topic
-  rule_worker -.->|"network"| builtin_subnet
-  linkStyle 0,1 stroke:#c0392b,color:#c0392b
-"#;
-    assert!(run.out.starts_with(expected), "{}", run.out);
-}
-
-#[test]
 fn a_rule_is_drawn_with_its_neighbours() {
     let dir = TestDir::new(&[("acme/dialect.rf.hcl", DIALECT)]);
     let run = dir.rf(&["graph", "--rule", "queue", "acme"]).status(0).err("");
@@ -95,12 +78,4 @@ fn one_dialect_is_drawn() {
     dir.write("a/dialect.rf.hcl", format!("{DIALECT}rule \"open\" {{\n"));
     let warning = "warning: the dialect has errors, so parts of it may be missing; run `rf lint`\n";
     assert!(dir.rf(&["graph", "a"]).status(0).err(warning).out.contains("rule_worker"));
-}
-
-#[test]
-fn mermaid_labels_are_escaped() {
-    let dialect = DIALECT.replace("acme_worker", "a&lt;<b#");
-    let dir = TestDir::new(&[("dialect.rf.hcl", &dialect)]);
-    let run = dir.rf(&["graph", "--format", "mermaid"]).status(0);
-    assert!(run.out.contains("a#amp;lt;#lt;b#35;"), "{}", run.out);
 }

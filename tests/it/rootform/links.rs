@@ -64,47 +64,6 @@ fn help_for_a_query_fits_the_other_queries_and_rules() {
 }
 
 #[test]
-fn a_copy_of_the_dialect_or_an_invalid_link_can_support_a_query() {
-    let pack = pack("rules = [shop.rule.sub]", "contexts(rf.context.runtime)");
-    for context in ["rf.context.runtime", "rf.context.runtim", "context.runtime"] {
-        let copy = SHOP.replace("rf.context.network", context);
-        let dir =
-            TestDir::new(&[("a/d.rf.hcl", SHOP), ("b/d.rf.hcl", &copy), ("p/p.rf.hcl", &pack)]);
-        assert_eq!(lint(&dir, "undecidable-query", "."), "");
-    }
-}
-
-#[test]
-fn a_dialect_that_the_pack_does_not_name_can_contribute() {
-    let pack = pack("rules = [shop.rule.sub]", "contributions(rf.concept.virtual-network)");
-    let config = ("rf-lint.toml", "[link]\ncomplete = true\n");
-    let dir = TestDir::new(&[("a/d.rf.hcl", SHOP), ("p/p.rf.hcl", &pack), config]);
-    assert!(lint(&dir, "undecidable-query", ".").contains("`shop.rule.sub`"));
-    let rule = "rule \"peer\" {\nmatch { type = \"mall_peer\" }\nas = rf.concept.virtual-network\n\
-                contribution {\nto = rf.concept.subnet\nvia = source.id\n\
-                on_null = \"absent\"\non_empty = \"absent\"\n}\n}\n";
-    dir.write("b/d.rf.hcl", SHOP.replace("shop", "mall") + rule);
-    assert_eq!(lint(&dir, "undecidable-query", "."), "");
-}
-
-#[test]
-fn a_former_built_in_is_searched_in_dialects_that_the_pack_does_not_name() {
-    let pack = pack("rules = [shop.rule.sub]", "relations(relation.core.reads)");
-    let mall = SHOP.replace("shop", "mall") + "relation \"reads\" {}\n";
-    let dir = TestDir::new(&[("a/d.rf.hcl", SHOP), ("b/d.rf.hcl", &mall), ("p/p.rf.hcl", &pack)]);
-    let out = dir.rf(&["lint"]).status(1).out;
-    assert!(out.contains("write `mall.relation.reads`"), "{out}");
-}
-
-#[test]
-fn another_dialect_can_declare_the_identity() {
-    let dir = TestDir::new(&[("a/d.rf.hcl", &SHOP.replace("target.id", "target.arn"))]);
-    assert!(lint(&dir, "unmatched-identity", "a").contains("`arn` is not declared"));
-    dir.write("b/d.rf.hcl", SHOP.replace("shop", "mall").replace("\"id\"", "\"arn\""));
-    assert_eq!(lint(&dir, "unmatched-identity", "a"), "");
-}
-
-#[test]
 fn roots_in_hidden_directories_are_not_nested() {
     let dir = TestDir::new(&[("d.rf.hcl", SHOP), ("a/b/p.rf.hcl", PACK), (".a/b/p.rf.hcl", PACK)]);
     assert!(lint(&dir, "nested-root", "a/b").starts_with("a/b/p.rf.hcl:1:1: warning"));

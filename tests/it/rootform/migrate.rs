@@ -243,16 +243,6 @@ E
 }
 
 #[test]
-fn packs_in_json_are_migrated() {
-    let old = r#"{"policy_pack": {"p": {"version": "1.0.0", "requires": {"core": "0.1.0"}, "policy": {
-      "a": {"target": "${concept.core.subnet}", "assert": true, "message": "m"}}}}}"#;
-    let dir = TestDir::new(&[("p.rf.json", old)]);
-    dir.rf(&["migrate", "."]).status(0);
-    let new: serde_json::Value = serde_json::from_str(&dir.read("p.rf.json")).unwrap();
-    assert_eq!(new["policy"]["a"]["target"]["concept"], "${rf.concept.subnet}");
-}
-
-#[test]
 fn contexts_that_are_no_longer_built_in_are_defined_once() {
     let native = RULES.replace("relation \"reads\" {", "context {\nas = context.core.ownership");
     let json = r#"{"rule": {"j": {"match": {"type": "acme_j"}, "context": {"as": "${context.core.ownership}",

@@ -38,18 +38,6 @@ fn found(dir: &TestDir, args: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn valid_source_roots_have_no_diagnostics() {
-    assert_eq!(found(&dir(), &[]), [""; 0]);
-}
-
-#[test]
-fn undefined_name_is_reported() {
-    let dir = dir();
-    dir.write("acme/vocabulary.rf.hcl", VOCABULARY.replace("subnet\"", "subset\""));
-    assert_eq!(found(&dir, &[]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
-}
-
-#[test]
 fn checking_one_file_reads_the_whole_source_root() {
     let dir = dir();
     assert_eq!(found(&dir, &["acme/net/rules.rf.hcl"]), [""; 0]);
@@ -73,68 +61,11 @@ fn unsaved_text_is_checked_with_its_source_root() {
 }
 
 #[test]
-fn duplicate_definition_refers_to_both_files() {
-    let dir = dir();
-    dir.write("acme/zone.rf.hcl", VOCABULARY);
-    let run = dir.rf(&["lint", "-A", "suspicious"]).status(1);
-    assert!(run.out.contains("error[duplicate-definition]"), "{}", run.out);
-    assert!(run.out.contains("acme/vocabulary.rf.hcl:1:"), "{}", run.out);
-    assert!(run.out.contains("acme/zone.rf.hcl:1:"), "{}", run.out);
-}
-
-#[test]
-fn policies_are_checked_against_the_dialects_of_the_repository() {
-    let dir = dir();
-    dir.write("base/policies.rf.hcl", policy("acme.rule.nett"));
-    let wrong = ["base/policies.rf.hcl:3:14: error[unlinked-reference]"];
-    assert_eq!(found(&dir, &[]), wrong);
-    assert_eq!(found(&dir, &["base"]), wrong);
-    // References to dialects that are not available are not checked.
-    dir.write(".gitignore", "acme/\n");
-    assert_eq!(found(&dir, &["base"]), [""; 0]);
-    dir.write("rf-lint.toml", "[link]\ndialects = [\"acme\"]\n");
-    assert_eq!(found(&dir, &["base"]), wrong);
-    dir.write("base/policies.rf.hcl", policy("other.rule.net"));
-    assert_eq!(found(&dir, &["base"]), [""; 0]);
-    dir.write("rf-lint.toml", "[link]\ndialects = [\"acme\"]\ncomplete = true\n");
-    assert_eq!(found(&dir, &["base"]), wrong);
-}
-
-#[test]
 fn missing_manifest_of_a_named_directory_is_reported_once() {
     let dir = TestDir::new(&[("a/one.rf.hcl", VOCABULARY), ("a/two.rf.hcl", RULES)]);
     assert_eq!(found(&dir, &["a"]), ["a/one.rf.hcl:1:1: error[missing-manifest]"]);
     assert_eq!(found(&dir, &[]), [""; 0]);
     assert_eq!(found(&dir, &["a/one.rf.hcl"]), [""; 0]);
-}
-
-#[test]
-fn definition_after_a_syntax_error_is_not_unknown() {
-    let dir = dir();
-    dir.write("acme/vocabulary.rf.hcl", VOCABULARY.replace('=', ""));
-    assert_eq!(found(&dir, &[]), ["acme/vocabulary.rf.hcl:2:27: error[syntax-error]"]);
-}
-
-#[test]
-fn errors_caused_by_a_rename_are_reported() {
-    let dir = dir();
-    dir.write("acme/net/rules.rf.hcl", RULES.replace("concept.subnet", "concept.subnt"));
-    dir.rf(&["lint", "--fix", "-A", "suspicious"]).status(1);
-    dir.rf(&["lint", "--fix", "--unsafe-fixes", "-A", "suspicious"]).status(0).err("1 fixed\n");
-    assert_eq!(dir.read("acme/net/rules.rf.hcl"), RULES);
-}
-
-#[test]
-fn fix_that_breaks_another_file_is_undone() {
-    let dir = dir();
-    // The fix must not rename the label without its references.
-    dir.write("acme/vocabulary.rf.hcl", VOCABULARY.replace("subnet\"", "Subnet\""));
-    dir.write("acme/more.rf.hcl", "concept \"subnet\" {\n  description = \"Another.\"\n}\n");
-    let before = dir.read("acme/vocabulary.rf.hcl");
-    let run = dir.rf(&["lint", "--fix", "--unsafe-fixes", "-A", "suspicious"]).status(1);
-    assert!(run.err.contains("`invalid-label`"), "{}", run.err);
-    assert!(run.err.contains("were reverted"), "{}", run.err);
-    assert_eq!(dir.read("acme/vocabulary.rf.hcl"), before);
 }
 
 #[test]
@@ -192,26 +123,6 @@ fn source_root_can_have_many_files() {
 }
 
 #[test]
-fn source_root_contains_files_outside_the_run() {
-    let dir = dir();
-    dir.write("rf-lint.toml", "[files]\nexclude = [\"**/vocabulary.rf.hcl\"]\n");
-    assert_eq!(found(&dir, &[]), [""; 0]);
-    let named = ["acme/net/rules.rf.hcl", "acme/vocabulary.rf.hcl"];
-    assert_eq!(found(&dir, &[&["--force-exclude"][..], &named].concat()), [""; 0]);
-    // Excluded files are parsed, but not reported.
-    dir.write(
-        "acme/vocabulary.rf.hcl",
-        VOCABULARY.replace("subnet\"", "subset\"").replace("description", "descriptio"),
-    );
-    assert_eq!(found(&dir, &[]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
-    dir.write("acme/vocabulary.rf.hcl", VOCABULARY);
-    dir.write("rf-lint.toml", "[files]\nexclude = [\"acme/dialect.rf.hcl\"]\n");
-    assert_eq!(found(&dir, &[]), [""; 0]);
-    dir.write("acme/net/rules.rf.hcl", RULES.replace("concept.subnet", "concept.subnets"));
-    assert_eq!(found(&dir, &[]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
-}
-
-#[test]
 fn ignored_files_are_read_for_their_source_root() {
     let dir = dir();
     let faulty = VOCABULARY.replace("description", "descriptio");
@@ -237,15 +148,6 @@ fn ignored_files_are_read_for_their_source_root() {
         assert_eq!(found(&dir, &[]), unknown, "{ignore}");
         std::fs::remove_file(dir.path(ignore)).unwrap();
     }
-}
-
-#[test]
-fn ignored_manifest_defines_a_source_root() {
-    let dir = dir();
-    dir.write(".gitignore", "dialect.rf.hcl\n");
-    assert_eq!(found(&dir, &["acme"]), [""; 0]);
-    dir.write("acme/net/rules.rf.hcl", RULES.replace("concept.subnet", "concept.subnets"));
-    assert_eq!(found(&dir, &["acme"]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
 }
 
 #[test]
@@ -283,18 +185,6 @@ fn a_directory_that_rootform_does_not_read_is_an_error() {
 }
 
 #[test]
-fn a_policy_is_wrong_only_if_it_is_for_every_dialect_of_that_name() {
-    let dir = dir();
-    dir.write("copy/dialect.rf.hcl", DIALECT);
-    assert_eq!(found(&dir, &[]), [""; 0]);
-    dir.write("base/policies.rf.hcl", policy("acme.rule.nett"));
-    let run = dir.rf(&["lint", "-A", "suspicious"]).status(1);
-    for text in ["unknown rule `nett` in dialect `acme`", "acme/dialect.rf.hcl:1", "copy/dialect"] {
-        assert!(run.out.contains(text), "{}", run.out);
-    }
-}
-
-#[test]
 fn the_presentation_of_a_dialect_is_checked_with_it() {
     let dir = dir();
     let text = "{\"format_version\": \"1\", \"rules\": {\"nett\": \"network/subnet\"}}";
@@ -308,38 +198,4 @@ fn the_presentation_of_a_dialect_is_checked_with_it() {
     dir.rf(&["fmt", "--check"]).status(0);
     dir.rf(&["lint", "-A", "suspicious", "--fix", "--unsafe-fixes"]).status(0);
     assert_eq!(dir.read("acme/presentation.json"), text.replace("nett", "net"));
-}
-
-/// A dialect with one concept and a rule that assigns `concept`.
-fn dialect(concept: &str) -> String {
-    format!(
-        "dialect \"acme\" {{\n  version = \"1.0.0\"\n\n  provider \"acme/acme\" {{\n    \
-         version = \">= 1.0.0\"\n  }}\n}}\n\nconcept \"queue\" {{}}\n\nrule \"a\" {{\n  match {{\n    \
-         type = \"acme_a\"\n  }}\n\n  as = concept.{concept}\n}}\n"
-    )
-}
-
-#[test]
-fn rule_with_an_unknown_concept_is_not_redundant() {
-    for (concept, lint) in [("queue", "redundant-rule"), ("queu", "unknown-symbol")] {
-        let dir = TestDir::new(&[("a.rf.hcl", &*dialect(concept))]);
-        let out = dir.rf(&["lint", "--format", "concise"]).out;
-        assert!(out.lines().count() == 1 && out.contains(lint), "{out}");
-    }
-}
-
-#[test]
-fn fix_does_not_repeat_a_name_in_a_presentation() {
-    let presentation =
-        |keys: &str| format!("{{\"format_version\": \"1\", \"concepts\": {{{keys}}}}}\n");
-    for (keys, fixed) in [
-        ("\"queues\": \"a/b\"", "\"queue\": \"a/b\""),
-        ("\"queues\": \"a/b\", \"queue\": \"a/c\"", "\"queues\": \"a/b\", \"queue\": \"a/c\""),
-    ] {
-        let text = presentation(keys);
-        let dir = TestDir::new(&[("a.rf.hcl", &*dialect("queue")), ("presentation.json", &*text)]);
-        dir.rf(&["lint", "--fix", "--unsafe-fixes"]);
-        let spaceless = |text: &str| text.replace([' ', '\n'], "");
-        assert_eq!(spaceless(&dir.read("presentation.json")), spaceless(&presentation(fixed)));
-    }
 }

@@ -101,32 +101,6 @@ fn the_dialects_in_rootform_are_known_by_name() {
 }
 
 #[test]
-fn an_unqualified_reference_gets_the_only_dialect_that_defines_it() {
-    let cider =
-        dialect("cider", ("acme/press", ">= 1.0.0"), "true").replace("\"idle\"", "\"pressed\"");
-    for (target, fixed) in [
-        ("concept = concept.idle", "concept = orchard.concept.idle"),
-        ("rules = [rule.row]", "rules = [rule.row]"),
-        ("rules = [rule.tree]", "rules = [rule.tree]"),
-        (
-            "concept = concept.idle\ndialects = [\"aws\"]",
-            "concept = concept.idle\ndialects = [\"aws\"]",
-        ),
-    ] {
-        let dir = TestDir::new(&[
-            ("a/d.rf.hcl", &orchard()),
-            ("b/d.rf.hcl", &cider),
-            ("p/p.rf.hcl", &pack(target)),
-        ]);
-        let found = dir.rf(&["lint", "--format", "concise", "p"]).status(1).out;
-        assert_eq!(found.matches("unqualified-reference").count(), 1, "{found}");
-
-        dir.rf(&["lint", "--fix", "--unsafe-fixes", "p"]);
-        assert_eq!(dir.read("p/p.rf.hcl"), pack(fixed));
-    }
-}
-
-#[test]
 fn a_rule_that_is_used_is_not_redundant() {
     let tree = "concept \"tree\" {}\nrule \"tree\" {\nmatch { type = \"farm_tree\" }\nas = concept.tree\n}\n";
     let rule = |body: &str| format!("rule \"a\" {{\nmatch {{ type = \"farm_a\" }}\n{body}\n}}\n");

@@ -52,30 +52,6 @@ fn alike(rules: &str, spelled: &str, lint: &str) {
 }
 
 #[test]
-fn values_are_converted_as_in_hcl() {
-    let number = "type = number";
-    for fits in ["1", "\"8080\"", "\"-2.5e3\"", "null"] {
-        alike(number, fits, "");
-    }
-    for misses in ["true", "\"x\"", "\"\"", "\" 1\"", "\"0x10\"", "[]"] {
-        alike(number, misses, "wrong-type");
-    }
-    value(number, "{}", "{}", "wrong-type");
-    value(number, "<<E\n12\nE", "\"12\\n\"", "wrong-type");
-    value(number, "true ? 1 : 2", "\"${true ? 1 : 2}\"", "");
-    for fits in ["1", "true", "\"x\"", "1.50"] {
-        alike("type = string", fits, "");
-    }
-    alike("type = string", "[]", "wrong-type");
-    for fits in ["true", "\"true\"", "\"1\"", "\"0\""] {
-        alike("type = bool", fits, "");
-    }
-    for misses in ["1", "0", "\"yes\"", "\"True\""] {
-        alike("type = bool", misses, "wrong-type");
-    }
-}
-
-#[test]
 fn elements_of_collections_are_checked() {
     alike("type = list(number)", "[\"1\", 2]", "");
     misfit("type = list(number)", ("[\"x\"]", "[\"x\"]"), "\"x\"");
@@ -111,16 +87,6 @@ fn values_that_are_not_constant_are_skipped() {
 }
 
 #[test]
-fn known_parts_of_values_are_checked() {
-    value("type = list(number)", "{ a = y.z }", r#"{"a": "${y.z}"}"#, "wrong-type");
-    value("type = list(number)", r#""a${x}""#, r#""a${x}""#, "wrong-type");
-    value("type = number\nmin = 9", r#""1${x}""#, r#""1${x}""#, "");
-    let body = "attribute \"a\" {\ntype = object({ port = number, name = string })\n}";
-    assert_eq!(found(body, "a.hcl", "a = { port = \"x\", name = var.n }\n"), ["1:14 wrong-type"]);
-    assert_eq!(found(body, "a.hcl", "a = { port = \"1\", name = var.n }\n"), [""; 0]);
-}
-
-#[test]
 fn values_are_checked_against_enum_pattern_and_limits() {
     alike("type = string\nenum = [\"a\", 1]", "1", "");
     alike("type = string\nenum = [\"a\", 1]", "\"b\"", "value-not-permitted");
@@ -144,61 +110,6 @@ fn values_are_checked_against_enum_pattern_and_limits() {
     alike(even, "\"4\"", "");
     alike(even, "3", "failed-validation");
     alike(even, "null", "");
-}
-
-#[test]
-fn rules_between_attributes_are_checked() {
-    let body = "attribute \"a\" {\nconflicts_with = [\"b\"]\n}\nattribute \"b\" {\nconflicts_with \
-                = [\"a\"]\nrequired_with = [\"c\"]\n}\nattribute \"c\" {}";
-    for (native, json, expected) in [
-        ("a = 1\n", "{\"a\": 1}", &[][..]),
-        ("b = 1\nc = 2\n", "{\"b\": 1,\n\"c\": 2}", &[]),
-        (
-            "c = 1\nb = 2\na = 3\n",
-            "{\"c\": 1,\n\"b\": 2,\n\"a\": 3}",
-            &["3 conflicting-attributes"],
-        ),
-        ("b = 1\n", "{\"b\": 1}", &["1 missing-companion"]),
-    ] {
-        let lines = |found: Vec<String>| -> Vec<String> {
-            let line = |found: String| {
-                let (line, rest) = found.split_once(':').expect("a line");
-                format!("{line} {}", rest.split_once(' ').expect("a lint").1)
-            };
-            found.into_iter().map(line).collect()
-        };
-        assert_eq!(lines(found(body, "a.hcl", native)), expected, "{native}");
-        assert_eq!(lines(found(body, "a.hcl.json", &format!("{json}\n"))), expected, "{json}");
-    }
-    let group = |word: &str| {
-        format!(
-            "attribute \"a\" {{\n{word} = [\"b\"]\n}}\nattribute \"b\" {{\n{word} = [\"a\"]\n}}\n\
-             attribute \"c\" {{}}"
-        )
-    };
-    for word in ["exactly_one_of", "at_least_one_of"] {
-        let body = group(word);
-        assert_eq!(found(&body, "a.hcl", "c = 1\n"), ["1:1 attribute-group"], "{word}");
-        assert_eq!(found(&body, "a.hcl", "b = 1\n"), [""; 0], "{word}");
-        let both: &[&str] = if word == "exactly_one_of" { &["2:1 attribute-group"] } else { &[] };
-        assert_eq!(found(&body, "a.hcl", "a = 1\nb = 1\n"), both, "{word}");
-    }
-}
-
-#[test]
-fn exactly_one_variant_must_match() {
-    let body = "attribute \"c\" {\ntype = number\n}\none_of {\nvariant \"a\" {\nbody {\nattribute \
-                \"x\" {\nrequired = true\n}\n}\n}\nvariant \"b\" {\nbody {\nattribute \"y\" \
-                {\nrequired = true\n}\nattribute \"c\" {\ntype = bool\n}\n}\n}\n}";
-    assert_eq!(found(body, "a.hcl", "x = 1\nc = 1\n"), [""; 0]);
-    assert_eq!(found(body, "a.hcl", "y = 1\nc = true\n"), [""; 0]);
-    let none = ["1:1 no-matching-variant", "2:5 wrong-type"];
-    assert_eq!(found(body, "a.hcl", "y = 1\nc = 1\n"), none);
-    let json = "{\"y\": 1,\n\"c\": 1}\n";
-    assert_eq!(found(body, "a.hcl.json", json), ["1:1 no-matching-variant", "2:6 wrong-type"]);
-    let loose = "one_of {\nvariant \"a\" {\nbody {\nattribute \"x\" {}\n}\n}\nvariant \"b\" {}\n}";
-    assert_eq!(found(loose, "a.hcl", "\n"), ["1:1 no-matching-variant"]);
-    assert_eq!(found(loose, "a.hcl", "x = 1\n"), [""; 0]);
 }
 
 /// Returns the positions and levels of the `invalid-schema` diagnostics in a schema document.
@@ -270,37 +181,4 @@ fn contradictory_block_rules_are_reported() {
         );
         assert_eq!(faults("s.schema.hcl", &text), places, "{inside}");
     }
-}
-
-#[test]
-fn draft_is_read_from_a_path_segment() {
-    for (named, level) in [
-        ("https://x.example/draft/2026-09/schema", "error"),
-        ("draft/2026-09/schema", "error"),
-        ("https://x.example/draft/2025-10/schema", "warning"),
-        ("https://x.example/mydraft/2026-09/schema", "warning"),
-        ("https://x.example/draft/2026-09-rc1/schema", "warning"),
-        ("other", "warning"),
-    ] {
-        let text = format!(
-            "__schema = \"{named}\"\nbody {{\nattribute \"a\" {{}}\nattribute \"a\" {{}}\n}}\n"
-        );
-        assert_eq!(faults("s.schema.hcl", &text), [format!("4:1 {level}")], "{named}");
-        let text = format!(
-            "{{\"__schema\": \"{named}\",\n\"body\": {{\"attribute\": [{{\"a\": {{}}}},\n{{\"a\": \
-             {{}}}}]}}}}\n"
-        );
-        assert_eq!(faults("s.schema.hcl.json", &text), [format!("3:2 {level}")], "{named}");
-    }
-}
-
-#[test]
-fn validations_can_call_functions() {
-    let rules = |condition: &str| {
-        format!("validation {{\ncondition = {condition}\nerror_message = \"x\"\n}}")
-    };
-    alike(&rules("length(self) > 1"), "[1, 2]", "");
-    alike(&rules("length(self) > 1"), "[1]", "failed-validation");
-    alike(&rules("can(regex(\"^a\", self))"), "\"b\"", "failed-validation");
-    alike(&rules("tonumber(self) > 1"), "\"b\"", "failed-validation");
 }

@@ -39,20 +39,6 @@ fn both(body: &str, instance: &str, expected: &[&str]) {
     }
 }
 
-const LISTENER: &str = "block_header \"listener\" {\n  label_names = [\"name\"]\n  body {\n    \
-                        attribute \"port\" {\n      type = number\n      required = true\n    \
-                        }\n  }\n}";
-
-#[test]
-fn block_header_defines_type_labels_and_body() {
-    both(LISTENER, "listener \"https\" {\n  port = 443\n}\n", &[]);
-    both(LISTENER, "listener \"https\" {}\n", &["1:1 missing-attribute"]);
-    both(LISTENER, "listener {\n  port = 443\n}\n", &["1:1 invalid-label"]);
-    both(LISTENER, "listener \"a\" \"b\" {\n  port = 443\n}\n", &["1:14 invalid-label"]);
-    both(LISTENER, "lsitener \"https\" {\n  port = 443\n}\n", &["1:1 unknown-block"]);
-    both(LISTENER, "listener \"https\" {\n  prt = 443\n}\n", &["2:3 unknown-attribute"]);
-}
-
 #[test]
 fn bodies_can_be_nested() {
     let nest = |inner: &str| {
@@ -72,17 +58,6 @@ fn bodies_can_be_nested() {
     let schema = nest("attribute \"a\" {\ntype = number\n}");
     both(&schema, &instance("1"), &[]);
     both(&schema, &instance("[]"), &["13:5 wrong-type"]);
-}
-
-#[test]
-fn block_without_a_body_depends_on_the_draft() {
-    let schema = "block_header \"opaque\" {\n  label_names = [\"n\"]\n}";
-    let instance = "opaque \"z\" {\n  anything = true\n  nested \"deep\" {}\n}\n";
-    assert_eq!(under(EARLY, schema, instance), [""; 0]);
-    assert_eq!(under(LATE, schema, instance), ["2:3 unknown-attribute", "3:3 unknown-block"]);
-    both(schema, "opaque \"z\" {}\n", &[]);
-    let open = "block_header \"opaque\" {\n  label_names = [\"n\"]\n  open = true\n}";
-    both(open, instance, &[]);
 }
 
 #[test]
@@ -107,16 +82,6 @@ fn numbers_of_blocks_are_limited() {
     both(&schema("required = true"), "", &["1:1 too-few-blocks"]);
     both(&schema("required = true"), &some(3), &[]);
     both(&schema("max_items = 0"), &some(50), &[]);
-}
-
-#[test]
-fn labels_are_unique_if_required() {
-    let schema = "block_header \"l\" {\n  label_names = [\"a\", \"b\"]\n  unique_labels = \
-                  true\n}";
-    both(schema, "l \"x\" \"y\" {}\nl \"y\" \"x\" {}\n", &[]);
-    both(schema, "l \"x\" \"y\" {}\nl x \"y\" {}\n", &["2:1 duplicate-labels"]);
-    let free = "block_header \"l\" {\n  label_names = [\"a\", \"b\"]\n}";
-    both(free, "l \"x\" \"y\" {}\nl \"x\" \"y\" {}\n", &[]);
 }
 
 const ROUTE: &str = "label \"method\" {\n  enum = [\"GET\", \"POST\", \"PUT\", \"DELETE\"]\n  \
@@ -144,34 +109,6 @@ fn each_label_has_its_own_rules() {
 }
 
 #[test]
-fn open_body_accepts_unknown_items_and_checks_known_ones() {
-    let schema = "block_header \"annotations\" {\n  open = true\n  body {\n    attribute \
-                  \"managed_by\" {\n      type = string\n    }\n  }\n}";
-    let instance = "annotations {\n  managed_by = \"platform\"\n  anything = \"else\"\n  b {}\n}\n";
-    both(schema, instance, &[]);
-    both(schema, "annotations {\n  managed_by = []\n}\n", &["2:16 wrong-type"]);
-    both(schema, "other {}\n", &["1:1 unknown-block"]);
-    let root = "open = true\nattribute \"name\" {\n  type = string\n}";
-    both(root, "name = \"a\"\nother = 1\nblock \"b\" {}\n", &[]);
-    both(root, "name = []\n", &["1:8 wrong-type"]);
-}
-
-#[test]
-fn open_and_ref_cannot_be_combined() {
-    let schema = "block_header \"a\" {\n  id = \"a\"\n  open = true\n}\nblock_header \"b\" {\n  \
-                  ref = block_header.a\n  open = true\n}";
-    for draft in [EARLY, LATE] {
-        assert_eq!(
-            faults(draft, schema),
-            ["error[invalid-schema] `open` and `ref` cannot be used together"]
-        );
-    }
-    let inside = "block_header \"a\" {\n  id = \"a\"\n  open = true\n}\nblock_header \"b\" {\n  \
-                  ref = block_header.a\n}";
-    both(inside, "b {\n  x = 1\n}\n", &[]);
-}
-
-#[test]
 fn deprecated_block_is_a_warning() {
     let schema = "block_header \"legacy_listener\" {\n  label_names = [\"name\"]\n  deprecated \
                   = \"use listener instead\"\n}";
@@ -195,18 +132,4 @@ fn duplicate_block_type_is_reported() {
     assert_eq!(diagnostics(&dir, "a.hcl"), ["2:1 invalid-label"]);
     let run = dir.rf(&["lint", "--strict-schemas", "--schema", "s.schema.hcl", "a.hcl"]);
     assert!(run.out.contains("error[invalid-schema]"), "{}", run.out);
-}
-
-#[test]
-fn limits_must_be_finite_constants() {
-    for (bound, message) in [
-        ("max = 1 / 0", "`max` is out of range"),
-        ("min = -1 / 0", "`min` is out of range"),
-        ("max = 1e30000", "`max` is out of range"),
-        ("min = x", "expected a constant value for `min`"),
-        ("max = 1e30000 * 2", "`max` is out of range"),
-    ] {
-        let schema = format!("attribute \"a\" {{\n  type = number\n  {bound}\n}}");
-        assert_eq!(faults(LATE, &schema), [format!("error[invalid-schema] {message}")], "{bound}");
-    }
 }

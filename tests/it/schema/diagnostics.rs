@@ -40,95 +40,8 @@ fn lints(body: &str, name: &str, text: &str) -> Vec<String> {
     found(body, name, text).into_iter().map(short).collect()
 }
 
-/// Returns the text after all fixes, including unsafe ones.
-fn fixed(body: &str, name: &str, text: &str) -> String {
-    let dir = dir(body, name, text);
-    dir.rf(&["lint", "--fix", "--unsafe-fixes", "--schema", "s.schema.hcl", name]);
-    dir.read(name)
-}
-
-const NONE: [&str; 0] = [];
-
-/// Returns two variants with different values of `kind`. Both contain `extra`.
-fn forms(extra: &str) -> String {
-    let variant = |name: &str| {
-        format!(
-            "variant \"{name}\" {{\nbody {{\nattribute \"kind\" {{\nenum = [\"{name}\"]\n}}\n}}\n}}\n"
-        )
-    };
-    format!("{extra}\none_of {{\n{}{}}}", variant("a"), variant("b"))
-}
-
-#[test]
-fn unknown_value_may_match_any_variant() {
-    for value in ["v", "f(\"a\")", "\"${v}-x\"", "\"a\""] {
-        let text = format!("kind = {value}\n");
-        assert_eq!(lints(&forms(""), "a.hcl", &text), NONE, "{value}");
-    }
-    assert_eq!(lints(&forms(""), "a.hcl.json", "{\"kind\": \"${v}\"}"), NONE);
-    // The known attributes match none of the variants, or several of them.
-    let several = ["1:1 no-matching-variant"];
-    assert_eq!(lints(&forms(""), "a.hcl", "size = 1\n")[..1], several);
-    let shared = forms("attribute \"size\" {\ntype = number\n}");
-    for text in ["size = 1\n", "size = v\n"] {
-        assert_eq!(lints(&shared, "a.hcl", text), several, "{text}");
-    }
-    assert_eq!(lints(&shared, "a.hcl", "size = 1\nkind = v\n"), NONE);
-    // Variants can also differ in nested blocks and in conditions that cannot be evaluated.
-    let inside = |one: &str, other: &str| {
-        let block = |name: &str, condition: &str| {
-            format!(
-                "variant \"{name}\" {{\nbody {{\nblock_header \"k\" {{\nbody {{\nattribute \"n\" \
-                 {{\nvalidation {{\ncondition = {condition}\nerror_message = \"{name}\"\n}}\n}}\n\
-                 }}\n}}\n}}\n}}\n"
-            )
-        };
-        format!("one_of {{\n{}{}}}", block("a", one), block("b", other))
-    };
-    assert_eq!(lints(&inside("self > 1", "self < 1"), "a.hcl", "k {\n  n = v\n}\n"), NONE);
-    assert_eq!(lints(&inside("self > 1", "self > 1"), "a.hcl", "k {\n  n = v\n}\n"), several);
-    assert_eq!(lints(&inside("self > 1", "self < 3"), "a.hcl", "k {\n  n = 2\n}\n"), several);
-}
-
-#[test]
-fn common_errors_of_all_variants_have_a_common_fix() {
-    let forms = |other: &str| {
-        let variant = |name: &str, kind: &str| {
-            format!(
-                "variant \"{name}\" {{\nbody {{\nattribute \"kind\" {{\nenum = [\"{name}\"]\n}}\n\
-                 attribute \"old\" {{\ndeprecated = \"use new\"\n}}\n\
-                 attribute \"new\" {{\ntype = {kind}\n}}\n}}\n}}\n"
-            )
-        };
-        format!("one_of {{\n{}{}}}", variant("a", "string"), variant("b", other))
-    };
-    let text = "kind = v\nold = \"x\"\n";
-    for (other, left) in [("string", "kind = v\nnew = \"x\"\n"), ("number", text)] {
-        let schema = forms(other);
-        assert_eq!(lints(&schema, "a.hcl", text), ["2:1 deprecated-attribute"], "{other}");
-        assert_eq!(fixed(&schema, "a.hcl", text), left, "{other}");
-    }
-}
-
 const BLOCK: &str = "attribute \"a\" {}\nblock_header \"k\" {\nbody {\nattribute \"a\" {\ntype = \
                      number\n}\n}\n}";
-
-#[test]
-fn items_of_variants_are_not_labels_in_json() {
-    let body = |labels: &str| {
-        format!(
-            "block_header \"s\" {{\n{labels}body {{\nattribute \"d\" {{}}\none_of {{\n\
-             variant \"one\" {{\nbody {{\nblock_header \"z\" {{\nbody {{\nattribute \"d\" {{}}\n}}\n}}\n}}\n}}\n\
-             variant \"two\" {{\nbody {{\nattribute \"b\" {{\nrequired = true\n}}\n}}\n}}\n}}\n}}\n}}\n"
-        )
-    };
-    let text = "{\"s\": {\"z\": {\"d\": 1}}}";
-    assert_eq!(lints(&body(""), "a.hcl.json", text), NONE);
-
-    let label = "label_names = [\"k\"]\n";
-    let missing = lints(&body(label), "a.hcl.json", "{\"s\": {\"b\": 1}}");
-    assert_eq!(missing, ["1:2 invalid-label"]);
-}
 
 #[test]
 fn duplicate_attributes_are_reported_in_json() {
@@ -156,77 +69,6 @@ fn duplicate_attributes_are_reported_in_json() {
     assert!(run.out.contains(":2:1: error[duplicate-attribute]"), "{}", run.out);
     assert_eq!(run.out.lines().count(), 1, "{}", run.out);
     dir.rf(&["lint", "--schema", "s.schema.hcl.json", "a.hcl"]).status(1);
-}
-
-#[test]
-fn equality_of_sets_does_not_depend_on_order() {
-    let permitted = "attribute \"a\" {\ntype = set(string)\nenum = [[\"b\", \"a\"]]\n}";
-    for (text, lint) in [
-        ("a = [\"a\", \"b\"]\n", None),
-        ("a = [\"b\", \"a\", \"b\"]\n", None),
-        ("a = [\"a\", \"c\"]\n", Some("1:5 value-not-permitted")),
-    ] {
-        assert_eq!(lints(permitted, "a.hcl", text), Vec::from_iter(lint), "{text}");
-    }
-    let condition = "attribute \"a\" {\ntype = set(number)\nvalidation {\ncondition = [for x in \
-                     self : x] == [2, 10]\nerror_message = \"no\"\n}\n}";
-    assert_eq!(lints(condition, "a.hcl", "a = [10, \"2\", 10]\n"), NONE);
-    let list = condition.replace("set(number)", "list(number)");
-    assert_eq!(lints(&list, "a.hcl", "a = [10, 2]\n"), ["1:5 failed-validation"]);
-}
-
-#[test]
-fn added_lines_use_the_line_endings_of_the_file() {
-    let must = "attribute \"v\" {\nrequired = true\nenum = [1]\n}";
-    let block = format!("{must}\nblock_header \"k\" {{\nbody {{\n{must}\n}}\n}}");
-    for (text, left) in [
-        ("k {\r\n}\r\n", "k {\r\n  v = 1\r\n}\r\nv = 1\r\n"),
-        ("k {}\r\n", "k {\r\n  v = 1\r\n}\r\nv = 1\r\n"),
-        ("k {}\n", "k {\n  v = 1\n}\nv = 1\n"),
-    ] {
-        assert_eq!(fixed(&block, "a.hcl", text), left, "{text:?}");
-    }
-}
-
-#[test]
-fn missing_required_list_is_added() {
-    let must = "attribute \"v\" {\ntype = list(string)\nrequired = true\nenum = [[\"x\", 1]]\n}\n\
-                attribute \"m\" {\nrequired = true\nenum = [{ a = true }]\n}";
-    assert_eq!(fixed(must, "a.hcl", ""), "v = [\"x\", \"1\"]\nm = { \"a\" = true }\n");
-    let json = fixed(must, "a.hcl.json", "{}");
-    let value: serde_json::Value = serde_json::from_str(&json).expect("JSON");
-    assert_eq!(value, serde_json::json!({"v": ["x", "1"], "m": {"a": true}}));
-}
-
-const OLD: &str = "block_header \"old\" {\nlabel_names = [\"n\"]\ndeprecated = \"use new\"\nbody \
-                   {\nattribute \"a\" {}\n}\n}\nblock_header \"new\" {\nlabel_names = [\"n\"]\n\
-                   unique_labels = true\nbody {\nattribute \"a\" {\ntype = number\n}\n}\n}";
-
-#[test]
-fn json_property_is_renamed_for_all_its_blocks() {
-    for (text, renamed) in [
-        ("{\"old\": {\"x\": {\"a\": 1}, \"y\": {\"a\": 2}}}", true),
-        ("{\"old\": [{\"x\": {\"a\": 1}}, {\"y\": {}}]}", true),
-        ("{\"old\": {\"x\": [{\"a\": 1}]}}", true),
-        ("{\"old\": {\"x\": {\"a\": 1}, \"y\": {\"a\": []}}}", false),
-        ("{\"old\": {\"x\": [{\"a\": 1}, {\"a\": 2}]}}", false),
-        ("{\"old\": {\"x\": {\"a\": 1}}, \"new\": {\"y\": {}}}", false),
-    ] {
-        let left = fixed(OLD, "a.hcl.json", text);
-        assert_eq!(left.contains("\"old\""), !renamed, "{text}: {left}");
-        assert_eq!(left.replace("\"old\"", "\"new\""), text.replace("\"old\"", "\"new\""));
-    }
-}
-
-#[test]
-fn duplicate_attribute_is_not_renamed() {
-    let old = "attribute \"old\" {\ndeprecated = \"use new\"\n}\nattribute \"new\" {}";
-    assert_eq!(fixed(old, "a.hcl", "old = 1\n"), "new = 1\n");
-    for text in ["old = 1\nold = 2\n", "old = 1\nnew = 2\n"] {
-        assert_eq!(fixed(old, "a.hcl", text), text);
-    }
-    let text = "{\"old\": 1, \"old\": 2}";
-    assert_eq!(fixed(old, "a.hcl.json", text), text);
 }
 
 #[test]
@@ -304,30 +146,6 @@ fn help_uses_the_syntax_of_the_file() {
     // A mistake must be reported only once.
     let found = lints(labels, "a.hcl.json", "{\"k\": {\"GET\": 1}}");
     assert_eq!(found, ["1:8 unknown-attribute"]);
-}
-
-#[test]
-fn values_are_shown_with_their_spaces() {
-    let number = "attribute \"a\" {\ntype = number\n}";
-    let pattern = "attribute \"a\" {\npattern = \"^[0-9]+$\"\n}";
-    for (body, text, shown) in [
-        (number, "a = \" 1\"\n", "` 1`"),
-        (pattern, "a = \"12\\n\"\n", "`12\\n`"),
-        (pattern, "a = <<E\n12\nE\n", "`12\\n`"),
-        (pattern, "a = \"1\\t \\u0001\"\n", "`1\\t \\u{1}`"),
-    ] {
-        let found = found(body, "a.hcl", text);
-        assert!(found[0].contains(shown), "{text:?}: {found:#?}");
-    }
-}
-
-#[test]
-fn ambiguous_names_have_no_suggestion() {
-    let near = "attribute \"a\" {\nenum = [\"aa\", \"bb\"]\n}";
-    assert!(!said(near, "a.hcl", "a = \"ab\"\n").contains("did you mean"));
-    assert!(said(near, "a.hcl", "a = \"AA\"\n").contains("did you mean `aa`"));
-    let one = "attribute \"a\" {\nenum = [\"GET\", \"POST\"]\n}";
-    assert!(said(one, "a.hcl", "a = \"get\"\n").contains("did you mean `GET`"));
 }
 
 #[test]

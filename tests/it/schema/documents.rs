@@ -69,36 +69,3 @@ fn limits_are_reported_with_their_value() {
     assert!(run.out.starts_with("0.schema.hcl:3:10: "), "{}", run.out);
     assert!(run.out.contains("imports are nested more than 16 levels deep"), "{}", run.out);
 }
-
-#[test]
-fn documentation_and_bundles_keep_the_schema_content() {
-    let forms = "__id = \"https://example.com/a\"\nbody {\nattribute \"t\" {\ntype = string\nmin = 1\nmax = \
-                 5\ndescription = \"of <b>, `<i>`\"\n}\nattribute \"l\" {\ntype = set(bool)\nmin \
-                 = 1\n}\none_of {\nvariant \"a\" {\ndescription = \"The <first>\"\nbody \
-                 {\nblock_header \"k\" {\nbody {\nattribute \"x\" {}\n}\n}\n}\n}\nvariant \"b\" \
-                 {\nbody {\nblock_header \"k\" {\nbody {\nattribute \"y\" {}\n}\n}\n}\n}\n}\n}\n";
-    let dir = TestDir::new(&[("s.schema.hcl", &format!("{META}{forms}"))]);
-    let docs = dir.rf(&["schema", "docs", "s.schema.hcl"]).status(0).out;
-    let order = [
-        "From 1 to 5 characters.",
-        "At least 1 element.",
-        "### The file as `a`",
-        "The \\<first\\>.",
-        "[`k`](#the-file-as-a--k)",
-        "### The file as `b`",
-        "[`k`](#the-file-as-b--k)",
-        "## The file as `a` › `k`",
-        "| `x` |",
-        "## The file as `b` › `k`",
-        "| `y` |",
-    ];
-    let mut rest = docs.as_str();
-    for part in order {
-        let at = rest.find(part).unwrap_or_else(|| panic!("{part} in {docs}"));
-        rest = &rest[at + part.len()..];
-    }
-    assert!(docs.contains("of \\<b\\>, `<i>`."), "{docs}");
-    let bundle = dir.rf(&["schema", "bundle", "s.schema.hcl"]).status(0).out;
-    assert!(bundle.contains("__id     = \"https://example.com/a\""), "{bundle}");
-    assert!(bundle.contains("description = \"The <first>\""), "{bundle}");
-}

@@ -42,19 +42,6 @@ fn schema_option_overrides_configuration_and_file() {
 }
 
 #[test]
-fn schema_option_does_not_apply_to_schemas_and_rootform_files() {
-    let dir = TestDir::new(&[
-        ("all.schema.hcl", &schema(NUMBER)),
-        ("a.hcl", "b = 1\n"),
-        ("b.hcl.json", "{\"b\": 1}\n"),
-        ("c.rf.hcl", "concept \"x\" {\n  description = \"A thing.\"\n}\n"),
-    ]);
-    let found = lints(&dir, &["--schema", "all.schema.hcl"]);
-    let found: Vec<_> = found.iter().filter(|line| line.contains("unknown")).collect();
-    assert_eq!(found, ["a.hcl:1:1 unknown-attribute", "b.hcl.json:1:2 unknown-attribute"]);
-}
-
-#[test]
 fn urls_are_only_resolved_with_the_schema_map() {
     let dir = TestDir::new(&[
         ("a.hcl", "__schema = \"https://example.com/s/number.schema.hcl\"\na = []\n"),
@@ -97,19 +84,6 @@ fn imports_are_limited_to_sixteen_levels() {
             assert_eq!(deep, [""; 0], "by itself it is valid");
         }
     }
-}
-
-#[test]
-fn import_cycles_are_reported() {
-    let import =
-        |name: &str| format!("{META}import \"x\" {{\n  source = \"{name}\"\n}}\nbody {{}}\n");
-    let dir = TestDir::new(&[
-        ("a.schema.hcl", &import("b.schema.hcl")),
-        ("b.schema.hcl", &import("a.schema.hcl")),
-    ]);
-    let found = lints(&dir, &["a.schema.hcl", "b.schema.hcl"]);
-    let expected = ["a.schema.hcl:3:12 invalid-schema", "b.schema.hcl:3:12 invalid-schema"];
-    assert_eq!(found, expected);
 }
 
 const TREE: &str = "block_header \"node\" {\n  id = \"node\"\n  label_names = [\"name\"]\n  body \

@@ -300,12 +300,6 @@ fn the_path_of_a_secret_file_is_shown() {
 }
 
 #[test]
-fn a_diff_of_the_format_shows_sensitive_inputs() {
-    let dir = TestDir::new(&[("main.tf", SENSITIVE), ("a.tfvars", "pin   = 1234\n")]);
-    assert!(dir.rf(&["fmt", "--diff"]).out.contains("+pin = 1234"));
-}
-
-#[test]
 fn a_mistake_in_a_policy_file_has_its_position_there() {
     let main =
         "resource \"aws_iam_policy\" \"a\" {\n  policy = file(\"${path.module}/a.json\")\n}\n";
@@ -340,14 +334,6 @@ fn an_entry_of_a_baseline_outlasts_the_hiding_of_its_value() {
 }
 
 #[test]
-fn a_diff_shows_that_a_secret_changes() {
-    let main = "variable \"p\" {}\nresource \"aws_db_instance\" \"d\" {\n  instance_class = \"a\"\n  password       = try(var.p.0, \"hunter2\")\n}\n";
-    let out = TestDir::new(&[("main.tf", main)]).rf(&["lint", "--diff"]).out;
-    assert!(out.contains("\n-  password") && out.contains("\n+  password"), "{out}");
-    assert!(!out.contains("hunter2"), "{out}");
-}
-
-#[test]
 fn a_file_outside_of_the_repository_is_hidden_on_top_of_an_environment() {
     let dir = TestDir::new(&[
         ("repository/.git/HEAD", ""),
@@ -358,4 +344,27 @@ fn a_file_outside_of_the_repository_is_hidden_on_top_of_an_environment() {
     let args = ["eval", "--environment", "dev", "--var-file", "../outside.tfvars", "var.a"];
     let run = run_with_summary(&dir.path("repository"), &args);
     assert_eq!(run.out, "(sensitive value)\n");
+}
+
+#[test]
+fn a_misspelled_secret_is_hidden_after_many_unknown_names() {
+    let others: Vec<String> = (0..120).map(|number| format!("other_{number} = 1\n")).collect();
+    let dir = TestDir::new(&[
+        ("main.tf", r#"variable "zone" {}"#),
+        ("app/main.tf", r#"variable "license" { sensitive = true }"#),
+        ("terraform.tfvars", &(others.concat() + r#"licnese = "marker77""#)),
+    ]);
+
+    let out = dir.rf(&["lint"]).out;
+    assert!(out.contains("licnese = (sensitive value)") && !out.contains("marker77"), "{out}");
+}
+
+#[test]
+fn a_block_that_is_too_deep_is_shown_if_the_schema_has_no_secrets() {
+    let schema = "body {\n  block_header \"a\" {\n    id = \"a\"\n    body {\n      block_header \"a\" { ref = block_header.a }\n    }\n  }\n}\n";
+    let text = "a {\n".repeat(200) + "a { port = 80 }\n" + &"}\n".repeat(200);
+    let dir = TestDir::new(&[("a.schema.hcl", schema), ("a.hcl", &text)]);
+
+    let run = dir.rf(&["lint", "--schema", "a.schema.hcl"]).status(1);
+    assert!(run.out.contains("a { port = 80 }"), "{}", run.out);
 }

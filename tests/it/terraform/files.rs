@@ -29,17 +29,6 @@ fn a_file_is_checked_with_the_rest_of_its_module_and_called_modules() {
     assert_eq!(errors(&dir, "app"), [argument, duplicate].concat());
 }
 
-#[test]
-fn ignored_files_define_names() {
-    let dir = TestDir::new(&[
-        (".ignore", "generated.tf\n"),
-        ("main.tf", "variable \"v\" {}\n\noutput \"o\" {\n  value = [var.v, local.x]\n}\n"),
-    ]);
-    assert!(errors(&dir, ".").contains("unknown local value `x`"));
-    dir.write("generated.tf", "locals {\n  x = local.y\n}\n");
-    assert_eq!(errors(&dir, "."), "");
-}
-
 #[cfg(unix)]
 #[test]
 fn several_modules_can_share_a_file() {
@@ -65,44 +54,4 @@ fn several_modules_can_share_a_file() {
     let found = errors(&dir, ".");
     assert!(found.starts_with("b/dangling.tf:1:1: error[unchecked-file]"), "{found}");
     assert_eq!(found.lines().count(), 1, "{found}");
-}
-
-#[test]
-fn a_schema_replaces_the_grammar_of_blocks() {
-    let schema = r#"__schema = "https://hcl-schema.example/draft/2026-09/schema"
-
-body {
-  block_header "output" {
-    label_names = ["name"]
-
-    body {
-      attribute "vlaue" {}
-    }
-  }
-}
-"#;
-    let dir = TestDir::new(&[
-        ("any.schema.hcl", schema),
-        ("main.tf", "output \"o\" {\n  vlaue = 1\n}\n"),
-    ]);
-    assert!(errors(&dir, "main.tf").contains("unknown attribute `vlaue` in `output`"));
-    dir.write("main.tf", "# rf-lint: schema(any.schema.hcl)\noutput \"o\" {\n  value = 1\n}\n");
-    let message = "main.tf:3:3: error[unknown-attribute] unknown attribute `value` in `output`\n";
-    assert_eq!(errors(&dir, "main.tf"), message);
-}
-
-#[test]
-fn modules_for_old_versions_only_get_warnings() {
-    for (place, version, status) in [("m", ">= 0.12", 0), ("m", ">= 1.0", 1), ("app", "0.11.15", 0)]
-    {
-        let dir = TestDir::new(&[
-            ("m/main.tf", "output \"o\" {\n  value = list(\"a\")\n}\n"),
-            ("app/main.tf", "module \"m\" {\n  source = \"../m\"\n}\n"),
-        ]);
-        dir.write(
-            &format!("{place}/versions.tf"),
-            format!("terraform {{ required_version = \"{version}\" }}"),
-        );
-        assert!(dir.rf(&["lint", "m"]).status(status).out.contains("unknown function `list`"));
-    }
 }

@@ -14,13 +14,3 @@ pub(super) fn fix(lints: &str, dir: &TestDir) {
     let run = dir.rf(&["lint", "--fix", "--unsafe-fixes", "--select", lints]);
     assert!(matches!(run.status, Some(0 | 1)) && !run.err.contains("undone"), "{run:?}");
 }
-
-/// Checks that the first of the files has a diagnostic of `lints`, and that no fix changes it.
-#[track_caller]
-pub(super) fn assert_no_fix(lints: &str, files: &[(&str, &str)]) {
-    let dir = TestDir::new(files);
-    let out = dir.rf(&["lint", "--select", lints, "--format", "concise"]).out;
-    assert!(out.lines().any(|line| line.starts_with(files[0].0)), "not reported: {files:?}");
-    fix(lints, &dir);
-    assert_eq!(dir.read(files[0].0), files[0].1, "{files:?}");
-}

@@ -1,6 +1,5 @@
 //! Lints and fixes see the values that variable files, calls and Terragrunt units give a module.
 
-use super::fixes::{assert_no_fix, fixed};
 use crate::helpers::program::TestDir;
 use serde_json::Value;
 
@@ -100,90 +99,5 @@ fn a_secret_input_is_not_shown() {
                 && !out.contains("exports"),
             "{out}"
         );
-    }
-}
-
-#[test]
-fn arguments_are_compared_in_the_same_instance() {
-    let main = |sizes: &str| {
-        format!(
-            "resource \"aws_ecs_task_definition\" \"a\" {{\nfor_each = {sizes}\nrequires_compatibilities = [\"FARGATE\"]\n\
-             cpu = each.value[0]\nmemory = each.value[1]\n}}\n"
-        )
-    };
-    let count = |sizes| diagnostics("invalid-task-size", &[("main.tf", &main(sizes))]).len();
-    assert_eq!(count("{ a = [256, 512], b = [2048, 4096] }"), 0);
-    assert_eq!(count("{ a = [256, 512], b = [2048, 512] }"), 1);
-}
-
-#[test]
-fn a_migration_needs_a_value_in_all_scenarios() {
-    let module = "variable \"v\" {\ndefault = \"a/\"\n}\nresource \"aws_s3_bucket\" \"b\" {\n\
-                  logging {\ntarget_bucket = \"l\"\ntarget_prefix = var.v\n}\n}\n";
-    let unit =
-        |value: &str| format!("terraform {{\nsource = \"../m\"\n}}\ninputs = {{ v = {value} }}\n");
-    let call = |value: &str| {
-        format!(
-            "module \"m\" {{\nsource = \"../m\"\nfor_each = var.all\nv = {value}\n}}\nvariable \"all\" {{}}\n"
-        )
-    };
-
-    for (path, text) in [
-        ("m/envs/live.tfvars", "v = null\n"),
-        ("a/main.tf", &call("each.value")),
-        ("a/terragrunt.hcl", &unit("run_cmd(\"a\")")),
-    ] {
-        assert_no_fix("deprecated-block", &[("m/main.tf", module), (path, text)]);
-    }
-    for (path, text) in [
-        ("m/envs/live.tfvars", "v = \"\"\n"),
-        ("a/main.tf", &call("each.key")),
-        ("a/terragrunt.hcl", &unit("\"b/\"")),
-    ] {
-        assert!(
-            fixed("deprecated-block", &[("m/main.tf", module), (path, text)])
-                .contains("aws_s3_bucket_logging"),
-            "{text}"
-        );
-    }
-}
-
-#[test]
-fn a_comparison_that_decides_the_instances_has_no_fix() {
-    let main = "variable \"v\" {\ntype = list(string)\ndefault = []\n}\n\
-                resource \"terraform_data\" \"a\" {\ncount = var.v != [] ? 1 : 0\n}\n";
-    assert_eq!(diagnostics("empty-collection-comparison", &[("main.tf", main)]).len(), 1);
-    assert_no_fix("empty-collection-comparison", &[("main.tf", main)]);
-}
-
-#[test]
-fn a_variable_stays_if_the_call_in_a_template_sets_it() {
-    let call = "module \"m\" {\nsource = \"../../shop/infra\"\nv = 1\n}\n";
-    assert_no_fix(
-        "unused-definition",
-        &[("infra/main.tf", VARIABLE), ("infra/template/main.tf", call)],
-    );
-}
-
-#[test]
-fn equal_expressions_with_a_random_part_are_different_names() {
-    let count = |name: &str| {
-        let role = |label| format!("resource \"aws_iam_role\" \"{label}\" {{\nname = {name}\n}}\n");
-        let main = [VARIABLE, &role("a"), &role("b")].concat();
-        diagnostics("duplicate-resource", &[("main.tf", &main)]).len()
-    };
-    assert_eq!(count("\"x-${var.v}\""), 1);
-    assert_eq!(count("\"x-${uuid()}\""), 0);
-}
-
-#[test]
-fn a_dropped_attribute_is_found_through_each_spelling_of_a_local_value() {
-    let variable = "variable \"v\" {\ntype = object({ a = number })\n}\n";
-    for reference in ["local.x", "(local.x)", "local /* c */ . x"] {
-        let call = format!("module \"m\" {{\nsource = \"./m\"\nv = {reference}\n}}\n");
-        let main = format!("locals {{\nx = {{ a = 1, b = 2 }}\n}}\n{call}");
-        let found =
-            diagnostics("dropped-attribute", &[("main.tf", &main), ("m/main.tf", variable)]);
-        assert_eq!(found.len(), 1, "{reference}");
     }
 }

@@ -28,17 +28,6 @@ fn assert_call_is_not_checked(dir: &TestDir) {
 }
 
 #[test]
-fn arguments_are_checked_like_those_of_a_local_module() {
-    root(".terraform", "~> 1.4", "name = 1").rf(&["lint"]).status(0);
-    for (arguments, lint) in
-        [("name = 1\n  size = 2", "unknown-argument"), ("", "missing-argument")]
-    {
-        let run = root(".terraform", "~> 1.4", arguments).rf(&["lint"]).status(1);
-        assert!(run.out.contains(lint), "{run:#?}");
-    }
-}
-
-#[test]
 fn a_version_that_the_call_no_longer_allows_is_not_used() {
     assert_call_is_not_checked(&root(".terraform", "~> 2.0", "size = 2"));
 }

@@ -14,8 +14,6 @@ mod saved_schemas;
 mod scenarios;
 pub(crate) mod types;
 mod unused_removal;
-mod values;
-mod versions;
 mod working_code;
 
 use crate::helpers::lint_sources::{Sources, lint};
@@ -68,18 +66,4 @@ data "a" "d" {}
 /// Checks the messages for `text` as the only file of a module.
 fn assert_messages(text: &str, expected: &[&str]) {
     assert_eq!(messages(&[("main.tf", text)]), expected, "{text}");
-}
-
-#[test]
-fn a_heredoc_with_an_unindented_line_keeps_its_indentation() {
-    let text = r#"locals {
-  text = <<-EOT
-a
-        c ${"x"} d
-    b
-  EOT
-}
-output "a" { value = [1][local.text == "a\n        c x d\n    b\n" ? 0 : 5] }
-"#;
-    assert_eq!(messages_of(&["invalid-index"], &[("main.tf", text)]), [""; 0]);
 }

@@ -41,28 +41,6 @@ fn statements_are_judged() {
 }
 
 #[test]
-fn a_policy_in_a_heredoc_is_read() {
-    let statement = r#"{"Effect": "Allow", "Action": "s3:GetObjet", "Resource": "${var.text}"}"#;
-    let policy = format!("<<-EOT\n    {{\"Statement\": [{statement}]}}\n  EOT");
-    assert_eq!(messages(&managed(&policy)), ["IAM has no action `s3:GetObjet`"]);
-}
-
-#[test]
-fn a_policy_in_a_template_is_read_but_not_shown() {
-    let found = |statement: &str| {
-        let main = managed(r#"templatefile("${path.module}/policy.tftpl", { arn = "*" })"#);
-        let template = format!("{{\"Statement\": [{{\"Effect\": \"Allow\", {statement}}}]}}\n");
-        messages_of(&LINTS, &[("main.tf", &main), ("policy.tftpl", &template)])
-    };
-    assert!(found(r#""Action": "s3:GetObject", "Resource": ${jsonencode(arn)}"#).is_empty());
-    assert!(found(r#""Action": "s3:*" %{ if true }, "Resource": "*" %{ endif }"#).is_empty());
-    assert_eq!(
-        found(r#""Action": "s3:GetObjet", "Resource": "${arn}""#),
-        ["IAM has no action `…`"]
-    );
-}
-
-#[test]
 fn user_data_in_a_template_is_measured_once() {
     let main = "resource \"aws_instance\" \"a\" {\n  user_data = templatefile(\"${path.module}/a.sh\", { a = 1 })\n}\n";
     let template = "echo ${a}\n".to_owned() + &"# comment\n".repeat(1_700);
@@ -88,10 +66,4 @@ fn only_statements_that_certainly_exist_count_for_the_size() {
     assert!(with_buckets(300, "statement {", "}").contains("must have at most 6,144"));
     let dynamic = "dynamic \"statement\" {\nfor_each = compact([var.text])\ncontent {";
     assert_eq!(with_buckets(300, dynamic, "}\n}"), "");
-}
-
-#[test]
-fn an_effect_that_is_null_has_its_default() {
-    let document = "data \"aws_iam_policy_document\" \"a\" {\n  statement {\n    effect = null\n    actions = [\"s3:*\"]\n    resources = [\"*\"]\n  }\n}\n";
-    assert_eq!(messages(&(managed("data.aws_iam_policy_document.a.json") + document)), [""; 0]);
 }

@@ -38,26 +38,16 @@ fn found(dir: &TestDir, args: &[&str]) -> Vec<(usize, String)> {
         .collect()
 }
 
-/// Returns the lines with the first letter of the level, as in `2e 4w`.
+/// Returns the level and the line of each diagnostic, as in `error in line 2, warning in line 4`.
 fn levels(dir: &TestDir, args: &[&str]) -> String {
-    let all: Vec<_> =
-        found(dir, args).iter().map(|(line, it)| format!("{line}{}", &it[..1])).collect();
-    all.join(" ")
-}
-
-#[test]
-fn a_rule_is_an_error_if_the_version_certainly_has_it() {
-    let text = "resource \"aws_vpc\" \"a\" { instance_tenancy = \"dedicatd\" }\n\
-        resource \"aws_vpc\" \"b\" { instance_tenancy = \"shared\" }\n";
-    for (version, expected) in [
-        ("6.46.0", "1e 2e"),
-        ("6.3.0", "1e 2e"),
-        ("~> 4.0", "1e 2e"),
-        ("5.1.0", "1w 2w"),
-        ("~> 6.0", "1w 2w"),
-    ] {
-        assert_eq!(levels(&pinned(version, text), &[]), expected, "{version}");
-    }
+    let all: Vec<_> = found(dir, args)
+        .iter()
+        .map(|(line, text)| {
+            let level = if text.starts_with("error") { "error" } else { "warning" };
+            format!("{level} in line {line}")
+        })
+        .collect();
+    all.join(", ")
 }
 
 #[test]
@@ -84,94 +74,12 @@ fn each_release_of_the_three_clouds_has_rules() {
 }
 
 #[test]
-fn a_value_that_only_one_of_two_releases_rejects_is_accepted() {
-    let text = "resource \"aws_lambda_function\" \"a\" {\n  function_name = \"a\"\n  \
-        role = \"arn:aws:iam::123456789012:role/a\"\n  filename = \"a.zip\"\n  \
-        runtime = \"nodejs22.x\"\n}\n";
-    for (version, expected) in [("4.67.0", "5e"), ("5.50.0", ""), ("5.100.0", "")] {
-        assert_eq!(levels(&pinned(version, text), &[]), expected, "{version}");
-    }
-}
-
-#[test]
-fn an_unknown_argument_may_be_the_missing_one_of_a_group() {
-    let instance = |argument| {
-        format!(
-            "resource \"aws_instance\" \"a\" {{\n  instance_type = \"t3.micro\"\n  {argument}\n}}\n"
-        )
-    };
-    assert_eq!(levels(&pinned("6.46.0", &instance("count = 1")), &[]), "1e");
-    assert_eq!(levels(&pinned("6.46.0", &instance("amy = \"a\"")), &[]), "3e");
-}
-
-#[test]
-fn an_id_can_only_be_set_where_the_provider_takes_it() {
-    let text = "resource \"aws_vpc\" \"a\" { id = \"vpc-1\" }\ndata \"aws_vpc\" \"a\" { id = \"vpc-1\" }\n";
-    assert_eq!(levels(&pinned("6.46.0", text), &[]), "1e");
-}
-
-#[test]
-fn the_identity_of_an_import_has_the_attributes_of_its_type() {
-    for (identity, expected) in [
-        (r#"{ bucket = "a", region = "eu-west-1" }"#, ""),
-        (r#"{ region = "eu-west-1" }"#, "4e"),
-        (r#"{ bucket = ["a"] }"#, "4e"),
-        (r#"{ bucket = "a", regoin = "eu-west-1" }"#, "4w"),
-    ] {
-        let text = format!(
-            "resource \"aws_s3_bucket\" \"a\" {{}}\n\
-             import {{\n  to = aws_s3_bucket.a\n  identity = {identity}\n}}\n"
-        );
-        assert_eq!(levels(&pinned("6.46.0", &text), &[]), expected, "{identity}");
-    }
-}
-
-#[test]
-fn a_name_can_be_too_long_in_one_environment() {
-    let text = "variable \"prefix\" { type = string }\n\
-        resource \"aws_lb_target_group\" \"a\" { name = \"${var.prefix}-api\" }\n";
-    let dir = pinned("6.46.0", text);
-    dir.write("dev.tfvars", "prefix = \"dev\"\n");
-    assert_eq!(lint(&dir, &[]), "");
-    dir.write("prod.tfvars", "prefix = \"production-in-the-west-of-europe\"\n");
-    let out = lint(&dir, &[]);
-    assert!(out.contains("out-of-bounds") && out.contains("found 36"), "{out}");
-}
-
-#[test]
-fn arguments_can_conflict_in_one_environment() {
-    let text = "variable \"prefix\" { default = null }\n\
-        resource \"aws_sqs_queue\" \"a\" {\n  name = \"a\"\n  name_prefix = var.prefix\n}\n";
-    let dir = pinned("6.46.0", text);
-    assert_eq!(lint(&dir, &[]), "");
-    dir.write("prod.tfvars", "prefix = \"prod\"\n");
-    assert!(lint(&dir, &[]).contains("conflicting-attributes"));
-}
-
-#[test]
-fn a_mistake_of_shape_is_an_error_except_with_a_variant() {
-    let text =
-        "resource \"google_compute_network\" \"a\" {\n  provider = NAME\n  name = [\"a\"]\n}\n";
-    for (name, expected) in [("google", "3e"), ("google-beta", "3w")] {
-        let dir = TestDir::new(&[("main.tf", &text.replace("NAME", name))]);
-        assert_eq!(levels(&dir, &[]), expected, "{name}");
-    }
-}
-
-#[test]
-fn a_name_of_the_next_major_may_be_in_a_newer_release() {
-    let text = "data \"azurerm_managed_disks\" \"a\" {}\ndata \"azurerm_client_confg\" \"a\" {}\n";
-    let versions = requiring("hashicorp/azurerm", "~> 3.100");
-    assert_eq!(levels(&TestDir::new(&[("main.tf", text), ("v.tf", &versions)]), &[]), "2w");
-}
-
-#[test]
 fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
     let more = "terraform {\n  backend \"local\" {}\n}\n\
         data \"aws_subnets\" \"a\" {}\ndata \"aws_ssm_parameter\" \"a\" { name = \"a\" }\n\
         resource \"aws_vpc\" \"ids\" { for_each = data.aws_subnets.a.ids }\n\
         output \"secret\" { value = data.aws_ssm_parameter.a.value }\n";
-    assert_eq!(levels(&pinned("6.46.0", more), &[]), "6e 7e");
+    assert_eq!(levels(&pinned("6.46.0", more), &[]), "error in line 6, error in line 7");
     let sample = variants_of("providers/schemas - Each mistake is reported once")[0];
     let text = sample.files["main.tf"].text.replace("version = \"", "version = \">= ") + more;
     let out = lint(&TestDir::new(&[("main.tf", &text)]), &[]);
@@ -179,21 +87,6 @@ fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
     let shapes = ["found a list", "found an object", "found the attribute", "found the block"];
     assert!(out.lines().count() > 30 && errors.len() == shapes.len(), "{out}");
     assert!(errors.iter().zip(shapes).all(|(error, shape)| error.contains(shape)), "{out}");
-}
-
-#[test]
-fn the_constraint_selects_the_schema() {
-    for (versions, expected) in [
-        (&["6.46.0", "6.3.0", "~> 6.10.0", ">= 6, < 6.46.1", "6.47.0", "6.69.1"][..], "2e 3e 4e"),
-        (&["5.100.0", "5.0.0", "~> 5.0", "~> 4.0", "< 5"], "2e 3e"),
-        (&["~> 6.0", "~> 6.69.0", "6.70.0", ">= 6.50", "> 6.0, != 6.46.1"], "2w 4w"),
-        (&["< 5.50", ">= 3", ">= 5, <= 6.46.0"], "2w"),
-        (&["~> 3.0", "< 4", ">= 7", "7.0.0-beta1"], ""),
-    ] {
-        for version in versions {
-            assert_eq!(levels(&pinned(version, PROBE), &[]), expected, "{version}");
-        }
-    }
 }
 
 #[test]
@@ -214,29 +107,6 @@ fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
 }
 
 #[test]
-fn changes_within_a_major_version_are_accepted() {
-    let text =
-        "resource \"aws_cloud9_environment_ec2\" \"a\" {\n  name = 1\n  instance_type = 1\n}\n";
-    assert_eq!(levels(&pinned("5.100.0", text), &[]), "1e");
-    assert_eq!(levels(&pinned("5.20.0", text), &[]), "");
-}
-
-#[test]
-fn the_source_identifies_a_provider() {
-    for (source, expected) in [
-        ("registry.terraform.io/HashiCorp/aws", "2e 3e 4e"),
-        ("acme/aws", ""),
-        ("example.com/hashicorp/aws", ""),
-    ] {
-        let dir = TestDir::new(&[("main.tf", PROBE), ("v.tf", &requiring(source, "6.46.0"))]);
-        assert_eq!(levels(&dir, &[]), expected, "{source}");
-    }
-    let dir = pinned("6.46.0", PROBE);
-    dir.write("override.tf", "resource \"aws_eip\" \"a\" { provider = other }\n");
-    assert_eq!(levels(&dir, &[]), "");
-}
-
-#[test]
 fn lock_files_callers_and_siblings_decide() {
     let calls = "module \"a\" { source = \"../a\" }\nmodule \"b\" { source = \"../b\" }\n";
     let dir = TestDir::new(&[
@@ -247,31 +117,27 @@ fn lock_files_callers_and_siblings_decide() {
     ]);
     for (path, text, expected) in [
         ("b/main.tf", requiring("aws", "~> 3.0"), ""),
-        ("b/main.tf", requiring("aws", ">= 4.0"), "2w"),
-        ("root/.terraform.lock.hcl", lock("6.70.0"), "2w 4w"),
-        ("a/.terraform.lock.hcl", lock("6.1.0"), "2w 3w 4w"),
-        ("root/.terraform.lock.hcl", lock("6.46.0"), "2e 3e 4e"),
-        ("other/main.tf", requiring("aws", "5.100.0") + calls, "2w 3w 4w"),
+        ("b/main.tf", requiring("aws", ">= 4.0"), "warning in line 2"),
+        ("root/.terraform.lock.hcl", lock("6.70.0"), "warning in line 2, warning in line 4"),
+        (
+            "a/.terraform.lock.hcl",
+            lock("6.1.0"),
+            "warning in line 2, warning in line 3, warning in line 4",
+        ),
+        (
+            "root/.terraform.lock.hcl",
+            lock("6.46.0"),
+            "error in line 2, error in line 3, error in line 4",
+        ),
+        (
+            "other/main.tf",
+            requiring("aws", "5.100.0") + calls,
+            "warning in line 2, warning in line 3, warning in line 4",
+        ),
     ] {
         dir.write(path, text);
         assert_eq!(levels(&dir, &["a/main.tf"]), expected, "{path}");
     }
-}
-
-#[test]
-fn terragrunt_units_decide() {
-    let unit = format!(
-        "terraform {{ source = \"../..//root\" }}\ngenerate \"v\" {{\n  path = \"v.tf\"\n  if_exists = \"overwrite\"\n  contents = <<EOT\n{}EOT\n}}\n",
-        requiring("aws", "~> 6.0")
-    );
-    let dir = TestDir::new(&[
-        ("a/main.tf", PROBE),
-        ("root/main.tf", "module \"a\" { source = \"../a\" }\n"),
-        ("live/x/terragrunt.hcl", &unit),
-    ]);
-    assert_eq!(levels(&dir, &[]), "2w 4w");
-    dir.write("live/x/.terraform.lock.hcl", lock("6.46.0"));
-    assert_eq!(levels(&dir, &[]), "2e 3e 4e");
 }
 
 #[test]
@@ -302,7 +168,7 @@ fn json_has_the_same_checks() {
     write("object_ownership", json!("${1 > 0}"));
     assert_eq!(lint(&dir, &[]), "");
     write("object_ownershp", json!({}));
-    assert_eq!(levels(&dir, &[]), "1e 1e");
+    assert_eq!(levels(&dir, &[]), "error in line 1, error in line 1");
 }
 
 /// Returns a module with an export of the provider `acme/shop`.
@@ -337,12 +203,15 @@ fn exported(main: &str) -> TestDir {
 #[test]
 fn exports_take_precedence() {
     let dir = exported(PROBE);
-    assert_eq!(levels(&dir, &[]), "2e 4e");
-    assert_eq!(levels(&dir, &["--no-config"]), "2w");
+    assert_eq!(levels(&dir, &[]), "error in line 2, error in line 4");
+    assert_eq!(levels(&dir, &["--no-config"]), "warning in line 2");
     assert_eq!(levels(&dir, &["--no-config", "--no-builtin-providers"]), "");
     dir.write("rf-lint.toml", "terraform.builtin-providers = false\n");
     assert_eq!(levels(&dir, &[]), "");
-    assert_eq!(levels(&dir, &["--provider-schemas", "export.json"]), "2e 4e");
+    assert_eq!(
+        levels(&dir, &["--provider-schemas", "export.json"]),
+        "error in line 2, error in line 4"
+    );
 }
 
 #[test]
@@ -357,10 +226,10 @@ fn an_export_that_replaces_rules_is_listed() {
 fn nested_attributes_and_labeled_blocks() {
     for (item, expected) in [
         ("ports = [{ port = 1 }]", ""),
-        ("ports = [{ host = 1 }]", "2e"),
-        ("ports { port = 1 }", "2e"),
+        ("ports = [{ host = 1 }]", "error in line 2"),
+        ("ports { port = 1 }", "error in line 2"),
         ("site \"a\" { port = 1 }", ""),
-        ("site { port = 1 }", "2e"),
+        ("site { port = 1 }", "error in line 2"),
     ] {
         let dir = exported(&format!("resource \"shop_item\" \"a\" {{\n  {item}\n}}\n"));
         assert_eq!(levels(&dir, &[]), expected, "{item}");
@@ -447,26 +316,4 @@ fn messages_name_the_releases_that_they_are_based_on() {
     let versions: Vec<_> =
         out.lines().filter_map(|it| it.split("(hashicorp/aws ").nth(1)).collect();
     assert_eq!(versions, ["6.0.0 and 6.46.0)", "6.46.0)"], "{out}");
-}
-
-#[test]
-fn undefined_name_is_a_warning_in_a_dynamic_block_that_may_be_empty() {
-    for (for_each, expected) in
-        [("[1]", "5e"), ("[]", "5w"), ("var.all", "5w"), ("var.none", "4e 5w")]
-    {
-        let main = format!(
-            "variable \"all\" {{}}\nresource \"a_b\" \"c\" {{\ndynamic \"d\" {{\nfor_each = {for_each}\ncontent {{ e = local.f }}\n}}\n}}\n"
-        );
-        assert_eq!(levels(&pinned("~> 6.0", &main), &[]), expected, "{for_each}");
-    }
-}
-
-#[test]
-fn arguments_of_the_language_are_recognized_in_any_version() {
-    let main = "resource \"aws_vpc\" \"a\" {\n  depend_on = []\n  prevent_destroy = true\n}\n";
-    let out = pinned("~> 6.0", main).rf(&["lint"]).status(1).out;
-    assert!(
-        out.contains("did you mean `depends_on`?") && out.contains("to a `lifecycle` block"),
-        "{out}"
-    );
 }

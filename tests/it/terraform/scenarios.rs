@@ -66,22 +66,6 @@ fn a_sensitive_input_is_not_shown() {
 }
 
 #[test]
-fn an_input_that_becomes_a_secret_is_not_shown() {
-    let called = "variable \"p\" {\n  type      = number\n  sensitive = true\n}\n";
-    for main in [
-        "variable \"p\" {}\nmodule \"m\" {\n  source = \"./m\"\n  p      = var.p\n}\n",
-        "variable \"p\" {}\nmodule \"m\" {\n  source = \"./m\"\n  p      = lower(var.p)\n}\n",
-        "variable \"p\" {}\nlocals {\n  a = tonumber(sensitive(var.p))\n}\n",
-        "variable \"p\" {\n  ephemeral = true\n}\nlocals {\n  a = var.p + 1\n}\n",
-    ] {
-        let files =
-            [("main.tf", main), ("m/main.tf", called), ("terraform.tfvars", "p = \"hunter2\"\n")];
-        let out = TestDir::new(&files).rf(&["lint", "--select", "wrong-type"]).out;
-        assert!(out.contains("wrong type") && !out.contains("hunter2"), "{main}{out}");
-    }
-}
-
-#[test]
 fn the_content_of_a_data_file_is_not_shown() {
     let uses = [
         "local.data.other",

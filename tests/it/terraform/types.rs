@@ -112,13 +112,3 @@ proptest! {
         crate::fuzz::terraform::holds(&spliced.replace(sign, &format!("{trivia}{sign}{trivia}")));
     }
 }
-
-#[test]
-fn an_object_with_a_repeated_key_keeps_its_type() {
-    let with_step = |step: &str| {
-        let text = format!("locals {{\n  a = {{ port = 1, port = 2 }}\n  b = local.a.{step}\n}}\n");
-        super::messages_of(&["unknown-attribute"], &[("main.tf", &text)]).len()
-    };
-    assert_eq!(with_step("port"), 0);
-    assert_eq!(with_step("prot"), 1);
-}

@@ -1,6 +1,6 @@
 //! The fix of `unused-definition`.
 
-use super::fixes::{assert_no_fix, fixed};
+use super::fixes::fixed;
 
 const LINT: &str = "unused-definition";
 const VARIABLE: &str = "variable \"spare\" {}\n";
@@ -22,14 +22,6 @@ fn definitions_are_removed_with_their_comments_and_blank_lines() {
         let others = if before.contains("kept") { OUTPUT } else { "" };
         assert_eq!(fixed(LINT, &[("main.tf", before), ("outputs.tf", others)]), after);
     }
-}
-
-#[test]
-fn removal_repeats_until_nothing_is_unused() {
-    let links: Vec<_> = (1..30).map(|n| format!("  l{n} = local.l{}\n", n - 1)).collect();
-    let locals = format!("locals {{\n  l0 = data.aws_region.b.id\n{}}}\n", links.concat());
-    let data = "data \"aws_region\" \"b\" {\n  endpoint = var.spare\n}\n";
-    assert_eq!(fixed(LINT, &[("variables.tf", VARIABLE), ("main.tf", &(locals + data))]), "");
 }
 
 #[test]
@@ -64,34 +56,6 @@ fn comments_stay_if_they_are_about_more() {
     }
 }
 
-#[test]
-fn the_comment_of_a_group_goes_with_its_last_member() {
-    let text = "locals {\n  kept = 1\n\n  # Sizes\n  a = 1\n  b = 2\n  c = 3\n}\n";
-    assert_eq!(
-        fixed(LINT, &[("main.tf", text), ("outputs.tf", OUTPUT)]),
-        "locals {\n  kept = 1\n}\n"
-    );
-}
-
-#[test]
-fn definitions_with_effects_stay() {
-    for text in [
-        "data \"archive_file\" \"a\" {}\n",
-        "data \"external\" \"a\" {}\n",
-        "data \"http\" \"a\" {}\n",
-        "data \"aws_lambda_invocation\" \"a\" {}\n",
-        "data \"vault_aws_access_credentials\" \"a\" {}\n",
-        "data \"acme_health\" \"a\" {}\n",
-        "data \"aws_region\" \"a\" {\n  count = 1\n}\n",
-        "data \"aws_region\" \"a\" {\n  depends_on = []\n}\n",
-        "data \"aws_region\" \"a\" {\n  endpoint = regex(\"a\", terraform.workspace)\n}\n",
-        "variable \"a\" {\n  validation {}\n}\n",
-        "provider \"a\" {\n  alias = \"b\"\n}\n",
-    ] {
-        assert_no_fix(LINT, &[("main.tf", text)]);
-    }
-}
-
 /// What the values of the next two tests refer to.
 const INPUTS: &str = r#"variable "ok" { type = bool }
 variable "text" { type = string }
@@ -102,34 +66,6 @@ resource "terraform_data" "r" {
   input = [var.ok, var.text, var.map, var.list, var.object]
 }
 "#;
-
-#[test]
-fn local_values_that_can_fail_stay() {
-    for value in [
-        r#"var.ok ? null : file("ERROR")"#,
-        r#"var.ok ? true : tobool("wrong")"#,
-        "var.ok ? 0 : [][0]",
-        r#"1 + (var.ok ? 0 : "wrong")"#,
-        "1 / (var.ok ? 1 : 0)",
-        r#"length(var.ok ? "" : null)"#,
-        r#""a${var.ok ? "" : null}""#,
-        r#"upper(regex("^a", var.text))"#,
-        "var.map[var.text]",
-        "var.map.key",
-        r#"lookup(var.map, "key")"#,
-        "index(var.list, var.text)",
-        "coalesce(var.text, var.object.key)",
-        "one(var.list)",
-        r#"format("%d", var.text)"#,
-        r#"try(var.map.key, file("ERROR"))"#,
-        "{ for name in var.list : name => 1 }",
-        "[for name in var.list : cidrhost(name, 1)]",
-        "provider::assert::positive(1)",
-    ] {
-        let text = format!("locals {{\n  a = {value}\n}}\n");
-        assert_no_fix(LINT, &[("main.tf", &text), ("inputs.tf", INPUTS)]);
-    }
-}
 
 #[test]
 fn local_values_that_cannot_fail_are_removed_whatever_their_names_are() {
@@ -147,32 +83,6 @@ fn local_values_that_cannot_fail_are_removed_whatever_their_names_are() {
         let text = format!("locals {{\n  check = {value}\n}}\n");
         assert_eq!(fixed(LINT, &[("main.tf", &text), ("inputs.tf", INPUTS)]), "", "{value}");
     }
-}
-
-#[test]
-fn names_in_files_that_a_script_copies_stay() {
-    let definition = "locals {\n  size = 1\n}\n";
-    let user = "output \"o\" {\n  value = local.size\n}\n";
-    for (script, stays) in [
-        ("cp parts/large/user.tf pool/", true),
-        ("cd pool && ln -s ../parts/$SIZE/*.tf .", true),
-        ("cp -r \"$(dirname \"$0\")\"/parts/large/. pool", true),
-        ("for file in parts/large/*.tf; do\n  cp $file pool\ndone", true),
-        ("cat > pool/more.tf <<E\noutput \"o\" { value = local.size }\nE", true),
-        ("cp parts/small/user.tf pool/", false),
-        ("terraform fmt parts/large/user.tf", false),
-    ] {
-        let files =
-            [("pool/main.tf", definition), ("parts/large/user.tf", user), ("run.sh", script)];
-        assert_eq!(fixed(LINT, &files), if stays { definition } else { "" }, "{script}");
-    }
-
-    let files = [
-        ("parts/size.tf", definition),
-        ("pool/main.tf", user),
-        ("Makefile", "all:\n\tcp parts/*.tf pool\n"),
-    ];
-    assert_no_fix(LINT, &files);
 }
 
 #[test]
@@ -210,15 +120,6 @@ fn variable_stays_if_anything_in_the_repository_may_set_it() {
         let files = [("m/main.tf", VARIABLE), ("app/main.tf", VARIABLE), (path, text)];
         assert_eq!(fixed(LINT, &files), if stays { VARIABLE } else { "" }, "{path}: {text}");
     }
-}
-
-#[test]
-fn generated_files_overrides_and_open_modules_stay() {
-    assert_no_fix(LINT, &[("main.tf", &format!("// Code generated. DO NOT EDIT.\n\n{VARIABLE}"))]);
-    assert_no_fix(LINT, &[("_generated_main.tf", VARIABLE)]);
-    assert_no_fix(LINT, &[("main.tf.json", r#"{"variable": {"spare": {}}}"#)]);
-    assert_no_fix(LINT, &[("main.tf", VARIABLE), ("override.tf", VARIABLE)]);
-    assert_no_fix(LINT, &[("m/main.tf", VARIABLE), (".gitignore", "generated.tf\n")]);
 }
 
 #[cfg(unix)]

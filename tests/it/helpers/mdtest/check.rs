@@ -213,6 +213,10 @@ impl Command {
             format!("`{}` has neither a fix nor a reason", found.lint)
         } else if let Some(text) = self.present.iter().find(|text| !output.contains(*text)) {
             format!("the output lacks {text:?}")
+        } else if self.is_complete
+            && output.lines().filter(|line| !line.trim().is_empty()).ne(&self.present)
+        {
+            "the output has other lines, or another order".to_owned()
         } else {
             let text = self.absent.iter().find(|text| output.contains(*text))?;
             format!("the output contains {text:?}")

@@ -68,6 +68,8 @@ struct Command {
     present: Vec<String>,
     /// Texts that the output does not contain.
     absent: Vec<String>,
+    /// Whether `present` is the whole output, except for blank lines.
+    is_complete: bool,
 }
 
 /// A way to ask the real tools whether they accept a case. `real_tools/cases.rs` has their commands.

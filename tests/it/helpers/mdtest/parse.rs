@@ -280,6 +280,8 @@ fn parse_commands(lines: &[Line]) -> Result<Vec<Command>, Failure> {
         if let Some(status) = text.strip_prefix("? ") {
             command.status =
                 Some(status.parse().or(Err(Failure::new(*number, "expected an exit status")))?);
+        } else if text == "! …" {
+            command.is_complete = true;
         } else if let Some(absent) = text.strip_prefix("! ") {
             command.absent.push(absent.to_owned());
         } else {

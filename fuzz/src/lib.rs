@@ -12,7 +12,7 @@ pub use mimalloc::MiMalloc;
 /// Defines the fuzz target for the property with this name.
 #[macro_export]
 macro_rules! target {
-    ($property:ident) => {
+    ($module:ident::$property:ident) => {
         #[global_allocator]
         static ALLOCATOR: $crate::MiMalloc = $crate::MiMalloc;
 
@@ -21,7 +21,7 @@ macro_rules! target {
             let Ok(text) = std::str::from_utf8(data) else {
                 return $crate::libfuzzer_sys::Corpus::Reject;
             };
-            $crate::properties::$property::holds(text);
+            $crate::properties::$module::$property(text);
             $crate::libfuzzer_sys::Corpus::Keep
         });
 

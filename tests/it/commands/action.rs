@@ -1,10 +1,16 @@
 //! Tests of the script with which the GitHub Action runs `rf`.
 
 use crate::helpers::program::{Run, TestDir, clean_command, finish};
+use indoc::indoc;
 use std::process::Stdio;
 
-const MODULE: &str =
-    "variable \"tier\" {}\n\noutput \"size\" {\n  value = { \"extra large\" = 1 }[var.tier]\n}\n";
+const MODULE: &str = indoc! {r#"
+    variable "tier" {}
+
+    output "size" {
+      value = { "extra large" = 1 }[var.tier]
+    }
+"#};
 
 /// Runs the last step of the action in `dir`, with these variables.
 fn run_action(dir: &TestDir, variables: &[(&str, &str)]) -> Run {
@@ -29,7 +35,10 @@ fn quotes_in_arguments_are_honored_and_nothing_is_evaluated() {
     let dir = TestDir::new(&[("main.tf", MODULE)]);
     let run_with = |args| run_action(&dir, &[("RF_ARGS", args)]);
 
-    run_with("-D invalid-index\n  --var 'tier=extra large'").status(0);
+    run_with(indoc! {"
+        -D invalid-index
+          --var 'tier=extra large'"})
+    .status(0);
     run_with("-D invalid-index --var tier=\"extra large\"").status(0);
     run_with("-D invalid-index --var \"tier=it's $(touch ran) `touch ran` *\"").status(1);
     assert!(!dir.path("ran").exists());

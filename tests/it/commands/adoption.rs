@@ -1,8 +1,13 @@
 //! Tests of what users of `terraform fmt` and `tflint` rely on.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
-const UNUSED: &str = "variable \"a\" {\n  type = string\n}\n";
+const UNUSED: &str = indoc! {r#"
+    variable "a" {
+      type = string
+    }
+"#};
 
 #[test]
 fn flags_of_terraform_fmt_keep_their_meaning() {
@@ -29,12 +34,18 @@ fn flags_of_terraform_fmt_keep_their_meaning() {
 
 #[test]
 fn init_converts_rules_and_lists_the_rest() {
-    let config = "plugin \"aws\" { enabled = true }\n\
-        rule \"terraform_unused_declarations\" { enabled = false }\n\
-        rule \"terraform_naming_convention\" {\nenabled = true\nformat = \"mixed_snake_case\"\nlocals {}\n}\n";
+    let config = indoc! {r#"
+        plugin "aws" { enabled = true }
+        rule "terraform_unused_declarations" { enabled = false }
+        rule "terraform_naming_convention" {
+        enabled = true
+        format = "mixed_snake_case"
+        locals {}
+        }
+    "#};
     let dir = TestDir::new(&[("a.tf", UNUSED), (".tflint.hcl", config)]);
     assert_eq!(dir.rf(&["lint"]).err.matches("rf init").count(), 1);
-    dir.rf(&["init"]).status(0).err_holds(&["plugin.aws", "convention.locals"]);
+    dir.rf(&["init"]).status(0).err_contains(&["plugin.aws", "convention.locals"]);
     assert!(dir.read("rf-lint.toml").contains("mixed_snake_case"));
     assert!(!dir.rf(&["lint"]).status(0).out("").err.contains("tflint"));
 }
@@ -44,7 +55,11 @@ fn init_follows_presets() {
     for (config, line, expected) in [
         ("plugin \"terraform\" { enabled = true }", "slash-comment = \"warn\"", true),
         (
-            "plugin \"terraform\" {\nenabled = true\npreset = \"recommended\"\n}",
+            indoc! {r#"
+                plugin "terraform" {
+                enabled = true
+                preset = "recommended"
+                }"#},
             "slash-comment",
             false,
         ),
@@ -60,15 +75,26 @@ fn init_follows_presets() {
 #[test]
 fn lints_report_what_the_rules_report() {
     for (lint, text, count) in [
-        ("unused-definition", "# x tflint-ignore: all\nvariable \"a\" {}", 0),
+        (
+            "unused-definition",
+            indoc! {r#"
+                # x tflint-ignore: all
+                variable "a" {}"#},
+            0,
+        ),
         (
             "missing-required-version",
-            "# tflint-ignore: terraform_required_version\nterraform {}\nprovider \"a\" {}",
+            indoc! {r#"
+                # tflint-ignore: terraform_required_version
+                terraform {}
+                provider "a" {}"#},
             0,
         ),
         (
             "missing-description",
-            "variable \"a\" { description = \"\" }\noutput \"a\" { description = \"\" }",
+            indoc! {r#"
+                variable "a" { description = "" }
+                output "a" { description = "" }"#},
             2,
         ),
         ("unpinned-module", "module \"a\" { source = \"git://example.com/a\" }", 1),
@@ -81,13 +107,33 @@ fn lints_report_what_the_rules_report() {
         ("interpolation-only", "locals { a = { \"${b.c}\" = 1, \"x${b.c}\" = 2 } }", 1),
         ("interpolation-only", "locals { a = { \"${b.c}\" : d ? \"${b.c}\" : 1 } }", 2),
         ("unpinned-module", "module \"a\" { source = \"git://example.com/a?ref=\" }", 1),
-        ("missing-description", "variable \"a\" {\ndescription = <<E\nE\n}", 1),
-        ("slash-comment", "/* a */\n/* b\n*/", 1),
+        (
+            "missing-description",
+            indoc! {r#"
+                variable "a" {
+                description = <<E
+                E
+                }"#},
+            1,
+        ),
+        (
+            "slash-comment",
+            indoc! {"
+                /* a */
+                /* b
+                */"},
+            1,
+        ),
         ("nonstandard-layout", "variable \"a\" {}", 3),
         ("naming-convention", "check \"Up\" {}", 1),
         (
             "empty-collection-comparison",
-            "locals {\na = [path.root] == []\nb = []\nc = local.b == []\n}",
+            indoc! {"
+                locals {
+                a = [path.root] == []
+                b = []
+                c = local.b == []
+                }"},
             1,
         ),
         ("legacy-provider-requirement", "provider \"a\" { version = \"1\" }", 1),
@@ -117,12 +163,31 @@ fn count(dir: &TestDir, rule: &str) -> usize {
 #[test]
 fn comments_apply_where_tflint_reports() {
     let provider = "provider \"p\" {}";
-    let remote = "terraform {\nrequired_version = \">= 1\"\nbackend \"remote\" {}\n}";
+    let remote = indoc! {r#"
+        terraform {
+        required_version = ">= 1"
+        backend "remote" {}
+        }"#};
     for (rule, other, text, left) in [
-        ("typed_variables", "", "locals {} # @\nvariable \"a\" {}\nvariable \"b\" {}", 1),
+        (
+            "typed_variables",
+            "",
+            indoc! {r#"
+                locals {} # @
+                variable "a" {}
+                variable "b" {}"#},
+            1,
+        ),
         ("typed_variables", "", "// @\r\nvariable \"a\" {}", 0),
         ("typed_variables", "", "/* @\nwhy */ variable \"a\" {}", 0),
-        ("typed_variables", "", "# rf-lint: allow(limits) @\nvariable \"a\" {}", 0),
+        (
+            "typed_variables",
+            "",
+            indoc! {r#"
+                # rf-lint: allow(limits) @
+                variable "a" {}"#},
+            0,
+        ),
         ("typed_variables", "", r#"{"variable": {"a": {}}, "//": "@"}"#, 0),
         (
             "workspace_remote",
@@ -130,13 +195,47 @@ fn comments_apply_where_tflint_reports() {
             r#"{"//": "@", "locals": {"a": "${terraform.workspace}"}}"#,
             0,
         ),
-        ("comment_syntax", "", "# @\n// a\n// b\n", 1),
-        ("module_version", "", "locals {} # @\nmodule \"a\" {\nsource = \"a/b/c\"\n}", 0),
+        (
+            "comment_syntax",
+            "",
+            indoc! {"
+                # @
+                // a
+                // b
+            "},
+            1,
+        ),
+        (
+            "module_version",
+            "",
+            indoc! {r#"
+                locals {} # @
+                module "a" {
+                source = "a/b/c"
+                }"#},
+            0,
+        ),
         ("required_version", provider, "\n# @\nterraform {}", 0),
         ("required_version", provider, "# @\n", 0),
         ("required_version", provider, r#"{"//": "@", "terraform": {}}"#, 0),
-        ("required_providers", provider, "# @\ndata \"p_a\" \"a\" {}\ndata \"q_a\" \"a\" {}", 1),
-        ("required_providers", provider, "terraform {\nrequired_providers { p = \"1\" } # @\n}", 0),
+        (
+            "required_providers",
+            provider,
+            indoc! {r#"
+                # @
+                data "p_a" "a" {}
+                data "q_a" "a" {}"#},
+            1,
+        ),
+        (
+            "required_providers",
+            provider,
+            indoc! {r#"
+                terraform {
+                required_providers { p = "1" } # @
+                }"#},
+            0,
+        ),
         (
             "required_providers",
             provider,
@@ -156,19 +255,32 @@ fn comments_apply_where_tflint_reports() {
 #[test]
 fn a_rule_names_all_of_its_lints() {
     let rule = "terraform_required_providers";
-    let text = "terraform {\nrequired_providers { p = {} }\n}\nresource \"p_a\" \"a\" {}\n";
+    let text = indoc! {r#"
+        terraform {
+        required_providers { p = {} }
+        }
+        resource "p_a" "a" {}
+    "#};
     let dir = TestDir::new(&[("a.tf", text)]);
     assert_eq!(count(&dir, "required_providers"), 2);
     dir.rf(&["lint", "-A", rule]).out("");
     assert_eq!(dir.rf(&["explain", rule]).out.matches("## Why").count(), 2);
-    dir.write("a.tf", format!("# rf-lint: allow({rule}) old\n{text}"));
+    dir.write(
+        "a.tf",
+        formatdoc! {"
+            # rf-lint: allow({rule}) old
+            {text}"},
+    );
     dir.rf(&["lint"]).out("");
 }
 
 #[test]
 fn init_converts_options() {
     let git = "module \"a\" { source = \"git://example.com/a?ref=1abc\" }";
-    let names = "variable \"A\" {}\nlocals { b = 1 }\nlocals { c = 1 }";
+    let names = indoc! {r#"
+        variable "A" {}
+        locals { b = 1 }
+        locals { c = 1 }"#};
     for (rule, options, text, before, after) in [
         ("module_pinned_source", "style = \"semver\"", git, 0, 1),
         ("module_pinned_source", "default_branches = [\"1abc\"]", git, 0, 1),
@@ -176,7 +288,11 @@ fn init_converts_options() {
         (
             "module_version",
             "exact = true",
-            "module \"a\" {\nsource = \"a/b/c\"\nversion = \"> 1\"\n}",
+            indoc! {r#"
+                module "a" {
+                source = "a/b/c"
+                version = "> 1"
+                }"#},
             0,
             1,
         ),
@@ -186,16 +302,20 @@ fn init_converts_options() {
         ("naming_convention", r#"locals { custom = "\\d" }"#, names, 1, 3),
         (
             "naming_convention",
-            "format = \"x\"\ncustom_formats = { x = { regex = \"A\" } }",
+            indoc! {r#"
+                format = "x"
+                custom_formats = { x = { regex = "A" } }"#},
             names,
             1,
             2,
         ),
     ] {
-        let config = format!(
-            "config {{ disabled_by_default = true }}\n\
-            rule \"terraform_{rule}\" {{\nenabled = true\n{options}\n}}"
-        );
+        let config = formatdoc! {r#"
+            config {{ disabled_by_default = true }}
+            rule "terraform_{rule}" {{
+            enabled = true
+            {options}
+            }}"#};
         let dir = TestDir::new(&[("a.tf", text), (".tflint.hcl", &config)]);
         assert_eq!(count(&dir, rule), before, "{config}");
         assert!(!dir.rf(&["init"]).err.contains("cannot"), "{config}");
@@ -212,7 +332,7 @@ fn configurations_in_subdirectories_are_named() {
         ("b/a.tf", ""),
     ]);
     assert_eq!(dir.rf(&["lint"]).err.matches(".tflint.hcl").count(), 1);
-    dir.rf(&["lint", "b"]).err_holds(&["`b/.tflint.hcl` is not used; run `rf init` in its"]);
-    dir.rf(&["init"]).status(0).err_holds(&["a/.tflint.hcl", "b/.tflint.hcl"]);
+    dir.rf(&["lint", "b"]).err_contains(&["`b/.tflint.hcl` is not used; run `rf init` in its"]);
+    dir.rf(&["init"]).status(0).err_contains(&["a/.tflint.hcl", "b/.tflint.hcl"]);
     assert!(!dir.rf(&["lint"]).err.contains("tflint"));
 }

@@ -88,7 +88,7 @@ fn errors_name_the_right_spelling() {
         ("lint --explain=legacy-index", "`rf explain NAME`"),
         ("fmt --message-format json", "`rf check --format FORMAT`"),
     ] {
-        dir.rf(&words(line)).status(2).err_holds(&[tip]);
+        dir.rf(&words(line)).status(2).err_contains(&[tip]);
     }
 }
 

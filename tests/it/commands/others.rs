@@ -1,6 +1,7 @@
 //! Tests of `rf init`, `explain`, `lints`, `completions` and `man`, and of the help and version.
 
 use crate::helpers::program::{TestDir, finish};
+use indoc::indoc;
 use serde_json::Value;
 
 const LINTS: [&str; 3] = ["syntax-error", "duplicate-attribute", "byte-order-mark"];
@@ -51,7 +52,7 @@ fn explain_suggests_similar_names() {
     ] {
         dir.rf(&["explain", name]).status(2).out("").err(&format!("error: {message}\n"));
     }
-    dir.rf(&["explain"]).status(2).out("").err_holds(&["<NAME>"]);
+    dir.rf(&["explain"]).status(2).out("").err_contains(&["<NAME>"]);
 }
 
 #[test]
@@ -91,7 +92,7 @@ fn lints_are_listed_in_three_formats() {
     }
     dir.rf(&["lints", "--format", "csv"])
         .status(2)
-        .err_holds(&["[possible values: text, markdown, json]"]);
+        .err_contains(&["[possible values: text, markdown, json]"]);
 }
 
 #[test]
@@ -112,7 +113,7 @@ fn completions_exist_for_every_shell() {
     dir.rf(&["completions", "tcsh"])
         .status(2)
         .out("")
-        .err_holds(&["bash, elvish, fish, powershell, zsh"]);
+        .err_contains(&["bash, elvish, fish, powershell, zsh"]);
 }
 
 #[test]
@@ -172,7 +173,13 @@ fn rules_of_tflint_are_explained() {
 fn a_worker_answers_like_the_program() {
     crate::helpers::worker::serve_if_worker();
 
-    let dir = TestDir::new(&[("main.tf", "output \"a\" {\nvalue = upper()\n}")]);
+    let dir = TestDir::new(&[(
+        "main.tf",
+        indoc! {r#"
+            output "a" {
+            value = upper()
+            }"#},
+    )]);
     let commands: [(&[&str], i32); 4] =
         [(&["lint"], 1), (&["fmt", "--diff"], 1), (&["lint", "gone.tf"], 4), (&["--version"], 0)];
     for (args, status) in commands {

@@ -1,6 +1,7 @@
 //! Tests of what the last screen of a terminal shows.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 /// Code that is not formatted, and that gets advice.
 const UNTIDY: &str = "port=ports.0\n";
@@ -63,7 +64,7 @@ output "size" {
 fn only_a_terminal_leaves_out_warnings() {
     let dir = TestDir::new(&[("a.hcl", &format!("a = [\n{}]\n", "  b.0,\n".repeat(60)))]);
     let count = |text: &str| text.matches("[legacy-index]").count();
-    let piped = dir.rf(&["lint"]).err_holds(&["--statistics", "--write-baseline"]);
+    let piped = dir.rf(&["lint"]).err_contains(&["--statistics", "--write-baseline"]);
     assert_eq!(count(&piped.out), 60);
     let shown = dir.on_terminal("lint");
     assert_eq!(count(&shown), 0);
@@ -78,8 +79,17 @@ fn only_a_terminal_leaves_out_warnings() {
 #[test]
 #[ignore = "needs script of util-linux"]
 fn a_terminal_shows_equal_messages_once_and_the_share_that_is_not_checked() {
-    let outputs = (0..30).map(|number| format!("output \"o{number}\" {{\n  value = local.a\n}}\n"));
-    let resources = "resource \"acme_user\" \"a\" {}\nresource \"terraform_data\" \"b\" {}\n";
+    let outputs = (0..30).map(|number| {
+        formatdoc! {r#"
+            output "o{number}" {{
+              value = local.a
+            }}
+        "#}
+    });
+    let resources = indoc! {r#"
+        resource "acme_user" "a" {}
+        resource "terraform_data" "b" {}
+    "#};
     let text: String = outputs.chain([resources.to_owned()]).collect();
 
     let shown = TestDir::new(&[("main.tf", &text)]).on_terminal("lint");

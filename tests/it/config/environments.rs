@@ -1,9 +1,22 @@
 //! Tests of declared environments that need more than a case in Markdown can do.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
-const TABLE: &str = "[[terraform.environments]]\nmodules = [\".\"]\nnames = [\"prod\"]\n";
-const MAIN: &str = "variable \"tier\" {\n  type = string\n}\n\noutput \"a\" {\n  value = { small = 1 }[var.tier]\n}\n";
+const TABLE: &str = indoc! {r#"
+    [[terraform.environments]]
+    modules = ["."]
+    names = ["prod"]
+"#};
+const MAIN: &str = indoc! {r#"
+    variable "tier" {
+      type = string
+    }
+
+    output "a" {
+      value = { small = 1 }[var.tier]
+    }
+"#};
 
 #[test]
 fn a_file_outside_of_the_repository_is_not_quoted() {
@@ -41,7 +54,11 @@ fn an_entry_of_the_baseline_outlasts_an_ignored_file() {
 #[test]
 fn the_values_of_tflint_are_converted() {
     for setting in [r#"varfile = ["a.vars"]"#, r#"variables = ["tier=small", "tier=huge"]"#] {
-        let tflint = format!("config {{\n  {setting}\n}}\n");
+        let tflint = formatdoc! {"
+            config {{
+              {setting}
+            }}
+        "};
         let dir = TestDir::new(&[
             ("main.tf", MAIN),
             (".tflint.hcl", &tflint),

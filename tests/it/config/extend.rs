@@ -1,6 +1,7 @@
 //! Tests of `extend`, `--exclude` and `--show-settings`.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const UNTIDY: &str = "a = b.0\n";
 const EXTEND: &str = "extend = \"../rf-lint.toml\"\n";
@@ -17,12 +18,31 @@ fn reported(dir: &TestDir, args: &[&str]) -> Vec<String> {
 
 #[test]
 fn settings_are_inherited_and_globs_stay_relative_to_their_file() {
-    let root = "[files]\nexclude = [\"sub/vendor\", \"own\"]\n[lints]\nlegacy-index = \"deny\"\n\
-                [[overrides]]\nfiles = [\"sub/old/**\"]\nlints = { legacy-index = \"warn\" }\n";
+    let root = indoc! {r#"
+        [files]
+        exclude = ["sub/vendor", "own"]
+        [lints]
+        legacy-index = "deny"
+        [[overrides]]
+        files = ["sub/old/**"]
+        lints = { legacy-index = "warn" }
+    "#};
     let dir = TestDir::new(&[
         ("rf-lint.toml", root),
-        ("sub/rf-lint.toml", &format!("{EXTEND}[files]\nexclude = [\"made\"]\n")),
-        ("sub/quiet/rf-lint.toml", &format!("{EXTEND}[lints]\nlegacy-index = \"allow\"\n")),
+        (
+            "sub/rf-lint.toml",
+            &formatdoc! {r#"
+                {EXTEND}[files]
+                exclude = ["made"]
+            "#},
+        ),
+        (
+            "sub/quiet/rf-lint.toml",
+            &formatdoc! {r#"
+                {EXTEND}[lints]
+                legacy-index = "allow"
+            "#},
+        ),
     ]);
     for directory in ["made", "sub/made", "sub/old", "sub/own", "sub/quiet", "sub/vendor"] {
         dir.write(&format!("{directory}/a.hcl"), UNTIDY);
@@ -49,7 +69,12 @@ fn settings_of_a_file_are_shown() {
     let dir = TestDir::new(&[
         (
             "rf-lint.toml",
-            "[files]\nexclude = [\"sub/made.tf\"]\n[lints]\nlegacy-index = \"deny\"\n",
+            indoc! {r#"
+                [files]
+                exclude = ["sub/made.tf"]
+                [lints]
+                legacy-index = "deny"
+            "#},
         ),
         ("sub/rf-lint.toml", EXTEND),
         ("sub/main.tf", ""),
@@ -58,9 +83,11 @@ fn settings_of_a_file_are_shown() {
     let shown = |path| dir.rf(&["lint", "--show-settings", path]).status(0).out;
     let out = shown("sub/main.tf");
     assert!(
-        out.contains(
-            "language: terraform\nconfiguration: sub/rf-lint.toml\nextends: rf-lint.toml\n"
-        ),
+        out.contains(indoc! {"
+            language: terraform
+            configuration: sub/rf-lint.toml
+            extends: rf-lint.toml
+        "}),
         "{out}"
     );
     assert!(out.lines().any(|line| line.split_whitespace().eq(["legacy-index", "deny"])), "{out}");
@@ -70,10 +97,19 @@ fn settings_of_a_file_are_shown() {
 
 #[test]
 fn the_settings_of_the_formatter_and_of_terraform_are_shown() {
-    let config = "[terraform]\ntool = \"opentofu\"\ngenerated-files = [\"*/shared.tf\"]\n\
-        source-map = { \"acme/app/aws\" = \"app\" }\n\
-        [[terraform.environments]]\nmodules = [\"app\"]\nnames = [\"dev\"]\nvariables = { key = \"hunter2\" }\n\
-        [[overrides]]\nfiles = [\"app/**\"]\nfmt = { style = \"full\" }\n";
+    let config = indoc! {r#"
+        [terraform]
+        tool = "opentofu"
+        generated-files = ["*/shared.tf"]
+        source-map = { "acme/app/aws" = "app" }
+        [[terraform.environments]]
+        modules = ["app"]
+        names = ["dev"]
+        variables = { key = "hunter2" }
+        [[overrides]]
+        files = ["app/**"]
+        fmt = { style = "full" }
+    "#};
     let dir = TestDir::new(&[("rf-lint.toml", config), ("app/main.tf", ""), ("other.hcl", "")]);
     let shown = |path| {
         let out = dir.rf(&["lint", "--show-settings", path]).status(0).out;

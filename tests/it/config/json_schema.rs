@@ -2,6 +2,7 @@
 //! accepts the same configurations as `rf`.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 use rf_lint::config::{Config, EXAMPLE};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -33,47 +34,164 @@ fn schema_file_matches_the_printed_schema() {
 fn json_schema_agrees_with_the_configuration_parser() {
     let takes = validator();
     let dir = TestDir::new(&[("a.hcl", "a = 1\n")]);
-    dir.write("a", "body {\n  open = true\n}\n");
+    dir.write(
+        "a",
+        indoc! {"
+            body {
+              open = true
+            }
+        "},
+    );
     dir.write(
         "own.lint.hcl",
-        "lint own {\nblocks = [\"a\"]\ncondition = true\nmessage = \"a\"\n}\n",
+        indoc! {r#"
+            lint own {
+            blocks = ["a"]
+            condition = true
+            message = "a"
+            }
+        "#},
     );
     for (toml, valid) in [
         (EXAMPLE, true),
         ("", true),
-        ("[files]\ninclude = [\"a/**\"]\nexclude = []", true),
+        (
+            indoc! {r#"
+                [files]
+                include = ["a/**"]
+                exclude = []"#},
+            true,
+        ),
         ("[files]\nincldue = []", false),
         ("[files]\ninclude = \"a\"", false),
         ("[files]\ninclude = [1]", false),
-        ("[fmt]\norder = false\nliterals = true", true),
+        (
+            indoc! {"
+                [fmt]
+                order = false
+                literals = true"},
+            true,
+        ),
         ("[fmt]\norder = 1", false),
-        ("[fmt]\nstyle = \"full\"\nline-width = 10", true),
-        ("[fmt]\nsort-blocks = [\"variable\", \"output\"]", true),
+        (
+            indoc! {r#"
+                [fmt]
+                style = "full"
+                line-width = 10"#},
+            true,
+        ),
+        (
+            indoc! {r#"
+                [fmt]
+                sort-blocks = ["variable", "output"]"#},
+            true,
+        ),
         ("[fmt]\nsort-blocks = [\"run\"]", false),
         ("[fmt]\nstyle = \"wide\"", false),
         ("[fmt]\nline-width = 9", false),
-        ("[[overrides]]\nfiles = [\"a\"]\nfmt = { style = \"full\" }", true),
-        ("[[overrides]]\nfiles = [\"a\"]\nfmt = { width = 80 }", false),
-        ("[lints]\nstyle = \"deny\"\nall = \"allow\"\nwarnings = { level = \"warn\" }", true),
+        (
+            indoc! {r#"
+                [[overrides]]
+                files = ["a"]
+                fmt = { style = "full" }"#},
+            true,
+        ),
+        (
+            indoc! {r#"
+                [[overrides]]
+                files = ["a"]
+                fmt = { width = 80 }"#},
+            false,
+        ),
+        (
+            indoc! {r#"
+                [lints]
+                style = "deny"
+                all = "allow"
+                warnings = { level = "warn" }"#},
+            true,
+        ),
         ("[lints]\nsyntax-error = \"deny\"", true),
         ("[lints]\nsyntax-error = \"warn\"", false),
-        ("[lints]\nsyntax-error = { level = \"allow\" }", false),
+        (
+            indoc! {r#"
+                [lints]
+                syntax-error = { level = "allow" }"#},
+            false,
+        ),
         ("[lints]\nstyle = \"forbid\"", false),
         ("[lints]\nno-such-lint = \"deny\"", false),
-        ("custom-lints = [\"own.lint.hcl\"]\n[lints]\nown = \"deny\"", true),
+        (
+            indoc! {r#"
+                custom-lints = ["own.lint.hcl"]
+                [lints]
+                own = "deny""#},
+            true,
+        ),
         ("[lints]\nstyle = 1", false),
-        ("[link]\ndialects = [\"a\"]\ncomplete = true", true),
+        (
+            indoc! {r#"
+                [link]
+                dialects = ["a"]
+                complete = true"#},
+            true,
+        ),
         ("[link]\ndialects = \"a\"", false),
-        ("[[schema]]\nfiles = [\"*.hcl\"]\npath = \"a\"", true),
+        (
+            indoc! {r#"
+                [[schema]]
+                files = ["*.hcl"]
+                path = "a""#},
+            true,
+        ),
         ("[[schema]]\nfiles = [\"*.hcl\"]", false),
-        ("[schema]\nfiles = [\"*.hcl\"]\npath = \"a\"", false),
-        ("[schema-map]\n\"https://example.com/\" = \"a\"", true),
-        ("[schema-map]\n\"https://example.com/\" = 1", false),
-        ("[[overrides]]\nfiles = [\"a\"]\nlints = { style = \"allow\" }", true),
+        (
+            indoc! {r#"
+                [schema]
+                files = ["*.hcl"]
+                path = "a""#},
+            false,
+        ),
+        (
+            indoc! {r#"
+                [schema-map]
+                "https://example.com/" = "a""#},
+            true,
+        ),
+        (
+            indoc! {r#"
+                [schema-map]
+                "https://example.com/" = 1"#},
+            false,
+        ),
+        (
+            indoc! {r#"
+                [[overrides]]
+                files = ["a"]
+                lints = { style = "allow" }"#},
+            true,
+        ),
         ("[[overrides]]\nfiles = [\"a\"]", false),
-        ("[[overrides]]\nfiles = [\"a\"]\nlints = { styl = \"allow\" }", false),
-        ("[terraform]\nprovider-schemas = []\nbuiltin-providers = false", true),
-        ("[terraform]\nprovider-schemas = 1", false),
+        (
+            indoc! {r#"
+                [[overrides]]
+                files = ["a"]
+                lints = { styl = "allow" }"#},
+            false,
+        ),
+        (
+            indoc! {"
+                [terraform]
+                provider-schemas = []
+                builtin-providers = false"},
+            true,
+        ),
+        (
+            indoc! {"
+                [terraform]
+                provider-schemas = 1"},
+            false,
+        ),
         ("[linst]\nstyle = \"allow\"", false),
     ] {
         assert_eq!(takes(toml), valid, "the schema: {toml}");

@@ -1,5 +1,6 @@
 //! Tests of the lookup of configuration files, and of their effect on file discovery.
 
+use indoc::indoc;
 use rf_lint::config::{Config, ConfigChoice, ConfigError, ConfigFinder};
 use rf_lint::lint::Level;
 use rf_lint::project::discover::{LeavesOut, Options, discover};
@@ -55,7 +56,14 @@ fn level(dir: &TempDir, file: &str, finder: &ConfigFinder) -> Option<Level> {
 fn only_the_nearest_configuration_applies() {
     let dir = tree(&[
         (".git/HEAD", ""),
-        ("rf-lint.toml", "[fmt]\norder = false\n[lints]\npedantic = \"deny\""),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [fmt]
+                order = false
+                [lints]
+                pedantic = "deny""#},
+        ),
         ("sub/rf-lint.toml", "[lints]\nnear-limit = \"warn\""),
         ("sub/deep/er/a.rf.hcl", ""),
     ]);
@@ -126,8 +134,12 @@ fn include_and_schemas_add_files_to_the_search() {
     let dir = tree(&[
         (
             "rf-lint.toml",
-            "[files]\ninclude = [\"config/**/*.conf\", \"*.txt\"]\n\
-             [[schema]]\nfiles = [\"data/*.json\"]\npath = \"s.schema.hcl\"",
+            indoc! {r#"
+                [files]
+                include = ["config/**/*.conf", "*.txt"]
+                [[schema]]
+                files = ["data/*.json"]
+                path = "s.schema.hcl""#},
         ),
         ("config/a/b.conf", ""),
         ("config/.hidden.conf", ""),
@@ -145,7 +157,12 @@ fn include_and_schemas_add_files_to_the_search() {
 #[test]
 fn exclude_does_not_apply_to_named_files() {
     let dir = tree(&[
-        ("rf-lint.toml", "[files]\nexclude = [\"vendor\", \"**/gen/**\", \"x.rf.hcl\"]"),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [files]
+                exclude = ["vendor", "**/gen/**", "x.rf.hcl"]"#},
+        ),
         ("vendor/a.rf.hcl", ""),
         ("vendor/sub/rf-lint.toml", ""),
         ("vendor/sub/b.rf.hcl", ""),
@@ -164,7 +181,12 @@ fn exclude_does_not_apply_to_named_files() {
 #[test]
 fn nested_configuration_applies_to_its_files() {
     let dir = tree(&[
-        ("rf-lint.toml", "[files]\nexclude = [\"**/b.rf.hcl\"]"),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [files]
+                exclude = ["**/b.rf.hcl"]"#},
+        ),
         ("a.rf.hcl", ""),
         ("b.rf.hcl", ""),
         ("sub/rf-lint.toml", "[files]\nexclude = [\"a.rf.hcl\"]"),

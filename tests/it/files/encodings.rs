@@ -1,6 +1,7 @@
 //! Comments that are not UTF-8 keep their bytes.
 
 use crate::helpers::program::TestDir;
+use indoc::formatdoc;
 use proptest::prelude::*;
 use serde_json::Value;
 use std::fs::{self, File};
@@ -68,13 +69,19 @@ fn values_json_and_rootform_must_be_utf8() {
     ] {
         let dir = TestDir::new(&[]);
         dir.write(name, bytes);
-        dir.rf(&["lint"]).status(4).err_holds(&["invalid UTF-8"]);
+        dir.rf(&["lint"]).status(4).err_contains(&["invalid UTF-8"]);
     }
 }
 
 #[test]
 fn data_files_and_templates_must_be_utf8() {
-    let output = |call: &str| format!("output \"a\" {{\n  value = {call}\n}}\n");
+    let output = |call: &str| {
+        formatdoc! {r#"
+            output "a" {{
+              value = {call}
+            }}
+        "#}
+    };
     let inputs = |call: &str| format!("inputs = {{ a = {call} }}\n");
 
     for (bytes, found) in [

@@ -2,6 +2,7 @@
 //! errors.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 
 const UNTIDY: &str = "concept \"c\"{}\n";
 /// Source root in which `lint` only reports a byte order mark.
@@ -36,10 +37,16 @@ fn the_documentation_lists_the_files_of_all_languages() {
 
 #[test]
 fn other_formats_are_skipped_in_a_walk() {
-    let hcl1 = "service \"web\" {\n  \"port\" = 80\n}\n";
+    let hcl1 = indoc! {r#"
+        service "web" {
+          "port" = 80
+        }
+    "#};
     let dir = TestDir::new(&[("a.hcl", hcl1), ("b.hcl", "url = ${url}\n")]);
-    let skipped = "warning: skipped `a.hcl`: looks like HCL 1\n\
-                   warning: skipped `b.hcl`: looks like a template\n";
+    let skipped = indoc! {"
+        warning: skipped `a.hcl`: looks like HCL 1
+        warning: skipped `b.hcl`: looks like a template
+    "};
     dir.rf(&["fmt"]).status(0).out("").err(skipped);
     let run = dir.rf(&["lint"]).status(0).out("");
     assert!(run.err.starts_with(skipped), "{}", run.err);
@@ -50,7 +57,13 @@ fn other_formats_are_skipped_in_a_walk() {
 
 #[test]
 fn standard_input_with_an_excluded_name_is_not_changed() {
-    let dir = dir(&[], "[files]\nexclude = [\"vendor\", \"*.gen.rf.hcl\"]\n");
+    let dir = dir(
+        &[],
+        indoc! {r#"
+            [files]
+            exclude = ["vendor", "*.gen.rf.hcl"]
+        "#},
+    );
     let wrong = "a = = 1\r\n";
     for name in ["vendor/deep/b.rf.hcl", "a.gen.rf.hcl"] {
         let args = ["--force-exclude", "--stdin-filename", name, "-"];
@@ -82,7 +95,14 @@ fn command_line_levels_override_the_configuration() {
     let dir = TestDir::new(&[
         (
             "rf-lint.toml",
-            "[lints]\nstyle = \"deny\"\n\n[[overrides]]\nfiles = [\"old/**\"]\nlints = { all = \"allow\" }\n",
+            indoc! {r#"
+                [lints]
+                style = "deny"
+
+                [[overrides]]
+                files = ["old/**"]
+                lints = { all = "allow" }
+            "#},
         ),
         ("new/a.rf.hcl", MARK),
         ("old/b.rf.hcl", MARK),
@@ -126,30 +146,67 @@ fn configuration_errors_show_their_position() {
     for (config, shown) in [
         (
             "[fmt]\nordr = true\n",
-            "error: unknown key `ordr` in `[fmt]`\n --> rf-lint.toml:2:1\n  |\n2 | ordr = true\n  | ^^^^\n  |\n  = help: did you mean `order`?\n",
+            indoc! {"
+                error: unknown key `ordr` in `[fmt]`
+                 --> rf-lint.toml:2:1
+                  |
+                2 | ordr = true
+                  | ^^^^
+                  |
+                  = help: did you mean `order`?
+            "},
         ),
         (
-            "[lints]\nbyte-order-marks = \"deny\"\n",
-            "error: unknown lint `byte-order-marks`\n --> rf-lint.toml:2:1\n  |\n2 | byte-order-marks = \"deny\"\n  | ^^^^^^^^^^^^^^^^\n  |\n  = help: did you mean `byte-order-mark`?\n",
+            indoc! {r#"
+                [lints]
+                byte-order-marks = "deny"
+            "#},
+            indoc! {r#"
+                error: unknown lint `byte-order-marks`
+                 --> rf-lint.toml:2:1
+                  |
+                2 | byte-order-marks = "deny"
+                  | ^^^^^^^^^^^^^^^^
+                  |
+                  = help: did you mean `byte-order-mark`?
+            "#},
         ),
         (
             "[fmt]\norder = 1\n",
-            "error: wrong type for `order`: expected a boolean, found an integer\n --> rf-lint.toml:2:9\n  |\n2 | order = 1\n  |         ^\n",
+            indoc! {"
+                error: wrong type for `order`: expected a boolean, found an integer
+                 --> rf-lint.toml:2:9
+                  |
+                2 | order = 1
+                  |         ^
+            "},
         ),
         (
             "[fmt\n",
-            "error: invalid TOML: unclosed table, expected `]`\n --> rf-lint.toml:1:5\n  |\n1 | [fmt\n  |     ^\n",
+            indoc! {"
+                error: invalid TOML: unclosed table, expected `]`
+                 --> rf-lint.toml:1:5
+                  |
+                1 | [fmt
+                  |     ^
+            "},
         ),
         ("[lints]\nstyle = \"loud\"\n", " --> rf-lint.toml:2:9\n"),
-        ("[lints]\nsyntax-error = \"allow\"\n", " --> rf-lint.toml:2:"),
+        (
+            indoc! {r#"
+                [lints]
+                syntax-error = "allow"
+            "#},
+            " --> rf-lint.toml:2:",
+        ),
         ("[files]\ninclude = [\"a[\"]\n", " --> rf-lint.toml:2:12\n"),
     ] {
         let dir = dir(&["a.rf.hcl"], config);
         for command in ["fmt", "lint"] {
-            dir.rf(&[command]).status(2).out("").err_holds(&[shown]);
+            dir.rf(&[command]).status(2).out("").err_contains(&[shown]);
         }
         assert_eq!(dir.read("a.rf.hcl"), UNTIDY, "nothing is written");
-        dir.pipe(&["fmt", "-"], UNTIDY).status(2).out("").err_holds(&[shown]);
+        dir.pipe(&["fmt", "-"], UNTIDY).status(2).out("").err_contains(&[shown]);
         assert_eq!(named(&dir, &["--no-config"]), ["a.rf.hcl"]);
     }
 }

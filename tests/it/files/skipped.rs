@@ -1,6 +1,7 @@
 //! Files that are not HCL 2 are left alone and reported once. Typos stay errors.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::Value;
 
 /// Returns `PATH LEVEL[LINT] MESSAGE` for each diagnostic of a run.
@@ -37,29 +38,116 @@ fn assert_syntax_error(files: &[(&str, &str)]) {
 }
 
 fn job(line: &str) -> String {
-    format!("job \"a\" {{\n  group \"a\" {{\n    {line}\n  }}\n}}\n")
+    formatdoc! {r#"
+        job "a" {{
+          group "a" {{
+            {line}
+          }}
+        }}
+    "#}
 }
 
 #[test]
 fn tags_that_cause_errors_make_a_template() {
     for (path, text) in [
-        ("main.tf", "locals {\n  a = \"<%= env(\"A\") %>\"\n}\n"),
-        ("main.tf", "<% zones.each do |zone|\n%>\nlocals {}\n<% end %>\n"),
-        ("main.tf", "terraform {\n  required_version = \"<%= version %>\"\n}\n"),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = "<%= env("A") %>"
+                }
+            "#},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                <% zones.each do |zone|
+                %>
+                locals {}
+                <% end %>
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {r#"
+                terraform {
+                  required_version = "<%= version %>"
+                }
+            "#},
+        ),
         ("dev.tfvars", "size = <%= output('db.size') %>\n"),
-        ("main.tf", "locals {\n  {{- if .Large }}\n  a = 1\n  {{- end }}\n}\n"),
-        ("main.tf", "locals {\n  a = {{ toJson .Zones }}\n}\n"),
-        ("main.tf", "locals {\n  a = {{ zones | tojson }}\n}\n"),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  {{- if .Large }}
+                  a = 1
+                  {{- end }}
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = {{ toJson .Zones }}
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = {{ zones | tojson }}
+                }
+            "},
+        ),
         ("main.tf", "{{/* a comment */}}\n"),
         ("main.tf", "resource \"terraform_data\" \"{{ name }}\" {}\n"),
-        ("main.tf", "locals {\n  a = \"${{ values.name }}\"\n}\n"),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = "${{ values.name }}"
+                }
+            "#},
+        ),
         ("a.nomad", &job("count = [[ .count ]]")),
         ("a.nomad", &job("count = [[ var \"count\" . ]]")),
-        ("a.nomad", &job("[[ range $port := .ports ]]\n[[ end ]]")),
+        (
+            "a.nomad",
+            &job(indoc! {"
+                [[ range $port := .ports ]]
+                [[ end ]]"}),
+        ),
         ("agent.hcl", "address = ${address}\r\n"),
-        ("main.tf", "locals {\n  a = tonumber(\"<NODE_COUNT>\")\n}\n"),
-        ("main.tf", "locals {\n  a = {\n    b_<CLUSTER_NAME> = 1\n  }\n}\n"),
-        ("main.tf", "locals {\n  a = \"{{get . \"b\"}}\"\n}\n{{.c}}\n"),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = tonumber("<NODE_COUNT>")
+                }
+            "#},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = {
+                    b_<CLUSTER_NAME> = 1
+                  }
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = "{{get . "b"}}"
+                }
+                {{.c}}
+            "#},
+        ),
     ] {
         assert_skipped(&[(path, text)], "looks like a template");
     }
@@ -68,26 +156,165 @@ fn tags_that_cause_errors_make_a_template() {
 #[test]
 fn typos_that_resemble_other_formats_stay_errors() {
     for (path, text) in [
-        ("main.tf", "locals {\n  a = {{ b = 1 }}\n}\n"),
-        ("main.tf", "locals {\n  a = {{ for b in c : b => b }}\n}\n"),
-        ("main.tf", "locals {\n  a = {{ var.b }}\n}\n"),
-        ("main.tf", "locals {\n  a = \"${{ var.b }}\"\n}\n"),
-        ("main.tf", "locals {\n  a = <<EOT\n${{ secrets.TOKEN }}\nEOT\n}\n"),
-        ("main.tf", "locals {\n  a = ${var.b}\n}\n"),
-        ("main.tf", "locals {\n  a = \"<CLUSTER_NAME>\" b\n}\n"),
-        ("main.tf", "locals {\n  a = [[1 2]]\n}\n"),
-        ("main.tf", "locals {\n  a = \"{{ .Values.b }}\" c\n}\n"),
-        ("main.tf", "locals {\n  a = \"{{ .Values.b }}\n}\n"),
-        ("main.tf", "locals {\n  \"a\" = 1\n}\n"),
-        ("main.tf", "locals {\n  a = <<EOT\nb: ENC[AES256_GCM,data:]\nsops:\nEOT\n  c =\n}\n"),
-        ("a.nomad", &job("meta {\n a = \"{{ key \"b\" }}\"\n}")),
-        ("a.nomad", &job("meta {\n a = \"if [[ -z \"b\" ]]\"\n}")),
-        ("a.nomad", &job("meta {\n a = \"if [[ $b == \"c\" ]]\"\n}")),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = {{ b = 1 }}
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = {{ for b in c : b => b }}
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = {{ var.b }}
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = "${{ var.b }}"
+                }
+            "#},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = <<EOT
+                ${{ secrets.TOKEN }}
+                EOT
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = ${var.b}
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = "<CLUSTER_NAME>" b
+                }
+            "#},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = [[1 2]]
+                }
+            "},
+        ),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = "{{ .Values.b }}" c
+                }
+            "#},
+        ),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  a = "{{ .Values.b }}
+                }
+            "#},
+        ),
+        (
+            "main.tf",
+            indoc! {r#"
+                locals {
+                  "a" = 1
+                }
+            "#},
+        ),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = <<EOT
+                b: ENC[AES256_GCM,data:]
+                sops:
+                EOT
+                  c =
+                }
+            "},
+        ),
+        (
+            "a.nomad",
+            &job(indoc! {r#"
+                meta {
+                 a = "{{ key "b" }}"
+                }"#}),
+        ),
+        (
+            "a.nomad",
+            &job(indoc! {r#"
+                meta {
+                 a = "if [[ -z "b" ]]"
+                }"#}),
+        ),
+        (
+            "a.nomad",
+            &job(indoc! {r#"
+                meta {
+                 a = "if [[ $b == "c" ]]"
+                }"#}),
+        ),
         ("a.nomad", &job("count = 1,")),
-        ("main.tf", "locals {\n  a = <EOT\n{{ .Release.Name }}\n{% if b %}\nEOT\n}\n"),
-        ("a.pkr.hcl", "locals {\n  a = \"{{ .Vars }} sh \"{{ .Path }}\"\"\n}\n"),
-        ("prod.hcl", "locals {\n  a = 1,\n}\n"),
-        ("agent.hcl", "name \"a\"\nports {\n}\n"),
+        (
+            "main.tf",
+            indoc! {"
+                locals {
+                  a = <EOT
+                {{ .Release.Name }}
+                {% if b %}
+                EOT
+                }
+            "},
+        ),
+        (
+            "a.pkr.hcl",
+            indoc! {r#"
+                locals {
+                  a = "{{ .Vars }} sh "{{ .Path }}""
+                }
+            "#},
+        ),
+        (
+            "prod.hcl",
+            indoc! {"
+                locals {
+                  a = 1,
+                }
+            "},
+        ),
+        (
+            "agent.hcl",
+            indoc! {r#"
+                name "a"
+                ports {
+                }
+            "#},
+        ),
         ("agent.hcl", "tags = [\"a\" \"b\"]\n"),
         ("agent.hcl", "name = \"a\nport = \"b\"\n"),
         ("agent.hcl", "name = \"${a +}\"\n"),
@@ -101,28 +328,85 @@ fn typos_that_resemble_other_formats_stay_errors() {
 #[test]
 fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
     for text in [
-        "a = {\n  b \"c\" {\n    d = 1\n  }\n}\n",
+        indoc! {r#"
+            a = {
+              b "c" {
+                d = 1
+              }
+            }
+        "#},
         "a { b { c = -1 } }\n",
-        "a = 1,\nb.c = [true, { d = <<EOT\ne\nEOT\n}]\n",
-        "path \"a\"\n{\n  b = \"${c(\"d\")}\"\n}\n",
+        indoc! {"
+            a = 1,
+            b.c = [true, { d = <<EOT
+            e
+            EOT
+            }]
+        "},
+        indoc! {r#"
+            path "a"
+            {
+              b = "${c("d")}"
+            }
+        "#},
     ] {
         assert_skipped(&[("agent.hcl", text)], "looks like HCL 1");
     }
-    let file = ("env.hcl", "inputs = {\n  a = 1\n},\n");
+    let file = (
+        "env.hcl",
+        indoc! {"
+            inputs = {
+              a = 1
+            },
+        "},
+    );
     let reader = "inputs = read_terragrunt_config(\"env.hcl\").locals\n";
     assert_syntax_error(&[file, ("terragrunt.hcl", reader)]);
-    let config = "[[schema]]\nfiles = [\"env.hcl\"]\npath = \"a.schema.hcl\"\n";
+    let config = indoc! {r#"
+        [[schema]]
+        files = ["env.hcl"]
+        path = "a.schema.hcl"
+    "#};
     assert_syntax_error(&[file, ("rf-lint.toml", config), ("a.schema.hcl", "body {}\n")]);
 
-    let file = ("main.tf", "resource \"a_b\" \"c\" {\n  tags {\n    \"Name\" = \"d\"\n  }\n}\n");
-    let versions = |allowed| format!("terraform {{\n  required_version = \"{allowed}\"\n}}\n");
+    let file = (
+        "main.tf",
+        indoc! {r#"
+            resource "a_b" "c" {
+              tags {
+                "Name" = "d"
+              }
+            }
+        "#},
+    );
+    let versions = |allowed| {
+        formatdoc! {r#"
+            terraform {{
+              required_version = "{allowed}"
+            }}
+        "#}
+    };
     let cause = "is HCL 1 for Terraform 0.11 or older";
     assert_skipped(&[file, ("versions.tf", &versions("~> 0.11.14"))], cause);
     // This is valid in both, but only HCL 2 has the result of the fix.
-    let wrapped = ("main.tf", "output \"a\" {\n  value = \"${path.module}\"\n}\n");
+    let wrapped = (
+        "main.tf",
+        indoc! {r#"
+            output "a" {
+              value = "${path.module}"
+            }
+        "#},
+    );
     assert_skipped(&[wrapped, (".terraform-version", "0.11.15\n")], cause);
     // The quotes that the label would gain are as many as the quotes that the value would lose.
-    let unquoted = ("main.tf", "output a {\n  value = \"${path.module}\"\n}\n");
+    let unquoted = (
+        "main.tf",
+        indoc! {r#"
+            output a {
+              value = "${path.module}"
+            }
+        "#},
+    );
     assert_skipped(&[unquoted, (".terraform-version", "0.11.15\n")], cause);
     assert_syntax_error(&[("main.tf", "locals {\n"), (".terraform-version", "0.11.15\n")]);
     assert_syntax_error(&[file, ("versions.tf", &versions(">= 0.11"))]);
@@ -130,7 +414,11 @@ fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
 
 #[test]
 fn generators_are_recognized_by_their_settings() {
-    let quoted = "locals {\n  a = \"{{ printf \"%s\" .A }}\"\n}\n";
+    let quoted = indoc! {r#"
+        locals {
+          a = "{{ printf "%s" .A }}"
+        }
+    "#};
     assert_syntax_error(&[("app/sub/main.tf", quoted)]);
     for (text, settings, name) in [
         (quoted, ("app/boilerplate.yml", ""), "Boilerplate"),
@@ -146,18 +434,35 @@ fn generators_are_recognized_by_their_settings() {
         assert_skipped(&[("app/sub/main.tf", text), settings], &cause);
         assert_syntax_error(&[("app/sub/main.tf", "locals {\n"), settings]);
     }
-    let file = ("{{cookiecutter.name}}/main.tf", "locals {\n  a=var.b\n}\n");
+    let file = (
+        "{{cookiecutter.name}}/main.tf",
+        indoc! {"
+            locals {
+              a=var.b
+            }
+        "},
+    );
     assert_skipped(&[file], "is a template that Cookiecutter renders");
 }
 
 #[test]
 fn files_that_templatefile_renders_are_skipped() {
     let cause = "is a template that `templatefile` renders";
-    let caller = |value: &str| format!("output \"a\" {{\n  value = {value}\n}}\n");
+    let caller = |value: &str| {
+        formatdoc! {r#"
+            output "a" {{
+              value = {value}
+            }}
+        "#}
+    };
     let template = job("count = ${count}");
     for path in ["${path.module}/../jobs/a.nomad", "../jobs/${terraform.workspace}.nomad"] {
         let caller = caller(&format!("templatefile(\"{path}\", local.values)"));
-        let locals = "locals {\n  values = yamldecode(timestamp())\n}\n";
+        let locals = indoc! {"
+            locals {
+              values = yamldecode(timestamp())
+            }
+        "};
         assert_skipped(
             &[("jobs/a.nomad", &template), ("app/a.tf", &caller), ("app/b.tf", locals)],
             cause,
@@ -166,12 +471,29 @@ fn files_that_templatefile_renders_are_skipped() {
     for value in ["file(\"jobs/a.nomad\")", "templatefile(\"jobs/b.nomad\", {})"] {
         assert_syntax_error(&[("jobs/a.nomad", &template), ("main.tf", &caller(value))]);
     }
-    let reader =
-        caller("templatestring(local.a, {})") + "locals {\n  a = file(\"jobs/a.nomad\")\n}\n";
+    let reader = caller("templatestring(local.a, {})")
+        + indoc! {r#"
+            locals {
+              a = file("jobs/a.nomad")
+            }
+        "#};
     assert_skipped(&[("jobs/a.nomad", &template), ("main.tf", &reader)], cause);
     // The canonical form would remove the placeholder.
     let caller = caller("templatefile(\"parts/a.tf\", { b = 1 })");
-    assert_skipped(&[("parts/a.tf", "locals {\n  a = \"${b}\"\n}\n"), ("main.tf", &caller)], cause);
+    assert_skipped(
+        &[
+            (
+                "parts/a.tf",
+                indoc! {r#"
+                    locals {
+                      a = "${b}"
+                    }
+                "#},
+            ),
+            ("main.tf", &caller),
+        ],
+        cause,
+    );
 }
 
 #[test]
@@ -180,18 +502,46 @@ fn encrypted_files_and_pointers_are_skipped_even_if_named() {
     for (path, text, cause) in [
         ("a.tfvars", sops, "is encrypted with SOPS"),
         ("a.tfvars.json", sops, "is encrypted with SOPS"),
-        ("a.tfvars", "a=ENC[AES256_GCM,data:AA]\nsops_mac=ENC[]\n", "is encrypted with SOPS"),
-        ("a.tf", "$ANSIBLE_VAULT;1.1;AES256\n6162\n", "is encrypted with Ansible Vault"),
+        (
+            "a.tfvars",
+            indoc! {"
+                a=ENC[AES256_GCM,data:AA]
+                sops_mac=ENC[]
+            "},
+            "is encrypted with SOPS",
+        ),
+        (
+            "a.tf",
+            indoc! {"
+                $ANSIBLE_VAULT;1.1;AES256
+                6162
+            "},
+            "is encrypted with Ansible Vault",
+        ),
         ("a.tf", "\0GITCRYPT\0abc", "is encrypted with git-crypt"),
         (
             "a.tfvars",
-            "version https://git-lfs.github.com/spec/v1\noid sha256:ab\nsize 1\n",
+            indoc! {"
+                version https://git-lfs.github.com/spec/v1
+                oid sha256:ab
+                size 1
+            "},
             "is a Git LFS pointer; run `git lfs pull`",
         ),
     ] {
-        let files = [(path, text), ("main.tf", "terraform {\n  required_version = \">= 1\"\n}\n")];
+        let files = [
+            (path, text),
+            (
+                "main.tf",
+                indoc! {r#"
+                    terraform {
+                      required_version = ">= 1"
+                    }
+                "#},
+            ),
+        ];
         assert_skipped(&files, cause);
-        TestDir::new(&files).rf(&["lint", path]).status(0).err_holds(&[cause]);
+        TestDir::new(&files).rf(&["lint", path]).status(0).err_contains(&[cause]);
         TestDir::new(&files).rf(&["lint", "main.tf"]).status(0).err("");
     }
 }
@@ -201,7 +551,7 @@ fn skipped_file_is_a_lint_that_max_warnings_does_not_count() {
     let template = "a = {{ .B }}\n";
     let dir = TestDir::new(&[("a.hcl", template)]);
     dir.rf(&["lint", "--max-warnings", "0"]).status(0);
-    dir.rf(&["lint", "-D", "warnings"]).status(1).err_holds(&["error: skipped `a.hcl`"]);
+    dir.rf(&["lint", "-D", "warnings"]).status(1).err_contains(&["error: skipped `a.hcl`"]);
     let junit = dir.rf(&["lint", "-D", "skipped-file", "--format", "junit"]).status(1);
     assert!(junit.out.contains("<failure"), "{}", junit.out);
     assert_eq!(diagnostics(&dir, &["-A", "skipped-file"]), [""; 0]);
@@ -209,14 +559,23 @@ fn skipped_file_is_a_lint_that_max_warnings_does_not_count() {
     dir.rf(&["lint", "--write-baseline"]).status(0);
     dir.rf(&["lint", "-D", "warnings"]).status(0);
 
-    let allowed = format!("# rf-lint: allow-file(skipped-file) for Helm\n{template}");
+    let allowed = formatdoc! {"
+        # rf-lint: allow-file(skipped-file) for Helm
+        {template}"};
     TestDir::new(&[("a.hcl", &allowed)]).rf(&["lint", "-D", "warnings"]).status(0);
 }
 
 #[test]
 fn a_merge_conflict_is_one_error() {
     let conflict = |ours: &str, theirs: &str| {
-        format!("<<<<<<< HEAD\n{ours}\n||||||| base\n=======\n{theirs}\n>>>>>>> topic\n")
+        formatdoc! {"
+            <<<<<<< HEAD
+            {ours}
+            ||||||| base
+            =======
+            {theirs}
+            >>>>>>> topic
+        "}
     };
     for (path, text) in [
         ("main.tf", format!("locals {{\n{}}}\n", conflict("a = 1", "a = {{ b }}"))),
@@ -255,8 +614,8 @@ fn named_files_of_other_formats_are_not_changed() {
         ("package.json", "{\"a\":1}"),
     ]) {
         let dir = TestDir::new(&[(name, text)]);
-        dir.rf(&["fmt", name]).status(0).err_holds(&["is not an HCL file"]);
-        dir.rf(&["lint", "--fix", name]).status(0).err_holds(&["is not an HCL file"]);
+        dir.rf(&["fmt", name]).status(0).err_contains(&["is not an HCL file"]);
+        dir.rf(&["lint", "--fix", name]).status(0).err_contains(&["is not an HCL file"]);
         dir.rf(&["lint", "-D", "warnings", "--force-exclude", name]).status(0);
         dir.pipe(&["fmt", "--force-exclude", "--stdin-filename", name], text).status(0).out(text);
         assert_eq!(dir.read(name), text);
@@ -285,7 +644,15 @@ fn a_list_of_changes_can_contain_anything() {
     let dir = TestDir::new(&files);
     dir.write("logo.unknown", b"\x89\xff\0");
     dir.write("setup.cfg", "[a]\nb=c\n");
-    dir.write("nginx.conf", "server {\n  listen 80;\n  root /a;\n}\n");
+    dir.write(
+        "nginx.conf",
+        indoc! {"
+            server {
+              listen 80;
+              root /a;
+            }
+        "},
+    );
     let paths = [
         "setup.cfg",
         "nginx.conf",

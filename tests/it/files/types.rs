@@ -1,6 +1,7 @@
 //! Files whose name does not say what they are.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 
 #[test]
 fn templates_are_never_changed() {
@@ -17,7 +18,11 @@ fn templates_are_never_changed() {
 
 #[test]
 fn a_job_is_nomad_under_any_name() {
-    let text = "job \"a\" {\n  region = \"${meta.disk.0}\"\n}\n";
+    let text = indoc! {r#"
+        job "a" {
+          region = "${meta.disk.0}"
+        }
+    "#};
     let dir = TestDir::new(&[("a.hcl", text), ("b.hcl", "a=1\n")]);
     dir.rf(&["lint", "--fix"]);
     assert_eq!(dir.read("a.hcl"), text);
@@ -46,20 +51,59 @@ fn blocks_determine_the_language_of_standard_input() {
         assert!(out.starts_with(name), "{text}: {out}");
     }
     // The rest of the module is unknown.
-    dir.pipe(&["lint", "-"], "output \"o\" {\n  value = local.a\n}\n").status(0).out("");
+    dir.pipe(
+        &["lint", "-"],
+        indoc! {r#"
+            output "o" {
+              value = local.a
+            }
+        "#},
+    )
+    .status(0)
+    .out("");
 }
 
 #[test]
 fn hooks_skip_what_a_search_skips() {
     let files = [
-        ("old.hcl", "a {\n  \"b\" = 1\n}\n"),
-        ("vault.hcl", "path \"a\"\n{\n  b = 1\n}\n"),
+        (
+            "old.hcl",
+            indoc! {r#"
+                a {
+                  "b" = 1
+                }
+            "#},
+        ),
+        (
+            "vault.hcl",
+            indoc! {r#"
+                path "a"
+                {
+                  b = 1
+                }
+            "#},
+        ),
         ("template.hcl", "a = ${b}\n"),
-        ("jinja.tfvars", "a = {\n{% for b in c %}\n  d = 1\n{% endfor %}\n}\n"),
+        (
+            "jinja.tfvars",
+            indoc! {"
+                a = {
+                {% for b in c %}
+                  d = 1
+                {% endfor %}
+                }
+            "},
+        ),
         ("a.nomad", "a =\n"),
     ];
     let dir = TestDir::new(&files);
-    dir.write("rf-lint.toml", "[files]\nlanguages = [\"hcl\", \"terraform\"]\n");
+    dir.write(
+        "rf-lint.toml",
+        indoc! {r#"
+            [files]
+            languages = ["hcl", "terraform"]
+        "#},
+    );
     for command in ["fmt", "lint"] {
         dir.rf(&[command]).status(0);
         for (name, _) in files {

@@ -1,6 +1,7 @@
 //! Modules whose files come from other directories, and the files that a change affects.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 /// Returns the file and the message of each error and unused definition.
 fn found(dir: &TestDir, args: &[&str]) -> Vec<String> {
@@ -18,16 +19,36 @@ fn found(dir: &TestDir, args: &[&str]) -> Vec<String> {
     out.lines().map(short).collect()
 }
 
-const MODULE: (&str, &str) =
-    ("parts/app/main.tf", "terraform {}\noutput \"o\" {\n  value = [var.stage, local.typo]\n}\n");
+const MODULE: (&str, &str) = (
+    "parts/app/main.tf",
+    indoc! {r#"
+        terraform {}
+        output "o" {
+          value = [var.stage, local.typo]
+        }
+    "#},
+);
 
 fn terragrunt(source: &str, contents: &str) -> TestDir {
-    let root = format!(
-        "locals {{\n  base = \"${{get_repo_root()}}/parts\"\n}}\ngenerate \"a\" {{\n  path     = \"a.tf\"\n  contents = {contents}\n}}\ninputs = {{ stage = local.base }}\n"
-    );
-    let unit = format!(
-        "include \"root\" {{\n  path   = find_in_parent_folders(\"root.hcl\")\n  expose = true\n}}\nterraform {{\n  source = {source}\n}}\n"
-    );
+    let root = formatdoc! {r#"
+        locals {{
+          base = "${{get_repo_root()}}/parts"
+        }}
+        generate "a" {{
+          path     = "a.tf"
+          contents = {contents}
+        }}
+        inputs = {{ stage = local.base }}
+    "#};
+    let unit = formatdoc! {r#"
+        include "root" {{
+          path   = find_in_parent_folders("root.hcl")
+          expose = true
+        }}
+        terraform {{
+          source = {source}
+        }}
+    "#};
     TestDir::new(&[
         MODULE,
         ("live/root.hcl", &root),
@@ -38,8 +59,26 @@ fn terragrunt(source: &str, contents: &str) -> TestDir {
 
 fn shared() -> TestDir {
     let dir = TestDir::new(&[
-        ("common/a.tf", "locals {\n  used=\"${local.own}\"\n  unused = 1\n}\n"),
-        ("a/main.tf", "locals {\n  own = 1\n}\noutput \"o\" {\n  value = local.used\n}\n"),
+        (
+            "common/a.tf",
+            indoc! {r#"
+                locals {
+                  used="${local.own}"
+                  unused = 1
+                }
+            "#},
+        ),
+        (
+            "a/main.tf",
+            indoc! {r#"
+                locals {
+                  own = 1
+                }
+                output "o" {
+                  value = local.used
+                }
+            "#},
+        ),
     ]);
     dir.link("a/a.tf", "common/a.tf");
     dir.link("b/a.tf", "common/a.tf");
@@ -59,7 +98,11 @@ fn linked_file_is_checked_in_each_module() {
 
 #[test]
 fn removed_file_affects_the_links_that_lead_to_it() {
-    let main = "output \"o\" {\n  value = 1\n}\n";
+    let main = indoc! {r#"
+        output "o" {
+          value = 1
+        }
+    "#};
     let dir = TestDir::new(&[
         (".git/HEAD", ""),
         ("a/main.tf", main),
@@ -72,7 +115,7 @@ fn removed_file_affects_the_links_that_lead_to_it() {
 
     let run = dir.rf(&["lint", "--affected", "common/versions.tf"]).status(4);
     assert_eq!(run.err.matches("is a broken symlink").count(), 2, "{}", run.err);
-    run.err_holds(&["`a/versions.tf`", "`b/versions.tf`"]);
+    run.err_contains(&["`a/versions.tf`", "`b/versions.tf`"]);
 }
 
 #[test]
@@ -80,7 +123,7 @@ fn link_that_leaves_the_directory_is_not_written() {
     let dir = shared();
     let before = dir.read("common/a.tf");
     dir.rf(&["lint", "--fix", "--affected", "a"]);
-    dir.rf(&["fmt", "a"]).status(4).err_holds(&["outside `a`"]);
+    dir.rf(&["fmt", "a"]).status(4).err_contains(&["outside `a`"]);
     assert_eq!(dir.read("common/a.tf"), before);
     dir.rf(&["fmt"]).status(0);
     dir.rf(&["fmt", "a"]).status(0);
@@ -88,7 +131,14 @@ fn link_that_leaves_the_directory_is_not_written() {
 
 #[test]
 fn nothing_outside_of_the_repository_is_read() {
-    let call = "module \"m\" {\n  source = \"../outside\"\n}\nmodule \"n\" {\n  source = \"./linked\"\n}\n";
+    let call = indoc! {r#"
+        module "m" {
+          source = "../outside"
+        }
+        module "n" {
+          source = "./linked"
+        }
+    "#};
     let dir = TestDir::new(&[
         ("outside/a.tf", "variable \"secret\" {}\n"),
         ("inner/.git/HEAD", ""),
@@ -102,13 +152,32 @@ fn nothing_outside_of_the_repository_is_read() {
 
 #[test]
 fn affected_files_report_their_errors() {
-    let broken = "locals {\n  unused = local.gone\n}\n";
+    let broken = indoc! {"
+        locals {
+          unused = local.gone
+        }
+    "};
     let dir = TestDir::new(&[
         ("m/variables.tf", ""),
         ("m/main.tf", broken),
-        ("m/ignored.tf", "output \"o\" {\n  value = local.gone\n}\n"),
+        (
+            "m/ignored.tf",
+            indoc! {r#"
+                output "o" {
+                  value = local.gone
+                }
+            "#},
+        ),
         (".gitignore", "ignored.tf\n"),
-        ("app/main.tf", "module \"m\" {\n  source = \"../m\"\n  size   = 1\n}\n"),
+        (
+            "app/main.tf",
+            indoc! {r#"
+                module "m" {
+                  source = "../m"
+                  size   = 1
+                }
+            "#},
+        ),
         ("other/main.tf", broken),
     ]);
     assert_eq!(found(&dir, &["m/variables.tf"]), [""; 0]);
@@ -126,7 +195,17 @@ fn affected_files_report_their_errors() {
 
 #[test]
 fn unreadable_file_of_another_language_hides_nothing() {
-    let dialect = "dialect \"a\" {\n  version = \"0.1.0\"\n}\nrule \"r\" {\n  match {\n    type = \"t\"\n  }\n  as = concept.gone\n}\n";
+    let dialect = indoc! {r#"
+        dialect "a" {
+          version = "0.1.0"
+        }
+        rule "r" {
+          match {
+            type = "t"
+          }
+          as = concept.gone
+        }
+    "#};
     let dir = TestDir::new(&[("a.rf.hcl", dialect)]);
     dir.write("b.nomad", b"\xff\xfea\0");
     assert_eq!(found(&dir, &[])[1], "a.rf.hcl unknown concept `gone` (CONCEPT_UNKNOWN)");

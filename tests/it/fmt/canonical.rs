@@ -1,6 +1,7 @@
 //! Snapshots of the canonical form of Rootform sources, one for each rule, in `snapshots/`.
 
 use crate::helpers::snapshot::assert_snapshot;
+use indoc::{formatdoc, indoc};
 use rf_lint::fmt::canonical::{Options, format};
 use rf_lint::fmt::layout::Scratch;
 use rf_lint::syntax::native::Reader;
@@ -14,7 +15,14 @@ fn formatted(text: &str, options: Options) -> String {
 
 /// Compares `text` and its canonical form with `snapshots/canonical_NAME.snap`.
 fn snapshot_with(name: &str, text: &str, options: Options) {
-    let shown = format!("before:\n{text}\nafter:\n{}", formatted(text, options));
+    let shown = formatdoc!(
+        "
+            before:
+            {text}
+            after:
+            {}",
+        formatted(text, options)
+    );
     assert_snapshot(&format!("canonical_{name}"), &shown);
 }
 
@@ -166,7 +174,14 @@ const ORDER: &str = r#"rule "subnet" {
 #[test]
 fn comment_at_the_end_of_a_line_has_no_trailing_spaces() {
     let text = "policy \"a\" {\n  assert = \"${true # why\n}\" \t\n}\n";
-    assert_eq!(formatted(text, Options::default()), "policy \"a\" {\n  assert = true # why\n}\n");
+    assert_eq!(
+        formatted(text, Options::default()),
+        indoc! {r#"
+            policy "a" {
+              assert = true # why
+            }
+        "#}
+    );
 }
 
 #[test]

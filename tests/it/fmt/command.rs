@@ -1,26 +1,50 @@
 //! Tests of the command line of `rf fmt`: written files, output and exit statuses.
 
 use crate::helpers::program::{TestDir, finish};
+use indoc::{formatdoc, indoc};
 
 /// Text with the same result as a Rootform source and as plain HCL.
-const UNTIDY: &str = "context \"a\"{\ndescription=  \"b\"\n}\n";
-const TIDY: &str = "context \"a\" {\n  description = \"b\"\n}\n";
+const UNTIDY: &str = indoc! {r#"
+    context "a"{
+    description=  "b"
+    }
+"#};
+const TIDY: &str = indoc! {r#"
+    context "a" {
+      description = "b"
+    }
+"#};
 const BROKEN: &str = "a = [1 2]\n";
-const DIFF: &str = "@@ -1,3 +1,3 @@\n-context \"a\"{\n-description=  \"b\"\n+context \"a\" {\n+  description = \"b\"\n }\n";
+const DIFF: &str = indoc! {r#"
+    @@ -1,3 +1,3 @@
+    -context "a"{
+    -description=  "b"
+    +context "a" {
+    +  description = "b"
+     }
+"#};
 
 #[test]
 fn diff_marks_a_missing_final_line_break() {
     let dir = TestDir::new(&[("a.hcl", "c \"a\"{}"), ("a.rf.hcl", "concept \"a\"{}")]);
     let missing = "\\ No newline at end of file\n";
     // Formatting plain HCL does not add a line break at the end of the file.
-    let shown = format!(
-        "--- a.hcl\n+++ a.hcl\n@@ -1 +1 @@\n-c \"a\"{{}}\n{missing}+c \"a\" {{}}\n{missing}"
-    );
+    let shown = formatdoc! {r#"
+        --- a.hcl
+        +++ a.hcl
+        @@ -1 +1 @@
+        -c "a"{{}}
+        {missing}+c "a" {{}}
+        {missing}"#};
     dir.rf(&["fmt", "--diff", "a.hcl"]).status(1).out(&shown);
     // The canonical form ends with a line break.
-    let shown = format!(
-        "--- a.rf.hcl\n+++ a.rf.hcl\n@@ -1 +1 @@\n-concept \"a\"{{}}\n{missing}+concept \"a\" {{}}\n"
-    );
+    let shown = formatdoc! {r#"
+        --- a.rf.hcl
+        +++ a.rf.hcl
+        @@ -1 +1 @@
+        -concept "a"{{}}
+        {missing}+concept "a" {{}}
+    "#};
     dir.rf(&["fmt", "--diff", "a.rf.hcl"]).status(1).out(&shown);
     dir.write("a.rf.hcl", "concept \"a\" {}");
     dir.rf(&["fmt", "--check", "a.rf.hcl"]).status(1).out("a.rf.hcl\n");
@@ -33,7 +57,12 @@ fn diff_paths_can_be_applied() {
     let dir = TestDir::new(&[("a b.rf.hcl", UNTIDY), ("n\nl.rf.hcl", UNTIDY)]);
     let name = std::ffi::OsStr::from_bytes(b"x\xff.rf.hcl");
     std::fs::write(dir.path("").join(name), UNTIDY).expect("a file");
-    let shown = |name: &str| format!("--- {name}\n+++ {name}\n{DIFF}");
+    let shown = |name: &str| {
+        formatdoc! {"
+            --- {name}
+            +++ {name}
+            {DIFF}"}
+    };
     let diffs =
         [shown("a b.rf.hcl\t"), shown(r#""n\nl.rf.hcl""#), shown(r#""x\377.rf.hcl""#)].concat();
     dir.rf(&["fmt", "--diff"]).status(1).out(&diffs).err("");
@@ -55,29 +84,44 @@ fn standard_input_is_formatted_to_standard_output() {
     dir.pipe(&["fmt", "-q", "-"], UNTIDY).status(0).out(TIDY).err("");
     dir.pipe(&["fmt", "--check", "-"], UNTIDY).status(1).out("stdin.rf.hcl\n").err("");
     dir.pipe(&["fmt", "--check", "-"], TIDY).status(0).out("").err("");
-    let diff = format!("--- x.hcl\n+++ x.hcl\n{DIFF}");
+    let diff = formatdoc! {"
+        --- x.hcl
+        +++ x.hcl
+        {DIFF}"};
     dir.pipe(&["fmt", "--diff", "--stdin-filename", "x.hcl", "-"], UNTIDY).status(1).out(&diff);
 }
 
 #[test]
 fn name_of_standard_input_selects_the_language() {
     let dir = TestDir::new(&[]);
-    let twice = "concept \"c\" {\ndescription=\"a\"\ndescription=\"b\"\n}\n";
+    let twice = indoc! {r#"
+        concept "c" {
+        description="a"
+        description="b"
+        }
+    "#};
     let run = |name: &str, text: &str| dir.pipe(&["fmt", "--stdin-filename", name, "-"], text);
-    run("x.json", "[1]").status(0).out("[\n  1\n]\n");
+    run("x.json", "[1]").status(0).out(indoc! {"
+        [
+          1
+        ]
+    "});
     run("x.rf.json", "{}").status(0).out("{}\n");
     run("x.json", UNTIDY)
         .status(1)
         .out("")
-        .err_holds(&["error[syntax-error]", " --> x.json:1:1\n"]);
+        .err_contains(&["error[syntax-error]", " --> x.json:1:1\n"]);
     run("main.tf", UNTIDY).status(0).out(TIDY);
     run("x.hcl", twice)
         .status(1)
         .out("")
-        .err_holds(&["error[duplicate-attribute]", " --> x.hcl:3:1\n"]);
-    run("x.rf.hcl", twice)
-        .status(0)
-        .out("concept \"c\" {\n  description = \"a\"\n  description = \"b\"\n}\n");
+        .err_contains(&["error[duplicate-attribute]", " --> x.hcl:3:1\n"]);
+    run("x.rf.hcl", twice).status(0).out(indoc! {r#"
+        concept "c" {
+          description = "a"
+          description = "b"
+        }
+    "#});
 }
 
 #[test]
@@ -85,14 +129,20 @@ fn invalid_files_are_reported_and_not_changed() {
     let dir =
         TestDir::new(&[("a.rf.hcl", BROKEN), ("b.rf.hcl", UNTIDY), ("c.rf.json", "{\"a\" 1}")]);
     let run = dir.rf(&["fmt"]).status(1).out("b.rf.hcl\n");
-    run.err_holds(&[
-        "error[syntax-error]: expected `,` before the next item, found `2` (HCL_PARSE)\n --> a.rf.hcl:1:8\n",
+    run.err_contains(&[
+        indoc! {"
+            error[syntax-error]: expected `,` before the next item, found `2` (HCL_PARSE)
+             --> a.rf.hcl:1:8
+        "},
         " --> c.rf.json:1:6\n",
     ]);
     assert_eq!(dir.read("a.rf.hcl"), BROKEN);
     assert_eq!(dir.read("c.rf.json"), "{\"a\" 1}");
-    dir.rf(&["fmt", "--check", "a.rf.hcl"]).status(1).out("").err_holds(&[" --> a.rf.hcl:1:8\n"]);
-    dir.pipe(&["fmt", "-"], BROKEN).status(1).out("").err_holds(&[" --> stdin.tfvars:1:8\n"]);
+    dir.rf(&["fmt", "--check", "a.rf.hcl"])
+        .status(1)
+        .out("")
+        .err_contains(&[" --> a.rf.hcl:1:8\n"]);
+    dir.pipe(&["fmt", "-"], BROKEN).status(1).out("").err_contains(&[" --> stdin.tfvars:1:8\n"]);
 }
 
 #[test]
@@ -101,7 +151,11 @@ fn usage_errors_have_exit_status_2() {
     for (args, message) in [
         (
             &["fmt", "--chek"][..],
-            "error: unexpected argument '--chek' found\n\n  tip: a similar argument exists: '--check'\n",
+            indoc! {"
+                error: unexpected argument '--chek' found
+
+                  tip: a similar argument exists: '--check'
+            "},
         ),
         (
             &["fmt", "-", "a.rf.hcl"],
@@ -109,7 +163,10 @@ fn usage_errors_have_exit_status_2() {
         ),
         (
             &["fmt", "--color", "sometimes"],
-            "error: invalid value 'sometimes' for '--color <WHEN>'\n  [possible values: auto, always, never]\n",
+            indoc! {"
+                error: invalid value 'sometimes' for '--color <WHEN>'
+                  [possible values: auto, always, never]
+            "},
         ),
         (&["fmt", "-j", "x"], "error: invalid value 'x' for '--jobs <N>'"),
         (
@@ -121,7 +178,7 @@ fn usage_errors_have_exit_status_2() {
         (&["tidy"], "error: unrecognized subcommand 'tidy'"),
         (&[], "Usage: rf <COMMAND>"),
     ] {
-        dir.rf(args).status(2).out("").err_holds(&[message]);
+        dir.rf(args).status(2).out("").err_contains(&[message]);
     }
     assert_eq!(dir.read("a.rf.hcl"), UNTIDY);
 }
@@ -165,16 +222,28 @@ fn expressions_stay_as_they_are_if_formatting_would_make_them_too_long() {
     for form in [
         "source.a==\"@\"",
         "\"${/* c */source.a==\"@\"||source.b==1e18}\"",
-        "(\nsource.a == \"@\" ||\nsource.b == 1\n)",
+        indoc! {r#"
+            (
+            source.a == "@" ||
+            source.b == 1
+            )"#},
         "source.a == \"@\" || source.b == 1e18",
-        "\"${source.a == \"@\" ||\nsource.b == 1}\"",
+        indoc! {r#"
+            "${source.a == "@" ||
+            source.b == 1}""#},
     ] {
         for length in [4000, 4090, 4095, 4096] {
             let value = form.replace('@', &"v".repeat(length + 1 - form.len()));
             let rule = |name, value| {
-                format!(
-                    "rule \"{name}\" {{\nas=rf.concept.subnet\nmatch {{\nwhere={value}\ntype=\"{name}\"\n}}\n}}\n"
-                )
+                formatdoc! {r#"
+                    rule "{name}" {{
+                    as=rf.concept.subnet
+                    match {{
+                    where={value}
+                    type="{name}"
+                    }}
+                    }}
+                "#}
             };
             let text = rule("z", &*value) + &rule("a", "source.c==1");
             let dir = TestDir::new(&[("a.rf.hcl", &text)]);

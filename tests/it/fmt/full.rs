@@ -2,8 +2,16 @@
 
 use crate::helpers::mdtest::variants_of;
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
-const FULL: (&str, &str) = ("rf-lint.toml", "[fmt]\nstyle = \"full\"\nline-width = 40\n");
+const FULL: (&str, &str) = (
+    "rf-lint.toml",
+    indoc! {r#"
+        [fmt]
+        style = "full"
+        line-width = 40
+    "#},
+);
 
 #[test]
 fn cases_have_the_same_results_with_the_line_breaks_of_windows() {
@@ -34,15 +42,25 @@ fn a_file_has_no_blank_lines_at_its_edges_and_ends_with_a_line_break() {
 
 #[test]
 fn rootform_files_are_not_split() {
-    let policy =
-        "policy \"a\" {\n  assert = exists(contexts(rf.context.network, rf.concept.subnet))\n}\n";
+    let policy = indoc! {r#"
+        policy "a" {
+          assert = exists(contexts(rf.context.network, rf.concept.subnet))
+        }
+    "#};
     TestDir::new(&[FULL, ("a.rf.hcl", policy)]).rf(&["fmt", "--check"]).status(0);
 }
 
 #[test]
 fn suppressions_and_the_baseline_keep_their_effect() {
-    let main = "output \"a\" {\n  # rf-lint: allow(unknown-symbol)\n  value = [var.first, var.second, var.third]\n}\n\
-        output \"b\" {\n  value = true ? lookup(var.settings, \"size\") : [var.first, var.second]\n}\n";
+    let main = indoc! {r#"
+        output "a" {
+          # rf-lint: allow(unknown-symbol)
+          value = [var.first, var.second, var.third]
+        }
+        output "b" {
+          value = true ? lookup(var.settings, "size") : [var.first, var.second]
+        }
+    "#};
     let dir = TestDir::new(&[FULL, ("main.tf", main)]);
     dir.rf(&["lint", "--write-baseline"]).status(0);
     let baseline = dir.read("rf-baseline.jsonl");
@@ -61,5 +79,15 @@ fn an_object_with_thousands_of_keys_is_split() {
     let dir = TestDir::new(&[FULL, ("a.hcl", &format!("a = {{ {} }}\n", items.join(", ")))]);
 
     dir.rf(&["fmt"]).status(0);
-    assert_eq!(dir.read("a.hcl"), format!("a = {{\n  {}\n}}\n", items.join("\n  ")));
+    assert_eq!(
+        dir.read("a.hcl"),
+        formatdoc!(
+            "
+                a = {{
+                  {}
+                }}
+            ",
+            items.join("\n  ")
+        )
+    );
 }

@@ -13,17 +13,22 @@ thread_local! {
 }
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_canonical_form_is_stable(text: &str) {
     FORMATTER.with_borrow_mut(|formatter| {
         for on in [true, false] {
             let options = Options { order: on, literals: on, blank_lines: on };
-            holds_with(text, FileType::ROOTFORM, options, formatter);
+            assert_stable_with(text, FileType::ROOTFORM, options, formatter);
         }
-        holds_with(text, FileType::TERRAFORM, Options::default(), formatter);
+        assert_stable_with(text, FileType::TERRAFORM, Options::default(), formatter);
     });
 }
 
-fn holds_with(text: &str, file_type: FileType, options: Options, formatter: &mut Formatter) {
+fn assert_stable_with(
+    text: &str,
+    file_type: FileType,
+    options: Options,
+    formatter: &mut Formatter,
+) {
     let mut format = |text: &str| formatter.format(text, file_type, options);
     match format(text) {
         Formatted::Unchanged | Formatted::Invalid(_) => {}

@@ -6,7 +6,7 @@ use rf_lint::lint::{Levels, Options, check_options, known_names};
 use std::path::Path;
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_config_is_read(text: &str) {
     let directory = Path::new("/project");
     let config = match Config::parse(Path::new("rf-lint.toml"), directory, text) {
         Ok(config) => config,

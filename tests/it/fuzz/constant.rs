@@ -8,7 +8,7 @@ use rf_lint::syntax::native::Reader;
 use rf_lint::syntax::parse::expression;
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_constants_evaluate(text: &str) {
     let attribute = format!("x = {text}\n");
     let mut reader = Reader::default();
     if !reader.read(&attribute).is_empty() || reader.outline.len() != 1 {

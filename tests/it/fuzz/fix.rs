@@ -4,7 +4,7 @@ use super::fixing::{check_any, diagnostics};
 use rf_lint::languages::FileType;
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_fixes_are_sound(text: &str) {
     let json = text.trim_start().starts_with(['{', '[']);
     let file_types = if json {
         [FileType::HCL_JSON, FileType::ROOTFORM_JSON]

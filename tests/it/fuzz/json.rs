@@ -7,7 +7,7 @@ use rf_lint::syntax::json::{Dialect, duplicates, parse};
 use serde::de::IgnoredAny;
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_json_follows_rfc(text: &str) {
     let json = text.strip_prefix('\u{feff}').unwrap_or(text);
     let valid = serde_json::from_str::<IgnoredAny>(json).is_ok();
     let formatted = format(text);

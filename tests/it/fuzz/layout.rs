@@ -25,7 +25,7 @@ thread_local! {
 }
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_layout_keeps_tokens(text: &str) {
     BUFFERS.with_borrow_mut(|buffers| {
         if !buffers.reader.read(text).is_empty() {
             let formatted = buffers.formatter.format(text, FileType::HCL, Options::default());

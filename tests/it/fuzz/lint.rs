@@ -32,7 +32,7 @@ const JSON_NAMES: [&str; 5] =
     ["a.tf.json", "a.tfvars.json", "terragrunt.hcl.json", "a.pkr.json", "docker-bake.json"];
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_diagnostics_are_valid(text: &str) {
     let json = text.trim_start_matches(['\u{feff}', ' ', '\t', '\r', '\n']).starts_with(['{', '[']);
     let file_types = if json {
         [FileType::HCL_JSON, FileType::ROOTFORM_JSON]

@@ -28,20 +28,20 @@ pub type Property = (&'static str, fn(&str));
 
 /// All properties.
 pub const PROPERTIES: [Property; 14] = [
-    ("syntax", syntax::holds),
-    ("tree", tree::holds),
-    ("layout", layout::holds),
-    ("style", style::holds),
-    ("canonical", canonical::holds),
-    ("json", json::holds),
-    ("lint", lint::holds),
-    ("root", root::holds),
-    ("terraform", terraform::holds),
-    ("fix", fix::holds),
-    ("report", report::holds),
-    ("config", config::holds),
-    ("schema", schema::holds),
-    ("constant", constant::holds),
+    ("syntax", syntax::assert_text_is_parsed),
+    ("tree", tree::assert_trees_fit_text),
+    ("layout", layout::assert_layout_keeps_tokens),
+    ("style", style::assert_full_style_is_stable),
+    ("canonical", canonical::assert_canonical_form_is_stable),
+    ("json", json::assert_json_follows_rfc),
+    ("lint", lint::assert_diagnostics_are_valid),
+    ("root", root::assert_roots_are_checked),
+    ("terraform", terraform::assert_modules_are_checked),
+    ("fix", fix::assert_fixes_are_sound),
+    ("report", report::assert_reports_are_valid),
+    ("config", config::assert_config_is_read),
+    ("schema", schema::assert_schemas_load),
+    ("constant", constant::assert_constants_evaluate),
 ];
 
 /// Separator between the files in a text that represents several files.

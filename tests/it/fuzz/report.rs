@@ -8,7 +8,7 @@ use rf_lint::lint::{Level, Levels, Linter};
 use rf_lint::report::{FileReport, Format, Reporter, Style};
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_reports_are_valid(text: &str) {
     let found = Linter::default().lint(text, FileType::ROOTFORM);
     let sensitive = found.sensitive.clone();
     let levels = Levels::default();

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// Checks all of these properties for `text`. The first half of its files (rounded up) is one
 /// source root, and the rest another.
-pub fn holds(text: &str) {
+pub fn assert_roots_are_checked(text: &str) {
     let files: Vec<&str> = text.split(FILE_SEPARATOR).take(8).collect();
     let (first, second) = files.split_at(files.len().div_ceil(2));
     let roots = [first, second].map(root);

@@ -13,7 +13,7 @@ use rf_lint::syntax::native::Reader;
 use std::path::Path;
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_schemas_load(text: &str) {
     let (schema, instance) = text.split_once(FILE_SEPARATOR).unwrap_or((text, ""));
     let json = schema.trim_start().starts_with('{');
     let loaded = loaded(if json { "a.schema.json" } else { "a.schema.hcl" }, schema);

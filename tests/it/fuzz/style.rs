@@ -14,12 +14,12 @@ use rf_lint::syntax::token::{Token, TokenKind};
 use std::mem::{Discriminant, discriminant};
 
 /// Checks all of these properties for `text`, at a width that depends on it.
-pub fn holds(text: &str) {
-    holds_at(text, 10 + text.len() % 50);
+pub fn assert_full_style_is_stable(text: &str) {
+    assert_stable_at_width(text, 10 + text.len() % 50);
 }
 
 /// Checks all of these properties for `text` at one width.
-pub fn holds_at(text: &str, line_width: usize) {
+pub fn assert_stable_at_width(text: &str, line_width: usize) {
     let standard = match Formatter::default().format(text, FileType::HCL, <_>::default()) {
         Formatted::Unchanged => text.to_owned(),
         Formatted::Changed(out) => out,

@@ -15,7 +15,7 @@ thread_local! {
 }
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_text_is_parsed(text: &str) {
     READER.with_borrow_mut(|reader| {
         let errors = reader.read(text);
         tokens_cover(text, &reader.tokens);

@@ -16,7 +16,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Checks all of these properties for `text`. The files in it are one module, which calls itself.
-pub fn holds(text: &str) {
+pub fn assert_modules_are_checked(text: &str) {
     let files: Vec<&str> = text.split(FILE_SEPARATOR).take(8).collect();
     let indexes: Vec<FileIndex> = files.iter().map(|text| index(text)).collect();
     for (text, index) in files.iter().zip(&indexes) {

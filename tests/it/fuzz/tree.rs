@@ -8,7 +8,7 @@ use rf_lint::syntax::parse::{Refusal, parse};
 use rf_lint::syntax::token::TokenKind;
 
 /// Checks all of these properties for `text`.
-pub fn holds(text: &str) {
+pub fn assert_trees_fit_text(text: &str) {
     let mut reader = Reader::default();
     if !reader.read(text).is_empty() {
         return;

@@ -44,7 +44,7 @@ impl Run {
     }
 
     /// Checks that standard error contains each of `pieces` and returns the run.
-    pub(crate) fn err_holds(self, pieces: &[&str]) -> Self {
+    pub(crate) fn err_contains(self, pieces: &[&str]) -> Self {
         for piece in pieces {
             assert!(self.err.contains(piece), "{piece:?} is not in {self:#?}");
         }

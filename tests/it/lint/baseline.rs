@@ -2,11 +2,16 @@
 
 use crate::helpers::program::{Run, TestDir};
 use crate::server::client::Client;
+use indoc::{formatdoc, indoc};
 use serde_json::json;
 
 const FILE: &str = "rf-baseline.jsonl";
 const WRITE: &[&str] = &["lint", "--write-baseline"];
-const OLD: &str = "b x {\nc={k=1,k=2}\n}\n";
+const OLD: &str = indoc! {"
+    b x {
+    c={k=1,k=2}
+    }
+"};
 
 /// The baseline of `OLD`. Every release has to accept this text.
 const VERSION_1: &str = r#"{"version":1}
@@ -26,7 +31,7 @@ fn version_1_is_written_and_read() {
         [("\n", "\r\n\r\n"), ("}", ",\"later\":1}"), ("message\":\"", "message\":\"0")]
     {
         dir.write(FILE, VERSION_1.replace(old, new));
-        lint(&dir).status(0).err_holds(&["baseline: 1 hidden"]);
+        lint(&dir).status(0).err_contains(&["baseline: 1 hidden"]);
     }
     dir.pipe(&["lint", "--stdin-filename", "d/a.hcl"], OLD).out("");
     crate::helpers::program::finish(
@@ -42,7 +47,17 @@ fn version_1_is_written_and_read() {
 #[test]
 fn only_the_new_mistake_is_reported_after_formatting() {
     let dir = TestDir::new(&[
-        ("a.tf", "variable v {}\noutput o {\nvalue=[\nvar.a,\nvar.b]\n}\n"),
+        (
+            "a.tf",
+            indoc! {"
+                variable v {}
+                output o {
+                value=[
+                var.a,
+                var.b]
+                }
+            "},
+        ),
         ("b.tf.json", r#"{"variable":[{"w":{}}]}"#),
     ]);
     dir.rf(WRITE).status(0);
@@ -61,7 +76,7 @@ fn diagnostics_about_a_module_can_move_to_another_block() {
     let dir = TestDir::new(&[("a.tf", "resource \"x_y\" \"a\" {}\n")]);
     dir.rf(WRITE).status(0);
     dir.write("a.tf", format!("resource \"x_y\" \"b\" {{}}\n{}", dir.read("a.tf")));
-    lint(&dir).status(0).err_holds(&["1 hidden"]);
+    lint(&dir).status(0).err_contains(&["1 hidden"]);
 }
 
 #[test]
@@ -82,16 +97,26 @@ fn only_fixed_entries_are_removed() {
     std::fs::remove_file(dir.path("c.hcl")).unwrap();
     dir.rf(&["lint", "--write-baseline", "d"]).status(0);
     assert_eq!(dir.read(FILE), all);
-    lint(&dir).status(0).err_holds(&["1 hidden, 2 fixed"]);
+    lint(&dir).status(0).err_contains(&["1 hidden, 2 fixed"]);
     dir.rf(WRITE).status(0);
     assert_eq!(dir.read(FILE), VERSION_1);
 }
 
 #[test]
 fn entries_do_not_depend_on_sensitive_values() {
-    let schema = "body {\n  attribute \"a\" {\n    type = number\n    sensitive = true\n  }\n}\n";
+    let schema = indoc! {r#"
+        body {
+          attribute "a" {
+            type = number
+            sensitive = true
+          }
+        }
+    "#};
     let [one, other] = ["one", "other"].map(|secret| {
-        let text = format!("# rf-lint: schema(s.schema.hcl)\na = \"{secret}\"\n");
+        let text = formatdoc! {r#"
+            # rf-lint: schema(s.schema.hcl)
+            a = "{secret}"
+        "#};
         let dir = TestDir::new(&[("a.hcl", &text), ("s.schema.hcl", schema)]);
         dir.rf(WRITE).status(0);
         dir.read(FILE)
@@ -131,7 +156,14 @@ fn an_entry_at_a_variable_hides_the_reports_at_its_values() {
     let dir = TestDir::new(&[
         (
             "main.tf",
-            "variable \"size\" {\n  type = number\n}\noutput \"size\" {\n  value = var.size\n}\n",
+            indoc! {r#"
+                variable "size" {
+                  type = number
+                }
+                output "size" {
+                  value = var.size
+                }
+            "#},
         ),
         ("env/a.tfvars", "size = \"big\"\n"),
         ("env/b.tfvars", "size = \"huge\"\n"),
@@ -139,7 +171,7 @@ fn an_entry_at_a_variable_hides_the_reports_at_its_values() {
     assert_eq!(lint(&dir).status(1).out.lines().count(), 2);
 
     dir.write(FILE, stored);
-    lint(&dir).status(0).out("").err_holds(&["baseline: 1 hidden"]);
+    lint(&dir).status(0).out("").err_contains(&["baseline: 1 hidden"]);
     dir.rf(&["lint", "env"]).out("");
     dir.rf(&["lint", "--write-baseline", "main.tf"]).status(0);
     let with_failures = r#""3b6d5994","fails_in":["env/a.tfvars","env/b.tfvars"]"#;

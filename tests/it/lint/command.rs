@@ -1,6 +1,7 @@
 //! Tests of the command line of `rf lint`: levels, formats, exit statuses and invalid arguments.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 use serde_json::Value;
 
 const BROKEN: &str = "a = [1 2]\n";
@@ -31,12 +32,12 @@ fn levels(dir: &TestDir, args: &[&str], status: i32) -> Vec<String> {
 #[test]
 fn diagnostics_are_shown_in_order_and_counted() {
     let run = dir().rf(&["lint", "--format", "concise"]).status(1);
-    let run = run.out(
-        "a.hcl:2:1: error[duplicate-attribute] attribute `a` is already set (HCL_PARSE)\n\
-         b/object.hcl:1:14: warning[duplicate-object-key] object key `b` is already set\n\
-         b/text.hcl:1:1: warning[byte-order-mark] the file starts with a byte-order mark (U+FEFF)\n\
-         b/text.hcl:2:6: warning[mixed-line-endings] mixed line endings: 1 CRLF and 2 LF\n",
-    );
+    let run = run.out(indoc! {"
+        a.hcl:2:1: error[duplicate-attribute] attribute `a` is already set (HCL_PARSE)
+        b/object.hcl:1:14: warning[duplicate-object-key] object key `b` is already set
+        b/text.hcl:1:1: warning[byte-order-mark] the file starts with a byte-order mark (U+FEFF)
+        b/text.hcl:2:6: warning[mixed-line-endings] mixed line endings: 1 CRLF and 2 LF
+    "});
     run.err("1 error, 3 warnings, 2 fixable with --fix\n");
 }
 
@@ -59,10 +60,10 @@ fn warnings_do_not_make_the_run_fail() {
     let dir = TestDir::with_plain(&[("a.hcl", TWICE_IN_OBJECT), ("b.hcl", MARK)]);
     dir.rf(&["lint"]).status(0).err("2 warnings, 1 fixable with --fix\n");
     dir.rf(&["lint", "--max-warnings", "2"]).status(0).err("2 warnings, 1 fixable with --fix\n");
-    dir.rf(&["lint", "--max-warnings=1"]).status(1).err(
-        "2 warnings, 1 fixable with --fix\n\
-         error: found 2 warnings, but `--max-warnings` allows only 1\n",
-    );
+    dir.rf(&["lint", "--max-warnings=1"]).status(1).err(indoc! {"
+        2 warnings, 1 fixable with --fix
+        error: found 2 warnings, but `--max-warnings` allows only 1
+    "});
     dir.rf(&["lint", "--max-warnings", "0", "-A", "all"]).status(0).out("").err("");
 }
 
@@ -124,7 +125,10 @@ fn usage_errors_have_exit_status_2() {
         ),
         (
             &["--format", "yaml"],
-            "error: invalid value 'yaml' for '--format <FORMAT>'\n  [possible values: text, concise, json, sarif, github, gitlab, junit, checkstyle]\n",
+            indoc! {"
+                error: invalid value 'yaml' for '--format <FORMAT>'
+                  [possible values: text, concise, json, sarif, github, gitlab, junit, checkstyle]
+            "},
         ),
         (&["--max-warnings", "many"], "error: invalid value 'many' for '--max-warnings <N>'"),
         (&["-D"], "error: a value is required for '--deny <NAME>'"),
@@ -132,7 +136,7 @@ fn usage_errors_have_exit_status_2() {
         (&["--config", "no.toml"], "error: cannot read `no.toml`: the file does not exist\n"),
     ] {
         let args = [&["lint"], args].concat();
-        dir.rf(&args).status(2).out("").err_holds(&[message]);
+        dir.rf(&args).status(2).out("").err_contains(&[message]);
     }
 }
 
@@ -224,7 +228,14 @@ fn json_output_without_diagnostics_is_an_object() {
 fn first_diagnostic_of_a_lint_has_a_note() {
     let dir = TestDir::with_plain(&[("a.hcl", TWICE), ("b.hcl", TWICE)]);
     let run = dir.rf(&["lint", "--format", "text"]).status(1);
-    let shown = "error[duplicate-attribute]: attribute `a` is already set (HCL_PARSE)\n --> a.hcl:2:1\n  |\n1 | a = 1\n  | - first set here\n2 | a = 2\n  | ^";
+    let shown = indoc! {"
+        error[duplicate-attribute]: attribute `a` is already set (HCL_PARSE)
+         --> a.hcl:2:1
+          |
+        1 | a = 1
+          | - first set here
+        2 | a = 2
+          | ^"};
     assert!(run.out.starts_with(shown), "{}", run.out);
     assert_eq!(run.out.matches("run `rf explain duplicate-attribute` for details").count(), 1);
     assert_eq!(dir.rf(&["lint"]).status(1), run, "text is the default");
@@ -254,7 +265,7 @@ fn output_does_not_depend_on_the_number_of_threads() {
     }
     for format in ["text", "concise", "json"] {
         let one = dir.rf(&["lint", "--format", format, "-j", "1"]).status(1);
-        let one = one.err_holds(&["600 errors, 300 warnings, 300 fixable with --fix\n"]);
+        let one = one.err_contains(&["600 errors, 300 warnings, 300 fixable with --fix\n"]);
         assert!(dir.rf(&["lint", "--format", format, "-j", "8"]) == one, "{format} differs");
     }
 }

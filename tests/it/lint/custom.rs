@@ -2,6 +2,7 @@
 
 use crate::helpers::program::TestDir;
 use crate::server::client::Client;
+use indoc::{formatdoc, indoc};
 use serde_json::json;
 
 const MANUAL: &str = include_str!("../../../docs/custom-lints.md");
@@ -12,10 +13,19 @@ const UNTAGGED: &str = "resource \"aws_vpc\" \"a\" {}\n";
 fn with_lint(blocks: &str, condition: &str, files: &[(&str, &str)]) -> TestDir {
     let dir = TestDir::new(files);
     dir.write("rf-lint.toml", CONFIG);
-    let body = format!(
-        "blocks = [\"{blocks}\"]\ncondition = {condition}\nmessage = \"no\"\nhelp = \"Why.\""
+    let body = formatdoc! {r#"
+        blocks = ["{blocks}"]
+        condition = {condition}
+        message = "no"
+        help = "Why.""#};
+    dir.write(
+        "team.lint.hcl",
+        formatdoc! {r#"
+            lint "own" {{
+            {body}
+            }}
+        "#},
     );
-    dir.write("team.lint.hcl", format!("lint \"own\" {{\n{body}\n}}\n"));
     dir
 }
 
@@ -63,9 +73,13 @@ fn common_functions_have_known_results() {
     let calls: Vec<_> =
         calls.split_whitespace().map(|call| (call.split('(').next().unwrap(), call)).collect();
     let lint = |(name, call): &(&str, &str)| {
-        format!(
-            "lint \"f-{name}\" {{\nblocks = [\"b\"]\ncondition = {call} != {call}\nmessage = \"no\"\n}}\n"
-        )
+        formatdoc! {r#"
+            lint "f-{name}" {{
+            blocks = ["b"]
+            condition = {call} != {call}
+            message = "no"
+            }}
+        "#}
     };
     let lints: String = calls.iter().map(lint).collect();
     let dir =
@@ -79,7 +93,12 @@ fn common_functions_have_known_results() {
 #[test]
 fn only_known_results_are_reported() {
     let queue = |body: &str| {
-        format!("resource \"aws_sqs_queue\" \"a\" {{\n{body}\n}}\nvariable \"v\" {{}}\n")
+        formatdoc! {r#"
+            resource "aws_sqs_queue" "a" {{
+            {body}
+            }}
+            variable "v" {{}}
+        "#}
     };
     for (condition, body, is_reported) in [
         ("can(self.tags.owner)", "", true),
@@ -102,7 +121,15 @@ fn only_known_results_are_reported() {
         ("labels[1] != \"a\"", "", true),
         ("length(self.lifecycle) > 0", "", true),
         ("length(self.lifecycle) > 0", "lifecycle {}", false),
-        ("length(self.rule) > 1", "dynamic \"rule\" {\nfor_each = var.v\ncontent {}\n}", false),
+        (
+            "length(self.rule) > 1",
+            indoc! {r#"
+                dynamic "rule" {
+                for_each = var.v
+                content {}
+                }"#},
+            false,
+        ),
     ] {
         let dir = with_lint("resource.aws_sqs_*", condition, &[("main.tf", &queue(body))]);
         assert_eq!(!lines(&dir, "own").is_empty(), is_reported, "{condition} for {body}");
@@ -116,14 +143,19 @@ fn name_works_like_that_of_a_built_in_lint() {
     assert!(has_own(&[]) && !has_own(&["-A", "own"]) && !has_own(&["--ignore", "own"]));
     assert!(has_own(&["--select", "custom"]) && !has_own(&["-A", "custom"]));
     dir.rf(&["lint", "-D", "own"]).status(1);
-    dir.rf(&["lint", "-D", "owm"]).status(2).err_holds(&["`own`"]);
+    dir.rf(&["lint", "-D", "owm"]).status(2).err_contains(&["`own`"]);
     assert!(dir.rf(&["explain", "own"]).status(0).out.contains("Why."));
     assert!(
         dir.rf(&["lints"]).out.lines().any(|line| line.split_whitespace().next() == Some("own"))
     );
 
     for name in ["own", "custom"] {
-        dir.write("main.tf", format!("# rf-lint: allow({name}) old\n{UNTAGGED}"));
+        dir.write(
+            "main.tf",
+            formatdoc! {"
+                # rf-lint: allow({name}) old
+                {UNTAGGED}"},
+        );
         assert!(!dir.rf(&["lint"]).status(0).out.contains("[own]"));
     }
     dir.write("main.tf", UNTAGGED);
@@ -137,11 +169,17 @@ fn name_works_like_that_of_a_built_in_lint() {
 fn line_endings_do_not_turn_lints_off() {
     let dir = with_lint("resource", "false", &[("main.tf", UNTAGGED)]);
     let text = "# Ours.\n".to_owned()
-        + &dir.read("team.lint.hcl").replace("\"Why.\"", "<<-E\n  Why.\n  E");
+        + &dir.read("team.lint.hcl").replace(
+            "\"Why.\"",
+            indoc! {"
+                <<-E
+                  Why.
+                  E"},
+        );
     dir.write("team.lint.hcl", text.replace('\n', "\r\n"));
     assert_eq!(lines(&dir, "own"), [1]);
     dir.write("team.lint.hcl", text.replace('\n', "\r"));
-    dir.rf(&["lint"]).status(2).err_holds(&["found CR"]);
+    dir.rf(&["lint"]).status(2).err_contains(&["found CR"]);
 }
 
 #[test]
@@ -155,18 +193,24 @@ fn mistakes_in_a_lint_are_errors_of_the_configuration() {
         ("resource..a", "true", "`blocks`"),
     ] {
         let dir = with_lint(blocks, condition, &[("main.tf", UNTAGGED)]);
-        dir.rf(&["lint"]).status(2).err_holds(&[piece, "--> team.lint.hcl:"]);
+        dir.rf(&["lint"]).status(2).err_contains(&[piece, "--> team.lint.hcl:"]);
     }
     let dir = with_lint("resource", "true", &[("main.tf", UNTAGGED)]);
     dir.write("team.lint.hcl", dir.read("team.lint.hcl").replace("own", "near-limit"));
-    dir.rf(&["lint"]).status(2).err_holds(&["has a lint or a group with this name"]);
+    dir.rf(&["lint"]).status(2).err_contains(&["has a lint or a group with this name"]);
     std::fs::remove_file(dir.path("team.lint.hcl")).unwrap();
-    dir.rf(&["lint"]).status(2).err_holds(&["team.lint.hcl", "--> rf-lint.toml:1"]);
+    dir.rf(&["lint"]).status(2).err_contains(&["team.lint.hcl", "--> rf-lint.toml:1"]);
 }
 
 #[test]
 fn editor_shows_a_custom_lint_until_a_change_to_it_is_saved() {
-    let lint = "lint \"own\" {\nblocks = [\"b\"]\ncondition = false\nmessage = \"no\"\n}\n";
+    let lint = indoc! {r#"
+        lint "own" {
+        blocks = ["b"]
+        condition = false
+        message = "no"
+        }
+    "#};
     let mut client = Client::new(&[("rf-lint.toml", CONFIG), ("team.lint.hcl", lint)]);
     client.open("a.hcl", "b {}\n");
     assert_eq!(client.lints("a.hcl"), ["own"]);

@@ -1,6 +1,7 @@
 //! Tests of `rf lint --fix`, `--diff` and `--statistics`, and of the selection of lints.
 
 use crate::helpers::program::run_in;
+use indoc::{formatdoc, indoc};
 use std::fs;
 use std::path::Path;
 use tempfile::TempDir;
@@ -28,7 +29,10 @@ fn text(dir: &TempDir, name: &str) -> String {
 
 const MARKED: &str = "\u{feff}a = 1\n";
 const TWICE: &str = "\u{feff}a = 1\na = 2\n";
-const MISSPELLED: &str = "# rf-lint: allow(stile)\na = 1 /* rf-lint: allow(style) */\n";
+const MISSPELLED: &str = indoc! {"
+    # rf-lint: allow(stile)
+    a = 1 /* rf-lint: allow(style) */
+"};
 
 #[test]
 fn fix_writes_files_and_reports_what_remains() {
@@ -86,11 +90,40 @@ fn diff_shows_fixes_and_does_not_write() {
 const ROOT: [(&str, &str); 2] = [
     (
         "dialect.rf.hcl",
-        "dialect \"acme\" {\n  version = \"0.1.0\"\n\n  provider \"x/acme\" {\n    version = \">= 1.0.0\"\n  }\n}\n",
+        indoc! {r#"
+            dialect "acme" {
+              version = "0.1.0"
+
+              provider "x/acme" {
+                version = ">= 1.0.0"
+              }
+            }
+        "#},
     ),
     (
         "rules.rf.hcl",
-        "concept \"sub-net\" {}\nconcept \"Sub_net\" {}\nconcept \"left\" {}\n\nrule \"r\" {\n  match {\n    type  = \"t\"\n    where = (source.a == 1)\n  }\n\n  as = concept.acme.sub-net\n}\n\nrule \"s\" {\n  match {\n    type = \"u\"\n  }\n\n  as = concept.nope\n}\n",
+        indoc! {r#"
+            concept "sub-net" {}
+            concept "Sub_net" {}
+            concept "left" {}
+
+            rule "r" {
+              match {
+                type  = "t"
+                where = (source.a == 1)
+              }
+
+              as = concept.acme.sub-net
+            }
+
+            rule "s" {
+              match {
+                type = "u"
+              }
+
+              as = concept.nope
+            }
+        "#},
     ),
 ];
 
@@ -99,10 +132,16 @@ fn fixes_are_applied_if_warnings_are_errors() {
     // The first fix changes the text of another diagnostic for the same comparison. The second one
     // leaves redundant parentheses, which are fixed as well.
     let source = |condition: &str| {
-        format!(
-            "rule \"r\" {{\n  match {{\n    type  = \"t\"\n    where = {condition}\n  }}\n\n  \
-             as = rf.concept.subnet\n}}\n"
-        )
+        formatdoc! {r#"
+            rule "r" {{
+              match {{
+                type  = "t"
+                where = {condition}
+              }}
+
+              as = rf.concept.subnet
+            }}
+        "#}
     };
     for (before, after, left) in [
         ("source.a == 1 && !(\"1\" == 1)", "source.a == 1 && \"1\" != 1", "mismatched-literals"),
@@ -236,9 +275,11 @@ fn unknown_lint_name_is_a_usage_error_with_a_suggestion() {
 fn statistics_are_sorted_by_count() {
     let dir = files(&[("a.hcl", "a = { b = 1, b = 2, b = 3 }\n"), ("b.hcl", MARKED)]);
     let (status, out, err) = rf(dir.path(), &["lint", "--statistics", "a.hcl", "b.hcl"], "");
-    let table = "lint                  count  fixable  unsafe  level\n\
-                 duplicate-object-key      2        0       0  warning\n\
-                 byte-order-mark           1        1       0  warning\n";
+    let table = indoc! {"
+        lint                  count  fixable  unsafe  level
+        duplicate-object-key      2        0       0  warning
+        byte-order-mark           1        1       0  warning
+    "};
     assert_eq!((status, out.as_str()), (0, table));
     assert_eq!(err, "3 warnings, 1 fixable with --fix\n");
     let (_, out, err) = rf(dir.path(), &["lint", "--statistics", "--fix", "a.hcl", "b.hcl"], "");
@@ -248,13 +289,24 @@ fn statistics_are_sorted_by_count() {
 
 #[test]
 fn unused_directives_depend_on_the_levels() {
-    let dir =
-        files(&[("a.hcl", "# rf-lint: allow(duplicate-object-key) both\na = { b = 1, b = 2 }\n")]);
+    let dir = files(&[(
+        "a.hcl",
+        indoc! {"
+            # rf-lint: allow(duplicate-object-key) both
+            a = { b = 1, b = 2 }
+        "},
+    )]);
     let silent = (0, String::new(), String::new());
     assert_eq!(rf(dir.path(), &["lint", "a.hcl"], ""), silent);
     assert_eq!(rf(dir.path(), &["lint", "-A", "suspicious", "a.hcl"], ""), silent);
-    fs::write(dir.path().join("a.hcl"), "# rf-lint: allow(suspicious) both\na = { b = 1 }\n")
-        .unwrap();
+    fs::write(
+        dir.path().join("a.hcl"),
+        indoc! {"
+            # rf-lint: allow(suspicious) both
+            a = { b = 1 }
+        "},
+    )
+    .unwrap();
     assert_eq!(rf(dir.path(), &["lint", "-A", "suspicious", "a.hcl"], ""), silent);
     assert!(rf(dir.path(), &["lint", "--select", "style", "a.hcl"], "").1.contains("unused-allow"));
     assert_eq!(rf(dir.path(), &["lint", "-D", "style", "a.hcl"], "").0, 1);
@@ -262,8 +314,14 @@ fn unused_directives_depend_on_the_levels() {
 
 #[test]
 fn fixes_keep_formatted_files_formatted() {
-    let laid_out = "a  = 1 # rf-lint: allow(style)\nbc = 2 # Words.\n";
-    let untidy = "a=1 # rf-lint: allow(style)\nbc   =   2\n";
+    let laid_out = indoc! {"
+        a  = 1 # rf-lint: allow(style)
+        bc = 2 # Words.
+    "};
+    let untidy = indoc! {"
+        a=1 # rf-lint: allow(style)
+        bc   =   2
+    "};
     let dir = files(&[("a.hcl", laid_out), ("b.hcl", untidy)]);
     rf(dir.path(), &["lint", "--fix", "a.hcl", "b.hcl"], "");
     assert_eq!(text(&dir, "a.hcl"), "a  = 1\nbc = 2 # Words.\n");
@@ -273,8 +331,17 @@ fn fixes_keep_formatted_files_formatted() {
 
 #[test]
 fn fix_may_leave_a_skip_comment_without_effect() {
-    let rule = "rule \"a\" {\n  match {\n    type = \"x\"\n    # rf-fmt: skip\n    where = true\n  }\n\n  as = \
-                concept.a\n}\n";
+    let rule = indoc! {r#"
+        rule "a" {
+          match {
+            type = "x"
+            # rf-fmt: skip
+            where = true
+          }
+
+          as = concept.a
+        }
+    "#};
     let dir = files(&[("a.rf.hcl", rule)]);
     let arguments = ["lint", "--fix", "--unsafe-fixes", "--format", "concise", "a.rf.hcl"];
     let (status, out, err) = rf(dir.path(), &arguments, "");

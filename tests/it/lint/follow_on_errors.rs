@@ -2,19 +2,64 @@
 //! root or other roots that refer to it. The cases are in native syntax and in JSON.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
-const DIALECT: &str = "dialect \"acme\" {\n  version = \"0.1.0\"\n  provider \"hashicorp/acme\" {\n    \
-                       version = \">= 1.0.0\"\n  }\n}\n";
-const PACK: &str = "policy_pack \"p\" {\n  version = \"0.1.0\"\n}\n";
-const POLICY: &str = "policy \"q\" {\n  target {\n    rules = [acme.rule.j]\n  }\n  assert  = \
-                      exists(contexts(acme.context.x))\n  message = \"Why.\"\n}\n";
-const CONCEPT: &str = "concept \"c\" {\n  description = \"C.\"\n}\n";
-const RULE: &str = "rule \"r\" {\n  match { type = \"t\" }\n  endpoint { attributes = [\"arn\"] }\n\n  identity {\n    \
-                    attributes = [\"id\"]\n  }\n  as = concept.c\n}\n";
+const DIALECT: &str = indoc! {r#"
+    dialect "acme" {
+      version = "0.1.0"
+      provider "hashicorp/acme" {
+        version = ">= 1.0.0"
+      }
+    }
+"#};
+const PACK: &str = indoc! {r#"
+    policy_pack "p" {
+      version = "0.1.0"
+    }
+"#};
+const POLICY: &str = indoc! {r#"
+    policy "q" {
+      target {
+        rules = [acme.rule.j]
+      }
+      assert  = exists(contexts(acme.context.x))
+      message = "Why."
+    }
+"#};
+const CONCEPT: &str = indoc! {r#"
+    concept "c" {
+      description = "C."
+    }
+"#};
+const RULE: &str = indoc! {r#"
+    rule "r" {
+      match { type = "t" }
+      endpoint { attributes = ["arn"] }
+
+      identity {
+        attributes = ["id"]
+      }
+      as = concept.c
+    }
+"#};
 /// Rule that refers to the concept of `RULE`.
-const JOIN: &str = "rule \"j\" {\n  match {\n    type = \"u\"\n  }\n  context \"x\" {\n    to        = concept.c\n    \
-     via       = source.a\n    on_null   = \"absent\"\n    on_empty  = \"absent\"\n    match {\n      \
-     by       = target.id\n      strategy = \"exact\"\n    }\n  }\n}\n";
+const JOIN: &str = indoc! {r#"
+    rule "j" {
+      match {
+        type = "u"
+      }
+      context "x" {
+        to        = concept.c
+        via       = source.a
+        on_null   = "absent"
+        on_empty  = "absent"
+        match {
+          by       = target.id
+          strategy = "exact"
+        }
+      }
+    }
+"#};
 
 /// Returns the diagnostics of `rf lint` as `path:line:column lint`.
 fn found(dir: &TestDir) -> Vec<String> {
@@ -64,20 +109,42 @@ fn misspelled_member_or_link_attribute_is_not_missing() {
         )
     };
     let members = member("membr", "m", "source.x") + &member("member", "n", "member.m.x");
-    let text = RULE.replace("  as =", &format!("  composition {{\n{members}  }}\n  as ="));
+    let text = RULE.replace(
+        "  as =",
+        &formatdoc! {"
+              composition {{
+            {members}  }}
+              as ="},
+    );
     one("acme/r.rf.hcl", &text, "r.rf.hcl:9:5 unknown-block");
 
     let json = "{\"rule\": {\"r\": {\"match\": {\"type\": \"t\"}, \"identity\": {\"attributes\": [\"id\"]}, \"as\": \
                 \"${concept.c}\", \"composition\": {\"member\": {}}}}}";
     one("acme/r.rf.json", json, "r.rf.json:1:115 invalid-label");
 
-    let disclosed = "externl = \"allow\"\n    disclose = \"record\"\n    match {";
+    let disclosed = indoc! {r#"
+        externl = "allow"
+            disclose = "record"
+            match {"#};
     let text = JOIN.replace("match {\n      by", &format!("{disclosed}\n      by"));
     one("acme/j.rf.hcl", &text, "j.rf.hcl:10:5 unknown-attribute");
-    let prefixed = JOIN.replace("match {\n      by", "prefix = \"p\"\n    mach {\n      by");
+    let prefixed = JOIN.replace(
+        "match {\n      by",
+        indoc! {r#"
+            prefix = "p"
+                mach {
+                  by"#},
+    );
     one("acme/j.rf.hcl", &prefixed, "j.rf.hcl:11:5 unknown-block");
     let rest = JOIN.find("    match {\n      by").unwrap();
-    let text = format!("{}    prefix = null\n  }}\n}}\n", &JOIN[..rest]);
+    let text = formatdoc!(
+        "
+            {}    prefix = null
+              }}
+            }}
+        ",
+        &JOIN[..rest]
+    );
     one("acme/j.rf.hcl", &text, "j.rf.hcl:10:14 invalid-value");
 }
 
@@ -125,8 +192,16 @@ fn rejected_symlink_can_define_missing_names() {
 fn dialect_with_the_reserved_name_has_unknown_definitions() {
     let dialect = DIALECT.replace("\"acme\"", "\"rf\"");
     let dir = with("acme/dialect.rf.hcl", &dialect);
-    let relation = "  relation {\n    as        = rf.relation.x\n    to        = rf.rule.r\n    via       = \
-                    source.a\n    on_null   = \"absent\"\n    on_empty  = \"absent\"\n  }\n}\n";
+    let relation = indoc! {r#"
+          relation {
+            as        = rf.relation.x
+            to        = rf.rule.r
+            via       = source.a
+            on_null   = "absent"
+            on_empty  = "absent"
+          }
+        }
+    "#};
     let rule = RULE.replace("as = concept.c\n}\n", &format!("as = rf.concept.c\n{relation}"));
     dir.write("acme/r.rf.hcl", &rule);
     let policy = POLICY.replace("acme.", "rf.");

@@ -3,6 +3,7 @@
 use crate::helpers::mdtest::{Variant, cases};
 use crate::helpers::program::TestDir;
 use crate::helpers::properties::config;
+use indoc::formatdoc;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use std::collections::BTreeSet;
@@ -67,7 +68,13 @@ fn lost_suppressions(variant: &Variant, hidden: &str, damage: Damage) -> Vec<Str
         for marker in &variant.files[*path].markers {
             dir.write(
                 path,
-                format!("# rf-lint: allow-file({}) in {path}\n{}", marker.lint, dir.read(path)),
+                formatdoc!(
+                    "
+                        # rf-lint: allow-file({}) in {path}
+                        {}",
+                    marker.lint,
+                    dir.read(path)
+                ),
             );
         }
     }

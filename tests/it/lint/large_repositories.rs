@@ -1,24 +1,46 @@
 //! Tests of what only happens among many modules: searches in parallel, and results that equal files share.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 
 /// Enough directories for several threads.
 const TEAMS: usize = 300;
 
-const OUTPUT: &str = "output \"a\" {\n  value = var.size\n}\n";
+const OUTPUT: &str = indoc! {r#"
+    output "a" {
+      value = var.size
+    }
+"#};
 
 #[test]
 fn a_hook_finds_a_caller_and_a_script_with_any_number_of_threads() {
-    let variables = "variable \"size\" {}\n\nvariable \"unused\" {}\n\nvariable \"scripted\" {}\n";
+    let variables = indoc! {r#"
+        variable "size" {}
+
+        variable "unused" {}
+
+        variable "scripted" {}
+    "#};
     let dir = TestDir::new(&[("shared/variables.tf", variables), ("shared/outputs.tf", OUTPUT)]);
     for team in 0..TEAMS {
         dir.write(
             &format!("teams/{team}/main.tf"),
-            "module \"a\" {\n  source = \"example/a/aws\"\n}\n",
+            indoc! {r#"
+                module "a" {
+                  source = "example/a/aws"
+                }
+            "#},
         );
         dir.write(&format!("teams/{team}/run.sh"), "terraform plan\n");
     }
-    dir.write("teams/99/main.tf", "module \"a\" {\n  source = \"../../shared\"\n}\n");
+    dir.write(
+        "teams/99/main.tf",
+        indoc! {r#"
+            module "a" {
+              source = "../../shared"
+            }
+        "#},
+    );
     dir.write("teams/98/run.sh", "TF_VAR_scripted=1 terraform plan\n");
 
     for threads in ["-j1", "-j3"] {
@@ -50,7 +72,13 @@ fn equal_files_are_checked_with_their_own_modules_names_and_settings() {
         ("d/main.tf", block),
         ("e/main.tf", block),
         ("f/main.tf", block),
-        ("f/rf-lint.toml", "[lints]\nmissing-attribute = \"allow\"\n"),
+        (
+            "f/rf-lint.toml",
+            indoc! {r#"
+                [lints]
+                missing-attribute = "allow"
+            "#},
+        ),
     ]);
 
     let reports = dir.rf(&["lint", "-j1", "--format", "concise"]).out;

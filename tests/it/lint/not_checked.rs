@@ -1,6 +1,7 @@
 //! A check that cannot run is listed, and what can still be checked is.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::Value;
 
 fn report(dir: &TestDir, args: &[&str]) -> Value {
@@ -25,13 +26,24 @@ fn not_checked(files: &[(&str, &str)]) -> Vec<String> {
 }
 
 fn module(references: &str) -> String {
-    format!(
-        "locals {{\n  prefix = 1\n  zone_1 = 2\n}}\noutput \"a\" {{\n  value = [{references}]\n}}\n"
-    )
+    formatdoc! {r#"
+        locals {{
+          prefix = 1
+          zone_1 = 2
+        }}
+        output "a" {{
+          value = [{references}]
+        }}
+    "#}
 }
 
-const GENERATE: &str =
-    "generate \"a\" {\n  path = \"a.tf\"\n  if_exists = \"skip\"\n  contents = run_cmd(\"a\")\n}\n";
+const GENERATE: &str = indoc! {r#"
+    generate "a" {
+      path = "a.tf"
+      if_exists = "skip"
+      contents = run_cmd("a")
+    }
+"#};
 
 #[test]
 fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
@@ -64,13 +76,37 @@ fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
 fn files_that_cannot_define_a_name_leave_it_an_error() {
     let main = module("local.team");
     for others in [
-        &[("m/backend.tf.tpl", "terraform {\n  backend \"s3\" {\n    key = \"${key}\"\n  }\n}\n")]
-            [..],
-        &[("m/a.tf.bak", "locals {\n  team = 1\n}\n")],
+        &[(
+            "m/backend.tf.tpl",
+            indoc! {r#"
+                terraform {
+                  backend "s3" {
+                    key = "${key}"
+                  }
+                }
+            "#},
+        )][..],
+        &[(
+            "m/a.tf.bak",
+            indoc! {"
+                locals {
+                  team = 1
+                }
+            "},
+        )],
         &[("m/a.tf.j2", "{% include 'b' %}"), ("m/a.tf", "")],
         &[(
             ".gitignore",
-            "override.tf\n*_override.tf\n*.local.tf\nagent*.tf\nbackend.tf\nn/a.tf\n!b.tf\n*.tfvars\n",
+            indoc! {"
+                override.tf
+                *_override.tf
+                *.local.tf
+                agent*.tf
+                backend.tf
+                n/a.tf
+                !b.tf
+                *.tfvars
+            "},
         )],
         &[(".gitignore", "made.tf\n"), ("m/made.tf", "")],
     ] {
@@ -82,7 +118,14 @@ fn files_that_cannot_define_a_name_leave_it_an_error() {
         );
         assert!(not_checked(&files).iter().all(|omission| !omission.contains("local.team")));
     }
-    let template = ("m/a.tf.j2", "locals {\n  team = \"{{ team }}\"\n}\n");
+    let template = (
+        "m/a.tf.j2",
+        indoc! {r#"
+            locals {
+              team = "{{ team }}"
+            }
+        "#},
+    );
     assert_eq!(diagnostics(&[("m/main.tf", &main), template], &[]), [""; 0]);
 }
 
@@ -108,7 +151,14 @@ fn parts_of_modules_are_listed() {
     assert!(not_checked(&fragment)[0].ends_with("it uses variables but defines none"));
 
     let unit = GENERATE.replace("run_cmd(\"a\")", "file(\"../shared/a.tf\")");
-    let shared = "provider \"a\" {\n  b = var.c\n}\nlocals {\n  d = var.c\n}\n";
+    let shared = indoc! {r#"
+        provider "a" {
+          b = var.c
+        }
+        locals {
+          d = var.c
+        }
+    "#};
     let files = [("shared/a.tf", shared), ("u/terragrunt.hcl", &unit), ("u/main.tf", "")];
     assert_eq!(
         not_checked(&files),
@@ -127,14 +177,25 @@ fn files_without_their_unit_are_listed() {
         ["names a.rf.hcl"]
     );
 
-    let dir = TestDir::new(&[("a.tf", "output \"a\" {\n  value = templatefile(\"b\", {})\n}\n")]);
+    let dir = TestDir::new(&[(
+        "a.tf",
+        indoc! {r#"
+            output "a" {
+              value = templatefile("b", {})
+            }
+        "#},
+    )]);
     dir.write("b", "a".repeat(2 << 20));
     assert_eq!(lines(&report(&dir, &[])["not_checked"], &["kind", "path"]), ["values ."]);
 }
 
 #[test]
 fn a_definition_in_a_template_is_not_a_duplicate() {
-    let template = "{% if a %}\nvariable \"a\" {}\n{% endif %}\n";
+    let template = indoc! {r#"
+        {% if a %}
+        variable "a" {}
+        {% endif %}
+    "#};
     let found = diagnostics(&[("a.tf", template), ("b.tf", "variable \"a\" {}\n")], &[]);
     assert_eq!(found, ["a.tf warning skipped: looks like a template"]);
 }
@@ -144,7 +205,14 @@ fn terraspace_adds_its_shared_files_to_stacks() {
     let files = [
         ("app/stacks/a/main.tf", &*module("local.team, local.other")),
         ("config/app.rb", ""),
-        ("config/terraform/locals.tf", "locals {\n  team = \"<%= Terraspace.env %>\"\n}\n"),
+        (
+            "config/terraform/locals.tf",
+            indoc! {r#"
+                locals {
+                  team = "<%= Terraspace.env %>"
+                }
+            "#},
+        ),
     ];
     assert_eq!(
         diagnostics(&files, &[]),
@@ -154,9 +222,25 @@ fn terraspace_adds_its_shared_files_to_stacks() {
 
 #[test]
 fn calls_are_checked_although_one_side_has_a_gap() {
-    let called = ("m/main.tf", "variable \"region\" {}\noutput \"address\" {\n  value = 1\n}\n");
-    let app = "module \"m\" {\n  source = \"../m\"\n  regoin = 1\n  other = 2\n}\n\
-                  output \"a\" {\n  value = [module.m.adress, module.m.further]\n}\n";
+    let called = (
+        "m/main.tf",
+        indoc! {r#"
+            variable "region" {}
+            output "address" {
+              value = 1
+            }
+        "#},
+    );
+    let app = indoc! {r#"
+        module "m" {
+          source = "../m"
+          regoin = 1
+          other = 2
+        }
+        output "a" {
+          value = [module.m.adress, module.m.further]
+        }
+    "#};
     let found =
         |ignored| diagnostics(&[called, ("app/main.tf", app), (".gitignore", ignored)], &[]);
     assert_eq!(found("app/made.tf"), found(""));
@@ -172,12 +256,36 @@ fn calls_are_checked_although_one_side_has_a_gap() {
 
 #[test]
 fn the_summary_counts_what_the_json_output_lists() {
-    let main = "module \"a\" {\n  source = \"a/b/c\"\n  version = \"1.0.0\"\n}\n\
-                resource \"acme_a\" \"a\" {}\nresource \"acme_a\" \"b\" {}\n\
-                resource \"random_pet\" \"a\" {\n  colour = 1\n}\n";
-    let dialect = "dialect \"a\" {\n  version = \"1.0.0\"\n  provider \"acme/acme\" {\n    version = \">= 1.0.0\"\n  }\n}\n\
-                   rule \"a\" {\n  match {\n    type = \"acme_a\"\n  }\n  as = rf.concept.subnet\n}\n";
-    let unit = "terraform {\n  source = \"tfr:///a/b/c?version=1.0.0\"\n}\n";
+    let main = indoc! {r#"
+        module "a" {
+          source = "a/b/c"
+          version = "1.0.0"
+        }
+        resource "acme_a" "a" {}
+        resource "acme_a" "b" {}
+        resource "random_pet" "a" {
+          colour = 1
+        }
+    "#};
+    let dialect = indoc! {r#"
+        dialect "a" {
+          version = "1.0.0"
+          provider "acme/acme" {
+            version = ">= 1.0.0"
+          }
+        }
+        rule "a" {
+          match {
+            type = "acme_a"
+          }
+          as = rf.concept.subnet
+        }
+    "#};
+    let unit = indoc! {r#"
+        terraform {
+          source = "tfr:///a/b/c?version=1.0.0"
+        }
+    "#};
     let files = [
         ("main.tf", main),
         ("a.hcl", "a = 1,\n"),
@@ -213,8 +321,15 @@ fn costly_values_are_unknown_and_listed() {
     let keys: Vec<String> = (0..2000).map(|at| format!("k{at} = 1")).collect();
     let copies: Vec<String> =
         (0..1200).map(|at| format!("c{at} = merge(local.big, {{ a = 1 }})\n")).collect();
-    let main = format!(
-        "locals {{\nbig = {{ {} }}\n{}}}\noutput \"a\" {{\n  value = [can(1) ? 1 : file(\"a\"), local.gone]\n}}\n",
+    let main = formatdoc!(
+        r#"
+            locals {{
+            big = {{ {} }}
+            {}}}
+            output "a" {{
+              value = [can(1) ? 1 : file("a"), local.gone]
+            }}
+        "#,
         keys.join(", "),
         copies.concat()
     );
@@ -228,7 +343,11 @@ fn long_cycles_of_units_are_found() {
     let unit = |at: usize, next: usize| {
         (
             format!("u{at}/terragrunt.hcl"),
-            format!("dependencies {{\n  paths = [\"../u{next}\"]\n}}\n"),
+            formatdoc! {r#"
+                dependencies {{
+                  paths = ["../u{next}"]
+                }}
+            "#},
         )
     };
     // The last unit depends on the cycle, and is not a part of it.
@@ -241,16 +360,58 @@ fn long_cycles_of_units_are_found() {
 
 #[test]
 fn a_stack_only_excuses_the_paths_that_it_copies_or_creates() {
-    let unit = ("units/db/terragrunt.hcl", "dependencies {\n  paths = [\"../network\"]\n}\n");
+    let unit = (
+        "units/db/terragrunt.hcl",
+        indoc! {r#"
+            dependencies {
+              paths = ["../network"]
+            }
+        "#},
+    );
     for (block, errors) in [
-        ("source = \"../units/dbproxy\"\npath = \"db\"", 1),
-        ("source = \"../other/db\"\npath = \"network\"", 1),
-        ("source = \"../units/db\"\npath = \"a\"", 0),
-        ("source = \"git::https://example.com/a.git//units/db?ref=v1\"\npath = \"a\"", 0),
-        ("source = \"${values.catalog}/units/db\"\npath = \"a\"", 0),
-        ("source = \"../a\"\npath = \"../units/network\"\nno_dot_terragrunt_stack = true", 0),
+        (
+            indoc! {r#"
+                source = "../units/dbproxy"
+                path = "db""#},
+            1,
+        ),
+        (
+            indoc! {r#"
+                source = "../other/db"
+                path = "network""#},
+            1,
+        ),
+        (
+            indoc! {r#"
+                source = "../units/db"
+                path = "a""#},
+            0,
+        ),
+        (
+            indoc! {r#"
+                source = "git::https://example.com/a.git//units/db?ref=v1"
+                path = "a""#},
+            0,
+        ),
+        (
+            indoc! {r#"
+                source = "${values.catalog}/units/db"
+                path = "a""#},
+            0,
+        ),
+        (
+            indoc! {r#"
+                source = "../a"
+                path = "../units/network"
+                no_dot_terragrunt_stack = true"#},
+            0,
+        ),
     ] {
-        let stack = format!("unit \"a\" {{\n{block}\n}}\n");
+        let stack = formatdoc! {r#"
+            unit "a" {{
+            {block}
+            }}
+        "#};
         assert_eq!(
             diagnostics(&[unit, ("live/terragrunt.stack.hcl", &stack)], &[])
                 .iter()
@@ -263,13 +424,23 @@ fn a_stack_only_excuses_the_paths_that_it_copies_or_creates() {
 }
 
 fn lock_file(version: &str) -> String {
-    format!("provider \"registry.terraform.io/hashicorp/aws\" {{\n{version}\n}}\n")
+    formatdoc! {r#"
+        provider "registry.terraform.io/hashicorp/aws" {{
+        {version}
+        }}
+    "#}
 }
 
 #[test]
 fn a_broken_lock_file_is_an_error() {
     for (version, message) in [
-        ("<<<<<<< a\n=======\n>>>>>>> b", "unresolved merge conflict"),
+        (
+            indoc! {"
+                <<<<<<< a
+                =======
+                >>>>>>> b"},
+            "unresolved merge conflict",
+        ),
         ("version = \"~> 6.0\"", "expected an exact version, such as `\"1.2.3\"`"),
         ("", "missing required attribute `version` in `provider`"),
     ] {
@@ -288,14 +459,29 @@ fn a_broken_lock_file_is_an_error() {
 
 #[test]
 fn a_change_of_data_affects_the_units_that_read_it() {
-    let caller = "module \"m\" {\n  source = \"../m\"\n}\n";
+    let caller = indoc! {r#"
+        module "m" {
+          source = "../m"
+        }
+    "#};
     let renders = |path| {
-        format!("output \"a\" {{\n  value = templatefile(\"${{path.module}}/{path}\", {{}})\n}}\n")
+        formatdoc! {r#"
+            output "a" {{
+              value = templatefile("${{path.module}}/{path}", {{}})
+            }}
+        "#}
     };
     let files = [
         ("app/main.tf", caller),
         ("app/.terraform.lock.hcl", &lock_file("version = \"6.46.0\"")),
-        ("m/main.tf", "resource \"aws_eip\" \"a\" {\n  vpc = true\n}\n"),
+        (
+            "m/main.tf",
+            indoc! {r#"
+                resource "aws_eip" "a" {
+                  vpc = true
+                }
+            "#},
+        ),
         ("web/main.tf", &renders("../shared/start.sh")),
         ("shared/start.sh", "echo ${port}\n"),
         ("db/main.tf", &renders("files/${\"a\"}.yaml")),
@@ -303,7 +489,14 @@ fn a_change_of_data_affects_the_units_that_read_it() {
         ("db/README.md", ""),
         ("old/main.tf", &caller.replace("../m", "../removed")),
         ("old/rf-lint.toml", ""),
-        ("image/a.pkr.hcl", "build {\n  sources = [\"source.null.a\"]\n}\n"),
+        (
+            "image/a.pkr.hcl",
+            indoc! {r#"
+                build {
+                  sources = ["source.null.a"]
+                }
+            "#},
+        ),
     ];
     for (changed, broken) in [
         ("app/.terraform.lock.hcl", &["m/main.tf"][..]),
@@ -321,8 +514,14 @@ fn a_change_of_data_affects_the_units_that_read_it() {
 
 #[test]
 fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked() {
-    let stack =
-        |source: &str| format!("unit \"a\" {{\n  source = \"{source}\"\n  path = \"a\"\n}}\n");
+    let stack = |source: &str| {
+        formatdoc! {r#"
+            unit "a" {{
+              source = "{source}"
+              path = "a"
+            }}
+        "#}
+    };
     let dir = TestDir::new(&[
         ("unit/terragrunt.hcl", "inputs = { a = values.size }\n"),
         ("live/terragrunt.stack.hcl", &stack("../unit")),
@@ -339,10 +538,30 @@ fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked(
 
 #[test]
 fn what_a_scenario_leaves_out_is_listed() {
-    let repeated = "resource \"terraform_data\" \"a\" {\n  count = 2049\n}\n";
-    let decoded = "output \"a\" {\n  value = yamldecode(file(\"a.yaml\"))\n}\n";
-    let unit = "terraform {\n  extra_arguments \"a\" {\n    commands = []\n    arguments = [\"-var-file=a\"]\n  }\n}\n";
-    let matrix = "target \"a\" {\n  name = \"a-${x}-${y}\"\n  matrix = { x = range(17), y = range(16) }\n}\n";
+    let repeated = indoc! {r#"
+        resource "terraform_data" "a" {
+          count = 2049
+        }
+    "#};
+    let decoded = indoc! {r#"
+        output "a" {
+          value = yamldecode(file("a.yaml"))
+        }
+    "#};
+    let unit = indoc! {r#"
+        terraform {
+          extra_arguments "a" {
+            commands = []
+            arguments = ["-var-file=a"]
+          }
+        }
+    "#};
+    let matrix = indoc! {r#"
+        target "a" {
+          name = "a-${x}-${y}"
+          matrix = { x = range(17), y = range(16) }
+        }
+    "#};
 
     for (files, reason) in [
         (&[("main.tf", repeated)][..], "only the first 2048 instances"),
@@ -360,7 +579,11 @@ fn what_a_scenario_leaves_out_is_listed() {
 fn a_misspelled_input_in_a_file_that_a_unit_reads_is_reported_there() {
     let unit = "inputs = read_terragrunt_config(\"../app.hcl\").locals\n";
     let found = |locals: &str| {
-        let settings = format!("locals {{\n{locals}\n}}\n");
+        let settings = formatdoc! {"
+            locals {{
+            {locals}
+            }}
+        "};
         let files = [
             ("a/main.tf", "variable \"subnet\" {}\n"),
             ("a/terragrunt.hcl", unit),
@@ -375,7 +598,11 @@ fn a_misspelled_input_in_a_file_that_a_unit_reads_is_reported_there() {
 
 #[test]
 fn a_template_with_a_lone_carriage_return_is_listed_and_not_reported() {
-    let main = "output \"a\" {\n  value = templatefile(\"${path.module}/t\", { a = 1 })\n}\n";
+    let main = indoc! {r#"
+        output "a" {
+          value = templatefile("${path.module}/t", { a = 1 })
+        }
+    "#};
 
     // Terraform accepts all of these.
     for template in ["a\rb\r", "a\r\r\n${a}\r\r\n", "${a}\r${b"] {

@@ -1,6 +1,7 @@
 //! Tests of a [`Project`] whose texts change after it was opened, as in an editor.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use rf_lint::project::{Overrides, Project};
 
 /// Returns the lints that are reported, in the order of the files.
@@ -17,15 +18,47 @@ fn open(dir: &TestDir, overrides: Overrides) -> Project {
 #[test]
 fn open_text_replaces_the_file_until_it_is_closed() {
     let dir = TestDir::new(&[
-        ("dialect.rf.hcl", "dialect \"a\" {\n  version = \"0.1.0\"\n}\n"),
-        ("concepts.rf.hcl", "concept \"b\" {\n  description = \"B.\"\n}\n"),
-        ("rules.rf.hcl", "rule \"c\" {\n  match {\n    type = \"d\"\n  }\n\n  as = concept.b\n}\n"),
+        (
+            "dialect.rf.hcl",
+            indoc! {r#"
+                dialect "a" {
+                  version = "0.1.0"
+                }
+            "#},
+        ),
+        (
+            "concepts.rf.hcl",
+            indoc! {r#"
+                concept "b" {
+                  description = "B."
+                }
+            "#},
+        ),
+        (
+            "rules.rf.hcl",
+            indoc! {r#"
+                rule "c" {
+                  match {
+                    type = "d"
+                  }
+
+                  as = concept.b
+                }
+            "#},
+        ),
     ]);
     let mut project = open(&dir, Overrides::default());
     let saved = lints(&mut project);
     assert!(!saved.contains(&"unknown-symbol"), "{saved:?}");
     let concepts = dir.path("concepts.rf.hcl");
-    project.set_text(&concepts, Some("concept \"e\" {\n  description = \"E.\"\n}\n"));
+    project.set_text(
+        &concepts,
+        Some(indoc! {r#"
+            concept "e" {
+              description = "E."
+            }
+        "#}),
+    );
     assert!(lints(&mut project).contains(&"unknown-symbol"));
     project.set_text(&concepts, None);
     assert_eq!(lints(&mut project), saved);
@@ -33,8 +66,15 @@ fn open_text_replaces_the_file_until_it_is_closed() {
 
 #[test]
 fn changed_schema_applies_to_the_files_that_use_it() {
-    let schema =
-        |name| format!("body {{\n  attribute \"{name}\" {{\n    type = number\n  }}\n}}\n");
+    let schema = |name| {
+        formatdoc! {r#"
+            body {{
+              attribute "{name}" {{
+                type = number
+              }}
+            }}
+        "#}
+    };
     let dir = TestDir::new(&[("a.hcl", "a = 1\n"), ("s.schema.hcl", &schema("a"))]);
     let path = dir.path("s.schema.hcl");
     let overrides = Overrides { schema: Some(path.clone()), ..Overrides::default() };
@@ -48,7 +88,12 @@ fn changed_schema_applies_to_the_files_that_use_it() {
 
 #[test]
 fn unused_suppression_of_a_module_lint_is_reported_in_memory() {
-    let text = "# rf-lint: allow(unknown-symbol)\noutput \"a\" {\n  value = 1\n}\n";
+    let text = indoc! {r#"
+        # rf-lint: allow(unknown-symbol)
+        output "a" {
+          value = 1
+        }
+    "#};
     let files = [("main.tf".into(), text.to_owned())];
     let mut project = Project::in_memory(files, Overrides::default()).unwrap();
     project.check();

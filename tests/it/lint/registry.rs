@@ -2,6 +2,7 @@
 //! in the common format and fixtures. `fixtures.rs` tests the fixtures themselves.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::{self, FixKind, Lint};
 use rf_lint::lints;
@@ -141,7 +142,14 @@ fn terraform_examples(page: &str) -> Vec<&str> {
 #[test]
 fn the_terraform_example_of_a_page_is_reported_and_its_replacement_is_not() {
     // The rules of a provider only apply in full to a known release.
-    let versions = "terraform {\n  required_providers {\n    aws = \"6.46.0\"\n    google = \"7.33.0\"\n  }\n}\n";
+    let versions = indoc! {r#"
+        terraform {
+          required_providers {
+            aws = "6.46.0"
+            google = "7.33.0"
+          }
+        }
+    "#};
 
     for lint in lints::ALL {
         let examples = terraform_examples(lint.page);

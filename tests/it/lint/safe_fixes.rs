@@ -1,6 +1,7 @@
 //! Safe fixes keep the value, type, sensitivity and errors. `real_tools` compares them with Terraform.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 fn fixed(name: &str, text: &str, flags: &[&str]) -> String {
     let dir = TestDir::new(&[(name, text)]);
@@ -9,7 +10,11 @@ fn fixed(name: &str, text: &str, flags: &[&str]) -> String {
 }
 
 fn local(value: &str) -> String {
-    format!("locals {{\n  e = {value}\n}}\n")
+    formatdoc! {"
+        locals {{
+          e = {value}
+        }}
+    "}
 }
 
 #[test]
@@ -32,7 +37,11 @@ fn fixes_that_may_change_the_result_are_unsafe() {
         r#"lookup(terraform_data.a, "id")"#,
         r#"lookup(data.http.a, "id")"#,
     ] {
-        let text = local(value) + "resource \"terraform_data\" \"a\" {}\ndata \"http\" \"a\" {}\n";
+        let text = local(value)
+            + indoc! {r#"
+                resource "terraform_data" "a" {}
+                data "http" "a" {}
+            "#};
         assert_eq!(fixed("main.tf", &text, &[]), text);
         let report = TestDir::new(&[("main.tf", &text)]).rf(&["lint", "--format", "json"]).out;
         assert!(report.contains(r#""safety":"unsafe""#), "{value}: {report}");
@@ -54,9 +63,23 @@ fn deprecated_items_are_only_renamed_to_a_stated_replacement() {
         ("use a policy instead of allow", "deny"),
     ] {
         for (kind, rest) in [("block_header", "{}"), ("attribute", "= 1")] {
-            let old = format!("{kind} \"deny\" {{\ndeprecated = \"{message}\"\n}}");
-            let schema = format!("body {{\n{old}\n{kind} \"allow\" {{}}\n}}\n");
-            let file = |name| format!("__schema = \"s.schema.hcl\"\n\n{name} {rest}\n");
+            let old = formatdoc! {r#"
+                {kind} "deny" {{
+                deprecated = "{message}"
+                }}"#};
+            let schema = formatdoc! {r#"
+                body {{
+                {old}
+                {kind} "allow" {{}}
+                }}
+            "#};
+            let file = |name| {
+                formatdoc! {r#"
+                    __schema = "s.schema.hcl"
+
+                    {name} {rest}
+                "#}
+            };
             let dir = TestDir::new(&[("s.schema.hcl", &schema), ("a.hcl", &file("deny"))]);
             dir.rf(&["lint", "--fix", "--unsafe-fixes", "a.hcl"]).status(0);
             assert_eq!(dir.read("a.hcl"), file(name), "{message}");

@@ -5,6 +5,7 @@ use super::rootform_documents::Maker;
 use crate::fuzz::fixing::{check, check_any, check_format, diagnostics};
 use crate::helpers::properties::config;
 use crate::helpers::to_json::to_json;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::sample::select;
 use rf_lint::languages::FileType;
@@ -122,15 +123,26 @@ fn matching(condition: BoxedStrategy<String>) -> impl Strategy<Value = String> {
 
 fn document() -> impl Strategy<Value = String> {
     let rule = (matching(predicate().boxed()), end()).prop_map(|(matching, end)| {
-        format!("rule \"r\" {{{end}{matching}\n  as = rf.concept.subnet\n}}{end}")
+        formatdoc! {r#"
+            rule "r" {{{end}{matching}
+              as = rf.concept.subnet
+            }}{end}"#}
     });
     let policy = (assertion(), end(), fixed(&["Mend it.", "Do."])).prop_map(|(a, end, message)| {
-        format!(
-            "policy \"p\" {{\n  target {{ concept = rf.concept.subnet }}\n  assert = {a}{end}  message = {message}\n}}\n"
-        )
+        formatdoc! {r#"
+            policy "p" {{
+              target {{ concept = rf.concept.subnet }}
+              assert = {a}{end}  message = {message}
+            }}
+        "#}
     });
-    let concept = fixed(&["A.", "", "B $${c}."])
-        .prop_map(|text| format!("concept \"c\" {{\n  description = {text}\n}}\n"));
+    let concept = fixed(&["A.", "", "B $${c}."]).prop_map(|text| {
+        formatdoc! {r#"
+            concept "c" {{
+              description = {text}
+            }}
+        "#}
+    });
     let item = prop_oneof![4 => rule, 2 => policy, 1 => concept];
     (prop::collection::vec(item, 1..4), any::<bool>()).prop_map(|(items, crlf)| {
         let text = items.join("\n");
@@ -247,9 +259,16 @@ proptest! {
         let at = at.index(test.len());
         test.drain(at..(at + length).min(test.len()));
         let test = String::from_iter(test);
-        let text = format!(
-            "rule \"r\" {{\n  match {{\n    type = \"t\"\n    where = {test}\n  }}\n\n  as = rf.concept.subnet\n}}\n"
-        );
+        let text = formatdoc! {r#"
+            rule "r" {{
+              match {{
+                type = "t"
+                where = {test}
+              }}
+
+              as = rf.concept.subnet
+            }}
+        "#};
         // Errors whose fixes are guesses are tested elsewhere.
         let guesses = diagnostics(&text, FileType::ROOTFORM)
             .iter()
@@ -324,6 +343,11 @@ fn generated_documents_are_mostly_fixable() {
 
 #[test]
 fn conditional_with_a_comment_in_parentheses() {
-    let text = "relation \"a\" {\n  description = (/* old */ false ? \"a\" :\n\"b\")\n}\n";
+    let text = indoc! {r#"
+        relation "a" {
+          description = (/* old */ false ? "a" :
+        "b")
+        }
+    "#};
     check(text, FileType::ROOTFORM);
 }

@@ -11,7 +11,7 @@ use rf_lint::fmt::{Formatted, Formatter};
 use rf_lint::languages::FileType;
 use rf_lint::syntax::native::Reader;
 
-fn holds(text: &str, options: Options, skips: bool) -> Result<(), TestCaseError> {
+fn check_canonical_form(text: &str, options: Options, skips: bool) -> Result<(), TestCaseError> {
     let mut reader = Reader::default();
     let mut scratch = Scratch::default();
     prop_assert_eq!(reader.read(text), [], "the generator makes valid documents: {:?}", text);
@@ -49,7 +49,7 @@ proptest! {
         literals in any::<bool>(),
         blank_lines in any::<bool>(),
     ) {
-        holds(&text, Options { order, literals, blank_lines }, false)?;
+        check_canonical_form(&text, Options { order, literals, blank_lines }, false)?;
     }
 
     #[test]
@@ -71,6 +71,6 @@ proptest! {
 
     #[test]
     fn skipped_items_are_not_changed(text in document(true)) {
-        holds(&text, Options::default(), true)?;
+        check_canonical_form(&text, Options::default(), true)?;
     }
 }

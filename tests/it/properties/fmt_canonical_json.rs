@@ -4,6 +4,7 @@ use super::rootform_documents::Maker;
 use crate::helpers::program::TestDir;
 use crate::helpers::properties::config;
 use crate::helpers::to_json::to_json;
+use indoc::formatdoc;
 use proptest::prelude::*;
 
 const SETTINGS: (&str, &str) = ("rf-lint.toml", "[fmt]\ncanonical-json = true\n");
@@ -45,7 +46,13 @@ proptest! {
 #[test]
 fn no_expression_grows_past_its_limit() {
     let condition = vec!["source.a==1"; rf_lint::rootform::typing::MAX_BYTES / 14].join("||");
-    let source = to_json(&format!("rule \"r\" {{\nmatch {{\nwhere = {condition}\n}}\n}}\n"));
+    let source = to_json(&formatdoc! {r#"
+        rule "r" {{
+        match {{
+        where = {condition}
+        }}
+        }}
+    "#});
     let dir = TestDir::new(&[SETTINGS, ("a.rf.json", &source)]);
     dir.rf(&["fmt", "a.rf.json"]).status(0);
     assert!(dir.read("a.rf.json").contains(&condition));

@@ -1,7 +1,7 @@
 //! Properties of the full style, for random documents and widths.
 
 use super::hcl_documents::documents;
-use crate::fuzz::style::holds_at;
+use crate::fuzz::style::assert_stable_at_width;
 use crate::helpers::properties::config;
 use proptest::prelude::*;
 
@@ -43,7 +43,7 @@ proptest! {
 
     #[test]
     fn the_full_style_keeps_any_document(text in documents(), line_width in 10..80_usize) {
-        holds_at(&text, line_width);
+        assert_stable_at_width(&text, line_width);
     }
 
     #[test]
@@ -52,6 +52,6 @@ proptest! {
         line_width in 10..80_usize,
     ) {
         let blocks: Vec<_> = values.iter().map(|value| format!("block {{ a = {value} }}\n")).collect();
-        holds_at(&blocks.concat(), line_width);
+        assert_stable_at_width(&blocks.concat(), line_width);
     }
 }

@@ -105,7 +105,7 @@ fn check_any(text: &str) -> Result<(), TestCaseError> {
 
 /// Checks the properties of any text as JSON.
 fn check_any_json(text: &str) -> Result<(), TestCaseError> {
-    crate::fuzz::json::holds(text);
+    crate::fuzz::json::assert_json_follows_rfc(text);
     check_diagnostics(text, &Linter::default().lint(text, FileType::ROOTFORM_JSON).diagnostics)
 }
 

@@ -2,6 +2,7 @@
 
 use super::hcl_documents::documents;
 use crate::helpers::properties::config;
+use indoc::indoc;
 use proptest::prelude::*;
 use proptest::sample::select;
 use rf_lint::fmt::canonical::Options;
@@ -14,11 +15,37 @@ const PROSE: [&str; 8] = [
     "#  Title\t#\n",
     "a=1  \nb  =  2\n",
     "Größe `a=1`\n",
-    "```sh\na=1\n```\n",
-    "````markdown\n```hcl\na=1\n```\n````\n",
-    "<!--\n```hcl\na=1\n```\n-->\n",
-    "<!-- rf-fmt: skip -->\n```hcl\na=1\n```\n",
-    "```hcl\na=1\n...\n```\n",
+    indoc! {"
+        ```sh
+        a=1
+        ```
+    "},
+    indoc! {"
+        ````markdown
+        ```hcl
+        a=1
+        ```
+        ````
+    "},
+    indoc! {"
+        <!--
+        ```hcl
+        a=1
+        ```
+        -->
+    "},
+    indoc! {"
+        <!-- rf-fmt: skip -->
+        ```hcl
+        a=1
+        ```
+    "},
+    indoc! {"
+        ```hcl
+        a=1
+        ...
+        ```
+    "},
 ];
 
 /// The text before an opening fence, and before each of the following lines.

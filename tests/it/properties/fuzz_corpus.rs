@@ -35,14 +35,14 @@ fn every_property_has_a_fuzz_target_and_a_corpus() {
 #[test]
 #[ignore = "slow: the whole corpus of the fuzzer"]
 fn every_property_holds_for_its_corpus() {
-    for (name, holds) in PROPERTIES {
+    for (name, assert_property) in PROPERTIES {
         let corpus = fs::read_to_string(fuzz(&format!("corpus/{name}.jsonl"))).unwrap();
         assert!(!corpus.is_empty(), "{name}");
         for line in corpus.lines() {
             // The test harness only shows this if the test fails.
             eprintln!("{name}: {line}");
             let input: serde_json::Value = serde_json::from_str(line).unwrap();
-            holds(input["text"].as_str().unwrap());
+            assert_property(input["text"].as_str().unwrap());
         }
     }
 }

@@ -4,6 +4,7 @@
 //! Documents are generated with placeholders for whitespace, which are filled separately at the
 //! end. This way, the whitespace shrinks independently of the structure.
 
+use indoc::formatdoc;
 use proptest::prelude::*;
 
 /// Placeholder for optional spaces and block comments.
@@ -169,7 +170,10 @@ fn heredoc(inner: BoxedStrategy<String>) -> impl Strategy<Value = String> {
     (lines, any::<bool>()).prop_map(|(lines, indented)| {
         let (dash, margin) = if indented { ("-", "    ") } else { ("", "") };
         let lines = lines.iter().fold(String::new(), |all, line| format!("{all}{margin}.{line}\n"));
-        format!("<<{dash}EOT\n{lines}{margin}EOT\n")
+        formatdoc! {"
+            <<{dash}EOT
+            {lines}{margin}EOT
+        "}
     })
 }
 

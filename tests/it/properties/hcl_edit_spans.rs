@@ -5,6 +5,7 @@ use super::rootform_documents::Maker;
 use crate::helpers::properties::config;
 use hcl_edit::expr::Expression;
 use hcl_edit::visit::{self, Visit};
+use indoc::formatdoc;
 use proptest::prelude::*;
 use rf_lint::syntax::literal::span_of;
 use rf_lint::syntax::native::Reader;
@@ -24,7 +25,11 @@ impl Visit for Spans<'_> {
         // Trees are only equal if their comments and line endings are.
         let exact = !self.text.replace("\r\n", "").contains('\r');
         // The parentheses allow line breaks, which may also be allowed in the original context.
-        let right = match expression(&format!("(\n{text}\n)")) {
+        let right = match expression(&formatdoc! {"
+            (
+            {text}
+            )"})
+        {
             Some(Expression::Parenthesis(read)) if exact => read.inner() == expr,
             Some(Expression::Parenthesis(read)) => discriminant(read.inner()) == discriminant(expr),
             _ => false,

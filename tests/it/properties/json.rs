@@ -1,7 +1,8 @@
 //! Properties of valid and damaged JSON texts: those of the JSON fuzz target, and of the layout.
 
-use crate::fuzz::json::holds;
+use crate::fuzz::json::assert_json_follows_rfc;
 use crate::helpers::properties::config;
+use indoc::indoc;
 use proptest::prelude::*;
 use rf_lint::fmt::json::format;
 use rf_lint::syntax::json::parse;
@@ -78,7 +79,7 @@ proptest! {
 
     #[test]
     fn formatting_keeps_values_and_line_endings(text in json()) {
-        holds(&text);
+        assert_json_follows_rfc(&text);
         let out = format(&text).unwrap().unwrap_or_else(|| text.clone());
         let read = |text: &str| serde_json::from_str::<serde_json::Value>(text).ok();
         prop_assert_eq!(read(&out), read(&text));
@@ -108,18 +109,20 @@ proptest! {
 
     #[test]
     fn damaged_json_is_parsed_or_reported(text in mutated()) {
-        holds(&text);
+        assert_json_follows_rfc(&text);
     }
 
     #[test]
     fn arbitrary_json_text_is_parsed_or_reported(text in any::<String>()) {
-        holds(&text);
+        assert_json_follows_rfc(&text);
     }
 
     #[test]
     fn random_json_tokens_are_parsed_or_reported(
-        text in "([\\[\\]{},:\"\\\\'#/*\n a01.+-]|\"a\"|true|//)*",
+        text in indoc! {r#"
+            ([\[\]{},:"\\'#/*
+             a01.+-]|"a"|true|//)*"#},
     ) {
-        holds(&text);
+        assert_json_follows_rfc(&text);
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::helpers::properties::config;
 use crate::helpers::to_json::to_json;
+use indoc::formatdoc;
 use proptest::prelude::*;
 use proptest::sample::select;
 use regex::Regex;
@@ -30,9 +31,17 @@ fn chain() -> impl Strategy<Value = String> {
 
 /// Returns the `where` of a rule after the safe fixes, and the lints that still report its depth.
 fn regrouped(condition: &str, is_json: bool) -> (String, Vec<&'static str>) {
-    let native = format!(
-        "rule \"r\" {{\nmatch {{\ntype = \"t\"\nwhere = (\n{condition}\n)\n}}\nas = rf.concept.subnet\n}}\n"
-    );
+    let native = formatdoc! {r#"
+        rule "r" {{
+        match {{
+        type = "t"
+        where = (
+        {condition}
+        )
+        }}
+        as = rf.concept.subnet
+        }}
+    "#};
     let file = if is_json {
         ("/memory/a.rf.json".into(), to_json(&native))
     } else {

@@ -2,6 +2,7 @@
 
 use crate::helpers::program::TestDir;
 use crate::helpers::properties::config;
+use indoc::indoc;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -14,20 +15,56 @@ const NAMES: &[&str] =
 /// Items with `@` for a name and `DIR` for a directory.
 const TERRAFORM: &[&str] = &[
     "variable \"@\" {}",
-    "locals {\n  @ = var.x\n}",
-    "output \"@\" {\n  value = [local.@, var.y]\n}",
-    "output \"o\" {\n  value = module.x.@\n}",
-    "module \"x\" {\n  source = \"../DIR\"\n  @ = 1\n}",
+    indoc! {"
+        locals {
+          @ = var.x
+        }"},
+    indoc! {r#"
+        output "@" {
+          value = [local.@, var.y]
+        }"#},
+    indoc! {r#"
+        output "o" {
+          value = module.x.@
+        }"#},
+    indoc! {r#"
+        module "x" {
+          source = "../DIR"
+          @ = 1
+        }"#},
     "terraform {}",
 ];
 const TERRAGRUNT: &[&str] = &[
-    "terraform {\n  source = \"../DIR\"\n}",
-    "generate \"g\" {\n  path = \"g.tf\"\n  contents = \"variable \\\"@\\\" {}\"\n}",
-    "generate \"f\" {\n  path = \"f.tf\"\n  contents = file(\"../DIR/more.tf\")\n}",
+    indoc! {r#"
+        terraform {
+          source = "../DIR"
+        }"#},
+    indoc! {r#"
+        generate "g" {
+          path = "g.tf"
+          contents = "variable \"@\" {}"
+        }"#},
+    indoc! {r#"
+        generate "f" {
+          path = "f.tf"
+          contents = file("../DIR/more.tf")
+        }"#},
 ];
 const ROOTFORM: &[&str] = &[
-    "dialect \"OWN\" {\n  version = \"0.1.0\"\n}\nconcept \"@\" {}",
-    "policy_pack \"p\" {\n  version = \"0.1.0\"\n}\npolicy \"q\" {\n  target {\n    concept = DIR.concept.@\n  }\n}",
+    indoc! {r#"
+        dialect "OWN" {
+          version = "0.1.0"
+        }
+        concept "@" {}"#},
+    indoc! {r#"
+        policy_pack "p" {
+          version = "0.1.0"
+        }
+        policy "q" {
+          target {
+            concept = DIR.concept.@
+          }
+        }"#},
 ];
 
 type Items = Vec<(usize, &'static str, &'static str)>;

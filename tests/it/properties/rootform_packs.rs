@@ -2,6 +2,7 @@
 //! `rootform_documents` generates sources of all kinds.
 
 /// Writer of valid conditions and bodies, controlled by a list of choices.
+use indoc::formatdoc;
 pub(crate) struct Writer {
     choices: Vec<u32>,
     at: usize,
@@ -249,7 +250,10 @@ impl Writer {
     }
 
     fn policy(&mut self, n: usize) {
-        self.put(&format!("policy \"p{n}\" {{\n  target {{\n    rules = ["));
+        self.put(&formatdoc! {r#"
+            policy "p{n}" {{
+              target {{
+                rules = ["#});
         self.wrapped(&|writer: &mut Self| writer.one_of(&["a.rule.b", "rule.a.b"]), 1);
         self.put("]\n  }\n");
         self.field("assert", |writer| writer.test(4, true));

@@ -1,5 +1,6 @@
 //! Generators of random schema documents, and of native and JSON files for them.
 
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use rf_lint::schema::load::{Loaded, Options, load};
 use rf_lint::source::Documents;
@@ -21,16 +22,40 @@ fn name() -> impl Strategy<Value = &'static str> {
 fn rules() -> impl Strategy<Value = String> {
     let value = prop::sample::select(vec![
         "",
-        "type = string\npattern = \"^[\\\\d$${]*$\"\n",
-        "type = string\nenum = [\"1\", 2]\nsensitive = true\n",
-        "type = string\nmin = 2\nmax = 3\ndescription = \"a \\\"word\\\"\"\n",
-        "type = string\nvalidation {\ncondition = \"${self}\" == \"1\"\nerror_message = \"$${y}\"\n}\n",
+        indoc! {r#"
+            type = string
+            pattern = "^[\\d$${]*$"
+        "#},
+        indoc! {r#"
+            type = string
+            enum = ["1", 2]
+            sensitive = true
+        "#},
+        indoc! {r#"
+            type = string
+            min = 2
+            max = 3
+            description = "a \"word\""
+        "#},
+        indoc! {r#"
+            type = string
+            validation {
+            condition = "${self}" == "1"
+            error_message = "$${y}"
+            }
+        "#},
         "type = number\nmax = 1.5\n",
         "type = list(number)\nmin = 2\n",
         "type = map(bool)\n",
         "type = object({ p = string, q = optional(number) })\n",
         "enum = [1, \"two\", [1, 2]]\n",
-        "sensitive = true\nvalidation {\ncondition = self == 1\nerror_message = \"one\"\n}\n",
+        indoc! {r#"
+            sensitive = true
+            validation {
+            condition = self == 1
+            error_message = "one"
+            }
+        "#},
     ]);
     let presence = prop::sample::select(vec!["", "required = true\n", "default = null\n"]);
     let siblings = prop::sample::select(vec![
@@ -47,15 +72,34 @@ fn rules() -> impl Strategy<Value = String> {
 }
 
 fn attribute() -> impl Strategy<Value = String> {
-    (name(), rules()).prop_map(|(name, rules)| format!("attribute \"{name}\" {{\n{rules}\n}}\n"))
+    (name(), rules()).prop_map(|(name, rules)| {
+        formatdoc! {r#"
+            attribute "{name}" {{
+            {rules}
+            }}
+        "#}
+    })
 }
 
 fn header() -> impl Strategy<Value = String> {
     let labels = prop::sample::select(vec![
         "",
-        "label_names = [\"k\"]\nunique_labels = true\n",
-        "label \"k\" {\npattern = \"^n\"\n}\n",
-        "label_names = [\"k\", \"l\"]\nlabel \"l\" {\nenum = [\"n2\"]\n}\nlabel \"k\" {}\n",
+        indoc! {r#"
+            label_names = ["k"]
+            unique_labels = true
+        "#},
+        indoc! {r#"
+            label "k" {
+            pattern = "^n"
+            }
+        "#},
+        indoc! {r#"
+            label_names = ["k", "l"]
+            label "l" {
+            enum = ["n2"]
+            }
+            label "k" {}
+        "#},
     ]);
     let counts = prop::sample::select(vec![
         "",
@@ -81,12 +125,20 @@ fn body() -> impl Strategy<Value = String> {
         ];
         let block = (prop::sample::select(TYPES.to_vec()), header(), inside).prop_map(
             |(block_type, header, inside)| {
-                format!("block_header \"{block_type}\" {{\n{header}{inside}}}\n")
+                formatdoc! {r#"
+                    block_header "{block_type}" {{
+                    {header}{inside}}}
+                "#}
             },
         );
         let variants = prop::collection::vec(inner.clone(), 1..4).prop_map(|bodies| {
             let variant = |(at, body): (usize, &String)| {
-                format!("variant \"v{at}\" {{\nbody {{\n{body}}}\n}}\n")
+                formatdoc! {r#"
+                    variant "v{at}" {{
+                    body {{
+                    {body}}}
+                    }}
+                "#}
             };
             let variants: String = bodies.iter().enumerate().map(variant).collect();
             format!("one_of {{\n{variants}}}\n")
@@ -121,12 +173,25 @@ fn once_each(items: &[String]) -> String {
 /// Generates a document with a shared body. It imports another document if `imports` is true.
 pub(crate) fn document(imports: bool) -> impl Strategy<Value = String> {
     (draft(), body(), body()).prop_map(move |(draft, root, shared)| {
-        let import =
-            if imports { "import \"other\" {\nsource = \"other.schema.hcl\"\n}\n" } else { "" };
-        let text = format!(
-            "__schema = \"https://hcl-schema.example/draft/{draft}/schema\"\n{import}body \
-             {{\n{root}block_header \"shared\" {{\nid = \"shared\"\nbody {{\n{shared}}}\n}}\n}}\n"
-        );
+        let import = if imports {
+            indoc! {r#"
+                import "other" {
+                source = "other.schema.hcl"
+                }
+            "#}
+        } else {
+            ""
+        };
+        let text = formatdoc! {r#"
+            __schema = "https://hcl-schema.example/draft/{draft}/schema"
+            {import}body {{
+            {root}block_header "shared" {{
+            id = "shared"
+            body {{
+            {shared}}}
+            }}
+            }}
+        "#};
         if imports { text } else { text.replace("other.block_header", "block_header") }
     })
 }
@@ -150,8 +215,12 @@ pub(crate) fn instance() -> impl Strategy<Value = String> {
     leaf.prop_recursive(3, 16, 4, move |inner| {
         let types = prop::sample::select(vec!["x", "y", "z", "shared"]);
         let labels = prop::sample::select(vec!["", "\"n1\" ", "\"o\" ", "\"n1\" \"n2\" "]);
-        let block = (types, labels, inner)
-            .prop_map(|(block_type, labels, body)| format!("{block_type} {labels}{{\n{body}}}\n"));
+        let block = (types, labels, inner).prop_map(|(block_type, labels, body)| {
+            formatdoc! {"
+                {block_type} {labels}{{
+                {body}}}
+            "}
+        });
         let item = prop_oneof![2 => attribute.clone(), 3 => block];
         prop::collection::vec(item, 0..6).prop_map(|items| {
             let mut seen = Vec::new();

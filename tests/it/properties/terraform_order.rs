@@ -2,6 +2,7 @@
 
 use crate::fuzz::comments::comments;
 use crate::helpers::properties::config;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use rf_lint::languages::FileType;
@@ -17,9 +18,19 @@ const BLOCKS: [(&str, &[&str]); 4] = [
         &[
             "count = \"${1}\"",
             "provider = terraform",
-            "input = <<-E\n  a\n\n  b\nE",
+            indoc! {"
+                input = <<-E
+                  a
+
+                  b
+                E"},
             "provisioner \"local-exec\" { command = var.missing }",
-            "lifecycle {\nprevent_destroy = true\n\ncreate_before_destroy = true\n}",
+            indoc! {"
+                lifecycle {
+                prevent_destroy = true
+
+                create_before_destroy = true
+                }"},
             "depends_on = [\"terraform_data.b0\"]",
         ],
     ),
@@ -28,7 +39,10 @@ const BLOCKS: [(&str, &[&str]); 4] = [
         &[
             "source = \"example/network/aws\"",
             "version = \"x\"",
-            "for_each = [\n1, # one\n2]",
+            indoc! {"
+                for_each = [
+                1, # one
+                2]"},
             "lifecycle = true ? 1 : 2",
             "depends_on = []",
         ],
@@ -41,7 +55,10 @@ const BLOCKS: [(&str, &[&str]); 4] = [
             "default = []",
             "sensitive = true",
             "nullable = false",
-            "validation {\ncondition = true\n}",
+            indoc! {"
+                validation {
+                condition = true
+                }"},
         ],
     ),
     (
@@ -94,7 +111,10 @@ fn block() -> impl Strategy<Value = Block> {
 }
 
 fn project(text: &str, is_on: bool) -> Project {
-    let settings = format!("[fmt]\nterraform-order = {is_on}\n");
+    let settings = formatdoc! {"
+        [fmt]
+        terraform-order = {is_on}
+    "};
     let files = [(MAIN.into(), text.to_owned()), ("/memory/rf-lint.toml".into(), settings)];
     Project::in_memory(files, Overrides::default()).unwrap()
 }
@@ -132,7 +152,10 @@ proptest! {
         line_break in select(&["\n", "\r\n"][..]),
     ) {
         let written = blocks.iter().enumerate().map(|(index, Block { header, body, .. })| {
-            format!("{header} \"b{index}\" {{\n{body}}}\n").replace('\n', line_break)
+            formatdoc! {r#"
+                {header} "b{index}" {{
+                {body}}}
+            "#}.replace('\n', line_break)
         });
         let text = written.collect::<Vec<_>>().concat();
         let unsorted = formatted(&text, false);

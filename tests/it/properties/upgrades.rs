@@ -2,6 +2,7 @@
 
 use crate::helpers::program::TestDir;
 use crate::helpers::properties::config;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use std::fs;
@@ -12,10 +13,26 @@ const MODULES: [(&str, &[&str]); 4] =
 
 /// Code without a change, with a default that changes, and with a name that only the new version has.
 const CODE: [&str; 3] = [
-    "resource \"azurerm_resource_group\" \"a\" {\n  name     = \"a\"\n  location = \"westeurope\"\n}\n",
-    "resource \"azurerm_public_ip\" \"a\" {\n  name                = \"a\"\n  location            = \"westeurope\"\n  \
-     resource_group_name = \"a\"\n  allocation_method   = \"Static\"\n}\n",
-    "provider \"azurerm\" {\n  skip_provider_registration = true\n  features {}\n}\n",
+    indoc! {r#"
+        resource "azurerm_resource_group" "a" {
+          name     = "a"
+          location = "westeurope"
+        }
+    "#},
+    indoc! {r#"
+        resource "azurerm_public_ip" "a" {
+          name                = "a"
+          location            = "westeurope"
+          resource_group_name = "a"
+          allocation_method   = "Static"
+        }
+    "#},
+    indoc! {r#"
+        provider "azurerm" {
+          skip_provider_registration = true
+          features {}
+        }
+    "#},
 ];
 
 /// What happens to a module in the first run.
@@ -34,8 +51,20 @@ fn repository() -> impl Strategy<Value = Vec<(String, String)>> {
     proptest::array::uniform4(module).prop_map(|choices| {
         let mut files = Vec::new();
         for ((name, called), (code, version, has_constraint)) in MODULES.into_iter().zip(choices) {
-            let calls = called.iter().map(|name| format!("module \"{name}\" {{\n  source = \"../{name}\"\n}}\n"));
-            let constraint = format!("terraform {{\n  required_providers {{\n    azurerm = {{ version = \"{version}\" }}\n  }}\n}}\n");
+            let calls = called.iter().map(|name| {
+                formatdoc! {r#"
+                    module "{name}" {{
+                      source = "../{name}"
+                    }}
+                "#}
+            });
+            let constraint = formatdoc! {r#"
+                terraform {{
+                  required_providers {{
+                    azurerm = {{ version = "{version}" }}
+                  }}
+                }}
+            "#};
             let constraint = (has_constraint || !called.is_empty()).then_some(constraint);
 
             files.push((format!("{name}/main.tf"), code.to_owned()));

@@ -2,6 +2,7 @@
 
 use super::{TERRAFORM, Tool};
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
@@ -18,7 +19,10 @@ const NUMBERS: &[&str] = &[
     "{ first : N, second = N, }.second",
     "lookup({ \"first\" : N, \"second\" : N }, \"first\")",
     "max(concat([0], L)...)",
-    "sum([N,\nN\n, N])",
+    indoc! {"
+        sum([N,
+        N
+        , N])"},
 ];
 const BOOLS: &[&str] = &[
     "true",
@@ -72,7 +76,14 @@ fn locals() -> (String, String) {
 }
 
 fn format_at(dir: &TestDir, line_width: usize) {
-    dir.write("rf-lint.toml", format!("[fmt]\nstyle = \"full\"\nline-width = {line_width}\n"));
+    dir.write(
+        "rf-lint.toml",
+        formatdoc! {r#"
+            [fmt]
+            style = "full"
+            line-width = {line_width}
+        "#},
+    );
     dir.rf(&["fmt"]).status(0);
 }
 

@@ -2,10 +2,17 @@
 
 use super::{TERRAFORM, TOFU, Tool};
 use crate::helpers::program::{TestDir, finish};
+use indoc::{formatdoc, indoc};
 
 const GIT: Tool = Tool("git");
 
-const OLD_MODULE: &str = "variable \"name\" {}\n\noutput \"id\" {\n  value = var.name\n}\n";
+const OLD_MODULE: &str = indoc! {r#"
+    variable "name" {}
+
+    output "id" {
+      value = var.name
+    }
+"#};
 const NEW_VARIABLE: &str = "variable \"size\" {}\n";
 
 /// Returns a repository whose tag `v2` has one more variable than `v1`, at its root and in `inner`.
@@ -30,17 +37,38 @@ fn library() -> TestDir {
 
 /// Returns a root module with a local module `child`. Git reads `library` in place of a remote one.
 fn root(library: &TestDir) -> TestDir {
-    let root = TestDir::new(&[("calls.tf", "module \"child\" {\n  source = \"./child\"\n}\n")]);
+    let root = TestDir::new(&[(
+        "calls.tf",
+        indoc! {r#"
+            module "child" {
+              source = "./child"
+            }
+        "#},
+    )]);
     root.write("child/empty.tf", "");
     let local = library.path("").display().to_string();
-    let redirection =
-        format!("[url \"file://{local}\"]\ninsteadOf = ssh://git@example.test/team/library.git\n");
-    root.write(".git/.gitconfig", redirection + "[protocol \"ssh\"]\nallow = never\n");
+    let redirection = formatdoc! {r#"
+        [url "file://{local}"]
+        insteadOf = ssh://git@example.test/team/library.git
+    "#};
+    root.write(
+        ".git/.gitconfig",
+        redirection
+            + indoc! {r#"
+                [protocol "ssh"]
+                allow = never
+            "#},
+    );
     root
 }
 
 fn call(source: &str, arguments: &str) -> String {
-    format!("module \"m\" {{\n  source = \"{source}\"\n  {arguments}\n}}\n")
+    formatdoc! {r#"
+        module "m" {{
+          source = "{source}"
+          {arguments}
+        }}
+    "#}
 }
 
 /// Returns the names of the lints that report errors.
@@ -121,10 +149,20 @@ fn a_unit_is_checked_against_the_cache_until_its_ref_changes() {
     unit.write("calls.tf", "");
     let write_unit = |tag: &str| {
         let source = format!("git::git@example.test:team/library.git//inner?ref={tag}");
-        let inputs = "inputs = {\n  name = 1\n  sise = 2\n}\n";
+        let inputs = indoc! {"
+            inputs = {
+              name = 1
+              sise = 2
+            }
+        "};
         unit.write(
             "terragrunt.hcl",
-            format!("terraform {{\n  source = \"{source}\"\n}}\n\n{inputs}"),
+            formatdoc! {r#"
+                terraform {{
+                  source = "{source}"
+                }}
+
+                {inputs}"#},
         );
     };
     let lint = || unit.rf(&["lint", "--format", "json", "terragrunt.hcl"]).out;

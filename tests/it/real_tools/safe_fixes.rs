@@ -3,6 +3,7 @@
 
 use super::{TERRAFORM, TOFU, Tool};
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
@@ -75,7 +76,11 @@ fn expressions() -> Vec<String> {
 fn rewritten(expressions: &[String], args: &[&str]) -> Vec<String> {
     // Many expressions fail on purpose, and a fix that turns one error into another is reverted with
     // all others. For an old version, these errors are warnings.
-    let version = "terraform {\n  required_version = \"~> 0.15\"\n}\n";
+    let version = indoc! {r#"
+        terraform {
+          required_version = "~> 0.15"
+        }
+    "#};
     let dir = TestDir::new(&[("values.tf", VALUES), ("versions.tf", version)]);
     let mut text = String::new();
     for (at, expression) in expressions.iter().enumerate() {
@@ -97,7 +102,12 @@ fn results(tool: Tool, expressions: &[String]) -> Vec<String> {
     for expression in expressions {
         writeln!(items, "try({{\nv = {expression}\n}}, {{ v = \"FAILED\" }}),").unwrap();
     }
-    let main = format!("locals {{\nall = [for k in [\"a\"] : [\n{items}]][0]\n}}\n");
+    let main = formatdoc! {r#"
+        locals {{
+        all = [for k in ["a"] : [
+        {items}]][0]
+        }}
+    "#};
     let dir = TestDir::new(&[("values.tf", VALUES), ("main.tf", &main)]);
     // The console hides what is sensitive, so values are also printed without their marks.
     let query = "[for r in local.all : [\"NEXT\", r.v, nonsensitive(sensitive(r.v)), \

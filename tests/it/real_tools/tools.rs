@@ -2,17 +2,25 @@
 
 use super::Tool;
 use crate::helpers::program::TestDir;
+use indoc::formatdoc;
 
 #[test]
 #[ignore = "needs packer and docker-buildx"]
 fn values_stay_without_their_interpolations() {
     let values = ["1", "true", "null", "\"a\"", "[\"a\"]", "{ a = 1 }"];
     for value in values {
-        let packer =
-            format!("locals {{\n  a = {value}\n  b = jsonencode([\"${{local.a}}\"])\n}}\n");
-        let bake = format!(
-            "a = {value}\ntarget \"default\" {{\n  args = {{ b = jsonencode([\"${{a}}\"]) }}\n}}\n"
-        );
+        let packer = formatdoc! {r#"
+            locals {{
+              a = {value}
+              b = jsonencode(["${{local.a}}"])
+            }}
+        "#};
+        let bake = formatdoc! {r#"
+            a = {value}
+            target "default" {{
+              args = {{ b = jsonencode(["${{a}}"]) }}
+            }}
+        "#};
         for (program, args, name, text) in [
             ("packer", &["console", "a.pkr.hcl"][..], "a.pkr.hcl", packer),
             ("docker-buildx", &["bake", "--progress=quiet", "--print"], "docker-bake.hcl", bake),

@@ -2,6 +2,7 @@
 
 use super::TERRAFORM;
 use crate::helpers::program::TestDir;
+use indoc::formatdoc;
 use std::fmt::Write as _;
 
 const DEFAULTS: [&str; 7] = ["\"\"", "\"a\"", "\"1\"", "\"true\"", "1", "1.5", "true"];
@@ -39,10 +40,18 @@ fn modules(usage: &str) -> TestDir {
         }
     }
 
-    let main = format!("{variables}output \"all\" {{\nvalue = [\n{results}]\n}}\n");
-    let call = format!(
-        "module \"m\" {{\nsource = \"./m\"\n{values}}}\noutput \"m\" {{ value = module.m }}\n"
-    );
+    let main = formatdoc! {r#"
+        {variables}output "all" {{
+        value = [
+        {results}]
+        }}
+    "#};
+    let call = formatdoc! {r#"
+        module "m" {{
+        source = "./m"
+        {values}}}
+        output "m" {{ value = module.m }}
+    "#};
     TestDir::new(&[
         ("main.tf", &main),
         ("terraform.tfvars", &values),

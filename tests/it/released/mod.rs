@@ -2,6 +2,7 @@
 //! remove from them. `.ci/api` checks the library.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 
 #[test]
@@ -47,7 +48,15 @@ fn lints_groups_and_configuration_keys_are_accepted() {
         ("rf-lint.toml", include_str!("config.toml")),
         ("a.conf", ""),
         ("legacy/a.hcl", ""),
-        ("s.schema.hcl", "__schema = \"a\"\n__id     = \"b\"\n\nbody {}\n"),
+        (
+            "s.schema.hcl",
+            indoc! {r#"
+                __schema = "a"
+                __id     = "b"
+
+                body {}
+            "#},
+        ),
     ]);
     let mut args = vec!["lint"];
     args.extend(include_str!("lints.txt").lines().flat_map(|name| ["-D", name]));
@@ -56,7 +65,12 @@ fn lints_groups_and_configuration_keys_are_accepted() {
 
 #[test]
 fn former_names_of_lints_are_aliases() {
-    let text = "rule \"a\" {\n  match = \"b\"\n  as    = rf.concept.subnet\n}\n";
+    let text = indoc! {r#"
+        rule "a" {
+          match = "b"
+          as    = rf.concept.subnet
+        }
+    "#};
     for name in
         ["kind-first-reference", "legacy-concept-kind", "legacy-requires", "match-as-attribute"]
     {
@@ -67,12 +81,23 @@ fn former_names_of_lints_are_aliases() {
         }
         assert_eq!(dir.rf(&["explain", name]), dir.rf(&["explain", "legacy-syntax"]));
         assert!(dir.rf(&["init", "--schema"]).out.contains(name));
-        for table in ["[lints]", "[[overrides]]\nfiles = [\"*\"]\n[overrides.lints]"] {
+        for table in [
+            "[lints]",
+            indoc! {r#"
+                [[overrides]]
+                files = ["*"]
+                [overrides.lints]"#},
+        ] {
             dir.write("rf-lint.toml", format!("{table}\n{name} = \"allow\"\n"));
             dir.rf(&["lint"]).status(0).out("");
         }
         for directive in ["allow", "allow-file"] {
-            dir.write("a.rf.hcl", format!("# rf-lint: {directive}({name})\n{text}"));
+            dir.write(
+                "a.rf.hcl",
+                formatdoc! {"
+                    # rf-lint: {directive}({name})
+                    {text}"},
+            );
             dir.rf(&["lint", "--no-config"]).status(0).out("");
         }
     }

@@ -1,12 +1,19 @@
 //! Tests of `rf lint --format` with every format, and of `--report`.
 
 use crate::helpers::program::{TestDir, finish};
+use indoc::indoc;
 use std::fs;
 
 const FORMATS: [&str; 7] = ["text", "concise", "json", "sarif", "github", "gitlab", "junit"];
 
 /// Configuration that includes plain HCL files.
-const ALL: (&str, &str) = ("rf-lint.toml", "[files]\ninclude = [\"**/*.hcl\"]\n");
+const ALL: (&str, &str) = (
+    "rf-lint.toml",
+    indoc! {r#"
+        [files]
+        include = ["**/*.hcl"]
+    "#},
+);
 
 const BAD: &str = "a = 1\na = 2\n";
 
@@ -65,7 +72,7 @@ fn report_replaces_the_previous_one() {
 fn failed_report_does_not_stop_other_reports() {
     let dir = TestDir::new(&[ALL, ("bad.hcl", BAD), ("dir/x", "")]);
     let args = ["lint", "--report", "json=no/out", "--report", "json=dir", "--report", "json=out"];
-    let run = dir.rf(&args).status(4).err_holds(&[
+    let run = dir.rf(&args).status(4).err_contains(&[
         "error: cannot write the report `no/out`: directory `no` does not exist",
         "error: cannot write the report `dir`: ",
         "1 error",
@@ -83,7 +90,7 @@ fn usage_errors_are_reported() {
         ("json=", "missing file name after `json=`"),
         ("json=-", "use `--format json` to write to standard output"),
     ] {
-        dir.rf(&["lint", "--report", value]).status(2).out("").err_holds(&[said]);
+        dir.rf(&["lint", "--report", value]).status(2).out("").err_contains(&[said]);
     }
     let twice = ["lint", "--report", "json=out", "--report", "sarif=./out"];
     dir.rf(&twice).status(2).out("").err("error: cannot write two reports to `./out`\n");
@@ -93,7 +100,7 @@ fn usage_errors_are_reported() {
     let before = dir.read("bad.hcl");
     dir.rf(&over).status(2).out("").err(said);
     assert_eq!(dir.read("bad.hcl"), before);
-    dir.rf(&["lint", "--format", "xml"]).status(2).out("").err_holds(&["xml"]);
+    dir.rf(&["lint", "--format", "xml"]).status(2).out("").err_contains(&["xml"]);
 }
 
 #[test]
@@ -139,7 +146,7 @@ mod unix {
         let dir = TestDir::new(&[ALL, ("bad.hcl", BAD)]);
         dir.rf(&["lint", "--report", "json=/dev/null"]).status(1);
         assert!(!fs::metadata("/dev/null").unwrap().is_file());
-        dir.rf(&["lint", "--report", "json=/dev/full"]).status(4).err_holds(&["cannot write"]);
+        dir.rf(&["lint", "--report", "json=/dev/full"]).status(4).err_contains(&["cannot write"]);
     }
 
     #[test]

@@ -2,6 +2,7 @@
 //! official schemas.
 
 use crate::helpers::snapshot::assert_snapshot;
+use indoc::indoc;
 use rf_lint::diagnostic::{Diagnostic, Related, RelatedFile};
 use rf_lint::edit::{Edit, Fix, Safety};
 use rf_lint::lint::Level;
@@ -173,7 +174,15 @@ fn fingerprints_are_unique_and_independent_of_the_line() {
         let entries = report.as_array().unwrap().iter();
         entries.map(|entry| entry["fingerprint"].as_str().unwrap().to_owned()).collect()
     };
-    let (before, after) = (at("host = 1\nhost = 1\n"), at("# new\n\n  host  = 1\nx = 2\nhost = 1"));
+    let (before, after) = (
+        at("host = 1\nhost = 1\n"),
+        at(indoc! {"
+            # new
+
+              host  = 1
+            x = 2
+            host = 1"}),
+    );
     assert_eq!(sarif(&before), sarif(&after));
     assert_eq!(gitlab(&before), gitlab(&after));
     for prints in [sarif(&before), gitlab(&files())] {

@@ -24,6 +24,6 @@ fn too_many_results_cause_a_warning() {
     let dir = TestDir::new(&[("a.hcl", &format!("a = [\n{}]\n", "b.0,\n".repeat(25_001)))]);
     dir.rf(&["lint", "--statistics", "--report", "sarif=out"])
         .status(0)
-        .err_holds(&["25,001 results"]);
+        .err_contains(&["25,001 results"]);
     assert!(!dir.rf(&["lint", "--statistics"]).err.contains("SARIF"));
 }

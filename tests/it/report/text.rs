@@ -3,6 +3,7 @@
 #![expect(deprecated, reason = "also tests the released functions for single texts")]
 
 use crate::helpers::snapshot::assert_snapshot;
+use indoc::indoc;
 use rf_lint::diagnostic::{Diagnostic, Related, RelatedFile};
 use rf_lint::edit::{Edit, Fix, Safety};
 use rf_lint::lint::Level;
@@ -258,7 +259,10 @@ fn diagnostics_of_line_endings_and_byte_order_marks() {
 
 #[test]
 fn messages_without_a_lint() {
-    let toml = "[lints]\nbyte-order-marks = \"allow\"\n";
+    let toml = indoc! {r#"
+        [lints]
+        byte-order-marks = "allow"
+    "#};
     let place = LabeledSpan {
         path: "rf-lint.toml",
         text: toml,

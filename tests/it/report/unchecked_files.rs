@@ -21,8 +21,9 @@ fn assert_reported(format: &str, report: &str, name: &str, cause: &str) {
 
 /// Checks all formats and modes of a run in which `odd.hcl` is not checked.
 fn assert_everywhere(dir: &TestDir, paths: &[&str], status: i32, cause: &str) {
-    let run =
-        |args: &[&str]| dir.pipe(&[args, paths].concat(), UTF16).status(status).err_holds(&[cause]);
+    let run = |args: &[&str]| {
+        dir.pipe(&[args, paths].concat(), UTF16).status(status).err_contains(&[cause])
+    };
     for format in &FORMATS[1..] {
         assert_reported(format, &run(&["lint", "--format", format]).out, "odd.hcl", cause);
     }

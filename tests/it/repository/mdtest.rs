@@ -1,6 +1,7 @@
 //! A case in Markdown fails if it is wrong or malformed, and the documented ones pass.
 
 use crate::helpers::mdtest::parse;
+use indoc::indoc;
 
 const CASE: &str = r#"# Calls
 
@@ -44,7 +45,13 @@ fn each_difference_fails_a_case_at_its_line() {
         ("rf lint", "rf lint\n! 1 error", "a.md:11: the output contains"),
         ("rf lint", "rf fmt", "a.md:4: `main.tf` has another text"),
         ("rf lint", "rf lint --fix", "a.md:5: no command checks this marker"),
-        ("```console", "`main.tf` is removed.\n```console", "a.md:4: `main.tf` still exists"),
+        (
+            "```console",
+            indoc! {"
+                `main.tf` is removed.
+                ```console"},
+            "a.md:4: `main.tf` still exists",
+        ),
         ("```console", "```sh", "a.md:10: expected the name of a file"),
         ("```console", "```tf", "a.md:10: this section already has such a block"),
         ("}\n```", "}", "a.md:3: this block is not closed"),

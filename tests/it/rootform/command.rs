@@ -2,6 +2,7 @@
 //! the samples, which must have none.
 
 use crate::helpers::program::{Run, TestDir, run_in};
+use indoc::indoc;
 use std::path::Path;
 
 const UNTIDY: &str = r#"rule subnet {
@@ -120,9 +121,22 @@ fn configuration_disables_order_and_literals() {
     for (settings, expected) in [
         ("", CANONICAL.to_owned()),
         ("order = true\nliterals = true\n", CANONICAL.to_owned()),
-        ("order = false\nblank-lines = true\n", UNORDERED.to_owned()),
+        (
+            indoc! {"
+                order = false
+                blank-lines = true
+            "},
+            UNORDERED.to_owned(),
+        ),
         ("literals = false\n", with_constant(CANONICAL)),
-        ("order = false\nliterals = false\nblank-lines = true\n", with_constant(UNORDERED)),
+        (
+            indoc! {"
+                order = false
+                literals = false
+                blank-lines = true
+            "},
+            with_constant(UNORDERED),
+        ),
     ] {
         let config = format!("[fmt]\n{settings}");
         let dir = TestDir::new(&[("d/rf-lint.toml", &config), ("d/a.rf.hcl", UNTIDY)]);
@@ -249,7 +263,17 @@ fn lint_reports_every_error_of_a_file_with_its_position() {
 fn syntax_error_does_not_hide_other_errors() {
     let dir = TestDir::new(&[(
         "a.rf.hcl",
-        "concept \"a\" {\n  description = [1 2]\n}\n\nconcept \"B\" {}\n\nconcept \"c\" {\n  colour = 1\n}\n",
+        indoc! {r#"
+            concept "a" {
+              description = [1 2]
+            }
+
+            concept "B" {}
+
+            concept "c" {
+              colour = 1
+            }
+        "#},
     )]);
     let run = dir.rf(&["lint", "--format", "json", "a.rf.hcl"]).status(1);
     assert_eq!(

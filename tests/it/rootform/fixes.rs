@@ -2,17 +2,30 @@
 
 use crate::helpers::program::TestDir;
 use crate::helpers::to_json::to_json;
+use indoc::formatdoc;
 
 fn rule(condition: &str) -> String {
-    format!(
-        "rule \"r\" {{\nmatch {{\ntype = \"t\"\nwhere = {condition}\n}}\nas = rf.concept.subnet\n}}\n"
-    )
+    formatdoc! {r#"
+        rule "r" {{
+        match {{
+        type = "t"
+        where = {condition}
+        }}
+        as = rf.concept.subnet
+        }}
+    "#}
 }
 
 fn policy(assertion: &str) -> String {
-    format!(
-        "policy \"p\" {{\ntarget {{\nconcept = rf.concept.subnet\n}}\nassert = {assertion}\nmessage = \"m\"\n}}\n"
-    )
+    formatdoc! {r#"
+        policy "p" {{
+        target {{
+        concept = rf.concept.subnet
+        }}
+        assert = {assertion}
+        message = "m"
+        }}
+    "#}
 }
 
 /// Checks the result of all fixes in both syntaxes.

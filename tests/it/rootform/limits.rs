@@ -4,15 +4,27 @@
 use crate::helpers::lint_sources::{Sources, lint};
 use crate::helpers::program::TestDir;
 use crate::helpers::to_json::to_json;
+use indoc::{formatdoc, indoc};
 use rf_lint::diagnostic::Diagnostic;
 use std::path::PathBuf;
 
-const PACK: &str = "policy_pack \"large\" {\n  version = \"0.1.0\"\n}\n";
+const PACK: &str = indoc! {r#"
+    policy_pack "large" {
+      version = "0.1.0"
+    }
+"#};
 
 fn policy(name: usize, target: &str, assertion: &str) -> String {
-    format!(
-        "policy \"p-{name}\" {{\n  target {{\n    {target}\n  }}\n\n  assert  = {assertion}\n  message = \"m\"\n}}\n"
-    )
+    formatdoc! {r#"
+        policy "p-{name}" {{
+          target {{
+            {target}
+          }}
+
+          assert  = {assertion}
+          message = "m"
+        }}
+    "#}
 }
 
 fn list(items: impl Iterator<Item = String>) -> String {
@@ -76,12 +88,28 @@ fn at_and_over(limit: usize, over: &str, text: impl Fn(usize) -> String) {
     assert_eq!(errors(&text(limit + 1)), [over], "{limit} and one more");
 }
 
-const MANIFEST: &str = "dialect \"acme\" {\n  version = \"0.1.0\"\n\n  provider \"a/b\" {\n    version = \"= 1.0.0\"\n  }\n}\n";
+const MANIFEST: &str = indoc! {r#"
+    dialect "acme" {
+      version = "0.1.0"
+
+      provider "a/b" {
+        version = "= 1.0.0"
+      }
+    }
+"#};
 
 fn rule(condition: &str, more: &str) -> String {
-    format!(
-        "{MANIFEST}rule \"r\" {{\n  match {{\n    type = \"t\"\n    where = {condition}\n  }}\n\n  as = rf.concept.subnet\n\n{more}}}\n"
-    )
+    formatdoc! {r#"
+        {MANIFEST}rule "r" {{
+          match {{
+            type = "t"
+            where = {condition}
+          }}
+
+          as = rf.concept.subnet
+
+        {more}}}
+    "#}
 }
 
 /// Returns an emission block of this type with this path.
@@ -132,7 +160,9 @@ fn names_of_attributes_and_symbols() {
             PACK.to_owned() + &policy(0, &target.replace('@', &"a".repeat(n)), "true")
         });
     }
-    let dialects = "concept = aws.concept.c\n    dialects = [\"@\"]";
+    let dialects = indoc! {r#"
+        concept = aws.concept.c
+            dialects = ["@"]"#};
     at_and_over(64, "invalid-policy POLICY_INVALID", |n| {
         PACK.to_owned() + &policy(0, &dialects.replace('@', &"a".repeat(n)), "true")
     });
@@ -146,7 +176,11 @@ fn descriptions_and_messages() {
         ("relation", "RELATION_INVALID"),
     ] {
         let text = |value: String| {
-            format!("{MANIFEST}{block} \"c\" {{\n  description = \"{value}\"\n}}\n")
+            formatdoc! {r#"
+                {MANIFEST}{block} "c" {{
+                  description = "{value}"
+                }}
+            "#}
         };
         let over = format!("invalid-definition {code}");
         at_and_over(1024, &over, |n| text("a".repeat(n)));
@@ -296,12 +330,16 @@ fn nodes_of_a_pack() {
 #[ignore = "slow: a pack of 4 MB"]
 fn strings_of_a_pack() {
     let dialects = list((0..1024).map(|n| format!("\"d{n:0>63}\"")));
-    let target = format!("concept = aws.concept.c\n    dialects = {dialects}");
+    let target = formatdoc! {"
+        concept = aws.concept.c
+            dialects = {dialects}"};
     // Each policy has 65,536 bytes of dialect names, and a few other strings.
     let rest = |bytes: usize| {
         let policies: String = (0..63).map(|n| policy(n, &target, "true")).collect();
         let few = list((0..bytes / 64).map(|n| format!("\"d{n:0>63}\"")));
-        let target = format!("concept = aws.concept.c\n    dialects = {few}");
+        let target = formatdoc! {"
+            concept = aws.concept.c
+                dialects = {few}"};
         let last = policy(63, &target, "true");
         found(&(policies + &last.replace("\"m\"", &format!("\"{}\"", "m".repeat(bytes % 64 + 1)))))
     };
@@ -337,6 +375,12 @@ fn presentation_near_its_size_is_reported() {
     let expected =
         "presentation.json:1:1: warning[near-limit] this file has 60,023 of at most 65,536 bytes\n";
     dir.rf(&["lint", "--format", "concise"]).out(expected);
-    dir.write("rf-lint.toml", "[lints]\nnear-limit = { percent = 95 }\n");
+    dir.write(
+        "rf-lint.toml",
+        indoc! {"
+            [lints]
+            near-limit = { percent = 95 }
+        "},
+    );
     dir.rf(&["lint", "--format", "concise"]).out("");
 }

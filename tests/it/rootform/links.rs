@@ -1,19 +1,30 @@
 //! Tests of Rootform code that compiles but cannot work: queries, identities, overlaps and nested roots.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 
 const SHOP: &str = include_str!("../../../lints/undecidable_query/good_root/shop/dialect.rf.hcl");
-const PACK: &str = "policy_pack \"p\" {\n  version = \"1.0.0\"\n}\n";
+const PACK: &str = indoc! {r#"
+    policy_pack "p" {
+      version = "1.0.0"
+    }
+"#};
 
 fn lint(dir: &TestDir, name: &str, path: &str) -> String {
     dir.rf(&["lint", "--format", "concise", "--select", name, path]).status(0).out
 }
 
 fn pack(target: &str, query: &str) -> String {
-    format!(
-        "{PACK}policy \"a\" {{\ntarget {{\n{target}\n}}\nassert = exists({query})\nmessage = \"m\"\n}}\n"
-    )
+    formatdoc! {r#"
+        {PACK}policy "a" {{
+        target {{
+        {target}
+        }}
+        assert = exists({query})
+        message = "m"
+        }}
+    "#}
 }
 
 #[test]
@@ -87,8 +98,17 @@ fn run_time_codes_are_explained() {
 
 #[test]
 fn graph_shows_the_members_of_a_composition() {
-    let rule = "rule \"stack\" {\nmatch { type = \"shop_stack\" }\ncomposition {\nmember \"disk\" {\n\
-                via = source.disk\nmatch { type = \"shop_disk\" }\n}\n}\n}\n";
+    let rule = indoc! {r#"
+        rule "stack" {
+        match { type = "shop_stack" }
+        composition {
+        member "disk" {
+        via = source.disk
+        match { type = "shop_disk" }
+        }
+        }
+        }
+    "#};
     let dir = TestDir::new(&[("d.rf.hcl", SHOP), ("r.rf.hcl", rule)]);
     let out = dir.rf(&["graph", "--format", "mermaid", "."]).status(0).out;
     assert!(out.contains("member_stack__disk[\"<b>member.disk</b><br>shop_disk\"]"), "{out}");
@@ -119,7 +139,14 @@ proptest! {
     #[test]
     fn reported_rules_accept_a_common_value((a, x) in condition(), (b, y) in condition()) {
         prop_assume!(x != 0 && y != 0);
-        let rule = |name, test| format!("rule \"{name}\" {{\nmatch {{\ntype = \"t\"\nwhere = {test}\n}}\n}}\n");
+        let rule = |name, test| formatdoc! {r#"
+            rule "{name}" {{
+            match {{
+            type = "t"
+            where = {test}
+            }}
+            }}
+        "#};
         let rules = [rule("x", a), rule("y", b)].concat();
         let dir = TestDir::new(&[("d.rf.hcl", SHOP), ("r.rf.hcl", &rules)]);
         let is_reported = !lint(&dir, "overlapping-rules", ".").is_empty();
@@ -131,8 +158,19 @@ proptest! {
 
 #[test]
 fn links_that_differ_in_any_setting_are_not_duplicates() {
-    let link = "contribution {\nto = rule.a\nvia = source.a\non_null = \"absent\"\non_empty = \"absent\"\n\
-                prefix = \"a:\"\nmatch {\nby = target.id\nstrategy = \"exact\"\n}\n}\n";
+    let link = indoc! {r#"
+        contribution {
+        to = rule.a
+        via = source.a
+        on_null = "absent"
+        on_empty = "absent"
+        prefix = "a:"
+        match {
+        by = target.id
+        strategy = "exact"
+        }
+        }
+    "#};
     for (old, new, is_duplicate) in [
         ("source.a", "source . a", true),
         ("prefix", "external = \"deny\"\nprefix", true),
@@ -146,9 +184,16 @@ fn links_that_differ_in_any_setting_are_not_duplicates() {
         // A name with its own dialect is only compared in the check of the whole root.
         for target in ["rule.a", "shop.rule.a"] {
             let other = link.replace(old, new).replace("rule.a", target);
-            let text = format!(
-                "dialect \"shop\" {{\nversion = \"1.0.0\"\n}}\nrule \"a\" {{\nmatch {{\ntype = \"a\"\n}}\n{link}{other}}}\n"
-            );
+            let text = formatdoc! {r#"
+                dialect "shop" {{
+                version = "1.0.0"
+                }}
+                rule "a" {{
+                match {{
+                type = "a"
+                }}
+                {link}{other}}}
+            "#};
             let dir = TestDir::new(&[("a.rf.hcl", &text)]);
             let found = dir.rf(&["lint", "--select", "duplicate-definition"]).out;
             assert_eq!(!found.is_empty(), is_duplicate, "{text}{found}");
@@ -158,8 +203,12 @@ fn links_that_differ_in_any_setting_are_not_duplicates() {
 
 #[test]
 fn bounds_in_the_schema_of_the_presentation_are_warnings() {
-    let manifest =
-        "dialect \"d\" {\nversion = \"1.0.0\"\nprovider \"a/b\" { version = \">= 1.0.0\" }\n}\n";
+    let manifest = indoc! {r#"
+        dialect "d" {
+        version = "1.0.0"
+        provider "a/b" { version = ">= 1.0.0" }
+        }
+    "#};
     let long = "a".repeat(128);
     for (key, symbol, expected) in [
         ("resource/b_c-1", "a/b", ""),

@@ -1,6 +1,7 @@
 //! Integration tests of `rf migrate`.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const DIALECT: &str = r#"# The dialect of Acme.
 dialect "acme" {
@@ -128,8 +129,12 @@ fn one_migration_makes_a_tree_clean() {
     let run = dir.rf(&["migrate"]).status(0).err("migrated 4 files\n");
     assert_eq!(
         run.out,
-        "acme/dialect.rf -> acme/dialect.rf.hcl\nacme/net/rules.rf -> acme/net/rules.rf.hcl\n\
-         acme/vocabulary.rf -> acme/vocabulary.rf.hcl\nbase/pack.rf.hcl\n"
+        indoc! {"
+            acme/dialect.rf -> acme/dialect.rf.hcl
+            acme/net/rules.rf -> acme/net/rules.rf.hcl
+            acme/vocabulary.rf -> acme/vocabulary.rf.hcl
+            base/pack.rf.hcl
+        "}
     );
     assert_eq!(dir.read("acme/net/rules.rf.hcl"), MIGRATED_RULES);
     assert!(!dir.path("acme/net/rules.rf").exists());
@@ -143,8 +148,13 @@ fn one_migration_makes_a_tree_clean() {
 fn a_diff_shows_renamed_files_and_writes_nothing() {
     let dir = old_tree();
     let run = dir.rf(&["migrate", "--diff", "acme"]).status(1).err("3 files would change\n");
-    let head = "diff --git acme/dialect.rf acme/dialect.rf.hcl\nrename from acme/dialect.rf\n\
-                rename to acme/dialect.rf.hcl\n--- acme/dialect.rf\n+++ acme/dialect.rf.hcl\n";
+    let head = indoc! {"
+        diff --git acme/dialect.rf acme/dialect.rf.hcl
+        rename from acme/dialect.rf
+        rename to acme/dialect.rf.hcl
+        --- acme/dialect.rf
+        +++ acme/dialect.rf.hcl
+    "};
     assert!(run.out.starts_with(head), "{}", run.out);
     assert_eq!(dir.read("acme/net/rules.rf"), RULES);
     assert!(!dir.path("acme/net/rules.rf.hcl").exists());
@@ -244,7 +254,12 @@ E
 
 #[test]
 fn contexts_that_are_no_longer_built_in_are_defined_once() {
-    let native = RULES.replace("relation \"reads\" {", "context {\nas = context.core.ownership");
+    let native = RULES.replace(
+        "relation \"reads\" {",
+        indoc! {"
+            context {
+            as = context.core.ownership"},
+    );
     let json = r#"{"rule": {"j": {"match": {"type": "acme_j"}, "context": {"as": "${context.core.ownership}",
       "to": "${concept.queue}", "via": "${source.a}", "on_null": "absent", "on_empty": "absent"}}}}"#;
     for name in ["a.rf.json", "z.rf.json"] {
@@ -265,23 +280,32 @@ fn contexts_that_are_no_longer_built_in_are_defined_once() {
 
 #[test]
 fn symbols_of_policies_that_are_no_longer_built_in_are_reported_and_kept() {
-    let rules = RULES.replace("relation \"reads\" {", "relation {\nas = relation.core.reads");
+    let rules = RULES.replace(
+        "relation \"reads\" {",
+        indoc! {"
+            relation {
+            as = relation.core.reads"},
+    );
     for (function, old, new) in [
         ("relations", "relation.core.reads", "`acme.relation.reads`"),
         ("contributions", "concept.core.queue", "`acme.concept.queue`"),
         ("contexts", "context.core.zone", "`DIALECT.context.zone`"),
     ] {
-        let pack = format!(
-            "policy_pack \"p\" {{ version = \"1.0.0\" }}\npolicy \"a\" {{\ntarget = concept.core.subnet\n\
-             assert = exists({function}({old}))\nmessage = \"m\"\n}}\n"
-        );
+        let pack = formatdoc! {r#"
+            policy_pack "p" {{ version = "1.0.0" }}
+            policy "a" {{
+            target = concept.core.subnet
+            assert = exists({function}({old}))
+            message = "m"
+            }}
+        "#};
         let dir = TestDir::new(&[
             ("d/d.rf", DIALECT),
             ("d/v.rf", VOCABULARY),
             ("d/r.rf", &rules),
             ("p/p.rf", &pack),
         ]);
-        dir.rf(&["migrate"]).status(1).err_holds(&[new, "; 1 error to fix by hand"]);
+        dir.rf(&["migrate"]).status(1).err_contains(&[new, "; 1 error to fix by hand"]);
         dir.rf(&["lint", "--fix", "--unsafe-fixes", "p"]).status(1);
         assert!(dir.read("p/p.rf.hcl").contains(old));
     }

@@ -1,6 +1,7 @@
 //! Tests of dialects against the schemas of their providers.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const EXPORT: &str = r#"{"format_version": "1.0", "provider_schemas": {"registry.opentofu.org/acme/shop": {
   "provider": {"block": {"attributes": {"host": {"type": "string"}}}},
@@ -24,8 +25,21 @@ fn dialect(providers: &[(&str, &str)]) -> TestDir {
     };
     let blocks: String = providers.iter().map(block).collect();
     TestDir::new(&[
-        ("d.rf.hcl", &format!("dialect \"d\" {{\nversion = \"1.0.0\"\n{blocks}}}\n")),
-        ("rf-lint.toml", "[terraform]\nprovider-schemas = [\"shop.json\"]\n"),
+        (
+            "d.rf.hcl",
+            &formatdoc! {r#"
+                dialect "d" {{
+                version = "1.0.0"
+                {blocks}}}
+            "#},
+        ),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [terraform]
+                provider-schemas = ["shop.json"]
+            "#},
+        ),
         ("shop.json", EXPORT),
         ("rootform.lock", r#"{"excluded_owners": ["aws"]}"#),
     ])

@@ -2,19 +2,48 @@
 //! selection, manifests, configured dialects, and fixes that affect other files.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
-const DIALECT: &str = "dialect \"acme\" {\n  version = \"0.1.0\"\n\n  provider \"acme/net\" {\n    \
-                       version = \">= 1.0.0\"\n  }\n}\n";
-const VOCABULARY: &str = "concept \"subnet\" {\n  description = \"A subnet.\"\n}\n";
-const RULES: &str = "rule \"net\" {\n  match {\n    type = \"acme_subnet\"\n  }\n\n  as = \
-                     concept.subnet\n}\n";
-const PACK: &str = "policy_pack \"base\" {\n  version = \"0.1.0\"\n}\n";
+const DIALECT: &str = indoc! {r#"
+    dialect "acme" {
+      version = "0.1.0"
+
+      provider "acme/net" {
+        version = ">= 1.0.0"
+      }
+    }
+"#};
+const VOCABULARY: &str = indoc! {r#"
+    concept "subnet" {
+      description = "A subnet."
+    }
+"#};
+const RULES: &str = indoc! {r#"
+    rule "net" {
+      match {
+        type = "acme_subnet"
+      }
+
+      as = concept.subnet
+    }
+"#};
+const PACK: &str = indoc! {r#"
+    policy_pack "base" {
+      version = "0.1.0"
+    }
+"#};
 
 fn policy(rule: &str) -> String {
-    format!(
-        "policy \"one\" {{\n  target {{\n    rules = [{rule}]\n  }}\n\n  assert  = true\n  message \
-         = \"Why.\"\n}}\n"
-    )
+    formatdoc! {r#"
+        policy "one" {{
+          target {{
+            rules = [{rule}]
+          }}
+
+          assert  = true
+          message = "Why."
+        }}
+    "#}
 }
 
 /// Creates a dialect in `acme/` and a policy pack in `base/` without any diagnostics.
@@ -72,9 +101,25 @@ fn missing_manifest_of_a_named_directory_is_reported_once() {
 fn fix_may_cause_new_warnings_at_any_level() {
     // Without the part that is always true, the first rule matches the same resources as the
     // second.
-    let rules = "rule \"all\" {\n  match {\n    type  = \"acme_subnet\"\n    where = source.a == 1 && true\n  }\n\n  \
-                 as = concept.subnet\n}\n\nrule \"some\" {\n  match {\n    type  = \
-                 \"acme_subnet\"\n    where = source.a == 1\n  }\n\n  as = concept.subnet\n}\n";
+    let rules = indoc! {r#"
+        rule "all" {
+          match {
+            type  = "acme_subnet"
+            where = source.a == 1 && true
+          }
+
+          as = concept.subnet
+        }
+
+        rule "some" {
+          match {
+            type  = "acme_subnet"
+            where = source.a == 1
+          }
+
+          as = concept.subnet
+        }
+    "#};
     for (args, summary) in
         [(&[][..], "1 fixed, 1 warning\n"), (&["-D", "warnings"], "1 fixed, 1 error\n")]
     {
@@ -105,7 +150,11 @@ fn source_root_can_have_many_files() {
     // another source root after them.
     let dir = dir();
     for n in 0..1100 {
-        let text = format!("concept \"c{n}\" {{\n  description = \"C.\"\n}}\n");
+        let text = formatdoc! {r#"
+            concept "c{n}" {{
+              description = "C."
+            }}
+        "#};
         dir.write(&format!("acme/many/{n:04}.rf.hcl"), text);
     }
     let rule = RULES.replace("\"net\"", "\"last\"").replace("concept.subnet", "concept.c0");

@@ -1,15 +1,27 @@
 //! Tests of Rootform policies that can never pass, and of dialects that cannot be used together.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 /// Returns a dialect with one rule, `row`, which has this `where` condition.
 fn dialect(name: &str, provider: (&str, &str), condition: &str) -> String {
     let (address, versions) = provider;
-    format!(
-        "dialect \"{name}\" {{\nversion = \"1.0.0\"\nprovider \"{address}\" {{\nversion = \"{versions}\"\n}}\n}}\n\
-         concept \"idle\" {{}}\n\
-         rule \"row\" {{\nmatch {{\ntype = \"farm_row\"\nwhere = {condition}\n}}\nas = rf.concept.subnet\n}}\n"
-    )
+    formatdoc! {r#"
+        dialect "{name}" {{
+        version = "1.0.0"
+        provider "{address}" {{
+        version = "{versions}"
+        }}
+        }}
+        concept "idle" {{}}
+        rule "row" {{
+        match {{
+        type = "farm_row"
+        where = {condition}
+        }}
+        as = rf.concept.subnet
+        }}
+    "#}
 }
 
 fn orchard() -> String {
@@ -17,10 +29,18 @@ fn orchard() -> String {
 }
 
 fn pack(target: &str) -> String {
-    format!(
-        "policy_pack \"p\" {{\nversion = \"1.0.0\"\n}}\n\
-         policy \"a\" {{\ntarget {{\n{target}\n}}\nassert = true\nmessage = \"m\"\n}}\n"
-    )
+    formatdoc! {r#"
+        policy_pack "p" {{
+        version = "1.0.0"
+        }}
+        policy "a" {{
+        target {{
+        {target}
+        }}
+        assert = true
+        message = "m"
+        }}
+    "#}
 }
 
 /// Returns the levels and messages of the lints that link, for the files at `path`.
@@ -43,15 +63,37 @@ fn policies_are_checked_against_dialects_wherever_those_are() {
         ("rules = [orchardry.rule.row]", ""),
         ("concept = tf.concept.subnet", ""),
         ("concept = fr.concept.subnet", "warning[unlinked-reference] unknown dialect `fr`"),
-        ("concept = rf.concept.subnet\ndialects = [\"orchrad\"]", "warning[unlinked-reference]"),
-        ("concept = rf.concept.subnet\ndialects = [\"orchard\", \"orchard2\"]", ""),
+        (
+            indoc! {r#"
+                concept = rf.concept.subnet
+                dialects = ["orchrad"]"#},
+            "warning[unlinked-reference]",
+        ),
+        (
+            indoc! {r#"
+                concept = rf.concept.subnet
+                dialects = ["orchard", "orchard2"]"#},
+            "",
+        ),
         ("concept = orchard.concept.idle", "warning[contradictory-target] no rule of `orchard`"),
         (
-            "concept = meadow.concept.c\ndialects = [\"orchard\"]",
+            indoc! {r#"
+                concept = meadow.concept.c
+                dialects = ["orchard"]"#},
             "warning[contradictory-target] only",
         ),
-        (&format!("{database}\ndialects = [\"orchard\"]"), "warning[contradictory-target] no rule"),
-        (&format!("{database}\ndialects = [\"orchard\", \"meadow\"]"), ""),
+        (
+            &formatdoc! {r#"
+                {database}
+                dialects = ["orchard"]"#},
+            "warning[contradictory-target] no rule",
+        ),
+        (
+            &formatdoc! {r#"
+                {database}
+                dialects = ["orchard", "meadow"]"#},
+            "",
+        ),
         (database, ""),
     ] {
         for place in ["d/d.rf.hcl", ".rootform/dialects/orchard/d.rf.hcl"] {
@@ -70,7 +112,11 @@ fn policies_are_checked_against_dialects_wherever_those_are() {
 #[test]
 fn the_dialects_in_rootform_are_known_by_name() {
     let unknown = "[unlinked-reference] unknown dialect";
-    let subnets_of = |name: &str| format!("concept = rf.concept.subnet\ndialects = [\"{name}\"]");
+    let subnets_of = |name: &str| {
+        formatdoc! {r#"
+            concept = rf.concept.subnet
+            dialects = ["{name}"]"#}
+    };
 
     // The target, its level without and with `complete`, and the target after the fix.
     for (target, levels, fixed) in [
@@ -84,7 +130,10 @@ fn the_dialects_in_rootform_are_known_by_name() {
         (subnets_of("meadow"), ["", "warning"], "\"meadow\""),
     ] {
         for (is_complete, level) in [false, true].into_iter().zip(levels) {
-            let config = format!("[link]\ncomplete = {is_complete}\n");
+            let config = formatdoc! {"
+                [link]
+                complete = {is_complete}
+            "};
             let dir = TestDir::new(&[
                 ("d/d.rf.hcl", &orchard()),
                 ("p/p.rf.hcl", &pack(&target)),
@@ -102,11 +151,35 @@ fn the_dialects_in_rootform_are_known_by_name() {
 
 #[test]
 fn a_rule_that_is_used_is_not_redundant() {
-    let tree = "concept \"tree\" {}\nrule \"tree\" {\nmatch { type = \"farm_tree\" }\nas = concept.tree\n}\n";
-    let rule = |body: &str| format!("rule \"a\" {{\nmatch {{ type = \"farm_a\" }}\n{body}\n}}\n");
-    let link = "contribution {\nto = rule.tree\nvia = source.id\non_null = \"absent\"\non_empty = \"absent\"\n}";
-    let member =
-        "composition {\nmember \"m\" {\nvia = source.id\nmatch { type = \"farm_tree\" }\n}\n}";
+    let tree = indoc! {r#"
+        concept "tree" {}
+        rule "tree" {
+        match { type = "farm_tree" }
+        as = concept.tree
+        }
+    "#};
+    let rule = |body: &str| {
+        formatdoc! {r#"
+            rule "a" {{
+            match {{ type = "farm_a" }}
+            {body}
+            }}
+        "#}
+    };
+    let link = indoc! {r#"
+        contribution {
+        to = rule.tree
+        via = source.id
+        on_null = "absent"
+        on_empty = "absent"
+        }"#};
+    let member = indoc! {r#"
+        composition {
+        member "m" {
+        via = source.id
+        match { type = "farm_tree" }
+        }
+        }"#};
     let query = pack("rules = [orchard.rule.row]")
         .replace("true", "exists(contributions(orchard.rule.tree))");
 
@@ -133,11 +206,23 @@ fn identities_of_the_dialects_in_rootform_count_if_they_are_global_or_of_the_sam
         ("hashicorp/google", "subnet", "self_link", false),
         ("hashicorp/google", "subnet", "email", true),
     ] {
-        let rule = format!(
-            "rule \"a\" {{\nmatch {{ type = \"farm_a\" }}\nas = rf.concept.{concept}\nidentity {{ attributes = [\"key\"] }}\n\
-             contribution {{\nto = rf.concept.{concept}\nvia = source.id\non_null = \"absent\"\non_empty = \"absent\"\n\
-             match {{\nby = target.{by}\nstrategy = \"exact\"\n}}\n}}\n}}\n"
-        );
+        let rule = formatdoc! {r#"
+            rule "a" {{
+            match {{ type = "farm_a" }}
+            as = rf.concept.{concept}
+            identity {{ attributes = ["key"] }}
+            contribution {{
+            to = rf.concept.{concept}
+            via = source.id
+            on_null = "absent"
+            on_empty = "absent"
+            match {{
+            by = target.{by}
+            strategy = "exact"
+            }}
+            }}
+            }}
+        "#};
         let dir = TestDir::new(&[
             ("d.rf.hcl", &dialect("own", (provider, ">= 1.0.0"), "true")),
             ("a.rf.hcl", &rule),

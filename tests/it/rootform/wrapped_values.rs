@@ -2,6 +2,7 @@
 //! any command, in native syntax and in JSON.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 
 /// Ways to write the value `@`.
 const WAYS: [&str; 8] = [
@@ -11,7 +12,12 @@ const WAYS: [&str; 8] = [
     "\"${(@)}\"",
     "((\"${ ((@)) }\"))",
     "\"${\"${(\"${@}\")}\"}\"",
-    "(\n\"${\n(@)\n}\"\n)",
+    indoc! {r#"
+        (
+        "${
+        (@)
+        }"
+        )"#},
     "\"${~ @ ~}\"",
 ];
 

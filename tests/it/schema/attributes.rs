@@ -2,11 +2,16 @@
 //! documents.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 /// Returns the positions and lints that `rf lint` reports for a file. `body` is the root body of
 /// its schema.
 fn found(body: &str, name: &str, text: &str) -> Vec<String> {
-    let schema = format!("body {{\n{body}\n}}\n");
+    let schema = formatdoc! {"
+        body {{
+        {body}
+        }}
+    "};
     let dir = TestDir::new(&[("s.schema.hcl", &schema), (name, text)]);
     let checked = dir.rf(&["schema", "check", "--format", "concise", "s.schema.hcl"]);
     assert_eq!(checked.out, "", "the schema is valid: {body}");
@@ -23,7 +28,10 @@ fn found(body: &str, name: &str, text: &str) -> Vec<String> {
 /// Checks that `lint` is reported at the value of an attribute with these rules, in both syntaxes.
 /// Nothing must be reported if `lint` is empty.
 fn value(rules: &str, native: &str, json: &str, lint: &str) {
-    let body = format!("attribute \"a\" {{\n{rules}\n}}");
+    let body = formatdoc! {r#"
+        attribute "a" {{
+        {rules}
+        }}"#};
     let expected = |position: &str| match lint {
         "" => Vec::new(),
         lint => vec![format!("{position} {lint}")],
@@ -36,7 +44,10 @@ fn value(rules: &str, native: &str, json: &str, lint: &str) {
 
 /// Checks that `wrong-type` is reported at the first occurrence of `part` in a value.
 fn misfit(rules: &str, (native, json): (&str, &str), part: &str) {
-    let body = format!("attribute \"a\" {{\n{rules}\n}}");
+    let body = formatdoc! {r#"
+        attribute "a" {{
+        {rules}
+        }}"#};
     for (name, text, value) in [
         ("a.hcl", format!("a = {native}\n"), native),
         ("a.hcl.json", format!("{{\"a\": {json}}}\n"), json),
@@ -90,23 +101,59 @@ fn values_that_are_not_constant_are_skipped() {
 fn values_are_checked_against_enum_pattern_and_limits() {
     alike("type = string\nenum = [\"a\", 1]", "1", "");
     alike("type = string\nenum = [\"a\", 1]", "\"b\"", "value-not-permitted");
-    alike("type = number\nenum = [80, \"443\"]", "\"80\"", "");
-    alike("type = number\nenum = [80, \"443\"]", "81", "value-not-permitted");
+    alike(
+        indoc! {r#"
+            type = number
+            enum = [80, "443"]"#},
+        "\"80\"",
+        "",
+    );
+    alike(
+        indoc! {r#"
+            type = number
+            enum = [80, "443"]"#},
+        "81",
+        "value-not-permitted",
+    );
     alike("enum = [[1, 2]]", "[1, 2]", "");
     alike("type = string\npattern = \"^a+$\"", "\"aa\"", "");
     alike("type = string\npattern = \"^a+$\"", "\"ba\"", "pattern-mismatch");
     alike("type = string\npattern = \"a\"", "\"bab\"", "");
-    alike("type = string\npattern = \"^[0-9]$\"", "1", "");
-    alike("type = number\nmin = 1\nmax = 1.5", "1.5", "");
-    alike("type = number\nmin = 1\nmax = 1.5", "\"1.51\"", "out-of-bounds");
+    alike(
+        indoc! {r#"
+            type = string
+            pattern = "^[0-9]$""#},
+        "1",
+        "",
+    );
+    alike(
+        indoc! {"
+            type = number
+            min = 1
+            max = 1.5"},
+        "1.5",
+        "",
+    );
+    alike(
+        indoc! {"
+            type = number
+            min = 1
+            max = 1.5"},
+        "\"1.51\"",
+        "out-of-bounds",
+    );
     alike("type = number\nmin = 1", "0", "out-of-bounds");
     alike("type = string\nmax = 3", "\"\u{e9}\u{e9}\u{e9}\"", "");
     alike("type = string\nmax = 3", "\"abcd\"", "out-of-bounds");
     alike("type = list(any)\nmin = 2", "[1]", "out-of-bounds");
     alike("type = set(string)\nmax = 1", "[1, \"1\"]", "");
     value("type = map(any)\nmax = 1", "{ a = 1, b = 2 }", "{\"a\": 1, \"b\": 2}", "out-of-bounds");
-    let even =
-        "type = number\nvalidation {\ncondition = self % 2 == 0\nerror_message = \"even\"\n}";
+    let even = indoc! {r#"
+        type = number
+        validation {
+        condition = self % 2 == 0
+        error_message = "even"
+        }"#};
     alike(even, "\"4\"", "");
     alike(even, "3", "failed-validation");
     alike(even, "null", "");
@@ -147,14 +194,31 @@ fn contradictory_attribute_rules_are_reported() {
         ("required = \"maybe\"", &["3:12 error"]),
         ("description = [x]", &["3:15 error"]),
         ("validation {}", &["3:1 error", "3:1 error"]),
-        ("validation {\ncondition = other > 1\nerror_message = \"x\"\n}", &["4:13 error"]),
         (
-            "validation {\ncondition = base64gzip(self) != 1\nerror_message = \"x\"\n}",
+            indoc! {r#"
+                validation {
+                condition = other > 1
+                error_message = "x"
+                }"#},
+            &["4:13 error"],
+        ),
+        (
+            indoc! {r#"
+                validation {
+                condition = base64gzip(self) != 1
+                error_message = "x"
+                }"#},
             &["4:13 warning"],
         ),
         ("default = x", &["3:11 error"]),
     ] {
-        let text = format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n");
+        let text = formatdoc! {r#"
+            body {{
+            attribute "a" {{
+            {inside}
+            }}
+            }}
+        "#};
         assert_eq!(faults("s.schema.hcl", &text), places, "{inside}");
     }
 }
@@ -163,22 +227,51 @@ fn contradictory_attribute_rules_are_reported() {
 fn contradictory_block_rules_are_reported() {
     for (inside, places) in [
         ("ref = block_header.nowhere", &["3:7 error"][..]),
-        ("ref = block_header . /* x */ b\nid = \"b\"", &["3:7 error"]),
+        (
+            indoc! {r#"
+                ref = block_header . /* x */ b
+                id = "b""#},
+            &["3:7 error"],
+        ),
         ("ref = other.block_header.x", &["3:7 error"]),
         ("ref = \"block_header.b\"", &["3:7 error"]),
-        ("open = true\nref = block_header.c", &["3:8 error"]),
+        (
+            indoc! {"
+                open = true
+                ref = block_header.c"},
+            &["3:8 error"],
+        ),
         ("body {}\nref = block_header.c", &["3:1 error"]),
         ("body {}\nbody {}", &["4:1 error"]),
         ("min_items = 2\nmax_items = 1", &["3:13 error"]),
         ("min_items = 2\nmax_items = 0", &[]),
         ("min_items = -1", &["3:13 error"]),
-        ("label \"a\" {\nenum = []\n}", &["4:8 error"]),
+        (
+            indoc! {r#"
+                label "a" {
+                enum = []
+                }"#},
+            &["4:8 error"],
+        ),
         ("label \"a\" {}\nlabel \"a\" {}", &["4:1 error"]),
-        ("label_names = [\"a\"]\nlabel \"a\" {}\nlabel \"b\" {}", &["3:15 error"]),
+        (
+            indoc! {r#"
+                label_names = ["a"]
+                label "a" {}
+                label "b" {}"#},
+            &["3:15 error"],
+        ),
     ] {
-        let text = format!(
-            "body {{\nblock_header \"b\" {{\n{inside}\n}}\nblock_header \"c\" {{\nid = \"c\"\n}}\n}}\n"
-        );
+        let text = formatdoc! {r#"
+            body {{
+            block_header "b" {{
+            {inside}
+            }}
+            block_header "c" {{
+            id = "c"
+            }}
+            }}
+        "#};
         assert_eq!(faults("s.schema.hcl", &text), places, "{inside}");
     }
 }

@@ -1,6 +1,7 @@
 //! Tests of all rules for blocks in the specification of the schema language, in both drafts.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const EARLY: &str = "https://hcl-schema.example/draft/2025-10/schema";
 const LATE: &str = "https://hcl-schema.example/draft/2026-09/schema";
@@ -8,7 +9,13 @@ const LATE: &str = "https://hcl-schema.example/draft/2026-09/schema";
 /// Returns the positions and lints that `rf lint` reports for `instance`. `body` is the root body
 /// of its schema.
 fn under(draft: &str, body: &str, instance: &str) -> Vec<String> {
-    let schema = format!("__schema = \"{draft}\"\n\nbody {{\n{body}\n}}\n");
+    let schema = formatdoc! {r#"
+        __schema = "{draft}"
+
+        body {{
+        {body}
+        }}
+    "#};
     let dir = TestDir::new(&[("s.schema.hcl", &schema), ("a.hcl", instance)]);
     let checked = dir.rf(&["schema", "check", "--format", "concise", "s.schema.hcl"]);
     assert_eq!(checked.out, "", "the schema is valid");
@@ -27,7 +34,13 @@ fn diagnostics(dir: &TestDir, file: &str) -> Vec<String> {
 
 /// Returns the levels and messages of the diagnostics in a schema with the root body `body`.
 fn faults(draft: &str, body: &str) -> Vec<String> {
-    let schema = format!("__schema = \"{draft}\"\n\nbody {{\n{body}\n}}\n");
+    let schema = formatdoc! {r#"
+        __schema = "{draft}"
+
+        body {{
+        {body}
+        }}
+    "#};
     let dir = TestDir::new(&[("s.schema.hcl", &schema)]);
     let run = dir.rf(&["schema", "check", "--format", "concise", "s.schema.hcl"]);
     run.out.lines().map(|line| line.split_once(": ").expect("a position").1.to_owned()).collect()
@@ -44,7 +57,12 @@ fn bodies_can_be_nested() {
     let nest = |inner: &str| {
         let mut out = inner.to_owned();
         for _ in 0..12 {
-            out = format!("block_header \"b\" {{\nbody {{\n{out}\n}}\n}}");
+            out = formatdoc! {r#"
+                block_header "b" {{
+                body {{
+                {out}
+                }}
+                }}"#};
         }
         out
     };
@@ -55,15 +73,32 @@ fn bodies_can_be_nested() {
         }
         out
     };
-    let schema = nest("attribute \"a\" {\ntype = number\n}");
+    let schema = nest(indoc! {r#"
+        attribute "a" {
+        type = number
+        }"#});
     both(&schema, &instance("1"), &[]);
     both(&schema, &instance("[]"), &["13:5 wrong-type"]);
 }
 
 #[test]
 fn schema_without_a_draft_uses_the_early_one() {
-    let schema = "body {\n  block_header \"a\" {}\n}\n";
-    let dir = TestDir::new(&[("s.schema.hcl", schema), ("a.hcl", "a {\n  b = 1\n}\n")]);
+    let schema = indoc! {r#"
+        body {
+          block_header "a" {}
+        }
+    "#};
+    let dir = TestDir::new(&[
+        ("s.schema.hcl", schema),
+        (
+            "a.hcl",
+            indoc! {"
+                a {
+                  b = 1
+                }
+            "},
+        ),
+    ]);
     assert_eq!(diagnostics(&dir, "a.hcl"), [""; 0]);
     let strict = ["lint", "--strict-schemas", "--schema", "s.schema.hcl", "a.hcl"];
     let run = dir.rf(&strict).status(1);
@@ -73,7 +108,12 @@ fn schema_without_a_draft_uses_the_early_one() {
 #[test]
 fn numbers_of_blocks_are_limited() {
     let schema = |rest: &str| {
-        format!("block_header \"l\" {{\n  label_names = [\"name\"]\n  open = true\n{rest}\n}}")
+        formatdoc! {r#"
+            block_header "l" {{
+              label_names = ["name"]
+              open = true
+            {rest}
+            }}"#}
     };
     let some = |count: usize| "l \"x\" {}\n".repeat(count);
     both(&schema("min_items = 1\nmax_items = 4"), &some(4), &[]);
@@ -84,22 +124,37 @@ fn numbers_of_blocks_are_limited() {
     both(&schema("max_items = 0"), &some(50), &[]);
 }
 
-const ROUTE: &str = "label \"method\" {\n  enum = [\"GET\", \"POST\", \"PUT\", \"DELETE\"]\n  \
-                     description = \"The HTTP method.\"\n}\nlabel \"path\" {\n  pattern = \
-                     \"^/\"\n}";
+const ROUTE: &str = indoc! {r#"
+    label "method" {
+      enum = ["GET", "POST", "PUT", "DELETE"]
+      description = "The HTTP method."
+    }
+    label "path" {
+      pattern = "^/"
+    }"#};
 
 #[test]
 fn each_label_has_its_own_rules() {
-    let named =
-        format!("block_header \"route\" {{\nlabel_names = [\"method\", \"path\"]\n{ROUTE}\n}}");
-    let unnamed = format!("block_header \"route\" {{\n{ROUTE}\n}}");
+    let named = formatdoc! {r#"
+        block_header "route" {{
+        label_names = ["method", "path"]
+        {ROUTE}
+        }}"#};
+    let unnamed = formatdoc! {r#"
+        block_header "route" {{
+        {ROUTE}
+        }}"#};
     for schema in [&named, &unnamed] {
         both(schema, "route \"GET\" \"/\" {}\n", &[]);
         both(schema, "route \"get\" \"/\" {}\n", &["1:7 invalid-label"]);
         both(schema, "route \"GET\" \"x\" {}\n", &["1:13 invalid-label"]);
         both(schema, "route \"GET\" {}\n", &["1:1 invalid-label"]);
     }
-    let differ = format!("block_header \"route\" {{\nlabel_names = [\"method\"]\n{ROUTE}\n}}");
+    let differ = formatdoc! {r#"
+        block_header "route" {{
+        label_names = ["method"]
+        {ROUTE}
+        }}"#};
     for draft in [EARLY, LATE] {
         assert_eq!(
             faults(draft, &differ),
@@ -110,11 +165,21 @@ fn each_label_has_its_own_rules() {
 
 #[test]
 fn deprecated_block_is_a_warning() {
-    let schema = "block_header \"legacy_listener\" {\n  label_names = [\"name\"]\n  deprecated \
-                  = \"use listener instead\"\n}";
+    let schema = indoc! {r#"
+        block_header "legacy_listener" {
+          label_names = ["name"]
+          deprecated = "use listener instead"
+        }"#};
     both(schema, "legacy_listener \"a\" {}\n", &["1:1 deprecated-block"]);
     let dir = TestDir::new(&[
-        ("s.schema.hcl", &format!("body {{\n{schema}\n}}\n")),
+        (
+            "s.schema.hcl",
+            &formatdoc! {"
+                body {{
+                {schema}
+                }}
+            "},
+        ),
         ("a.hcl", "legacy_listener \"a\" {}\n"),
     ]);
     dir.rf(&["lint", "--schema", "s.schema.hcl", "a.hcl"]).status(0);
@@ -122,12 +187,21 @@ fn deprecated_block_is_a_warning() {
 
 #[test]
 fn duplicate_block_type_is_reported() {
-    let twice = "block_header \"l\" {\n  label_names = [\"a\"]\n}\nblock_header \"l\" {}";
+    let twice = indoc! {r#"
+        block_header "l" {
+          label_names = ["a"]
+        }
+        block_header "l" {}"#};
     let message = "block type `l` is already declared";
     assert_eq!(faults(EARLY, twice), [format!("warning[invalid-schema] {message}")]);
     assert_eq!(faults(LATE, twice), [format!("error[invalid-schema] {message}")]);
     // The early draft uses the first declaration.
-    let schema = format!("__schema = \"{EARLY}\"\nbody {{\n{twice}\n}}\n");
+    let schema = formatdoc! {r#"
+        __schema = "{EARLY}"
+        body {{
+        {twice}
+        }}
+    "#};
     let dir = TestDir::new(&[("s.schema.hcl", &schema), ("a.hcl", "l \"x\" {}\nl {}\n")]);
     assert_eq!(diagnostics(&dir, "a.hcl"), ["2:1 invalid-label"]);
     let run = dir.rf(&["lint", "--strict-schemas", "--schema", "s.schema.hcl", "a.hcl"]);

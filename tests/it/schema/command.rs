@@ -2,6 +2,7 @@
 //! imports. It must be deterministic and valid.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 
 const ODD: &str = r#"body {
   attribute "a|b`c" {
@@ -44,7 +45,12 @@ fn twice(dir: &TestDir, args: &[&str]) -> String {
 
 #[test]
 fn a_deprecation_in_a_heredoc_ends_with_one_period() {
-    let reason = "deprecated = <<-END\nUse\nanother.\nEND\n";
+    let reason = indoc! {"
+        deprecated = <<-END
+        Use
+        another.
+        END
+    "};
     let schema = ODD
         .replace("attribute \"\" {}", &format!("attribute \"a\" {{\n{reason}}}"))
         .replace("label_names", &format!("{reason}label_names"));
@@ -81,13 +87,31 @@ fn bundle_and_documentation_include_indirect_imports() {
     let dir = TestDir::new(&[
         (
             "s.schema.hcl",
-            "import \"x\" {\n  source = \"d/t.schema.hcl\"\n}\n# about b\nbody {\n  block_header \
-             \"b\" {\n    ref = x.block_header.q\n  }\n}\n",
+            indoc! {r#"
+                import "x" {
+                  source = "d/t.schema.hcl"
+                }
+                # about b
+                body {
+                  block_header "b" {
+                    ref = x.block_header.q
+                  }
+                }
+            "#},
         ),
         (
             "d/t.schema.hcl",
-            "import \"y\" {\n  source = \"u.schema.hcl.json\"\n}\nbody {\n  block_header \"q\" {\n    \
-             id  = \"q\"\n    ref = y.block_header.z\n  }\n}\n",
+            indoc! {r#"
+                import "y" {
+                  source = "u.schema.hcl.json"
+                }
+                body {
+                  block_header "q" {
+                    id  = "q"
+                    ref = y.block_header.z
+                  }
+                }
+            "#},
         ),
         (
             "d/u.schema.hcl.json",
@@ -95,7 +119,19 @@ fn bundle_and_documentation_include_indirect_imports() {
              {\"type\": \"bool\", \"default\": \"false\"}}, \"block_header\": {\"z\": {\"ref\": \
              \"block_header.z\"}}}}}}}\n",
         ),
-        ("a.hcl", "b {\n  k = 1\n  z {\n    z {\n      q = 1\n    }\n  }\n}\n"),
+        (
+            "a.hcl",
+            indoc! {"
+                b {
+                  k = 1
+                  z {
+                    z {
+                      q = 1
+                    }
+                  }
+                }
+            "},
+        ),
     ]);
     let docs = twice(&dir, &["schema", "docs", "s.schema.hcl"]);
     assert!(docs.contains("| `k` | `bool` |") && docs.contains("[`z`](#b)"), "{docs}");

@@ -2,12 +2,17 @@
 //! in JSON.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const META: &str = "__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n";
 
 /// Creates a directory with a file and a schema whose root body is `body`.
 fn dir(body: &str, name: &str, text: &str) -> TestDir {
-    let schema = format!("{META}body {{\n{body}\n}}\n");
+    let schema = formatdoc! {"
+        {META}body {{
+        {body}
+        }}
+    "};
     let dir = TestDir::new(&[("s.schema.hcl", &schema), (name, text)]);
     dir.rf(&["schema", "check", "s.schema.hcl"]).status(0).out("");
     dir
@@ -40,14 +45,30 @@ fn lints(body: &str, name: &str, text: &str) -> Vec<String> {
     found(body, name, text).into_iter().map(short).collect()
 }
 
-const BLOCK: &str = "attribute \"a\" {}\nblock_header \"k\" {\nbody {\nattribute \"a\" {\ntype = \
-                     number\n}\n}\n}";
+const BLOCK: &str = indoc! {r#"
+    attribute "a" {}
+    block_header "k" {
+    body {
+    attribute "a" {
+    type = number
+    }
+    }
+    }"#};
 
 #[test]
 fn duplicate_attributes_are_reported_in_json() {
     let twice = "duplicate-attribute";
     for (name, text, at) in [
-        ("a.hcl", "k {\n  a = 1\n  a = 2\n}\n", "3:3"),
+        (
+            "a.hcl",
+            indoc! {"
+                k {
+                  a = 1
+                  a = 2
+                }
+            "},
+            "3:3",
+        ),
         ("a.hcl.json", "{\"k\": {\"a\": 1,\n\"a\": 2}}", "2:1"),
         ("a.hcl.json", "{\"k\": [{\"a\": 1,\n\"a\": 2}]}", "2:1"),
         ("a.hcl.json", "[{\"a\": 1},\n{\"a\": 2}]", "2:2"),
@@ -63,7 +84,9 @@ fn duplicate_attributes_are_reported_in_json() {
         lints(BLOCK, "a.hcl.json", "{\"a\": {\"b\": 1,\n\"b\": 2}}"),
         ["2:1 duplicate-object-key"]
     );
-    let json = "{\"body\": {\"attribute\": {\"a\": {\"type\": \"string\",\n\"type\": \"bool\"}}}}";
+    let json = indoc! {r#"
+        {"body": {"attribute": {"a": {"type": "string",
+        "type": "bool"}}}}"#};
     let dir = TestDir::new(&[("s.schema.hcl.json", json), ("a.hcl", "a = 1\n")]);
     let run = dir.rf(&["lint", "--format", "concise", "s.schema.hcl.json"]).status(1);
     assert!(run.out.contains(":2:1: error[duplicate-attribute]"), "{}", run.out);
@@ -73,9 +96,22 @@ fn duplicate_attributes_are_reported_in_json() {
 
 #[test]
 fn json_files_can_set_their_schema_anywhere_in_the_body() {
-    let dir = dir("attribute \"a\" {\ntype = number\n}", "a.hcl.json", "");
+    let dir = dir(
+        indoc! {r#"
+            attribute "a" {
+            type = number
+            }"#},
+        "a.hcl.json",
+        "",
+    );
     for (name, text) in [
-        ("a.hcl.json", "{\"a\": [],\n  \"__schema\": \"s.schema.hcl\"}\n"),
+        (
+            "a.hcl.json",
+            indoc! {r#"
+                {"a": [],
+                  "__schema": "s.schema.hcl"}
+            "#},
+        ),
         ("b.hcl.json", "{\"//\": \"rf-lint: schema(s.schema.hcl)\", \"a\": []}\n"),
         ("c.hcl.json", "[{\"a\": []}, {\"__schema\": \"s.schema.hcl\"}]\n"),
     ] {
@@ -89,8 +125,19 @@ fn json_files_can_set_their_schema_anywhere_in_the_body() {
 
 #[test]
 fn schema_that_applies_twice_is_reported_once() {
-    let dir = dir("attribute \"a\" {\ntype = number\n}", "a.hcl", "a = []\n");
-    let entry = "[[schema]]\nfiles = [\"*.hcl\"]\npath = \"s.schema.hcl\"\n";
+    let dir = dir(
+        indoc! {r#"
+            attribute "a" {
+            type = number
+            }"#},
+        "a.hcl",
+        "a = []\n",
+    );
+    let entry = indoc! {r#"
+        [[schema]]
+        files = ["*.hcl"]
+        path = "s.schema.hcl"
+    "#};
     dir.write("rf-lint.toml", format!("{entry}{}", entry.replace("\"s.", "\"./s.")));
     let run = dir.rf(&["lint", "--format", "concise", "a.hcl"]).status(1);
     assert_eq!(run.out.lines().count(), 1, "{}", run.out);
@@ -98,7 +145,10 @@ fn schema_that_applies_twice_is_reported_once() {
 
 #[test]
 fn wrong_type_is_underlined_at_the_element() {
-    let of = "attribute \"a\" {\ntype = list(object({ n = number, s = optional(bool) }))\n}";
+    let of = indoc! {r#"
+        attribute "a" {
+        type = list(object({ n = number, s = optional(bool) }))
+        }"#};
     for (name, text, at) in [
         ("a.hcl", "a = [{ n = [] }, { s = \"x\" }, 1]\n", vec!["1:12", "1:18", "1:24", "1:31"]),
         (
@@ -123,9 +173,21 @@ fn said(body: &str, name: &str, text: &str) -> String {
 
 #[test]
 fn help_uses_the_syntax_of_the_file() {
-    let labels = "block_header \"k\" {\nlabel_names = [\"method\", \"path\"]\nmin_items = 1\n}";
-    let must = "attribute \"a\" {\nrequired = true\n}";
-    let size = "attribute \"a\" {\ntype = list(number)\nmin = 2\nmax = 3\n}";
+    let labels = indoc! {r#"
+        block_header "k" {
+        label_names = ["method", "path"]
+        min_items = 1
+        }"#};
+    let must = indoc! {r#"
+        attribute "a" {
+        required = true
+        }"#};
+    let size = indoc! {r#"
+        attribute "a" {
+        type = list(number)
+        min = 2
+        max = 3
+        }"#};
     for (body, name, text, help) in [
         (labels, "a.hcl", "k = {}\n", "write `k \"method\" \"path\" { … }`"),
         (labels, "a.hcl", "k \"a\" {}\n", "write `k \"method\" \"path\" { … }`"),
@@ -151,12 +213,29 @@ fn help_uses_the_syntax_of_the_file() {
 #[test]
 fn schema_map_applies_to_every_schema_reference() {
     let url = "https://example.com/s/s.schema.hcl";
-    let dir = dir("attribute \"a\" {\ntype = number\n}", "a.hcl", "a = []\n");
-    dir.write("rf-lint.toml", "[schema-map]\n\"https://example.com/s/\" = \".\"\n");
+    let dir = dir(
+        indoc! {r#"
+            attribute "a" {
+            type = number
+            }"#},
+        "a.hcl",
+        "a = []\n",
+    );
+    dir.write(
+        "rf-lint.toml",
+        indoc! {r#"
+            [schema-map]
+            "https://example.com/s/" = "."
+        "#},
+    );
     let wrong = |out: String| assert!(out.contains("error[wrong-type]"), "{out}");
     wrong(dir.rf(&["lint", "--schema", url, "a.hcl"]).status(1).out);
     dir.write("map.toml", dir.read("rf-lint.toml"));
-    let entry = format!("[[schema]]\nfiles = [\"*.hcl\"]\npath = \"{url}\"\n");
+    let entry = formatdoc! {r#"
+        [[schema]]
+        files = ["*.hcl"]
+        path = "{url}"
+    "#};
     dir.write("rf-lint.toml", format!("{entry}{}", dir.read("map.toml")));
     wrong(dir.rf(&["lint", "a.hcl"]).status(1).out);
     dir.write("rf-lint.toml", entry);

@@ -1,6 +1,7 @@
 //! Tests of the diagnostics in schema documents: contradictions, limits, references and bundles.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const META: &str = "__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n";
 
@@ -13,7 +14,12 @@ fn faults(document: &str) -> String {
 #[test]
 fn contradictory_types_and_rules_are_schema_errors() {
     let validation = |of: &str, condition: &str| {
-        format!("type = {of}\nvalidation {{\ncondition = {condition}\nerror_message = \"no\"\n}}")
+        formatdoc! {r#"
+            type = {of}
+            validation {{
+            condition = {condition}
+            error_message = "no"
+            }}"#}
     };
     for (inside, said) in [
         ("type = list(string...)".to_owned(), "one type argument for `list`"),
@@ -33,11 +39,22 @@ fn contradictory_types_and_rules_are_schema_errors() {
         (validation("number", "(self + true) > 1"), "expected a number, found a boolean"),
         (validation("number", "null"), "expected a boolean"),
     ] {
-        let found = faults(&format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n"));
+        let found = faults(&formatdoc! {r#"
+            body {{
+            attribute "a" {{
+            {inside}
+            }}
+            }}
+        "#});
         assert_eq!(found.lines().count(), 1, "{inside}: {found}");
         assert!(found.contains("error[invalid-schema]") && found.contains(said), "{found}");
     }
-    let import = "import \"c\" {\nsource = null\n}\nbody {}\n";
+    let import = indoc! {r#"
+        import "c" {
+        source = null
+        }
+        body {}
+    "#};
     assert!(faults(import).contains("`source` must not be null"), "{}", faults(import));
     for inside in [
         "type = string\nmax = 0".to_owned(),
@@ -47,18 +64,37 @@ fn contradictory_types_and_rules_are_schema_errors() {
         validation("number", "self > 1 && self < \"10\""),
         validation("list(number)", "[for x in self : x > 1] != []"),
     ] {
-        let found = faults(&format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n"));
+        let found = faults(&formatdoc! {r#"
+            body {{
+            attribute "a" {{
+            {inside}
+            }}
+            }}
+        "#});
         assert_eq!(found, "", "{inside}");
     }
 }
 
 #[test]
 fn limits_are_reported_with_their_value() {
-    let forms = "one_of {\nvariant \"a\" {}\nvariant \"b\" {}\n}\n".repeat(14);
+    let forms = indoc! {r#"
+        one_of {
+        variant "a" {}
+        variant "b" {}
+        }
+    "#}
+    .repeat(14);
     let found = faults(&format!("body {{\n{forms}}}\n"));
     assert!(found.contains("at most 4,096 combinations"), "{found}");
     let chain = |at: usize| {
-        let import = format!("import \"next\" {{\nsource = \"{}.schema.hcl\"\n}}\n", at + 1);
+        let import = formatdoc!(
+            r#"
+                import "next" {{
+                source = "{}.schema.hcl"
+                }}
+            "#,
+            at + 1
+        );
         format!("{META}{}body {{}}\n", if at < 17 { import } else { String::new() })
     };
     let dir = TestDir::new(&[]);

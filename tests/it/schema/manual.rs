@@ -1,6 +1,7 @@
 //! Runs the examples in the manual of the schema language and in the pages of deprecations.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use regex::Regex;
 
 const MANUAL: &str = include_str!("../../../docs/schemas.md");
@@ -54,11 +55,25 @@ fn pages_of_deprecations_work_as_written() {
 fn deprecated_is_a_flag_or_lines_of_text() {
     for (kind, text) in [("attribute", "a = 1\n"), ("block_header", "a {}\n")] {
         let run = |value, format| {
-            lint(&format!("body {{\n{kind} \"a\" {{\ndeprecated = {value}\n}}\n}}\n"), text, format)
+            lint(
+                &formatdoc! {r#"
+                    body {{
+                    {kind} "a" {{
+                    deprecated = {value}
+                    }}
+                    }}
+                "#},
+                text,
+                format,
+            )
         };
         assert_eq!(run("false", "concise"), "");
         assert!(run("true", "concise").ends_with("`a` is deprecated\n"));
-        let lines = "<<E\nIt is slow.\nRemove it.\nE";
+        let lines = indoc! {"
+            <<E
+            It is slow.
+            Remove it.
+            E"};
         assert!(run(lines, "concise").ends_with(": It is slow. Remove it.\n"));
         let out = run(lines, "text");
         assert!(out.contains(": It is slow.\n") && out.contains("= Remove it.\n"), "{out}");

@@ -4,16 +4,28 @@
 #![expect(deprecated, reason = "also tests the released functions for single texts")]
 
 use crate::helpers::program::{TestDir, command, finish};
+use indoc::{formatdoc, indoc};
 use std::fmt::Write as _;
 
 const META: &str = "__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n";
 
 fn schema(body: &str) -> String {
-    format!("{META}\nbody {{\n{body}\n}}\n")
+    formatdoc! {"
+        {META}
+        body {{
+        {body}
+        }}
+    "}
 }
 
-const NUMBER: &str = "attribute \"a\" {\n  type = number\n}";
-const STRING: &str = "attribute \"a\" {\n  type = string\n}";
+const NUMBER: &str = indoc! {r#"
+    attribute "a" {
+      type = number
+    }"#};
+const STRING: &str = indoc! {r#"
+    attribute "a" {
+      type = string
+    }"#};
 
 /// Returns the positions and lints that `rf lint` reports.
 fn lints(dir: &TestDir, args: &[&str]) -> Vec<String> {
@@ -31,8 +43,21 @@ fn schema_option_overrides_configuration_and_file() {
         ("number.schema.hcl", &schema(NUMBER)),
         ("closed.schema.hcl", &schema("")),
         ("string.schema.hcl", &schema(STRING)),
-        ("d/a.hcl", "__schema = \"../string.schema.hcl\"\na = []\n"),
-        ("rf-lint.toml", "[[schema]]\nfiles = [\"d/*.hcl\"]\npath = \"closed.schema.hcl\"\n"),
+        (
+            "d/a.hcl",
+            indoc! {r#"
+                __schema = "../string.schema.hcl"
+                a = []
+            "#},
+        ),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [[schema]]
+                files = ["d/*.hcl"]
+                path = "closed.schema.hcl"
+            "#},
+        ),
     ]);
     assert_eq!(lints(&dir, &["d"]), ["d/a.hcl:2:1 unknown-attribute"]);
     assert_eq!(lints(&dir, &["--no-config", "d"]), ["d/a.hcl:2:5 wrong-type"]);
@@ -44,10 +69,28 @@ fn schema_option_overrides_configuration_and_file() {
 #[test]
 fn urls_are_only_resolved_with_the_schema_map() {
     let dir = TestDir::new(&[
-        ("a.hcl", "__schema = \"https://example.com/s/number.schema.hcl\"\na = []\n"),
-        ("b.hcl", "__schema = \"https://example.com/s/nowhere.schema.hcl\"\na = []\n"),
+        (
+            "a.hcl",
+            indoc! {r#"
+                __schema = "https://example.com/s/number.schema.hcl"
+                a = []
+            "#},
+        ),
+        (
+            "b.hcl",
+            indoc! {r#"
+                __schema = "https://example.com/s/nowhere.schema.hcl"
+                a = []
+            "#},
+        ),
         ("vendor/number.schema.hcl", &schema(NUMBER)),
-        ("rf-lint.toml", "[schema-map]\n\"https://example.com/s/\" = \"vendor/\"\n"),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [schema-map]
+                "https://example.com/s/" = "vendor/"
+            "#},
+        ),
     ]);
     assert_eq!(lints(&dir, &["a.hcl"]), ["a.hcl:2:5 wrong-type"]);
     let run = dir.rf(&["lint", "b.hcl"]).status(0);
@@ -59,20 +102,42 @@ fn urls_are_only_resolved_with_the_schema_map() {
 #[test]
 fn imports_are_limited_to_sixteen_levels() {
     for (depth, fits) in [(16, true), (17, false)] {
-        let dir = TestDir::new(&[("a.hcl", "__schema = \"0.schema.hcl\"\nb {\n  a = []\n}\n")]);
+        let dir = TestDir::new(&[(
+            "a.hcl",
+            indoc! {r#"
+                __schema = "0.schema.hcl"
+                b {
+                  a = []
+                }
+            "#},
+        )]);
         for at in 0..=depth {
             let import = if at < depth {
                 let name = format!("{}.schema.hcl", at + 1);
-                format!("import \"next\" {{\n  source = \"{name}\"\n}}\n")
+                formatdoc! {r#"
+                    import "next" {{
+                      source = "{name}"
+                    }}
+                "#}
             } else {
                 String::new()
             };
             let inside = if at < depth {
                 "ref = next.block_header.b".to_owned()
             } else {
-                format!("body {{\n{NUMBER}\n}}")
+                formatdoc! {"
+                    body {{
+                    {NUMBER}
+                    }}"}
             };
-            let body = format!("body {{\nblock_header \"b\" {{\nid = \"b\"\n{inside}\n}}\n}}\n");
+            let body = formatdoc! {r#"
+                body {{
+                block_header "b" {{
+                id = "b"
+                {inside}
+                }}
+                }}
+            "#};
             dir.write(&format!("{at}.schema.hcl"), format!("{META}{import}{body}"));
         }
         let found = lints(&dir, &["a.hcl"]);
@@ -86,16 +151,47 @@ fn imports_are_limited_to_sixteen_levels() {
     }
 }
 
-const TREE: &str = "block_header \"node\" {\n  id = \"node\"\n  label_names = [\"name\"]\n  body \
-                    {\n    attribute \"size\" {\n      type = number\n    }\n    block_header \
-                    \"node\" {\n      label_names = [\"name\"]\n      ref = \
-                    block_header.node\n    }\n    block_header \"leaf\" {\n      ref = \
-                    block_header.leaf\n    }\n    one_of {\n      variant \"a\" {\n        body \
-                    {\n          attribute \"a\" {\n            required = true\n          \
-                    }\n        }\n      }\n      variant \"b\" {\n        body {\n          \
-                    attribute \"b\" {\n            required = true\n          }\n        }\n      \
-                    }\n    }\n  }\n}\nblock_header \"leaf\" {\n  id = \"leaf\"\n  body {\n    \
-                    attribute \"leaf\" {\n      type = bool\n    }\n  }\n}";
+const TREE: &str = indoc! {r#"
+    block_header "node" {
+      id = "node"
+      label_names = ["name"]
+      body {
+        attribute "size" {
+          type = number
+        }
+        block_header "node" {
+          label_names = ["name"]
+          ref = block_header.node
+        }
+        block_header "leaf" {
+          ref = block_header.leaf
+        }
+        one_of {
+          variant "a" {
+            body {
+              attribute "a" {
+                required = true
+              }
+            }
+          }
+          variant "b" {
+            body {
+              attribute "b" {
+                required = true
+              }
+            }
+          }
+        }
+      }
+    }
+    block_header "leaf" {
+      id = "leaf"
+      body {
+        attribute "leaf" {
+          type = bool
+        }
+      }
+    }"#};
 
 #[test]
 fn recursive_schemas_are_supported() {
@@ -116,19 +212,62 @@ fn recursive_schemas_are_supported() {
 
 #[test]
 fn native_files_and_their_json_forms_have_the_same_diagnostics() {
-    let body = format!(
-        "{TREE}\nattribute \"mode\" {{\n  enum = [\"a\", \"b\"]\n  conflicts_with = \
-         [\"other\"]\n}}\nattribute \"other\" {{\n  pattern = \"^x\"\n  deprecated = \"use \
-         mode\"\n}}\nattribute \"must\" {{\n  required = true\n}}\nblock_header \"l\" {{\n  \
-         label_names = [\"name\"]\n  max_items = 1\n}}"
-    );
-    let native = "mode = \"c\"\nother = \"y\"\nunknown = 1\nnode \"x\" {\n  size = []\n  node \
-                  \"y\" {\n    a = 1\n    b = 2\n  }\n  leaf {\n    leaf = 1\n  }\n}\nl \"a\" {\n  \
-                  deep = 1\n}\nl \"b\" {}\n";
-    let json = "{\n\"mode\": \"c\",\n\"other\": \"y\",\n\"unknown\": 1,\n\"node\": {\"x\": {\n  \
-                \"size\": [],\n  \"node\": {\"y\": {\n    \"a\": 1,\n    \"b\": 2\n  }},\n  \
-                \"leaf\": {\n    \"leaf\": 1\n  }}\n},\n\"l\": {\"a\": {\n  \"deep\": 1},\n\"b\": \
-                {}}\n}\n";
+    let body = formatdoc! {r#"
+        {TREE}
+        attribute "mode" {{
+          enum = ["a", "b"]
+          conflicts_with = ["other"]
+        }}
+        attribute "other" {{
+          pattern = "^x"
+          deprecated = "use mode"
+        }}
+        attribute "must" {{
+          required = true
+        }}
+        block_header "l" {{
+          label_names = ["name"]
+          max_items = 1
+        }}"#};
+    let native = indoc! {r#"
+        mode = "c"
+        other = "y"
+        unknown = 1
+        node "x" {
+          size = []
+          node "y" {
+            a = 1
+            b = 2
+          }
+          leaf {
+            leaf = 1
+          }
+        }
+        l "a" {
+          deep = 1
+        }
+        l "b" {}
+    "#};
+    let json = indoc! {r#"
+        {
+        "mode": "c",
+        "other": "y",
+        "unknown": 1,
+        "node": {"x": {
+          "size": [],
+          "node": {"y": {
+            "a": 1,
+            "b": 2
+          }},
+          "leaf": {
+            "leaf": 1
+          }}
+        },
+        "l": {"a": {
+          "deep": 1},
+        "b": {}}
+        }
+    "#};
     let dir =
         TestDir::new(&[("s.schema.hcl", &schema(&body)), ("a.hcl", native), ("a.hcl.json", json)]);
     let of = |file: &str| {
@@ -148,12 +287,24 @@ fn native_files_and_their_json_forms_have_the_same_diagnostics() {
 
 #[test]
 fn json_schemas_are_equivalent_to_native_schemas() {
-    let native = schema(
-        "attribute \"a\" {\n  type = list(number)\n  max = 2\n  validation {\n    condition = \
-         self[0] != 3\n    error_message = \"three\"\n  }\n}\nblock_header \"b\" {\n  id = \"b\"\n  \
-         label_names = [\"n\"]\n  body {\n    block_header \"b\" {\n      ref = \
-         block_header.b\n    }\n  }\n}",
-    );
+    let native = schema(indoc! {r#"
+        attribute "a" {
+          type = list(number)
+          max = 2
+          validation {
+            condition = self[0] != 3
+            error_message = "three"
+          }
+        }
+        block_header "b" {
+          id = "b"
+          label_names = ["n"]
+          body {
+            block_header "b" {
+              ref = block_header.b
+            }
+          }
+        }"#});
     let json = r#"{
   "__schema": "https://hcl-schema.example/draft/2026-09/schema",
   "body": {
@@ -177,7 +328,17 @@ fn json_schemas_are_equivalent_to_native_schemas() {
     let dir = TestDir::new(&[
         ("n.schema.hcl", &native),
         ("j.schema.hcl.json", json),
-        ("a.hcl", "a = [1, 2, \"x\"]\nb \"x\" {\n  b {\n    c = 1\n  }\n}\n"),
+        (
+            "a.hcl",
+            indoc! {r#"
+                a = [1, 2, "x"]
+                b "x" {
+                  b {
+                    c = 1
+                  }
+                }
+            "#},
+        ),
         ("b.hcl", "a = [1, 2, 4]\nb {}\n"),
         ("c.hcl", "a = [3]\n"),
     ]);
@@ -220,18 +381,67 @@ fn inferred_schema_accepts_its_samples() {
 #[test]
 fn samples_with_different_types_have_no_type() {
     let dir = TestDir::new(&[
-        ("a.hcl", "a = 1\nb = \"x\"\nc = [1]\nd \"x\" {}\nsame \"x\" {\n  e = true\n}\n"),
-        ("b.hcl", "a = \"x\"\nb = \"y\"\nc = []\nd {}\nsame \"y\" {\n  f = {}\n}\n"),
+        (
+            "a.hcl",
+            indoc! {r#"
+                a = 1
+                b = "x"
+                c = [1]
+                d "x" {}
+                same "x" {
+                  e = true
+                }
+            "#},
+        ),
+        (
+            "b.hcl",
+            indoc! {r#"
+                a = "x"
+                b = "y"
+                c = []
+                d {}
+                same "y" {
+                  f = {}
+                }
+            "#},
+        ),
     ]);
     let run = dir.rf(&["schema", "infer", "--required", "a.hcl", "b.hcl"]).status(0);
-    let expected = "__schema = \"https://raw.githubusercontent.com/avestura/hcl-schema/refs/heads/main/schema/draft/2026-09/.schema.hcl\"\n\
-                    __id     = \"local://inferred\"\n\nbody {\n  \
-                    open = true\n\n  attribute \"a\" {\n    required = true\n  }\n\n  attribute \
-                    \"b\" {\n    type     = string\n    required = true\n  }\n\n  attribute \
-                    \"c\" {\n    type     = list(number)\n    required = true\n  }\n\n  \
-                    block_header \"same\" {\n    label_names = [\"name\"]\n    required    = \
-                    true\n\n    body {\n      attribute \"e\" {\n        type = bool\n      \
-                    }\n\n      attribute \"f\" {}\n    }\n  }\n}\n";
+    let expected = indoc! {r#"
+        __schema = "https://raw.githubusercontent.com/avestura/hcl-schema/refs/heads/main/schema/draft/2026-09/.schema.hcl"
+        __id     = "local://inferred"
+
+        body {
+          open = true
+
+          attribute "a" {
+            required = true
+          }
+
+          attribute "b" {
+            type     = string
+            required = true
+          }
+
+          attribute "c" {
+            type     = list(number)
+            required = true
+          }
+
+          block_header "same" {
+            label_names = ["name"]
+            required    = true
+
+            body {
+              attribute "e" {
+                type = bool
+              }
+
+              attribute "f" {}
+            }
+          }
+        }
+    "#};
     assert_eq!(run.out, expected);
 }
 
@@ -249,11 +459,18 @@ fn sample_files_match_their_schema() {
 
 #[test]
 fn multiline_condition_gets_no_additional_parentheses() {
-    let condition = "([for one in self : one\nif one == 4] == [] &&\nself[0] != 3)";
-    let body = format!(
-        "attribute \"a\" {{\n  type = list(number)\n  validation {{\n    condition = {condition}\n    \
-         error_message = \"three\"\n  }}\n}}"
-    );
+    let condition = indoc! {"
+        ([for one in self : one
+        if one == 4] == [] &&
+        self[0] != 3)"};
+    let body = formatdoc! {r#"
+        attribute "a" {{
+          type = list(number)
+          validation {{
+            condition = {condition}
+            error_message = "three"
+          }}
+        }}"#};
     let dir = TestDir::new(&[("a.schema.hcl", &schema(&body))]);
     let bundle = dir.rf(&["schema", "bundle", "a.schema.hcl"]).status(0).out.clone();
     assert!(bundle.contains("= ([for one in self : one\n"), "{bundle}");
@@ -268,16 +485,37 @@ fn schema_is_read_once_for_all_files() {
     use rf_lint::lint::{LintSet, Linter, Options};
     use rf_lint::schema::find::{Schemas, Subject};
 
-    let import = format!("{META}import \"n\" {{\n  source = \"n.schema.hcl\"\n}}\n");
-    let main = format!("{import}body {{\nblock_header \"b\" {{\nref = n.block_header.b\n}}\n}}\n");
-    let shared = schema(&format!("block_header \"b\" {{\nid = \"b\"\nbody {{\n{NUMBER}\n}}\n}}"));
+    let import = formatdoc! {r#"
+        {META}import "n" {{
+          source = "n.schema.hcl"
+        }}
+    "#};
+    let main = formatdoc! {r#"
+        {import}body {{
+        block_header "b" {{
+        ref = n.block_header.b
+        }}
+        }}
+    "#};
+    let shared = schema(&formatdoc! {r#"
+        block_header "b" {{
+        id = "b"
+        body {{
+        {NUMBER}
+        }}
+        }}"#});
     let dir = TestDir::new(&[("s.schema.hcl", &main), ("n.schema.hcl", &shared)]);
     let (schemas, config) = (Schemas::default(), Config::default());
     let found = |name: &str| {
         let path = dir.path(name);
         let subject =
             Subject { schemas: &schemas, path: &path, file_type: FileType::HCL, config: &config };
-        let text = "__schema = \"s.schema.hcl\"\nb {\n  a = []\n}\n";
+        let text = indoc! {r#"
+            __schema = "s.schema.hcl"
+            b {
+              a = []
+            }
+        "#};
         let found = Linter::default().lint_file(text, &subject, &Options::default(), LintSet::ALL);
         found.diagnostics.iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
     };

@@ -2,6 +2,7 @@
 //! checks that the run names what it has left out.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::Value;
 
 fn report(dir: &TestDir) -> Value {
@@ -35,15 +36,35 @@ fn custom_lints_have_a_budget() {
 fn outputs_of_a_tree_of_calls_have_a_budget() {
     const LEVELS: usize = 8;
 
-    let dir =
-        TestDir::new(&[("l0/main.tf", "variable \"v\" {}\noutput \"o\" {\nvalue = var.v\n}\n")]);
+    let dir = TestDir::new(&[(
+        "l0/main.tf",
+        indoc! {r#"
+            variable "v" {}
+            output "o" {
+            value = var.v
+            }
+        "#},
+    )]);
     for below in 0..LEVELS {
         let calls = repeated(8, |index| {
-            format!("module \"m{index}\" {{\nsource = \"../l{below}\"\nv = var.v\n}}")
+            formatdoc! {r#"
+                module "m{index}" {{
+                source = "../l{below}"
+                v = var.v
+                }}"#}
         });
         let outputs = repeated(8, |index| format!("module.m{index}.o,"));
-        let variable = "variable \"v\" {\ndefault = 1\n}";
-        let main = format!("{variable}\n{calls}\noutput \"o\" {{\nvalue = max({outputs})\n}}\n");
+        let variable = indoc! {r#"
+            variable "v" {
+            default = 1
+            }"#};
+        let main = formatdoc! {r#"
+            {variable}
+            {calls}
+            output "o" {{
+            value = max({outputs})
+            }}
+        "#};
         dir.write(&format!("l{}/main.tf", below + 1), main);
     }
     assert!(report(&dir)["not_checked"].to_string().contains("the outputs of child modules"));
@@ -53,19 +74,48 @@ fn outputs_of_a_tree_of_calls_have_a_budget() {
 #[ignore = "slow: uses up a budget"]
 fn decoding_is_paid_for() {
     let keys = repeated(2_000, |index| format!("  k{index}: 1"));
-    let data = format!("a: &a\n{keys}\nb:\n{}", "- <<: *a\n".repeat(4_500));
+    let data = formatdoc!(
+        "
+            a: &a
+            {keys}
+            b:
+            {}",
+        "- <<: *a\n".repeat(4_500)
+    );
     let reads = repeated(1_000, |index| format!("a{index} = yamldecode(file(\"a.yaml\"))"));
-    let dir = TestDir::new(&[("a.yaml", &data), ("main.tf", &format!("locals {{\n{reads}\n}}\n"))]);
+    let dir = TestDir::new(&[
+        ("a.yaml", &data),
+        (
+            "main.tf",
+            &formatdoc! {"
+                locals {{
+                {reads}
+                }}
+            "},
+        ),
+    ]);
     assert!(report(&dir)["not_checked"].to_string().contains("too many steps"));
 }
 
 #[cfg(target_os = "linux")]
 #[test]
 fn large_data_files_are_not_read() {
-    let main = "locals {\n  a = file(\"a.json\")\n  b = templatefile(\"a.tftpl\", {})\n}\n";
+    let main = indoc! {r#"
+        locals {
+          a = file("a.json")
+          b = templatefile("a.tftpl", {})
+        }
+    "#};
     let dir = TestDir::new(&[
         ("main.tf", main),
-        ("u/terragrunt.hcl", "terraform {\n  source = file(\"../a.json\")\n}\n"),
+        (
+            "u/terragrunt.hcl",
+            indoc! {r#"
+                terraform {
+                  source = file("../a.json")
+                }
+            "#},
+        ),
     ]);
     for name in ["a.json", "a.tftpl", "a.sh", ".terraform-version"] {
         // The files are sparse.
@@ -91,13 +141,32 @@ fn a_secret_is_followed_through_many_levels_of_calls() {
     const LEVELS: usize = 25;
     let calls = |level: usize, count| {
         repeated(count, |index| {
-            format!("module \"m{index}\" {{\n  source = \"../{}\"\n  v = var.v\n}}\n", level + 1)
+            formatdoc!(
+                r#"
+                    module "m{index}" {{
+                      source = "../{}"
+                      v = var.v
+                    }}
+                "#,
+                level + 1
+            )
         })
     };
-    let output = |value: &str| format!("output \"o\" {{\n  value = {value}\n}}\n");
+    let output = |value: &str| {
+        formatdoc! {r#"
+            output "o" {{
+              value = {value}
+            }}
+        "#}
+    };
 
     let dir = TestDir::new(&[]);
-    let root = "variable \"v\" {\n  sensitive = true\n}\n".to_owned();
+    let root = indoc! {r#"
+        variable "v" {
+          sensitive = true
+        }
+    "#}
+    .to_owned();
     dir.write("0/main.tf", root + &calls(0, 1) + &output("module.m0.o"));
     for level in 1..LEVELS {
         let text = "variable \"v\" {}\n".to_owned() + &calls(level, 4) + &output("module.m3.o");

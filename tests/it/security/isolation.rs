@@ -1,6 +1,7 @@
 //! Tests of the guarantees in `SECURITY.md` that no other test covers.
 
 use crate::helpers::program::{EXPORT, Run, TestDir, clean_command, finish};
+use indoc::{formatdoc, indoc};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,22 +14,55 @@ fn dir() -> TestDir {
         EXPORT[1],
         (
             "a.rf.hcl",
-            "# rf-lint: allow(duplicate-attribute)\nconcept \"c\"{\ndescription=\"x\"\n}\n",
+            indoc! {r#"
+                # rf-lint: allow(duplicate-attribute)
+                concept "c"{
+                description="x"
+                }
+            "#},
         ),
         ("b.rf.json", "{\"concept\": {\"d\": {\"description\": \"x\"}}}"),
-        ("x.hcl", "__schema = \"https://example.com/s.schema.hcl\"\na=1\n"),
+        (
+            "x.hcl",
+            indoc! {r#"
+                __schema = "https://example.com/s.schema.hcl"
+                a=1
+            "#},
+        ),
         ("y.hcl", "__schema = \"s.schema.hcl\"\na=1\n"),
         (
             "s.schema.hcl",
-            "__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n\n\
-             import \"far\" {\n  source = \"https://example.com/far.schema.hcl\"\n}\n\n\
-             body {\n  attribute \"a\" {\n    type = number\n  }\n}\n",
+            indoc! {r#"
+                __schema = "https://hcl-schema.example/draft/2026-09/schema"
+
+                import "far" {
+                  source = "https://example.com/far.schema.hcl"
+                }
+
+                body {
+                  attribute "a" {
+                    type = number
+                  }
+                }
+            "#},
         ),
         (
             "aws/versions.tf",
-            "terraform {\n  required_providers {\n    aws = { source = \"hashicorp/aws\", version = \"~> 5.0\" }\n  }\n}\n",
+            indoc! {r#"
+                terraform {
+                  required_providers {
+                    aws = { source = "hashicorp/aws", version = "~> 5.0" }
+                  }
+                }
+            "#},
         ),
-        ("rf-lint.toml", "[files]\ninclude = [\"**/*.hcl\"]\n"),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [files]
+                include = ["**/*.hcl"]
+            "#},
+        ),
     ])
 }
 
@@ -227,15 +261,36 @@ fn expressions_cannot_access_files_or_the_environment() {
         "env.FOUND_IT".to_owned(),
     ] {
         let dir = TestDir::new(&[
-            ("a.rf.hcl", &format!("concept \"c\" {{\n  description = \"${{{call}}}\"\n}}\n")),
-            ("a.hcl", &format!("__schema = \"s.schema.hcl\"\na = {call}\n")),
+            (
+                "a.rf.hcl",
+                &formatdoc! {r#"
+                    concept "c" {{
+                      description = "${{{call}}}"
+                    }}
+                "#},
+            ),
+            (
+                "a.hcl",
+                &formatdoc! {r#"
+                    __schema = "s.schema.hcl"
+                    a = {call}
+                "#},
+            ),
             (
                 "s.schema.hcl",
-                &format!(
-                    "__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n\nbody {{\n  \
-                     attribute \"a\" {{\n    type = string\n    validation {{\n      \
-                     condition = {call} == \"\"\n      error_message = \"m\"\n    }}\n  }}\n}}\n"
-                ),
+                &formatdoc! {r#"
+                    __schema = "https://hcl-schema.example/draft/2026-09/schema"
+
+                    body {{
+                      attribute "a" {{
+                        type = string
+                        validation {{
+                          condition = {call} == ""
+                          error_message = "m"
+                        }}
+                      }}
+                    }}
+                "#},
             ),
         ]);
         for file in ["a.rf.hcl", "a.hcl", "s.schema.hcl"] {

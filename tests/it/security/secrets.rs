@@ -2,6 +2,7 @@
 
 use crate::helpers::program::{TestDir, run_with_summary};
 use crate::server::client::Client;
+use indoc::{formatdoc, indoc};
 use serde_json::Value;
 
 const MARKER: &str = "zqxsecret";
@@ -9,13 +10,31 @@ const MARKER: &str = "zqxsecret";
 const FORMATS: [&str; 8] =
     ["text", "concise", "json", "sarif", "github", "gitlab", "junit", "checkstyle"];
 
-const SENSITIVE: &str = "variable \"pin\" {\n  type      = number\n  sensitive = true\n}\n";
+const SENSITIVE: &str = indoc! {r#"
+    variable "pin" {
+      type      = number
+      sensitive = true
+    }
+"#};
 const PLAIN: &str = "variable \"pin\" {}\n";
-const UNIT: &str = "terraform {\n  source = \"../m\"\n}\n";
-const CALL: &str = "module \"m\" {\n  source = \"../m\"\n  pin    = \"zqxsecret\"\n}\n";
+const UNIT: &str = indoc! {r#"
+    terraform {
+      source = "../m"
+    }
+"#};
+const CALL: &str = indoc! {r#"
+    module "m" {
+      source = "../m"
+      pin    = "zqxsecret"
+    }
+"#};
 const VALUE: &str = "pin = \"zqxsecret\"\n";
-const DATABASE: &str =
-    "resource \"aws_db_instance\" \"a\" {\n  instance_class = \"a\"\n  password = PASSWORD\n}\n";
+const DATABASE: &str = indoc! {r#"
+    resource "aws_db_instance" "a" {
+      instance_class = "a"
+      password = PASSWORD
+    }
+"#};
 
 /// Uses of `var.pin` that fail, and whose messages would quote it.
 const USES: &str = r#"output "a" {
@@ -48,7 +67,15 @@ fn sources() -> Vec<Files> {
     let ignored = |name: &str| file(".gitignore", name);
     let config = |text: &str| file("rf-lint.toml", text);
     let unit = |rest: &str| ("u/terragrunt.hcl", format!("{UNIT}{rest}"));
-    let outside = || file("../outside", "[a]\nzqxsecret zqxsecret = \"zqxsecret\"\n");
+    let outside = || {
+        file(
+            "../outside",
+            indoc! {r#"
+                [a]
+                zqxsecret zqxsecret = "zqxsecret"
+            "#},
+        )
+    };
 
     vec![
         // Files that Git ignores, or that are excluded.
@@ -63,7 +90,10 @@ fn sources() -> Vec<Files> {
         vec![
             module(PLAIN),
             file("m/a.tfvars", VALUE),
-            config("[files]\nexclude = [\"**/*.tfvars\"]\n"),
+            config(indoc! {r#"
+                [files]
+                exclude = ["**/*.tfvars"]
+            "#}),
         ],
         vec![module(PLAIN), file("private/main.tf", CALL), ignored("private")],
         vec![
@@ -78,21 +108,38 @@ fn sources() -> Vec<Files> {
         ],
         vec![
             module(PLAIN),
-            unit("include \"a\" {\n  path = \"../own.hcl\"\n}\n"),
+            unit(indoc! {r#"
+                include "a" {
+                  path = "../own.hcl"
+                }
+            "#}),
             file("own.hcl", "inputs = { pin = \"zqxsecret\" }\n"),
             ignored("own.hcl"),
         ],
         vec![
             file(
                 "u/terragrunt.hcl",
-                "terraform {\n  source = \"../${read_terragrunt_config(\"../own.hcl\").locals.a}\"\n}\n",
+                indoc! {r#"
+                    terraform {
+                      source = "../${read_terragrunt_config("../own.hcl").locals.a}"
+                    }
+                "#},
             ),
             file("own.hcl", "locals { a = \"zqxsecret\" }\n"),
             ignored("own.hcl"),
         ],
         // Sensitive variables.
         vec![module(SENSITIVE), file("m/terraform.tfvars", "pin   = \"zqxsecret\"\n")],
-        vec![module(SENSITIVE), file("m/a.tfvars", "pin = \"zqxsecret\"\npin = \"zqxsecret\"\n")],
+        vec![
+            module(SENSITIVE),
+            file(
+                "m/a.tfvars",
+                indoc! {r#"
+                    pin = "zqxsecret"
+                    pin = "zqxsecret"
+                "#},
+            ),
+        ],
         vec![module(SENSITIVE), file("m/a.tfvars", "pin = zqxsecret zqxsecret\n")],
         vec![module(SENSITIVE), file("m/a.tfvars", "pin \"zqxsecret\n")],
         vec![module(SENSITIVE), file("m/a.tfvars", "pinn = \"zqxsecret\"\n")],
@@ -103,11 +150,21 @@ fn sources() -> Vec<Files> {
         vec![module(SENSITIVE), unit("inputs = { pin = \"zqxsecret\", other = 1 }\n")],
         vec![
             module(SENSITIVE),
-            unit("locals {\n  a   = \"zqxsecret\"\n}\ninputs = { pin = local.a }\n"),
+            unit(indoc! {r#"
+                locals {
+                  a   = "zqxsecret"
+                }
+                inputs = { pin = local.a }
+            "#}),
         ],
         vec![
             module(SENSITIVE),
-            unit("locals {\n  a   = (\"zqxsecret\")\n}\ninputs = { pin = local[\"a\"] }\n"),
+            unit(indoc! {r#"
+                locals {
+                  a   = ("zqxsecret")
+                }
+                inputs = { pin = local["a"] }
+            "#}),
         ],
         vec![file("a.pkr.hcl", SENSITIVE), file("a.auto.pkrvars.hcl", &VALUE.repeat(2))],
         // Arguments that a provider marks as sensitive.
@@ -115,7 +172,17 @@ fn sources() -> Vec<Files> {
         vec![database("\"${\"zqxsecret\"}\"")],
         vec![database("tonumber(\"zqxsecret\")")],
         vec![database("\"zqxsecret\" \"")],
-        vec![database("local.pin"), file("m/a.tf", "locals {\n  pin   = \"zqxsecret\"\n}\n")],
+        vec![
+            database("local.pin"),
+            file(
+                "m/a.tf",
+                indoc! {r#"
+                    locals {
+                      pin   = "zqxsecret"
+                    }
+                "#},
+            ),
+        ],
         vec![
             database("var.pin"),
             ("m/a.tf", format!("{PLAIN}{USES}")),
@@ -126,22 +193,39 @@ fn sources() -> Vec<Files> {
             config("custom-lints = [\"a.lint.hcl\"]\n"),
             file(
                 "a.lint.hcl",
-                "lint \"a\" {\n  blocks = [\"resource\"]\n  condition = self.password > 1\n  message = \"no\"\n}\n",
+                indoc! {r#"
+                    lint "a" {
+                      blocks = ["resource"]
+                      condition = self.password > 1
+                      message = "no"
+                    }
+                "#},
             ),
         ],
         // The text of a file.
         vec![
             file(
                 "m/main.tf",
-                &format!(
-                    "locals {{\n  pin = jsondecode(file(\"a.json\"))\n}}\n{}",
+                &formatdoc!(
+                    r#"
+                        locals {{
+                          pin = jsondecode(file("a.json"))
+                        }}
+                        {}"#,
                     USES.replace("var.", "local.")
                 ),
             ),
             file("m/a.json", "\"zqxsecret\""),
         ],
         vec![
-            file("u/terragrunt.hcl", "terraform {\n  source = \"../${file(\"a.txt\")}\"\n}\n"),
+            file(
+                "u/terragrunt.hcl",
+                indoc! {r#"
+                    terraform {
+                      source = "../${file("a.txt")}"
+                    }
+                "#},
+            ),
             file("u/a.txt", MARKER),
         ],
         vec![
@@ -159,18 +243,33 @@ fn sources() -> Vec<Files> {
             file(".git/config", "[a]\nzqxsecret = 1\n"),
         ],
         vec![
-            config("[terraform]\nprovider-schemas = [\"../outside\"]\n"),
+            config(indoc! {r#"
+                [terraform]
+                provider-schemas = ["../outside"]
+            "#}),
             file("../outside", "\"zqxsecret\""),
             module(PLAIN),
         ],
         vec![
-            config("[[schema]]\nfiles = [\"*.hcl\"]\npath = \"../outside\"\n"),
+            config(indoc! {r#"
+                [[schema]]
+                files = ["*.hcl"]
+                path = "../outside"
+            "#}),
             file("a.hcl", "a = 1\n"),
             outside(),
         ],
         vec![file("a.hcl", "__schema = \"../outside\"\n"), outside()],
         vec![
-            file("a.schema.hcl", "import \"a\" {\n  source = \"../outside\"\n}\nbody {}\n"),
+            file(
+                "a.schema.hcl",
+                indoc! {r#"
+                    import "a" {
+                      source = "../outside"
+                    }
+                    body {}
+                "#},
+            ),
             outside(),
         ],
     ]
@@ -225,7 +324,12 @@ fn no_output_shows_a_secret() {
 
 #[test]
 fn an_ignored_file_of_values_is_hidden_even_if_it_is_checked() {
-    let main = "variable \"pin\" {\n  type = number\n}\n".to_owned();
+    let main = indoc! {r#"
+        variable "pin" {
+          type = number
+        }
+    "#}
+    .to_owned();
     let dir = repository(&vec![
         ("main.tf", main),
         ("a.tfvars", VALUE.to_owned()),
@@ -253,7 +357,14 @@ fn a_link_does_not_show_its_target() {
 
 #[test]
 fn a_valid_configuration_outside_of_the_repository_applies() {
-    let lint = "# zqxsecret\nlint \"team\" {\n  blocks = [\"variable\"]\n  condition = labels[0] == \"zqxsecret\"\n  message = \"no\"\n}\n";
+    let lint = indoc! {r#"
+        # zqxsecret
+        lint "team" {
+          blocks = ["variable"]
+          condition = labels[0] == "zqxsecret"
+          message = "no"
+        }
+    "#};
     let dir = repository(&vec![
         ("rf-lint.toml", "extend = \"../base.toml\"\n".to_owned()),
         ("../base.toml", "custom-lints = [\"a.lint.hcl\"]\n".to_owned()),
@@ -266,11 +377,17 @@ fn a_valid_configuration_outside_of_the_repository_applies() {
 
 #[test]
 fn hover_shows_no_secret() {
-    let main = format!(
-        "{PLAIN}output \"o\" {{\n  value = [var.pin, local.own, var.other, local.passed]\n}}\n"
-    );
-    let passed = format!(
-        "locals {{\n  passed = \"{MARKER}\"\n}}\n{}",
+    let main = formatdoc! {r#"
+        {PLAIN}output "o" {{
+          value = [var.pin, local.own, var.other, local.passed]
+        }}
+    "#};
+    let passed = formatdoc!(
+        r#"
+            locals {{
+              passed = "{MARKER}"
+            }}
+            {}"#,
         DATABASE.replace("PASSWORD", "local.passed")
     );
     let mut client = Client::new(&[
@@ -278,7 +395,14 @@ fn hover_shows_no_secret() {
         ("database.tf", &passed),
         (
             "own.tf",
-            "locals {\n  own = { zqxsecret = \"zqxsecret\" }\n}\nvariable \"other\" {\n  default = \"zqxsecret\"\n}\n",
+            indoc! {r#"
+                locals {
+                  own = { zqxsecret = "zqxsecret" }
+                }
+                variable "other" {
+                  default = "zqxsecret"
+                }
+            "#},
         ),
         ("terraform.tfvars", VALUE),
         (".gitignore", "own.tf\n*.tfvars\n"),
@@ -301,9 +425,15 @@ fn the_path_of_a_secret_file_is_shown() {
 
 #[test]
 fn a_mistake_in_a_policy_file_has_its_position_there() {
-    let main =
-        "resource \"aws_iam_policy\" \"a\" {\n  policy = file(\"${path.module}/a.json\")\n}\n";
-    let policy = "{\"Statement\": [{\"Effect\": \"Allow\", \"Resource\": \"zqxsecret\",\n  \"Action\": [\"s3:GetObjekt\",\n\"s3:PutObjekt\"]}]}";
+    let main = indoc! {r#"
+        resource "aws_iam_policy" "a" {
+          policy = file("${path.module}/a.json")
+        }
+    "#};
+    let policy = indoc! {r#"
+        {"Statement": [{"Effect": "Allow", "Resource": "zqxsecret",
+          "Action": ["s3:GetObjekt",
+        "s3:PutObjekt"]}]}"#};
     let dir = repository(&vec![("main.tf", main.to_owned()), ("a.json", policy.to_owned())]);
 
     let text = output(&dir, &["lint", "--select", "ineffective-iam-action"]);
@@ -361,7 +491,16 @@ fn a_misspelled_secret_is_hidden_after_many_unknown_names() {
 
 #[test]
 fn a_block_that_is_too_deep_is_shown_if_the_schema_has_no_secrets() {
-    let schema = "body {\n  block_header \"a\" {\n    id = \"a\"\n    body {\n      block_header \"a\" { ref = block_header.a }\n    }\n  }\n}\n";
+    let schema = indoc! {r#"
+        body {
+          block_header "a" {
+            id = "a"
+            body {
+              block_header "a" { ref = block_header.a }
+            }
+          }
+        }
+    "#};
     let text = "a {\n".repeat(200) + "a { port = 80 }\n" + &"}\n".repeat(200);
     let dir = TestDir::new(&[("a.schema.hcl", schema), ("a.hcl", &text)]);
 

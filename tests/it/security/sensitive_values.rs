@@ -2,6 +2,7 @@
 //! must be the same for different values.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const FORMATS: [&str; 7] = ["text", "concise", "json", "sarif", "github", "gitlab", "junit"];
 
@@ -138,43 +139,176 @@ const NATIVE: [(&str, &str); 42] = [
     ("wrong_type_within", "keys = { a = 1, SECRET = \"SECRET\" }\n"),
     ("mismatch", "token = \"SECRET\"\n"),
     ("conflict", "keys = { SECRET = 1 }\npin = 1\n"),
-    ("neighbour", "password = \"first-SECRET\"\nname = \"A B\"\npassword2 = 1\n"),
-    ("same_line", "database \"x\" { secret = { user = \"u\", key = \"SECRET\" } }\nname = 1\n"),
+    (
+        "neighbour",
+        indoc! {r#"
+            password = "first-SECRET"
+            name = "A B"
+            password2 = 1
+        "#},
+    ),
+    (
+        "same_line",
+        indoc! {r#"
+            database "x" { secret = { user = "u", key = "SECRET" } }
+            name = 1
+        "#},
+    ),
     ("misspelled", "pasword = \"SECRET\"\n"),
     ("other_case", "PASSWORD = \"SECRET\"\n"),
-    ("misplaced", "database \"x\" {\n  password = \"SECRET\"\n}\n"),
-    ("unknown_block", "vault {\n  password = \"SECRET\"\n  deep {\n    pin = SECRET\n  }\n}\n"),
+    (
+        "misplaced",
+        indoc! {r#"
+            database "x" {
+              password = "SECRET"
+            }
+        "#},
+    ),
+    (
+        "unknown_block",
+        indoc! {r#"
+            vault {
+              password = "SECRET"
+              deep {
+                pin = SECRET
+              }
+            }
+        "#},
+    ),
     ("unknown_value", "vault = { secret = \"SECRET\", \"a\" = 1, \"a\" = 2 }\n"),
     ("as_block", "password {\n  x = \"SECRET\"\n  y = \"SECRET\" \n}\n"),
     ("block_as_attribute", "database = { secret = \"SECRET\" }\n"),
-    ("misspelled_block", "databse \"x\" {\n  secret = \"SECRET\"\n}\n"),
-    ("twice", "password = \"SECRET\"\npassword = \"SECRET\"\n"),
-    ("twice_within", "database \"x\" {\n  secret = \"SECRET\"\n  secret = \"SECRET\"\n}\n"),
+    (
+        "misspelled_block",
+        indoc! {r#"
+            databse "x" {
+              secret = "SECRET"
+            }
+        "#},
+    ),
+    (
+        "twice",
+        indoc! {r#"
+            password = "SECRET"
+            password = "SECRET"
+        "#},
+    ),
+    (
+        "twice_within",
+        indoc! {r#"
+            database "x" {
+              secret = "SECRET"
+              secret = "SECRET"
+            }
+        "#},
+    ),
     ("key_twice", "keys = { \"SECRET\" = 1, \"SECRET\" = 2 }\n"),
     ("template", "token = \"${\"SECRET\"}\"\n"),
     ("conditional", "token = true ? \"SECRET\" : \"SECRET\"\n"),
     ("legacy", "token = x.0.SECRET\n"),
-    ("heredoc", "token = <<E\n  SECRET\nE\npin = <<-E\n    SECRET\n  E\n"),
+    (
+        "heredoc",
+        indoc! {"
+            token = <<E
+              SECRET
+            E
+            pin = <<-E
+                SECRET
+              E
+        "},
+    ),
     ("comment", "token = /* x */ \"SECRET\" // y\n"),
     ("breaks", "token = \"SECRET\"\r\nname = 1\n"),
     ("mark", "\u{feff}token = \"SECRET\"\n"),
-    ("directive", "# rf-lint: allow(unused-allow)\ntoken = \"SECRET\"\n# rf-lint: whatever\n"),
-    ("many_blocks", "database \"x\" {\n}\ndatabase \"y\" { secret = \"SECRET\" }\n"),
-    ("alike", "one \"x\" {\n  secret = \"SECRET\"\n}\none \"x\" {\n  secret = \"SECRET\"\n}\n"),
+    (
+        "directive",
+        indoc! {r#"
+            # rf-lint: allow(unused-allow)
+            token = "SECRET"
+            # rf-lint: whatever
+        "#},
+    ),
+    (
+        "many_blocks",
+        indoc! {r#"
+            database "x" {
+            }
+            database "y" { secret = "SECRET" }
+        "#},
+    ),
+    (
+        "alike",
+        indoc! {r#"
+            one "x" {
+              secret = "SECRET"
+            }
+            one "x" {
+              secret = "SECRET"
+            }
+        "#},
+    ),
     ("renamed", "passphrase = [\"SECRET\"]\n"),
-    ("renamed_misfit", "passphrase = \"SECRET\"\nkeys2 = 1\n"),
-    ("renamed_block", "old \"x\" {\n  secret = \"SECRET\"\n}\n"),
-    ("label", "password \"SECRET\" {\n  x = 1\n}\n"),
+    (
+        "renamed_misfit",
+        indoc! {r#"
+            passphrase = "SECRET"
+            keys2 = 1
+        "#},
+    ),
+    (
+        "renamed_block",
+        indoc! {r#"
+            old "x" {
+              secret = "SECRET"
+            }
+        "#},
+    ),
+    (
+        "label",
+        indoc! {r#"
+            password "SECRET" {
+              x = 1
+            }
+        "#},
+    ),
     ("label_misspelled", "pasword \"SECRET\" SECRET {}\n"),
-    ("no_variant", "form {\n  value = \"SECRET\"\n}\n"),
-    ("several_variants", "form {\n  value = \"SECRET\"\n  a = 1\n  b = 2\n}\n"),
+    (
+        "no_variant",
+        indoc! {r#"
+            form {
+              value = "SECRET"
+            }
+        "#},
+    ),
+    (
+        "several_variants",
+        indoc! {r#"
+            form {
+              value = "SECRET"
+              a = 1
+              b = 2
+            }
+        "#},
+    ),
     ("syntax", "password = \"SECRET\" SECRET\n"),
     ("syntax_before", "x = )\npassword = \"SECRET\"\n"),
-    ("syntax_open", "database \"x\" {\n  secret = \"SECRET\"\n"),
+    (
+        "syntax_open",
+        indoc! {r#"
+            database "x" {
+              secret = "SECRET"
+        "#},
+    ),
     ("syntax_quote", "password = \"SECRET\nname = 1\n"),
     ("syntax_colon", "password: \"SECRET\"\n"),
     ("syntax_bare", "password \"SECRET\"\n"),
-    ("syntax_bracket", "keys = [\"SECRET\",\n  SECRET SECRET\n"),
+    (
+        "syntax_bracket",
+        indoc! {r#"
+            keys = ["SECRET",
+              SECRET SECRET
+        "#},
+    ),
 ];
 
 const JSON: [(&str, &str); 19] = [
@@ -201,13 +335,57 @@ const JSON: [(&str, &str); 19] = [
 
 /// Schema documents with a diagnostic near a possible value of a sensitive attribute.
 const DOCUMENTS: [(&str, &str); 7] = [
-    ("default", "type = number\nsensitive = true\ndefault = \"SECRET\""),
-    ("enum", "type = number\nsensitive = true\nenum = [\"SECRET\", 1]\ndefault = \"SECRET\""),
-    ("beside", "sensitive = true\ndefault = \"SECRET\"\nmin = \"x\"\nrequired = true"),
-    ("twice", "sensitive = true\ndefault = \"SECRET\"\ndefault = \"SECRET\"\nrequird = 1"),
-    ("misspelled", "sensitive = true\ndefualt = \"SECRET\"\nenun = [\"SECRET\"]"),
-    ("not_constant", "sensitive = true\ndefault = \"${SECRET}\"\nenum = [SECRET]"),
-    ("syntax", "sensitive = true\ndefault = \"SECRET\" SECRET"),
+    (
+        "default",
+        indoc! {r#"
+            type = number
+            sensitive = true
+            default = "SECRET""#},
+    ),
+    (
+        "enum",
+        indoc! {r#"
+            type = number
+            sensitive = true
+            enum = ["SECRET", 1]
+            default = "SECRET""#},
+    ),
+    (
+        "beside",
+        indoc! {r#"
+            sensitive = true
+            default = "SECRET"
+            min = "x"
+            required = true"#},
+    ),
+    (
+        "twice",
+        indoc! {r#"
+            sensitive = true
+            default = "SECRET"
+            default = "SECRET"
+            requird = 1"#},
+    ),
+    (
+        "misspelled",
+        indoc! {r#"
+            sensitive = true
+            defualt = "SECRET"
+            enun = ["SECRET"]"#},
+    ),
+    (
+        "not_constant",
+        indoc! {r#"
+            sensitive = true
+            default = "${SECRET}"
+            enum = [SECRET]"#},
+    ),
+    (
+        "syntax",
+        indoc! {r#"
+            sensitive = true
+            default = "SECRET" SECRET"#},
+    ),
 ];
 
 /// Returns everything that the program prints or writes in `dir` when it runs with `args`, except
@@ -259,7 +437,9 @@ fn fixes_and_layout_do_not_depend_on_a_sensitive_value() {
             return text.replacen('{', "{\"__schema\": \"s.schema.hcl\", ", 1);
         }
         let (mark, rest) = text.split_at(text.len() - text.trim_start_matches('\u{feff}').len());
-        format!("{mark}__schema = \"s.schema.hcl\"\n{rest}")
+        formatdoc! {r#"
+            {mark}__schema = "s.schema.hcl"
+            {rest}"#}
     };
     let files: Vec<_> = files().map(|(name, text)| (name, with_schema(&text))).collect();
     let names: Vec<&str> = files.iter().map(|(name, _)| name.as_str()).collect();
@@ -290,7 +470,13 @@ fn schema_diagnostics_do_not_depend_on_a_sensitive_default() {
     same_of_both("schemas", |fill| {
         let dir = TestDir::new(&[]);
         for ((schema, instance), (_, inside)) in schemas.iter().zip(instances).zip(DOCUMENTS) {
-            let document = format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n");
+            let document = formatdoc! {r#"
+                body {{
+                attribute "a" {{
+                {inside}
+                }}
+                }}
+            "#};
             dir.write(schema, fill(&document));
             dir.write(instance, format!("__schema = \"{schema}\"\na = \"x\"\n"));
         }
@@ -334,7 +520,11 @@ fn inferred_schema_contains_no_sample_values() {
 
 #[test]
 fn fixes_keep_sensitive_values() {
-    let text = "__schema = \"s.schema.hcl\"\nnam = \"x\"\npassword = \"first-hunter2qz\"\n";
+    let text = indoc! {r#"
+        __schema = "s.schema.hcl"
+        nam = "x"
+        password = "first-hunter2qz"
+    "#};
     let schema = SCHEMA.replace(SECRET, VALUES[0]);
     let dir = TestDir::new(&[("s.schema.hcl", &schema), ("a.hcl", text)]);
     dir.rf(&["lint", "--fix", "--unsafe-fixes", "a.hcl"]).status(0);

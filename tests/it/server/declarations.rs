@@ -1,8 +1,13 @@
 //! The quick fixes that write what is missing: a variable, a local value, or the arguments of a call.
 
 use super::client::Client;
+use indoc::{formatdoc, indoc};
 
-const OUTPUT: &str = "output \"a\" {\n  value = [var.zone, var.zone, local.size]\n}\n";
+const OUTPUT: &str = indoc! {r#"
+    output "a" {
+      value = [var.zone, var.zone, local.size]
+    }
+"#};
 
 #[test]
 fn a_variable_is_declared_beside_the_other_variables() {
@@ -41,26 +46,50 @@ fn a_local_value_joins_an_existing_block() {
     for name in ["main.tf", "unit/terragrunt.hcl"] {
         client.open(name, "locals { a = local.size }\n");
         client.act(name, "Declare the local value `size`");
-        assert_eq!(client.texts[name], "locals {\n  a    = local.size\n  size = null\n}\n");
+        assert_eq!(
+            client.texts[name],
+            indoc! {"
+                locals {
+                  a    = local.size
+                  size = null
+                }
+            "}
+        );
     }
 }
 
 #[test]
 fn the_required_arguments_of_a_call_are_added() {
-    let variables = "variable \"name\" { type = string }\nvariable \"ports\" { type = object({ web = number, admin = optional(number) }) }\n\
-        variable \"size\" { default = 1 }\n";
+    let variables = indoc! {r#"
+        variable "name" { type = string }
+        variable "ports" { type = object({ web = number, admin = optional(number) }) }
+        variable "size" { default = 1 }
+    "#};
     let mut client = Client::new(&[
-        ("rf-lint.toml", "[terraform.source-map]\n\"example/app/aws\" = \"app\"\n"),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [terraform.source-map]
+                "example/app/aws" = "app"
+            "#},
+        ),
         ("app/main.tf", variables),
     ]);
 
     for source in ["./app", "example/app/aws"] {
-        let start = format!("module \"a\" {{\n  source = \"{source}\"\n");
+        let start = formatdoc! {r#"
+            module "a" {{
+              source = "{source}"
+        "#};
         client.open("main.tf", &format!("{start}}}\n"));
         client.act("main.tf", "Add the required arguments");
         assert_eq!(
             client.texts["main.tf"],
-            format!("{start}  name   = \"\"\n  ports  = {{ web = 0 }}\n}}\n")
+            formatdoc! {r#"
+                {start}  name   = ""
+                  ports  = {{ web = 0 }}
+                }}
+            "#}
         );
     }
 }
@@ -68,7 +97,14 @@ fn the_required_arguments_of_a_call_are_added() {
 #[test]
 fn a_reserved_name_is_not_declared() {
     let mut client = Client::new(&[]);
-    client.open("main.tf", "output \"a\" {\n  value = var.count\n}\n");
+    client.open(
+        "main.tf",
+        indoc! {r#"
+            output "a" {
+              value = var.count
+            }
+        "#},
+    );
     let actions = client.actions("main.tf", None);
     assert!(!actions.is_empty() && !format!("{actions:?}").contains("Declare"), "{actions:?}");
 }

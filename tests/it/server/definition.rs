@@ -2,6 +2,7 @@
 
 use super::client::Client;
 use super::types::ask;
+use indoc::indoc;
 
 const MAIN: &str = r#"provider "aws" {
   alias = "west"
@@ -26,7 +27,12 @@ module "absent" {
 }
 "#;
 
-const MODULE: &str = "variable \"name\" {}\noutput \"url\" {\n  value = {}\n}\n";
+const MODULE: &str = indoc! {r#"
+    variable "name" {}
+    output "url" {
+      value = {}
+    }
+"#};
 
 const MANIFEST: &str = r#"{"Modules": [
   {"Key": "installed", "Source": "example/installed/aws", "Dir": ".terraform/modules/installed"},
@@ -35,12 +41,25 @@ const MANIFEST: &str = r#"{"Modules": [
 
 fn client() -> Client {
     Client::new(&[
-        ("rf-lint.toml", "[terraform.source-map]\n\"example/mapped/aws\" = \"modules/app\"\n"),
+        (
+            "rf-lint.toml",
+            indoc! {r#"
+                [terraform.source-map]
+                "example/mapped/aws" = "modules/app"
+            "#},
+        ),
         ("main.tf", MAIN),
         ("modules/app/main.tf", MODULE),
         (".terraform/modules/modules.json", MANIFEST),
         (".terraform/modules/installed/main.tf", MODULE),
-        ("db/terragrunt.hcl", "terraform {\n  source = \"tfr:///example/mapped/aws\"\n}\n"),
+        (
+            "db/terragrunt.hcl",
+            indoc! {r#"
+                terraform {
+                  source = "tfr:///example/mapped/aws"
+                }
+            "#},
+        ),
     ])
 }
 
@@ -124,7 +143,14 @@ fn a_unit_leads_into_its_remote_module() {
 #[test]
 fn a_copy_is_not_renamed() {
     let mut client = client();
-    client.open("a.tf", "locals {\n  a = [module.installed.url, module.mapped.url]\n}\n");
+    client.open(
+        "a.tf",
+        indoc! {"
+            locals {
+              a = [module.installed.url, module.mapped.url]
+            }
+        "},
+    );
     for call in ["installed", "mapped"] {
         let mut params = client.at("a.tf", &format!("{call}.u"), "rl");
         params["newName"] = "address".into();

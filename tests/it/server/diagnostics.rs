@@ -1,12 +1,38 @@
 //! Tests of diagnostics, and of what makes the server compute them again.
 
 use super::client::Client;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 
 const ROOT: [(&str, &str); 3] = [
-    ("dialect.rf.hcl", "dialect \"a\" {\n  version = \"0.1.0\"\n}\n"),
-    ("concepts.rf.hcl", "concept \"b\" {\n  description = \"B.\"\n}\n"),
-    ("rules.rf.hcl", "rule \"c\" {\n  match {\n    type = \"d\"\n  }\n\n  as = concept.b\n}\n"),
+    (
+        "dialect.rf.hcl",
+        indoc! {r#"
+            dialect "a" {
+              version = "0.1.0"
+            }
+        "#},
+    ),
+    (
+        "concepts.rf.hcl",
+        indoc! {r#"
+            concept "b" {
+              description = "B."
+            }
+        "#},
+    ),
+    (
+        "rules.rf.hcl",
+        indoc! {r#"
+            rule "c" {
+              match {
+                type = "d"
+              }
+
+              as = concept.b
+            }
+        "#},
+    ),
 ];
 
 #[test]
@@ -32,7 +58,13 @@ fn a_diagnostic_has_everything_that_editors_show() {
 #[test]
 fn unnecessary_and_deprecated_code_is_tagged() {
     let mut client = Client::new(&[]);
-    client.open("a.tf", "# rf-lint: allow(syntax-error) none\na = b.0\n");
+    client.open(
+        "a.tf",
+        indoc! {"
+            # rf-lint: allow(syntax-error) none
+            a = b.0
+        "},
+    );
     client.settle();
     let tags: Vec<_> =
         client.diagnostics["a.tf"].iter().map(|found| (&found["code"], &found["tags"])).collect();
@@ -72,7 +104,10 @@ fn files_that_change_on_the_disk_are_checked_again() {
     assert!(change("concepts.rf.hcl", None, 3).contains(&unknown));
     assert_eq!(change("others.rf.hcl", Some(ROOT[1].1), 1), before);
     assert!(change("others.rf.hcl", Some("concept \"f\" {\n}\n"), 2).contains(&unknown));
-    let off = "[lints]\nunknown-symbol = \"allow\"\n";
+    let off = indoc! {r#"
+        [lints]
+        unknown-symbol = "allow"
+    "#};
     assert!(!change("rf-lint.toml", Some(off), 1).contains(&unknown));
 }
 
@@ -91,9 +126,19 @@ fn errors_in_the_configuration_are_shown_in_it() {
 
 #[test]
 fn a_changed_schema_applies_to_open_files() {
-    let schema =
-        |name| format!("body {{\n  attribute \"{name}\" {{\n    type = number\n  }}\n}}\n");
-    let text = "# rf-lint: schema(s.schema.hcl)\na = 1\n";
+    let schema = |name| {
+        formatdoc! {r#"
+            body {{
+              attribute "{name}" {{
+                type = number
+              }}
+            }}
+        "#}
+    };
+    let text = indoc! {"
+        # rf-lint: schema(s.schema.hcl)
+        a = 1
+    "};
     let mut client = Client::new(&[("a.hcl", text), ("s.schema.hcl", &schema("a"))]);
     client.open_file("a.hcl");
     client.open_file("s.schema.hcl");
@@ -132,7 +177,13 @@ fn excluded_files_have_no_diagnostics_and_are_not_formatted() {
 
 #[test]
 fn a_variable_file_shows_its_mistakes_while_the_module_is_closed() {
-    let main = "variable \"stage\" {}\n\noutput \"size\" {\n  value = { live = 3 }[var.stage]\n}\n";
+    let main = indoc! {r#"
+        variable "stage" {}
+
+        output "size" {
+          value = { live = 3 }[var.stage]
+        }
+    "#};
     let mut client = Client::new(&[("main.tf", main), ("envs/test.tfvars", "stage = \"test\"\n")]);
 
     client.open_file("envs/test.tfvars");

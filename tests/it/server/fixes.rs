@@ -1,6 +1,7 @@
 //! Tests of formatting and code actions.
 
 use super::client::Client;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 
 fn format(client: &mut Client, name: &str) -> Value {
@@ -12,13 +13,27 @@ fn format(client: &mut Client, name: &str) -> Value {
 #[test]
 fn formatting_changes_only_what_is_not_formatted() {
     let mut client = Client::new(&[]);
-    client.open("a.hcl", "a = 1\nb   =   2\nc = 3\n");
+    client.open(
+        "a.hcl",
+        indoc! {"
+            a = 1
+            b   =   2
+            c = 3
+        "},
+    );
     let edits = format(&mut client, "a.hcl");
     for edit in edits.as_array().unwrap() {
         assert_eq!(client.text_in("a.hcl", &edit["range"]).trim_matches([' ', '=']), "", "{edit}");
     }
     client.apply("a.hcl", &edits);
-    assert_eq!(client.texts["a.hcl"], "a = 1\nb = 2\nc = 3\n");
+    assert_eq!(
+        client.texts["a.hcl"],
+        indoc! {"
+            a = 1
+            b = 2
+            c = 3
+        "}
+    );
     assert_eq!(format(&mut client, "a.hcl"), Value::Null);
 }
 
@@ -32,7 +47,11 @@ fn a_file_with_syntax_errors_is_not_formatted() {
 #[test]
 fn each_fix_is_a_code_action() {
     let mut client = Client::new(&[]);
-    let text = "a = b.0\nc = d.0\ne = (f)\n";
+    let text = indoc! {"
+        a = b.0
+        c = d.0
+        e = (f)
+    "};
     client.open("a.hcl", text);
     let titles: Vec<String> = client
         .actions("a.hcl", None)
@@ -43,14 +62,29 @@ fn each_fix_is_a_code_action() {
     assert_eq!(client.texts["a.hcl"], text.replace("b.0", "b[0]"), "{titles:?}");
     client.edit("a.hcl", 5..8, ".0");
     client.act("a.hcl", "Fix all `legacy-index` in this file");
-    assert_eq!(client.texts["a.hcl"], "a = b[0]\nc = d[0]\ne = (f)\n");
+    assert_eq!(
+        client.texts["a.hcl"],
+        indoc! {"
+            a = b[0]
+            c = d[0]
+            e = (f)
+        "}
+    );
 }
 
 #[test]
 fn fix_all_repeats_until_nothing_is_left() {
     let mut client = Client::new(&[]);
     let rule = |value| {
-        format!("rule \"c\" {{\n  match {{\n    type = \"d\"\n  }}\n\n  as = {value}\n}}\n")
+        formatdoc! {r#"
+            rule "c" {{
+              match {{
+                type = "d"
+              }}
+
+              as = {value}
+            }}
+        "#}
     };
     client.open("a.rf.hcl", &rule("\"${(concept.b)}\""));
     let actions = client.actions("a.rf.hcl", Some("source.fixAll"));
@@ -79,9 +113,21 @@ fn edits_are_resolved_later_if_the_client_can() {
 #[test]
 fn a_lint_can_be_allowed_where_it_is_reported() {
     let mut client = Client::new(&[]);
-    client.open("a.hcl", "b {\n  a = \"${b.c}\"\n}\n");
+    client.open(
+        "a.hcl",
+        indoc! {r#"
+            b {
+              a = "${b.c}"
+            }
+        "#},
+    );
     client.act("a.hcl", "Allow `interpolation-only` here");
-    let allowed = "b {\n  # rf-lint: allow(interpolation-only)\n  a = \"${b.c}\"\n}\n";
+    let allowed = indoc! {r#"
+        b {
+          # rf-lint: allow(interpolation-only)
+          a = "${b.c}"
+        }
+    "#};
     assert_eq!(client.texts["a.hcl"], allowed);
     assert_eq!(client.lints("a.hcl"), [""; 0]);
     client.open("a.hcl.json", "{\"b\": {\"a\": 1, \"a\": 2}}\n");

@@ -3,10 +3,27 @@
 use super::client::Client;
 use super::completion::{complete, labels};
 use super::rename::rename;
+use indoc::{formatdoc, indoc};
 
-const DIALECT: (&str, &str) = ("dialect.rf.hcl", "dialect \"acme\" {\n  version = \"0.1.0\"\n}\n");
-const SUBNET: &str = "rule \"subnet\" {\n  match {\n    type = \"t\"\n  }\n  as = rf.concept.subnet\n  \
-                      identity {\n    attributes = [\"arn\", \"id\"]\n  }\n}\n";
+const DIALECT: (&str, &str) = (
+    "dialect.rf.hcl",
+    indoc! {r#"
+        dialect "acme" {
+          version = "0.1.0"
+        }
+    "#},
+);
+const SUBNET: &str = indoc! {r#"
+    rule "subnet" {
+      match {
+        type = "t"
+      }
+      as = rf.concept.subnet
+      identity {
+        attributes = ["arn", "id"]
+      }
+    }
+"#};
 
 /// Checks that each text in a file gets the first name as a proposal, and not the second.
 fn assert_proposed(client: &mut Client, name: &str, cases: &[(&str, &str, &str)]) {
@@ -19,20 +36,71 @@ fn assert_proposed(client: &mut Client, name: &str, cases: &[(&str, &str, &str)]
 
 #[test]
 fn variables_of_loops_are_proposed_in_their_scope() {
-    let users = "variable \"users\" {\n  type = list(object({ mail = string }))\n}\n";
+    let users = indoc! {r#"
+        variable "users" {
+          type = list(object({ mail = string }))
+        }
+    "#};
     assert_proposed(
         &mut Client::new(&[("variables.tf", users)]),
         "main.tf",
         &[
-            ("locals {\n  a = [for user in var.users : |", "user", "mail"),
-            ("locals {\n  a = { for at, user in var.users : at => user.| }\n}\n", "mail", "user"),
-            ("locals {\n  a = [for user in var.users : user.|]\n}\n", "mail", "user"),
-            ("locals {\n  a = [for one in [] : [for two in |", "one", "two"),
-            ("locals {\n  a = concat([for old in [] : old], [for two in [] : |", "two", "old"),
-            ("locals {\n  a = \"%{ for user in var.users }${|}%{ endfor }\"\n}\n", "user", "mail"),
+            (
+                indoc! {"
+                    locals {
+                      a = [for user in var.users : |"},
+                "user",
+                "mail",
+            ),
+            (
+                indoc! {"
+                    locals {
+                      a = { for at, user in var.users : at => user.| }
+                    }
+                "},
+                "mail",
+                "user",
+            ),
+            (
+                indoc! {"
+                    locals {
+                      a = [for user in var.users : user.|]
+                    }
+                "},
+                "mail",
+                "user",
+            ),
+            (
+                indoc! {"
+                    locals {
+                      a = [for one in [] : [for two in |"},
+                "one",
+                "two",
+            ),
+            (
+                indoc! {"
+                    locals {
+                      a = concat([for old in [] : old], [for two in [] : |"},
+                "two",
+                "old",
+            ),
+            (
+                indoc! {r#"
+                    locals {
+                      a = "%{ for user in var.users }${|}%{ endfor }"
+                    }
+                "#},
+                "user",
+                "mail",
+            ),
             ("resource \"a\" \"b\" {\n  c = |", "each", "self"),
             (
-                "resource \"a\" \"b\" {\n  dynamic \"rule\" {\n    iterator = own\n    content {\n      c = |",
+                indoc! {r#"
+                    resource "a" "b" {
+                      dynamic "rule" {
+                        iterator = own
+                        content {
+                          c = |"#},
                 "own",
                 "rule",
             ),
@@ -56,9 +124,20 @@ fn variable_of_a_loop_is_renamed_in_its_scope() {
 
 #[test]
 fn definitions_directories_and_functions_are_proposed() {
-    let generate = "generate \"a\" {\n  path = \"a.tf\"\n  if_exists = \"skip\"\n  contents = \"variable made {}\"\n}\n";
-    let required =
-        "terraform {\n  required_providers {\n    aws = { source = \"hashicorp/aws\" }\n  }\n}\n";
+    let generate = indoc! {r#"
+        generate "a" {
+          path = "a.tf"
+          if_exists = "skip"
+          contents = "variable made {}"
+        }
+    "#};
+    let required = indoc! {r#"
+        terraform {
+          required_providers {
+            aws = { source = "hashicorp/aws" }
+          }
+        }
+    "#};
     let mut client = Client::new(&[
         ("live/terragrunt.hcl", generate),
         ("live/versions.tf", required),
@@ -68,11 +147,54 @@ fn definitions_directories_and_functions_are_proposed() {
         &mut client,
         "live/main.tf",
         &[
-            ("output \"a\" {\n  value = var.|\n\nvariable \"below\" {}\n", "var.below", "a"),
-            ("locals {\n  a = f({\n    b = var.b|\n\nvariable \"below\" {}\n", "var.below", "a"),
-            ("output \"a\" {\n  value = var.|\n}\n", "var.made", "a"),
-            ("module \"a\" {\n  source = \"../modules/|\"\n}\n", "network", "live"),
-            ("output \"a\" {\n  value = provider::aws::|\n}\n", "provider::aws::arn_parse", "a"),
+            (
+                indoc! {r#"
+                    output "a" {
+                      value = var.|
+
+                    variable "below" {}
+                "#},
+                "var.below",
+                "a",
+            ),
+            (
+                indoc! {r#"
+                    locals {
+                      a = f({
+                        b = var.b|
+
+                    variable "below" {}
+                "#},
+                "var.below",
+                "a",
+            ),
+            (
+                indoc! {r#"
+                    output "a" {
+                      value = var.|
+                    }
+                "#},
+                "var.made",
+                "a",
+            ),
+            (
+                indoc! {r#"
+                    module "a" {
+                      source = "../modules/|"
+                    }
+                "#},
+                "network",
+                "live",
+            ),
+            (
+                indoc! {r#"
+                    output "a" {
+                      value = provider::aws::|
+                    }
+                "#},
+                "provider::aws::arn_parse",
+                "a",
+            ),
         ],
     );
 }
@@ -80,14 +202,30 @@ fn definitions_directories_and_functions_are_proposed() {
 #[test]
 fn roots_identities_and_functions_of_rootform_are_proposed() {
     let mut client = Client::new(&[DIALECT, ("subnet.rf.hcl", SUBNET)]);
-    let link = "rule \"a\" {\n  context {\n    to = rf.concept.subnet\n";
+    let link = indoc! {r#"
+        rule "a" {
+          context {
+            to = rf.concept.subnet
+    "#};
     assert_proposed(
         &mut client,
         "a.rf.hcl",
         &[
             (&format!("{link}    via = |"), "provider", "target"),
-            (&format!("{link}    match {{\n      by = target.|"), "arn", "source"),
-            ("policy \"a\" {\n  assert = exists(|", "contributions", "upper"),
+            (
+                &formatdoc! {"
+                    {link}    match {{
+                          by = target.|"},
+                "arn",
+                "source",
+            ),
+            (
+                indoc! {r#"
+                    policy "a" {
+                      assert = exists(|"#},
+                "contributions",
+                "upper",
+            ),
         ],
     );
     client.open_file("subnet.rf.hcl");
@@ -98,9 +236,18 @@ fn roots_identities_and_functions_of_rootform_are_proposed() {
 
 #[test]
 fn symbols_of_built_in_dialects_are_proposed_and_described() {
-    let policy = "policy \"a\" {\n  target {\n    rules = [aws.rule.subnet]\n  }\n}\n";
+    let policy = indoc! {r#"
+        policy "a" {
+          target {
+            rules = [aws.rule.subnet]
+          }
+        }
+    "#};
     let mut client = Client::new(&[("policy.rf.hcl", policy)]);
-    let text = "policy \"b\" {\n  target {\n    concept = |";
+    let text = indoc! {r#"
+        policy "b" {
+          target {
+            concept = |"#};
     assert_proposed(&mut client, "b.rf.hcl", &[(text, "aws.concept.load-balancer", "aws.rule.lb")]);
 
     client.open_file("policy.rf.hcl");
@@ -124,7 +271,12 @@ fn stack_leads_to_its_units_and_their_values() {
         ("unit/main.tf", ""),
     ]);
     let stack = "live/terragrunt.stack.hcl";
-    let text = "unit \"a\" {\n  source = \"../unit\"\n  values = { | }\n}\n";
+    let text = indoc! {r#"
+        unit "a" {
+          source = "../unit"
+          values = { | }
+        }
+    "#};
     assert_proposed(&mut client, stack, &[(text, "size", "a")]);
     let target = client.request("textDocument/definition", client.at(stack, "\"../", "unit"));
     assert!(target.to_string().contains("unit/terragrunt.hcl"), "{target}");
@@ -132,7 +284,13 @@ fn stack_leads_to_its_units_and_their_values() {
 
 #[test]
 fn settings_of_the_steps_of_packer_are_proposed() {
-    let text = "build {\n  provisioner \"shell\" {\n    |\n  }\n}\n";
+    let text = indoc! {r#"
+        build {
+          provisioner "shell" {
+            |
+          }
+        }
+    "#};
     assert_proposed(
         &mut Client::new(&[]),
         "a.pkr.hcl",

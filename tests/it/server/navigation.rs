@@ -1,19 +1,48 @@
 //! Tests of requests about symbols.
 
 use super::client::Client;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 
-const DIALECT: &str = "dialect \"acme\" {\n  version = \"0.1.0\"\n}\n";
-const CONCEPT: &str = "concept \"subnet\" {\n  description = \"Part of a network.\"\n}\n";
+const DIALECT: &str = indoc! {r#"
+    dialect "acme" {
+      version = "0.1.0"
+    }
+"#};
+const CONCEPT: &str = indoc! {r#"
+    concept "subnet" {
+      description = "Part of a network."
+    }
+"#};
 
 fn rule(name: &str, concept: &str) -> String {
-    format!("rule \"{name}\" {{\n  match {{\n    type = \"{name}\"\n  }}\n\n  as = {concept}\n}}\n")
+    formatdoc! {r#"
+        rule "{name}" {{
+          match {{
+            type = "{name}"
+          }}
+
+          as = {concept}
+        }}
+    "#}
 }
 
 /// Opens a dialect, a pack with a policy for it, and a dialect with the same concept.
 fn client() -> Client {
-    let policy = "policy_pack \"p\" {\n  version = \"0.1.0\"\n}\n\npolicy \"a\" {\n  target {\n    \
-                  concept = acme.concept.subnet\n  }\n\n  assert  = true\n  message = \"No.\"\n}\n";
+    let policy = indoc! {r#"
+        policy_pack "p" {
+          version = "0.1.0"
+        }
+
+        policy "a" {
+          target {
+            concept = acme.concept.subnet
+          }
+
+          assert  = true
+          message = "No."
+        }
+    "#};
     let mut client = Client::new(&[
         ("acme/dialect.rf.hcl", DIALECT),
         ("acme/concepts.rf.hcl", CONCEPT),
@@ -116,16 +145,40 @@ fn hover_shows_definitions_schemas_and_lints() {
         found["contents"]["value"].as_str().unwrap_or_default().to_owned()
     };
     let text = hover(&mut client, "acme/rules.rf.hcl", "as = concept.", "subnet");
-    assert_eq!(text, "```hcl\nconcept \"subnet\"\n```\n\nPart of a network.");
-    let schema = "body {\n  attribute \"port\" {\n    type        = number\n    default     = 80\n    \
-                  description = \"Port to listen on.\"\n  }\n}\n";
+    assert_eq!(
+        text,
+        indoc! {r#"
+            ```hcl
+            concept "subnet"
+            ```
+
+            Part of a network."#}
+    );
+    let schema = indoc! {r#"
+        body {
+          attribute "port" {
+            type        = number
+            default     = 80
+            description = "Port to listen on."
+          }
+        }
+    "#};
     client.open("s.schema.hcl", schema);
     client.open(
         "a.hcl",
-        "# rf-lint: schema(s.schema.hcl)\nport = 1 # rf-lint: allow(syntax-error)\n",
+        indoc! {"
+            # rf-lint: schema(s.schema.hcl)
+            port = 1 # rf-lint: allow(syntax-error)
+        "},
     );
     let text = hover(&mut client, "a.hcl", "", "port");
-    assert!(text.starts_with("```hcl\nport: number\n```"), "{text}");
+    assert!(
+        text.starts_with(indoc! {"
+            ```hcl
+            port: number
+            ```"}),
+        "{text}"
+    );
     assert!(text.contains("Port to listen on. Default: `80`."), "{text}");
     let text = hover(&mut client, "a.hcl", "allow(", "syntax-error");
     assert!(text.contains("syntax-error"), "{text}");
@@ -147,7 +200,15 @@ fn schemas_and_local_modules_are_linked() {
     client.open("a.hcl", "# rf-lint: schema(s.schema.hcl)\n");
     client.open(
         "b.tf",
-        "module \"m\" {\n  source = \"./m\"\n}\n\nmodule \"n\" {\n  source = \"x/y\"\n}\n",
+        indoc! {r#"
+            module "m" {
+              source = "./m"
+            }
+
+            module "n" {
+              source = "x/y"
+            }
+        "#},
     );
     for (file, text, target) in
         [("a.hcl", "s.schema.hcl", "s.schema.hcl"), ("b.tf", "\"./m\"", "m/main.tf")]
@@ -168,16 +229,38 @@ fn terraform() -> Client {
     let mut client = Client::new(&[
         (
             "main.tf",
-            "module \"net\" {\n  source = \"./net\"\n  region = var.region\n}\n\nlocals {\n  id = module.net.id\n}\n",
+            indoc! {r#"
+                module "net" {
+                  source = "./net"
+                  region = var.region
+                }
+
+                locals {
+                  id = module.net.id
+                }
+            "#},
         ),
         (
             "variables.tf",
-            "variable \"region\" {\n  description = \"Where.\"\n  type        = string\n}\n",
+            indoc! {r#"
+                variable "region" {
+                  description = "Where."
+                  type        = string
+                }
+            "#},
         ),
         ("dev.tfvars", "region = \"eu\"\n"),
         (
             "net/main.tf",
-            "variable \"region\" {\n  type = string\n}\n\noutput \"id\" {\n  value = var.region\n}\n",
+            indoc! {r#"
+                variable "region" {
+                  type = string
+                }
+
+                output "id" {
+                  value = var.region
+                }
+            "#},
         ),
     ]);
     for name in ["main.tf", "variables.tf", "dev.tfvars", "net/main.tf"] {
@@ -205,7 +288,15 @@ fn symbols_of_terraform_modules_are_found() {
     let text = client.request("textDocument/hover", params)["contents"]["value"].clone();
     assert_eq!(
         text,
-        "```hcl\nvariable \"region\"\ntype: string\n```\n\nWhere.\n\n- `` \"eu\" `` for `dev.tfvars`"
+        indoc! {r#"
+            ```hcl
+            variable "region"
+            type: string
+            ```
+
+            Where.
+
+            - `` "eu" `` for `dev.tfvars`"#}
     );
 }
 

@@ -1,17 +1,41 @@
 //! The language server in a real editor.
 
 use crate::helpers::program::{TestDir, clean_command};
+use indoc::indoc;
 
 #[test]
 #[ignore = "needs nvim"]
 fn neovim_shows_fixes_renames_and_formats() {
-    let rule = "rule \"a\" {\n  match {\n    type = \"b\"\n  }\n\n  as = concept.subnt\n}\n";
+    let rule = indoc! {r#"
+        rule "a" {
+          match {
+            type = "b"
+          }
+
+          as = concept.subnt
+        }
+    "#};
     let dir = TestDir::new(&[
         (
             "dialect.rf.hcl",
-            "dialect \"acme\" {\n  version = \"0.1.0\"\n\n  provider \"a/b\" {\n    version = \">= 1.0.0\"\n  }\n}\n",
+            indoc! {r#"
+                dialect "acme" {
+                  version = "0.1.0"
+
+                  provider "a/b" {
+                    version = ">= 1.0.0"
+                  }
+                }
+            "#},
         ),
-        ("concepts.rf.hcl", "concept \"subnet\" {\n  description = \"Part of a network.\"\n}\n"),
+        (
+            "concepts.rf.hcl",
+            indoc! {r#"
+                concept "subnet" {
+                  description = "Part of a network."
+                }
+            "#},
+        ),
         ("rules.rf.hcl", rule),
     ]);
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/server/neovim.lua");

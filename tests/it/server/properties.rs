@@ -2,6 +2,7 @@
 //! quick fixes give what `rf lint --fix` gives.
 
 use super::client::Client;
+use indoc::{formatdoc, indoc};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use rf_lint::edit::Safety;
@@ -18,7 +19,15 @@ const FILES: [(&str, &str); 9] = [
     ("rf-lint.toml", CONFIG),
     (
         "acme/dialect.rf.hcl",
-        "dialect \"acme\" {\n  version = \"0.1.0\"\n\n  provider \"a/b\" {\n    version = \">= 1.0.0\"\n  }\n}\n",
+        indoc! {r#"
+            dialect "acme" {
+              version = "0.1.0"
+
+              provider "a/b" {
+                version = ">= 1.0.0"
+              }
+            }
+        "#},
     ),
     (
         "acme/concepts.rf.hcl",
@@ -26,21 +35,68 @@ const FILES: [(&str, &str); 9] = [
     ),
     (
         "acme/rules.rf.hcl",
-        "rule \"a\" {\n  match {\n    type = \"b\"\n  }\n\n  as = concept.subnet\n}\n",
+        indoc! {r#"
+            rule "a" {
+              match {
+                type = "b"
+              }
+
+              as = concept.subnet
+            }
+        "#},
     ),
     (
         "pack/pack.rf.hcl",
-        "policy_pack \"p\" {\n  version = \"0.1.0\"\n}\n\npolicy \"q\" {\n  target {\n    concept = acme.concept.subnet\n  }\n\n  assert  = length(relations(acme.relation.feeds)) >= 1\n  message = \"No.\"\n}\n",
+        indoc! {r#"
+            policy_pack "p" {
+              version = "0.1.0"
+            }
+
+            policy "q" {
+              target {
+                concept = acme.concept.subnet
+              }
+
+              assert  = length(relations(acme.relation.feeds)) >= 1
+              message = "No."
+            }
+        "#},
     ),
-    ("s.schema.hcl", "body {\n  attribute \"port\" {\n    type = number\n  }\n}\n"),
+    (
+        "s.schema.hcl",
+        indoc! {r#"
+            body {
+              attribute "port" {
+                type = number
+              }
+            }
+        "#},
+    ),
     ("a.hcl", "# rf-lint: schema(s.schema.hcl)\r\nport = \"${x}\"\r\nb \"c\" {\r\n}\r\n"),
     (
         "tf/main.tf",
-        "module \"m\" {\n  source = \"./m\"\n  port   = var.port\n}\n\nlocals {\n  id = module.m.id\n}\n",
+        indoc! {r#"
+            module "m" {
+              source = "./m"
+              port   = var.port
+            }
+
+            locals {
+              id = module.m.id
+            }
+        "#},
     ),
     (
         "tf/m/main.tf",
-        "variable \"port\" {\n  type = number\n}\n\noutput \"id\" {\n  value = var.port\n}\n",
+        indoc! {r#"
+            variable "port" {
+              type = number
+            }
+
+            output "id" {
+              value = var.port
+            }
+        "#},
     ),
 ];
 
@@ -266,7 +322,14 @@ fn quick_fixes_give_what_the_command_line_gives() {
         let fixed = project.text(&client.dir.path(name)).map(|text| text.to_string());
         let expected = fixed.unwrap_or_else(|| client.dir.read(name));
         if client.texts[name] != expected {
-            different.push(format!("{name}:\n{}\ninstead of\n{expected}", client.texts[name]));
+            different.push(formatdoc!(
+                "
+                    {name}:
+                    {}
+                    instead of
+                    {expected}",
+                client.texts[name]
+            ));
         }
     }
     assert!(different.is_empty(), "{}", different.join("\n\n"));

@@ -2,6 +2,7 @@
 
 use super::client::{Client, uri_of};
 use crate::helpers::program::{TestDir, command};
+use indoc::indoc;
 use lsp_server::Message;
 use serde_json::{Value, json};
 use std::io::{BufReader, Write};
@@ -30,7 +31,13 @@ fn invalid_options_are_reported() {
 
 #[test]
 fn the_configuration_can_be_set() {
-    let files = [("ci/rf.toml", "[lints]\ninterpolation-only = \"allow\"\n")];
+    let files = [(
+        "ci/rf.toml",
+        indoc! {r#"
+            [lints]
+            interpolation-only = "allow"
+        "#},
+    )];
     for (options, expected) in [(Value::Null, 1), (json!({"config": "ci/rf.toml"}), 0)] {
         let mut client = Client::with(&files, &json!({}), &options);
         client.open("a.hcl", "a = \"${b.c}\"\n");
@@ -94,7 +101,10 @@ fn the_server_ends_as_the_client_asks() {
 
 #[test]
 fn several_folders_have_their_own_configuration() {
-    let config = "[lints]\ninterpolation-only = \"allow\"\n";
+    let config = indoc! {r#"
+        [lints]
+        interpolation-only = "allow"
+    "#};
     let mut client = Client::new(&[("x/rf-lint.toml", config), ("x/.git/HEAD", "")]);
     let folder = json!({"uri": client.uri("x"), "name": "x"});
     let event =

@@ -3,11 +3,19 @@
 use super::client::Client;
 use super::types::ask;
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 use serde_json::json;
 
 fn client() -> Client {
-    let main = "terraform {\n  required_providers {\n    aws = \"6.46.0\"\n  }\n}\n\
-        resource \"aws_vpc\" \"all\" { count = 1 }\nresource \"random_id\" \"a\" { byte_length = 1 }\n";
+    let main = indoc! {r#"
+        terraform {
+          required_providers {
+            aws = "6.46.0"
+          }
+        }
+        resource "aws_vpc" "all" { count = 1 }
+        resource "random_id" "a" { byte_length = 1 }
+    "#};
     Client::new(&[("main.tf", main)])
 }
 
@@ -67,8 +75,24 @@ fn a_quick_fix_adds_the_required_arguments() {
     let mut client = client();
     let header = "resource \"aws_s3_bucket_ownership_controls\" \"a\" ";
     for (body, fixed) in [
-        ("{}\n", "{\n  bucket = \"\"\n  rule {}\n}\n"),
-        ("{ bucket = 1 }\n", "{\n  bucket = 1\n  rule {}\n}\n"),
+        (
+            "{}\n",
+            indoc! {r#"
+                {
+                  bucket = ""
+                  rule {}
+                }
+            "#},
+        ),
+        (
+            "{ bucket = 1 }\n",
+            indoc! {"
+                {
+                  bucket = 1
+                  rule {}
+                }
+            "},
+        ),
         (
             "{\r\n  count = 1 # one\r\n}\r\n",
             "{\r\n  count  = 1 # one\r\n  bucket = \"\"\r\n  rule {}\r\n}\r\n",
@@ -95,11 +119,21 @@ fn hover_shows_the_descriptions_of_a_saved_schema() {
     let dir = TestDir::new(&[
         (
             "main.tf",
-            "terraform {\n  required_providers {\n    shop = { source = \"example/shop\" }\n  }\n}\n",
+            indoc! {r#"
+                terraform {
+                  required_providers {
+                    shop = { source = "example/shop" }
+                  }
+                }
+            "#},
         ),
         (
             ".terraform.lock.hcl",
-            "provider \"registry.terraform.io/example/shop\" {\n  version = \"1.2.0\"\n}\n",
+            indoc! {r#"
+                provider "registry.terraform.io/example/shop" {
+                  version = "1.2.0"
+                }
+            "#},
         ),
     ]);
     dir.pipe(&["providers", "--save", "-"], export.to_string()).status(0);

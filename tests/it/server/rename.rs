@@ -3,6 +3,7 @@
 
 use super::client::Client;
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 
 pub(crate) type Files<'a> = &'a [(&'a str, &'a str)];
@@ -10,10 +11,28 @@ pub(crate) type Files<'a> = &'a [(&'a str, &'a str)];
 const CHILD: (&str, &str) = ("m/main.tf", "resource \"terraform_data\" \"r\" {}\n");
 const VARIABLE: (&str, &str) = (
     "m/main.tf",
-    "variable \"OLD\" {\n  default = 0\n}\nresource \"terraform_data\" \"r\" {\n  input = var.OLD\n}\n",
+    indoc! {r#"
+        variable "OLD" {
+          default = 0
+        }
+        resource "terraform_data" "r" {
+          input = var.OLD
+        }
+    "#},
 );
-const OUTPUT: (&str, &str) = ("m/main.tf", "output \"OLD\" {\n  value = \"a\"\n}\n");
-const SOURCE: &str = "terraform {\n  source = \"../../m\"\n}\n";
+const OUTPUT: (&str, &str) = (
+    "m/main.tf",
+    indoc! {r#"
+        output "OLD" {
+          value = "a"
+        }
+    "#},
+);
+const SOURCE: &str = indoc! {r#"
+    terraform {
+      source = "../../m"
+    }
+"#};
 
 /// Configurations that Terraform can apply, with the start of the address that moves.
 pub(crate) const APPLIED: [(&str, Files<'_>); 7] = [
@@ -66,7 +85,15 @@ import {
             ("m/main.tf", "resource \"terraform_data\" \"OLD\" {}MOVED"),
             (
                 "main.tf",
-                "module \"m\" {\n  source = \"./m\"\n}\nimport {\n  to = module.m.terraform_data.OLD\n  id = \"x\"\n}\n",
+                indoc! {r#"
+                    module "m" {
+                      source = "./m"
+                    }
+                    import {
+                      to = module.m.terraform_data.OLD
+                      id = "x"
+                    }
+                "#},
             ),
         ],
     ),
@@ -81,7 +108,17 @@ import {
             ("other/a.tfvars", "old = 1\n"),
             (
                 "tests/a.tftest.hcl",
-                "variables {\n  OLD = 1\n}\nrun \"a\" {\n  variables {\n    OLD = 2\n  }\n  expect_failures = [var.OLD]\n}\n",
+                indoc! {r#"
+                    variables {
+                      OLD = 1
+                    }
+                    run "a" {
+                      variables {
+                        OLD = 2
+                      }
+                      expect_failures = [var.OLD]
+                    }
+                "#},
             ),
         ],
     ),
@@ -89,10 +126,27 @@ import {
         "",
         &[
             VARIABLE,
-            ("main.tf", "module \"m\" {\n  source = \"./m\"\n  OLD    = 1\n}\n"),
+            (
+                "main.tf",
+                indoc! {r#"
+                    module "m" {
+                      source = "./m"
+                      OLD    = 1
+                    }
+                "#},
+            ),
             (
                 "a.tftest.hcl",
-                "run \"a\" {\n  module {\n    source = \"./m\"\n  }\n  variables {\n    OLD = 2\n  }\n}\n",
+                indoc! {r#"
+                    run "a" {
+                      module {
+                        source = "./m"
+                      }
+                      variables {
+                        OLD = 2
+                      }
+                    }
+                "#},
             ),
         ],
     ),
@@ -127,11 +181,23 @@ resource "terraform_data" "r" {
             ),
             (
                 "a.tftest.hcl",
-                "override_module {\n  target  = module.one\n  outputs = { OLD = 1 }\n}\n",
+                indoc! {"
+                    override_module {
+                      target  = module.one
+                      outputs = { OLD = 1 }
+                    }
+                "},
             ),
             (
                 "m/a.tftest.hcl",
-                "run \"a\" {\n  assert {\n    condition     = output.OLD == run.a.OLD\n    error_message = \"a\"\n  }\n}\n",
+                indoc! {r#"
+                    run "a" {
+                      assert {
+                        condition     = output.OLD == run.a.OLD
+                        error_message = "a"
+                      }
+                    }
+                "#},
             ),
         ],
     ),
@@ -139,7 +205,14 @@ resource "terraform_data" "r" {
         "",
         &[(
             "main.tf",
-            "locals {\n  OLD = 1\n}\nresource \"terraform_data\" \"old\" {\n  input = local.OLD\n}\n",
+            indoc! {r#"
+                locals {
+                  OLD = 1
+                }
+                resource "terraform_data" "old" {
+                  input = local.OLD
+                }
+            "#},
         )],
     ),
 ];
@@ -202,7 +275,13 @@ fn inputs_and_dependencies_of_terragrunt_change() {
         &[VARIABLE, ("live/a/terragrunt.hcl", &unit), ("live/a/terraform.tfvars", "OLD = 1\n")],
         |_| (),
     );
-    let user = "dependency \"a\" {\n  config_path  = \"../a\"\n  mock_outputs = { OLD = 1 }\n}\ninputs = { old = dependency.a.outputs.OLD }\n";
+    let user = indoc! {r#"
+        dependency "a" {
+          config_path  = "../a"
+          mock_outputs = { OLD = 1 }
+        }
+        inputs = { old = dependency.a.outputs.OLD }
+    "#};
     assert_renamed(
         "",
         &[OUTPUT, ("live/a/terragrunt.hcl", SOURCE), ("live/b/terragrunt.hcl", user)],
@@ -213,12 +292,30 @@ fn inputs_and_dependencies_of_terragrunt_change() {
 #[cfg(unix)]
 #[test]
 fn modules_that_share_a_file_change_together() {
-    let (own, shared) = ("locals {\n  OLD = 1\n}\n", "output \"o\" {\n  value = local.OLD\n}\n");
+    let (own, shared) = (
+        indoc! {"
+            locals {
+              OLD = 1
+            }
+        "},
+        indoc! {r#"
+            output "o" {
+              value = local.OLD
+            }
+        "#},
+    );
     let files = [
         ("a/main.tf", own),
         ("b/main.tf", own),
         ("common/o.tf", shared),
-        ("c/main.tf", "locals {\n  old = 1\n}\n"),
+        (
+            "c/main.tf",
+            indoc! {"
+                locals {
+                  old = 1
+                }
+            "},
+        ),
     ];
     assert_renamed("", &files, |dir| {
         dir.link("a/o.tf", "common/o.tf");
@@ -228,14 +325,37 @@ fn modules_that_share_a_file_change_together() {
 
 #[test]
 fn unsafe_renames_are_refused_with_the_place() {
-    let call = "module \"m\" {\n  source = \"./m\"\n}\n";
-    let child = format!("include {{\n  path = \"../root.hcl\"\n}}\n{SOURCE}");
-    let generated = "generate \"a\" {\npath = \"a.tf\"\ncontents = <<E\nmodule a {\nsource = \"../m\"\nold = 1\n}\nE\n}\n";
+    let call = indoc! {r#"
+        module "m" {
+          source = "./m"
+        }
+    "#};
+    let child = formatdoc! {r#"
+        include {{
+          path = "../root.hcl"
+        }}
+        {SOURCE}"#};
+    let generated = indoc! {r#"
+        generate "a" {
+        path = "a.tf"
+        contents = <<E
+        module a {
+        source = "../m"
+        old = 1
+        }
+        E
+        }
+    "#};
     let reader = "locals { a = read_terragrunt_config(\"../a/terragrunt.hcl\").inputs.old }";
     let remote = "terraform { source = \"git::https://example.com/a//m\" }";
-    let dependent =
-        "dependency a { config_path = \"../a\" }\ninputs = { b = dependency.a.outputs.old }";
-    let table = "[[terraform.environments]]\nmodules = ['*']\nnames = ['a']\n";
+    let dependent = indoc! {r#"
+        dependency a { config_path = "../a" }
+        inputs = { b = dependency.a.outputs.old }"#};
+    let table = indoc! {"
+        [[terraform.environments]]
+        modules = ['*']
+        names = ['a']
+    "};
     let inline = format!("{table}variables = {{ old = 1 }}");
     let shared = format!("{table}var-files = ['m/a.tfvars']");
     let cases: [(Files<'_>, &str); 16] = [
@@ -249,7 +369,20 @@ fn unsafe_renames_are_refused_with_the_place() {
             ],
             "for another module at `m/a.tfvars:1`",
         ),
-        (&[VARIABLE, ("m/b.tf", "locals {\n  a = var.old.00.c\n}\n")], "may use it at `m/b.tf:2`"),
+        (
+            &[
+                VARIABLE,
+                (
+                    "m/b.tf",
+                    indoc! {"
+                        locals {
+                          a = var.old.00.c
+                        }
+                    "},
+                ),
+            ],
+            "may use it at `m/b.tf:2`",
+        ),
         (
             &[VARIABLE, ("a.tfcomponent.hcl", "component \"a\" { inputs = { old = 1 } }")],
             "a stack may use it",
@@ -268,11 +401,32 @@ fn unsafe_renames_are_refused_with_the_place() {
         (&[VARIABLE, ("envs/a.tfvars", "old = 1\n")], "may set it at `envs/a.tfvars:1`"),
         (&[VARIABLE, ("m/a.tfvars", "new = 1\n")], "`new` is already used at `m/a.tfvars:1`"),
         (
-            &[OUTPUT, ("main.tf", call), ("b.tf", "locals {\n  all = module.m\n}\n")],
+            &[
+                OUTPUT,
+                ("main.tf", call),
+                (
+                    "b.tf",
+                    indoc! {"
+                        locals {
+                          all = module.m
+                        }
+                    "},
+                ),
+            ],
             "may be used at `b.tf:2`",
         ),
         (
-            &[OUTPUT, ("b.tf", "locals {\n  a = data.terraform_remote_state.m.outputs.old\n}\n")],
+            &[
+                OUTPUT,
+                (
+                    "b.tf",
+                    indoc! {"
+                        locals {
+                          a = data.terraform_remote_state.m.outputs.old
+                        }
+                    "},
+                ),
+            ],
             "remote state at `b.tf:2`",
         ),
         (
@@ -284,11 +438,28 @@ fn unsafe_renames_are_refused_with_the_place() {
             "shared parent at `live/root.hcl:1`",
         ),
         (
-            &[("a.tf", "resource \"a\" \"OLD\" {}\nmoved {\n  from = a.new\n  to   = a.old\n}\n")],
+            &[(
+                "a.tf",
+                indoc! {r#"
+                    resource "a" "OLD" {}
+                    moved {
+                      from = a.new
+                      to   = a.old
+                    }
+                "#},
+            )],
             "earlier address in the block at `a.tf:3`",
         ),
         (
-            &[("a.tf", "module \"OLD\" {}\nremoved {\n  from = module.old.a.b\n}\n")],
+            &[(
+                "a.tf",
+                indoc! {r#"
+                    module "OLD" {}
+                    removed {
+                      from = module.old.a.b
+                    }
+                "#},
+            )],
             "`removed` block at `a.tf:3`",
         ),
     ];

@@ -1,9 +1,21 @@
 //! Tests of requests about the structure of a document.
 
 use super::client::Client;
+use indoc::indoc;
 use serde_json::{Value, json};
 
-const TEXT: &str = "# One\n# two.\na = [\n  1,\n  b.c(\"x\"),\n]\n\nd \"e\" {\n  f = 1\n}\n";
+const TEXT: &str = indoc! {r#"
+    # One
+    # two.
+    a = [
+      1,
+      b.c("x"),
+    ]
+
+    d "e" {
+      f = 1
+    }
+"#};
 
 fn ask(client: &mut Client, method: &str, name: &str) -> Value {
     let params = json!({"textDocument": client.document(name)});
@@ -45,7 +57,10 @@ fn a_selection_grows_from_the_word_to_the_file() {
         texts.push(client.text_in("a.hcl", &range["range"]));
         range = &range["parent"];
     }
-    let block = "d \"e\" {\n  f = 1\n}";
+    let block = indoc! {r#"
+        d "e" {
+          f = 1
+        }"#};
     assert_eq!(texts[..2], ["1", "f = 1"]);
     assert!(texts.contains(&block), "{texts:?}");
     assert_eq!(texts.last(), Some(&TEXT));
@@ -73,7 +88,15 @@ fn names_have_semantic_tokens() {
 #[test]
 fn only_the_items_in_a_range_are_formatted() {
     let mut client = Client::new(&[]);
-    let text = "a   =   1\n\nb {\nc=1\n}\n\nd   =   1\n";
+    let text = indoc! {"
+        a   =   1
+
+        b {
+        c=1
+        }
+
+        d   =   1
+    "};
     client.open("a.hcl", text);
     let options = json!({"tabSize": 2, "insertSpaces": true});
     let end = client.at("a.hcl", "c=1\n}", "")["position"].clone();
@@ -90,8 +113,19 @@ fn only_the_items_in_a_range_are_formatted() {
 
 #[test]
 fn blocks_in_a_range_are_not_sorted() {
-    let mut client = Client::new(&[("rf-lint.toml", "[fmt]\nsort-blocks = [\"variable\"]\n")]);
-    let text = "# rf-lint: allow(style)\n\nvariable \"b\" {}\nvariable   \"a\" {}\n";
+    let mut client = Client::new(&[(
+        "rf-lint.toml",
+        indoc! {r#"
+            [fmt]
+            sort-blocks = ["variable"]
+        "#},
+    )]);
+    let text = indoc! {r#"
+        # rf-lint: allow(style)
+
+        variable "b" {}
+        variable   "a" {}
+    "#};
     client.open("a.tf", text);
 
     let start = client.at("a.tf", "", "variable \"b\"")["position"].clone();

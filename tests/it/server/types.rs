@@ -1,6 +1,7 @@
 //! Types on hover, signature help, and completion in Terraform files.
 
 use super::client::Client;
+use indoc::indoc;
 use serde_json::{Value, json};
 
 const VARIABLES: &str = r#"variable "zone" {
@@ -23,7 +24,12 @@ output "url" {
 "#;
 
 fn client() -> Client {
-    let main = "module \"m\" {\n  source = \"./m\"\n}\nresource \"a\" \"b\" {}\n";
+    let main = indoc! {r#"
+        module "m" {
+          source = "./m"
+        }
+        resource "a" "b" {}
+    "#};
     Client::new(&[("main.tf", main), ("variables.tf", VARIABLES), ("m/main.tf", VARIABLES)])
 }
 
@@ -63,7 +69,15 @@ fn hover_shows_the_values_in_scenarios() {
 fn hover_shows_types_defaults_and_signatures() {
     let mut client = client();
     for (text, expected) in [
-        ("locals {;a = var.z|one;}", "type: string\ndefault: \"north\"\n```\n\nWhere it runs."),
+        (
+            "locals {;a = var.z|one;}",
+            indoc! {r#"
+                type: string
+                default: "north"
+                ```
+
+                Where it runs."#},
+        ),
         ("locals {;a = var.t|oken;}", "default: (sensitive value)"),
         ("locals {;a = var.dbs[0].t|ls.on;}", "\nobject({ on = bool })\n"),
         ("locals {;|a = length(var.dbs);}", "type: number"),

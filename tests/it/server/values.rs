@@ -3,6 +3,7 @@
 use super::client::Client;
 use super::completion::{complete, labels};
 use super::types::ask;
+use indoc::indoc;
 use serde_json::{Value, json};
 
 const VARIABLES: &str = r#"variable "stage" {
@@ -31,9 +32,27 @@ fn client(options: &Value) -> Client {
     let files = [
         ("main.tf", MAIN),
         ("variables.tf", VARIABLES),
-        ("dev.tfvars", "stage = \"dev\"\nsizes = { dev = 1, prod = 3 }\n"),
-        ("prod.tfvars", "stage = \"prod\"\nsizes = { dev = 1, prod = 3 }\n"),
-        ("twin.tfvars", "stage = \"prod\"\nsizes = { dev = 1, prod = 3 }\n"),
+        (
+            "dev.tfvars",
+            indoc! {r#"
+                stage = "dev"
+                sizes = { dev = 1, prod = 3 }
+            "#},
+        ),
+        (
+            "prod.tfvars",
+            indoc! {r#"
+                stage = "prod"
+                sizes = { dev = 1, prod = 3 }
+            "#},
+        ),
+        (
+            "twin.tfvars",
+            indoc! {r#"
+                stage = "prod"
+                sizes = { dev = 1, prod = 3 }
+            "#},
+        ),
     ];
     Client::with(&files, &json!({}), options)
 }
@@ -59,7 +78,13 @@ fn hints_skip_literals_and_unknown_values_and_follow_edits() {
         ["1 1 instance | 3 instances", "2 \"shop-dev\" | \"shop-prod\"", "5 (sensitive value)"]
     );
 
-    client.open("dev.tfvars", "stage = \"qa\"\nsizes = { qa = 2 }\n");
+    client.open(
+        "dev.tfvars",
+        indoc! {r#"
+            stage = "qa"
+            sizes = { qa = 2 }
+        "#},
+    );
     assert_eq!(hints(&mut client)[1], "2 \"shop-qa\" | \"shop-prod\"");
 }
 
@@ -82,12 +107,34 @@ fn hover_shows_the_values_of_an_argument() {
 fn keys_and_allowed_values_are_proposed() {
     let mut client = client(&Value::Null);
     for (name, text, expected) in [
-        ("a.tf", "locals {\n  a = var.sizes[\"|\"]\n}\n", &["dev", "prod"][..]),
-        ("a.tf", "locals {\n  m = { \"x y\" = 1 }\n  a = local.m[\"x |\n}\n", &["x y"]),
+        (
+            "a.tf",
+            indoc! {r#"
+                locals {
+                  a = var.sizes["|"]
+                }
+            "#},
+            &["dev", "prod"][..],
+        ),
+        (
+            "a.tf",
+            indoc! {r#"
+                locals {
+                  m = { "x y" = 1 }
+                  a = local.m["x |
+                }
+            "#},
+            &["x y"],
+        ),
         ("b.tfvars", "stage = \"|\"\n", &["dev", "prod", "qa"]),
         (
             "up/main.tf",
-            "module \"m\" {\n  source = \"../\"\n  stage = \"|\"\n}\n",
+            indoc! {r#"
+                module "m" {
+                  source = "../"
+                  stage = "|"
+                }
+            "#},
             &["dev", "prod", "qa"],
         ),
     ] {
@@ -98,9 +145,17 @@ fn keys_and_allowed_values_are_proposed() {
 #[test]
 fn deprecated_names_are_marked_and_come_last() {
     let mut client = client(&Value::Null);
-    for (name, text) in
-        [("b.tfvars", "|\n"), ("a.tf", "resource \"aws_s3_bucket\" \"b\" {\n  |\n}\n")]
-    {
+    for (name, text) in [
+        ("b.tfvars", "|\n"),
+        (
+            "a.tf",
+            indoc! {r#"
+                resource "aws_s3_bucket" "b" {
+                  |
+                }
+            "#},
+        ),
+    ] {
         let found = complete(&mut client, name, text);
         let is_deprecated: Vec<_> = found.iter().map(|item| item["tags"] == json!([1])).collect();
         assert!(is_deprecated.is_sorted() && is_deprecated.contains(&true), "{found:?}");
@@ -109,8 +164,18 @@ fn deprecated_names_are_marked_and_come_last() {
 
 #[test]
 fn names_of_the_other_tool_are_left_out_if_the_tool_is_known() {
-    let function = "locals {\n  a = url|\n}\n";
-    let item = "resource \"a_b\" \"c\" {\n  lifecycle {\n    |\n  }\n}\n";
+    let function = indoc! {"
+        locals {
+          a = url|
+        }
+    "};
+    let item = indoc! {r#"
+        resource "a_b" "c" {
+          lifecycle {
+            |
+          }
+        }
+    "#};
     for (pin, is_offered) in
         [("README.md", true), (".terraform-version", false), (".opentofu-version", true)]
     {

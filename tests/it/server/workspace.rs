@@ -1,6 +1,7 @@
 //! Changes on the disk, whether the client reports them or not.
 
 use super::client::Client;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 use std::thread::sleep;
 use std::time::Duration;
@@ -16,7 +17,11 @@ fn wait_for(client: &mut Client, name: &str, lints: &[&str]) {
     assert_eq!(client.lints(name), lints);
 }
 
-const MAIN: &str = "output \"o\" {\n  value = local.a\n}\n";
+const MAIN: &str = indoc! {r#"
+    output "o" {
+      value = local.a
+    }
+"#};
 
 #[test]
 fn created_changed_and_removed_files_are_noticed() {
@@ -52,10 +57,26 @@ fn invalid_configuration_affects_only_its_own_files() {
 
 #[test]
 fn a_client_that_watches_files_is_asked_for_all_that_are_read() {
-    let read = |value: &str| format!("output \"o\" {{\n  value = {value}\n}}\n");
-    let root =
-        "variable \"size\" {\n  default = \"unset\"\n}\n".to_owned() + &read("{ a = 1 }[var.size]");
-    let call = "module \"m\" {\n  source = \"a/b/c\"\n  x = 1\n}\n";
+    let read = |value: &str| {
+        formatdoc! {r#"
+            output "o" {{
+              value = {value}
+            }}
+        "#}
+    };
+    let root = indoc! {r#"
+        variable "size" {
+          default = "unset"
+        }
+    "#}
+    .to_owned()
+        + &read("{ a = 1 }[var.size]");
+    let call = indoc! {r#"
+        module "m" {
+          source = "a/b/c"
+          x = 1
+        }
+    "#};
     let manifest =
         r#"{"Modules": [{"Key": "m", "Source": "registry.terraform.io/a/b/c", "Dir": "lib"}]}"#;
     let export = |name: &str| {
@@ -63,7 +84,11 @@ fn a_client_that_watches_files_is_asked_for_all_that_are_read() {
         let provider = json!({"resource_schemas": {"acme_a": block}});
         json!({"format_version": "1.0", "provider_schemas": {"registry.terraform.io/hashicorp/acme": provider}}).to_string()
     };
-    let resource = "resource \"acme_a\" \"a\" {\n  size = 1\n}\n";
+    let resource = indoc! {r#"
+        resource "acme_a" "a" {
+          size = 1
+        }
+    "#};
 
     for (main, name, before, after, lint) in [
         (
@@ -78,7 +103,10 @@ fn a_client_that_watches_files_is_asked_for_all_that_are_read() {
         (call, ".terraform/modules/modules.json", "{}", manifest, "unknown-argument"),
         (resource, "export.json", &export("size"), &export("seed"), "unknown-attribute"),
     ] {
-        let config = "[terraform]\nprovider-schemas = [\"export.json\"]\n";
+        let config = indoc! {r#"
+            [terraform]
+            provider-schemas = ["export.json"]
+        "#};
         let files = [
             ("rf-lint.toml", config),
             ("export.json", &export("size")),
@@ -111,8 +139,20 @@ fn changes_that_a_watching_client_leaves_out_are_noticed() {
 
 #[test]
 fn a_declared_file_of_values_is_followed() {
-    let config = "[[terraform.environments]]\nmodules = ['app']\nnames = ['prod']\nvar-files = ['values/{name}.tfvars']\n";
-    let main = "variable \"tier\" {\n  type = string\n}\noutput \"a\" {\n  value = { small = 1 }[var.tier]\n}\n";
+    let config = indoc! {"
+        [[terraform.environments]]
+        modules = ['app']
+        names = ['prod']
+        var-files = ['values/{name}.tfvars']
+    "};
+    let main = indoc! {r#"
+        variable "tier" {
+          type = string
+        }
+        output "a" {
+          value = { small = 1 }[var.tier]
+        }
+    "#};
     let mut client = Client::new(&[("rf-lint.toml", config), ("app/main.tf", main)]);
     client.open_file("app/main.tf");
     wait_for(&mut client, "app/main.tf", &[]);

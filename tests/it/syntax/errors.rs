@@ -2,6 +2,7 @@
 //! rejects them too. `snapshots/` contains the full output for the most common mistakes.
 
 use crate::helpers::snapshot::assert_snapshot;
+use indoc::indoc;
 use rf_lint::diagnostic::Diagnostic;
 use rf_lint::lint::Level;
 use rf_lint::report::{FileReport, Format, Reporter, Style};
@@ -12,7 +13,14 @@ use rf_lint::syntax::native::Reader;
 type Invalid = (&'static str, &'static [&'static str]);
 
 const BODIES: &[Invalid] = &[
-    ("a\n{\n}\n", &["2:1 `{` must be on the same line as `a`"]),
+    (
+        indoc! {"
+            a
+            {
+            }
+        "},
+        &["2:1 `{` must be on the same line as `a`"],
+    ),
     ("a: 1\nb = 2\n", &["1:2 expected `=` or `{` after `a`, found `:`"]),
     ("a == 1\n", &["1:3 expected `=` or `{` after `a`, found `==`"]),
     ("a.b = 1\n", &["1:2 expected `=` or `{` after `a`, found `.`"]),
@@ -41,15 +49,47 @@ const BODIES: &[Invalid] = &[
     ),
     ("a {} b {}\n", &["1:6 expected a line break after the block, found `b`"]),
     ("a {\n  b = 1\n", &["1:3 block `a` is never closed"]),
-    ("a {\n  b {\n    c = <<E\nx\n  }\n}\n", &["3:9 heredoc `E` is never closed"]),
+    (
+        indoc! {"
+            a {
+              b {
+                c = <<E
+            x
+              }
+            }
+        "},
+        &["3:9 heredoc `E` is never closed"],
+    ),
     ("a {\n  c = <<E\n", &["2:7 heredoc `E` is never closed"]),
     ("a = b =< 1\nc = b =~ \"x\"\n", &["1:7 unknown operator `=<`", "2:7 unknown operator `=~`"]),
     ("a = b = < 1\n", &["1:7 expected `==`, found `=`", "1:9 expected a value, found `<`"]),
-    ("/* x\n*/ a {\n  b = 1\n", &["2:6 block `a` is never closed"]),
-    ("a {\n  b {\n    c = 1\n}\n", &["1:3 block `a` is never closed"]),
+    (
+        indoc! {"
+            /* x
+            */ a {
+              b = 1
+        "},
+        &["2:6 block `a` is never closed"],
+    ),
+    (
+        indoc! {"
+            a {
+              b {
+                c = 1
+            }
+        "},
+        &["1:3 block `a` is never closed"],
+    ),
     ("}\n", &["1:1 unexpected closing `}`"]),
     ("a = 1)\n", &["1:6 expected a line break after the value of `a`, found `)`"]),
-    ("a \"b {\n  c = 1\n}\n", &["1:3 this label is never closed"]),
+    (
+        indoc! {r#"
+            a "b {
+              c = 1
+            }
+        "#},
+        &["1:3 this label is never closed"],
+    ),
     ("a \"b${c}\" {\n}\n", &["1:3 a block label cannot contain a template"]),
     (
         "a { b = 1, c = 2 }\n",
@@ -111,7 +151,14 @@ const BRACKETS: &[Invalid] = &[
     ("a = {b 1}\n", &["1:8 expected `=` or `:` after the key, found `1`"]),
     ("a = {b}\n", &["1:7 expected `=` or `:` after the key, found `}`"]),
     ("a = {b => 1}\n", &["1:8 expected `=` or `:` after the key, found `=>`"]),
-    ("a = {\n  b = 1,,\n}\n", &["2:9 expected a value, found `,`"]),
+    (
+        indoc! {"
+            a = {
+              b = 1,,
+            }
+        "},
+        &["2:9 expected a value, found `,`"],
+    ),
     ("a = [,]\n", &["1:6 expected a value, found `,`"]),
     ("a = f(,)\n", &["1:7 expected a value, found `,`"]),
     ("a = [1,,2]\n", &["1:8 expected a value, found `,`"]),
@@ -121,14 +168,52 @@ const BRACKETS: &[Invalid] = &[
     ("a = [1, 2)\n", &["1:10 expected `]`, found `)`"]),
     ("a = (1]\n", &["1:7 expected `)`, found `]`"]),
     ("a = f(1}\n", &["1:8 expected `)`, found `}`"]),
-    ("a = [1,\n2\nb = 3\n", &["1:5 `[` is never closed"]),
-    ("a = [1,\n2,\nb = 3\n", &["1:5 `[` is never closed"]),
-    ("a {\n  b = [1, 2\n  c = 3\n}\nd = 1\n", &["2:7 `[` is never closed"]),
-    ("a = f(1\nb {\n  c = 1\n}\n", &["1:6 `(` is never closed"]),
+    (
+        indoc! {"
+            a = [1,
+            2
+            b = 3
+        "},
+        &["1:5 `[` is never closed"],
+    ),
+    (
+        indoc! {"
+            a = [1,
+            2,
+            b = 3
+        "},
+        &["1:5 `[` is never closed"],
+    ),
+    (
+        indoc! {"
+            a {
+              b = [1, 2
+              c = 3
+            }
+            d = 1
+        "},
+        &["2:7 `[` is never closed"],
+    ),
+    (
+        indoc! {"
+            a = f(1
+            b {
+              c = 1
+            }
+        "},
+        &["1:6 `(` is never closed"],
+    ),
     ("a = (1\nb = 2\n", &["1:5 `(` is never closed"]),
     ("a = b[0\nc = 1\n", &["1:6 `[` is never closed"]),
     ("a = ((((1)))\n", &["1:5 `(` is never closed"]),
-    ("a = [\n  b = 1,\n]\n", &["2:5 expected `==`, found `=`"]),
+    (
+        indoc! {"
+            a = [
+              b = 1,
+            ]
+        "},
+        &["2:5 expected `==`, found `=`"],
+    ),
     ("a = [for x y : z]\n", &["1:12 expected `in` before the collection, found `y`"]),
     ("a = [for x in y z]\n", &["1:17 expected `:` after the collection, found `z`"]),
     ("a = [for]\n", &["1:9 expected a name for the element, found `]`"]),
@@ -143,12 +228,23 @@ const BRACKETS: &[Invalid] = &[
 
 const TEMPLATES: &[Invalid] = &[
     ("a = \"x\nb = 1\n", &["1:5 this string is never closed"]),
-    ("a = \"x\ny\"\nb = 1\n", &["1:7 a quoted string cannot contain a line break"]),
+    (
+        indoc! {r#"
+            a = "x
+            y"
+            b = 1
+        "#},
+        &["1:7 a quoted string cannot contain a line break"],
+    ),
     ("a = \"x\ry\"\n", &["1:7 a quoted string cannot contain a carriage return"]),
     ("a = \"b\"c\"\n", &["1:8 expected a line break after the value of `a`, found `c`"]),
     ("a = \"\\q\"\n", &["1:6 invalid escape sequence `\\q`"]),
     (
-        "a = \"x\\\ny\"\nb = 1\n",
+        indoc! {r#"
+            a = "x\
+            y"
+            b = 1
+        "#},
         &["1:7 invalid escape sequence `\\`", "1:8 a quoted string cannot contain a line break"],
     ),
     ("a = \"\\u12\"\n", &["1:6 invalid escape sequence `\\u12`"]),
@@ -169,13 +265,53 @@ const TEMPLATES: &[Invalid] = &[
     ("a = \"%{ for x in y }%{ endif }%{ endfor }\"\n", &["1:24 unexpected `endif`"]),
     ("a = \"%{ if x }%{ else }%{ else }%{ endif }\"\n", &["1:27 unexpected `else`"]),
     ("a = \"%{ if x }%{ endif x }\"\n", &["1:24 expected `}` after `endif`, found `x`"]),
-    ("a = <<EOT\nx\nb = 1\n", &["1:5 heredoc `EOT` is never closed"]),
-    ("a = <<EOT\nx\nEOT", &["1:5 missing line break after the closing `EOT` of this heredoc"]),
-    ("a = <<\"EOT\"\nx = 'y'\nEOT\nb = 1\n", &["1:5 invalid heredoc marker"]),
-    ("a = << EOT\nx\nEOT\n", &["1:5 invalid heredoc marker"]),
-    ("a = <<EOT\n%{ if x }\nEOT\n", &["2:1 template directive `if` is never closed"]),
     (
-        "a = <<-EOT\n  x ${ y\n  EOT\nb = 1\n",
+        indoc! {"
+            a = <<EOT
+            x
+            b = 1
+        "},
+        &["1:5 heredoc `EOT` is never closed"],
+    ),
+    (
+        indoc! {"
+            a = <<EOT
+            x
+            EOT"},
+        &["1:5 missing line break after the closing `EOT` of this heredoc"],
+    ),
+    (
+        indoc! {r#"
+            a = <<"EOT"
+            x = 'y'
+            EOT
+            b = 1
+        "#},
+        &["1:5 invalid heredoc marker"],
+    ),
+    (
+        indoc! {"
+            a = << EOT
+            x
+            EOT
+        "},
+        &["1:5 invalid heredoc marker"],
+    ),
+    (
+        indoc! {"
+            a = <<EOT
+            %{ if x }
+            EOT
+        "},
+        &["2:1 template directive `if` is never closed"],
+    ),
+    (
+        indoc! {"
+            a = <<-EOT
+              x ${ y
+              EOT
+            b = 1
+        "},
         &["3:3 expected `}` after the expression, found `EOT`"],
     ),
     ("a = <<EOT\nx\ry\nEOT\n", &["2:2 unexpected carriage return"]),
@@ -222,7 +358,16 @@ fn invalid_templates() {
 
 #[test]
 fn all_errors_of_a_document_are_reported() {
-    let text = "a = 'x'\nb {\n  c = [1 2]\n  d = \"\\q\"\n}\ne = f(1,)\nf = )\ng: 1\n";
+    let text = indoc! {r#"
+        a = 'x'
+        b {
+          c = [1 2]
+          d = "\q"
+        }
+        e = f(1,)
+        f = )
+        g: 1
+    "#};
     let places: Vec<_> =
         errors(text).iter().map(|e| e.split(' ').next().unwrap().to_owned()).collect();
     assert_eq!(places, ["1:5", "3:10", "4:8", "7:5", "8:2"]);
@@ -239,34 +384,130 @@ fn show(name: &str, text: &str) {
 
 #[test]
 fn string_mistakes_have_a_help() {
-    show("quote", "service \"web\" {\n  host = \"web.example.com\n  port = 80\n}\n");
+    show(
+        "quote",
+        indoc! {r#"
+            service "web" {
+              host = "web.example.com
+              port = 80
+            }
+        "#},
+    );
     show("single_quotes", "host = 'web.example.com'\n");
     show("escape", "path = \"C:\\Program Files\\web\"\n");
-    show("line_break", "motd = \"Welcome\nto the service\"\n");
-    show("label", "service \"web {\n  port = 80\n}\n");
+    show(
+        "line_break",
+        indoc! {r#"
+            motd = "Welcome
+            to the service"
+        "#},
+    );
+    show(
+        "label",
+        indoc! {r#"
+            service "web {
+              port = 80
+            }
+        "#},
+    );
 }
 
 #[test]
 fn template_mistakes_have_a_help() {
-    show("heredoc", "motd = <<-EOT\n  Welcome\n  EOT.\nport = 80\n");
-    show("heredoc_marker", "motd = <<'EOT'\nWelcome, it's me\nEOT\nport = 80\n");
-    show("sequence", "url = \"https://${host/index\"\nport = 80\n");
+    show(
+        "heredoc",
+        indoc! {"
+            motd = <<-EOT
+              Welcome
+              EOT.
+            port = 80
+        "},
+    );
+    show(
+        "heredoc_marker",
+        indoc! {"
+            motd = <<'EOT'
+            Welcome, it's me
+            EOT
+            port = 80
+        "},
+    );
+    show(
+        "sequence",
+        indoc! {r#"
+            url = "https://${host/index"
+            port = 80
+        "#},
+    );
     show("directive", "motd = \"%{ if morning }Good morning\"\n");
 }
 
 #[test]
 fn bracket_mistakes_have_a_help() {
-    show("brace", "service \"web\" {\n  port = 80\n\nservice \"db\" {\n  port = 5432\n}\n");
-    show("bracket", "ports = [\n  80,\n  443,\n\nhost = \"web\"\nlimits {\n  rate = 5\n}\n");
-    show("comma", "ports = [\n  80,\n  443\n  8080,\n]\n");
-    show("next_line", "service \"web\"\n{\n  port = 80\n}\n");
+    show(
+        "brace",
+        indoc! {r#"
+            service "web" {
+              port = 80
+
+            service "db" {
+              port = 5432
+            }
+        "#},
+    );
+    show(
+        "bracket",
+        indoc! {r#"
+            ports = [
+              80,
+              443,
+
+            host = "web"
+            limits {
+              rate = 5
+            }
+        "#},
+    );
+    show(
+        "comma",
+        indoc! {"
+            ports = [
+              80,
+              443
+              8080,
+            ]
+        "},
+    );
+    show(
+        "next_line",
+        indoc! {r#"
+            service "web"
+            {
+              port = 80
+            }
+        "#},
+    );
 }
 
 #[test]
 fn operator_mistakes_have_a_help() {
-    show("colon", "service \"web\" {\n  port: 80\n}\n");
+    show(
+        "colon",
+        indoc! {r#"
+            service "web" {
+              port: 80
+            }
+        "#},
+    );
     show("single_equal", "secure = port = 443 ? true : false\n");
     show("ampersand", "secure = tls & port == 443\n");
     show("word", "secure = tls and not old\n");
-    show("comment", "port = 80\n/* the rest is off\nhost = \"web\"\n");
+    show(
+        "comment",
+        indoc! {r#"
+            port = 80
+            /* the rest is off
+            host = "web"
+        "#},
+    );
 }

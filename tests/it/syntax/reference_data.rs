@@ -8,6 +8,7 @@
 
 #![expect(deprecated, reason = "also tests the released functions for single texts")]
 
+use indoc::formatdoc;
 use rf_lint::fmt::canonical::{Options, format};
 use rf_lint::fmt::layout::{Scratch, layout};
 use rf_lint::fmt::{Formatted, Formatter};
@@ -62,7 +63,12 @@ fn layout_matches_the_reference_and_is_stable() {
         for (from, what) in [(text, "laid out"), (out, "laid out again")] {
             let got = formatted(from);
             if got.as_deref() != Ok(out) {
-                wrong.push(format!("{text}\n--- should be {what} as\n{out}\n--- and is\n{got:?}"));
+                wrong.push(formatdoc! {"
+                    {text}
+                    --- should be {what} as
+                    {out}
+                    --- and is
+                    {got:?}"});
             }
         }
     }
@@ -79,7 +85,13 @@ fn terraform_files_are_formatted_like_terraform_fmt() {
         for text in [string(record, "in"), out] {
             let got = formatted_as(file_type, text);
             if got.as_deref() != Ok(out) {
-                wrong.push(format!("{name}:\n{text}\n--- should be\n{out}\n--- and is\n{got:?}"));
+                wrong.push(formatdoc! {"
+                    {name}:
+                    {text}
+                    --- should be
+                    {out}
+                    --- and is
+                    {got:?}"});
             }
         }
     }
@@ -101,7 +113,11 @@ fn syntax_check_agrees_with_the_reference() {
 }
 
 fn definition(value: &str) -> String {
-    format!("concept \"c\" {{\n  description = {value}\n}}\n")
+    formatdoc! {r#"
+        concept "c" {{
+          description = {value}
+        }}
+    "#}
 }
 
 /// Returns the value of the description in a formatted [`definition`].

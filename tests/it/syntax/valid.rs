@@ -1,6 +1,7 @@
 //! Valid documents for each construct of the native syntax, in all positions where it is allowed.
 //! The reference implementation accepts them too.
 
+use indoc::{formatdoc, indoc};
 use rf_lint::syntax::native::Reader;
 
 /// Returns the errors of `text`, which should be empty.
@@ -25,12 +26,22 @@ const VALID_BODIES: &[&str] = &[
     "a b \"c\" {\n}\n",
     "a \"\" {}\n",
     "a \"\\n\\u00e9$${x}\" {}\n",
-    "a {\n  b {\n    c {}\n  }\n  d = 1\n}",
+    indoc! {"
+        a {
+          b {
+            c {}
+          }
+          d = 1
+        }"},
     "a { # comment\n}\n",
     "a /* x */ \"b\" /* y */ { /* z */ } // w\n",
     "a = 1 # comment\n",
     "a = 1 /* comment */\n",
-    "for if in {\n  true = null\n}\n",
+    indoc! {"
+        for if in {
+          true = null
+        }
+    "},
     "a-b_c1 = 1\n",
     "é = 1\n名前 \"x\" {}\n",
     "a = 1\r\nb {\r\n}\r\n",
@@ -64,7 +75,12 @@ const VALID_OPERATORS: &[&str] = &[
     "a ? b : c",
     "a ? b ? c : d : e ? f : g",
     "(1 +\n 2)",
-    "(\na\n? b\n: c\n)",
+    indoc! {"
+        (
+        a
+        ? b
+        : c
+        )"},
     "a-b",
     "a - -b",
 ];
@@ -75,7 +91,10 @@ const VALID_ACCESS: &[&str] = &[
     "a[0]",
     "a[\"b\"]",
     "a[b].c",
-    "a[\n0\n]",
+    indoc! {"
+        a[
+        0
+        ]"},
     "a.0",
     "a.0.b",
     "a.*",
@@ -99,7 +118,11 @@ const VALID_CALLS: &[&str] = &[
     "f(1, 2,)",
     "f(a...)",
     "f(1, a...)",
-    "f(\n1,\n2\n)",
+    indoc! {"
+        f(
+        1,
+        2
+        )"},
     "ns::f()",
     "a::b::c(1)",
     "f (1)",
@@ -113,7 +136,13 @@ const VALID_TUPLES: &[&str] = &[
     "[1,]",
     "[1, 2]",
     "[\n]",
-    "[\n1\n,\n2\n,\n]",
+    indoc! {"
+        [
+        1
+        ,
+        2
+        ,
+        ]"},
     "[[1], [2, [3]]]",
     "[1, # comment\n2]",
     "[/* a */ 1 /* b */]",
@@ -127,14 +156,23 @@ const VALID_OBJECTS: &[&str] = &[
     "{ a : 1 }",
     "{ a = 1, b = 2 }",
     "{ a = 1, }",
-    "{\na = 1\nb : 2,\n\nc = 3\n}",
+    indoc! {"
+        {
+        a = 1
+        b : 2,
+
+        c = 3
+        }"},
     "{ \"a\" = 1 }",
     "{ \"a${b}\" = 1 }",
     "{ (a) = 1 }",
     "{ 1 = 2 }",
     "{ a.b = 1 }",
     "{ f(x) = 1 }",
-    "{ # comment\na = 1 # comment\n}",
+    indoc! {"
+        { # comment
+        a = 1 # comment
+        }"},
     "{ a = { b = [{ c = 1 }] } }",
     "{ a = 1, for = 2 }",
     "{ true = 1, null = 2 }",
@@ -148,9 +186,22 @@ const VALID_FORS: &[&str] = &[
     "{ for k, v in m : k => v... }",
     "{ for k, v in m : k => v if v }",
     "{ for k, v in m : k => v... if v }",
-    "[\nfor x\nin y\n:\nx\nif x\n]",
+    indoc! {"
+        [
+        for x
+        in y
+        :
+        x
+        if x
+        ]"},
     "[for x in [for y in z : y] : x]",
-    "{\nfor k, v in m :\nk => {\na = v\n}\n}",
+    indoc! {"
+        {
+        for k, v in m :
+        k => {
+        a = v
+        }
+        }"},
     "[for for in in : for]",
     "[for x in y ? z : w : x]",
 ];
@@ -164,7 +215,10 @@ const VALID_TEMPLATES: &[&str] = &[
     "\"${ a }${b}c\"",
     "\"a ${ \"b ${ \"c\" }\" }\"",
     "\"${~ a ~}\"",
-    "\"${\na\n}\"",
+    indoc! {r#"
+        "${
+        a
+        }""#},
     "\"${ {a = 1}.a }\"",
     "\"%{ if a }b%{ endif }\"",
     "\"%{ if a }b%{ else }c%{ endif }\"",
@@ -177,14 +231,55 @@ const VALID_TEMPLATES: &[&str] = &[
 
 const VALID_HEREDOCS: &[&str] = &[
     "<<EOT\nEOT\n",
-    "<<EOT\ntext\nEOT\n",
-    "<<-EOT\n  text\n  EOT\n",
-    "<<EOT\ntext \"quotes\" \\ no escapes\n  EOT x\nEOT\n",
-    "<<EOT\n${a} $${b} %{ if c }d%{ endif }\nEOT\n",
-    "<<EOT\n%{ for a in b ~}\n${a}\n%{ endfor ~}\nEOT\n",
-    "<<A\n${<<B\nb\nB\n}\nA\n",
-    "f(<<EOT\ntext\nEOT\n)",
-    "[<<A\na\nA\n, <<B\nb\nB\n]",
+    indoc! {"
+        <<EOT
+        text
+        EOT
+    "},
+    indoc! {"
+        <<-EOT
+          text
+          EOT
+    "},
+    indoc! {r#"
+        <<EOT
+        text "quotes" \ no escapes
+          EOT x
+        EOT
+    "#},
+    indoc! {"
+        <<EOT
+        ${a} $${b} %{ if c }d%{ endif }
+        EOT
+    "},
+    indoc! {"
+        <<EOT
+        %{ for a in b ~}
+        ${a}
+        %{ endfor ~}
+        EOT
+    "},
+    indoc! {"
+        <<A
+        ${<<B
+        b
+        B
+        }
+        A
+    "},
+    indoc! {"
+        f(<<EOT
+        text
+        EOT
+        )"},
+    indoc! {"
+        [<<A
+        a
+        A
+        , <<B
+        b
+        B
+        ]"},
     "<<EOT\r\ntext\r\nEOT\r\n",
     "<<名\ntext\n名\n",
 ];
@@ -195,10 +290,29 @@ fn assert_valid(values: &[&str]) {
         let line = value.trim_end_matches(['\r', '\n']);
         for text in [
             format!("a = {line}\n"),
-            format!("a {{\n  b = {line}\n}}\n"),
-            format!("a = (\n{line}\n)\n"),
-            format!("a = [\n{line}\n,\n{line}\n]\n"),
-            format!("a = {{\n  b = {line}\n  c : {line}\n}}\n"),
+            formatdoc! {"
+                a {{
+                  b = {line}
+                }}
+            "},
+            formatdoc! {"
+                a = (
+                {line}
+                )
+            "},
+            formatdoc! {"
+                a = [
+                {line}
+                ,
+                {line}
+                ]
+            "},
+            formatdoc! {"
+                a = {{
+                  b = {line}
+                  c : {line}
+                }}
+            "},
             format!("a = f({line}\n)[0] + 1\n"),
             format!("a = \"x${{{line}\n}}y\"\n"),
         ] {

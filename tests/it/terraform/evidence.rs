@@ -2,6 +2,7 @@
 //! reported without that.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 /// Returns the paths of the files in which `lint` is reported.
 fn reported(lint: &str, files: &[(&str, &str)]) -> Vec<String> {
@@ -26,10 +27,21 @@ fn scripts_set_variables() {
         ("Makefile", "plan:\n\tterraform plan -var 'size=small'\n"),
     ];
 
-    let root = "variable \"size\" {\n  default = \"unset\"\n}\noutput \"o\" {\n  value = { small = 1 }[var.size]\n}\n";
+    let root = indoc! {r#"
+        variable "size" {
+          default = "unset"
+        }
+        output "o" {
+          value = { small = 1 }[var.size]
+        }
+    "#};
     assert_refuted("invalid-index", &[("main.tf", root)], &scripts);
 
-    let unit = "terraform {\n  source = \"../m\"\n}\n";
+    let unit = indoc! {r#"
+        terraform {
+          source = "../m"
+        }
+    "#};
     let files = [
         ("m/main.tf", "variable \"size\" {}\n"),
         ("live/terragrunt.hcl", unit),
@@ -42,8 +54,18 @@ fn scripts_set_variables() {
 #[test]
 fn builds_create_what_git_ignores() {
     let evidence = [(".gitignore", "*.zip\n"), ("m/.gitignore", "/out\n")];
-    let read = |path: &str| format!("output \"o\" {{\n  value = filemd5(\"{path}\")\n}}\n");
-    let call = "module \"m\" {\n  source = \"./m\"\n}\n";
+    let read = |path: &str| {
+        formatdoc! {r#"
+            output "o" {{
+              value = filemd5("{path}")
+            }}
+        "#}
+    };
+    let call = indoc! {r#"
+        module "m" {
+          source = "./m"
+        }
+    "#};
 
     assert_refuted("missing-file", &[("m/main.tf", &read("${path.module}/out/a.zip"))], &evidence);
     assert_refuted(

@@ -1,6 +1,7 @@
 //! Modules on the disk, of which only some files are requested.
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 
 /// Runs the lints for errors on `path` in `dir`, and returns standard output.
 fn errors(dir: &TestDir, path: &str) -> String {
@@ -19,7 +20,13 @@ const CALL: &str = r#"module "m" {
 fn a_file_is_checked_with_the_rest_of_its_module_and_called_modules() {
     let dir = TestDir::new(&[
         ("app/main.tf", CALL),
-        ("app/variables.tf", "variable \"v\" {}\nvariable \"v\" {}\n"),
+        (
+            "app/variables.tf",
+            indoc! {r#"
+                variable "v" {}
+                variable "v" {}
+            "#},
+        ),
         ("m/main.tf", "variable \"a\" {}\n"),
     ]);
     let argument = "app/main.tf:4:3: error[unknown-argument] module `../m` has no variable `b`\n";
@@ -33,9 +40,22 @@ fn a_file_is_checked_with_the_rest_of_its_module_and_called_modules() {
 #[test]
 fn several_modules_can_share_a_file() {
     use std::os::unix::fs::symlink;
-    let main = "output \"o\" {\n  value = [var.v, local.l]\n}\n";
+    let main = indoc! {r#"
+        output "o" {
+          value = [var.v, local.l]
+        }
+    "#};
     let dir = TestDir::new(&[
-        ("shared.tf", "variable \"v\" {}\n\nlocals {\n  l = var.other\n}\n"),
+        (
+            "shared.tf",
+            indoc! {r#"
+                variable "v" {}
+
+                locals {
+                  l = var.other
+                }
+            "#},
+        ),
         ("a/main.tf", main),
         ("a/more.tf", "variable \"other\" {}\n"),
         ("b/main.tf", main),
@@ -48,7 +68,14 @@ fn several_modules_can_share_a_file() {
         "b/shared.tf:4:7: error[unknown-symbol] unknown variable `other`\n"
     );
     // A module with an unreadable file may define anything.
-    dir.write("b/main.tf", "output \"o\" {\n  value = [var.v, local.unknown]\n}\n");
+    dir.write(
+        "b/main.tf",
+        indoc! {r#"
+            output "o" {
+              value = [var.v, local.unknown]
+            }
+        "#},
+    );
     assert!(errors(&dir, ".").contains("unknown local value `unknown`"));
     symlink("missing.tf", dir.path("b/dangling.tf")).unwrap();
     let found = errors(&dir, ".");

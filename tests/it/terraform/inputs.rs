@@ -1,6 +1,7 @@
 //! Lints and fixes see the values that variable files, calls and Terragrunt units give a module.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::Value;
 
 const VARIABLE: &str = "variable \"v\" {}\n";
@@ -9,43 +10,78 @@ const VARIABLE: &str = "variable \"v\" {}\n";
 const USES: [(&str, &str, &str, &str); 7] = [
     (
         "invalid-task-size",
-        "resource \"aws_ecs_task_definition\" \"a\" {\nrequires_compatibilities = [\"FARGATE\"]\ncpu = 256\nmemory = var.v\n}",
+        indoc! {r#"
+            resource "aws_ecs_task_definition" "a" {
+            requires_compatibilities = ["FARGATE"]
+            cpu = 256
+            memory = var.v
+            }"#},
         "512",
         "4096",
     ),
     (
         "ineffective-iam-action",
-        "resource \"aws_iam_policy\" \"a\" {\npolicy = jsonencode({ Statement = [{ Action = var.v }] })\n}",
+        indoc! {r#"
+            resource "aws_iam_policy" "a" {
+            policy = jsonencode({ Statement = [{ Action = var.v }] })
+            }"#},
         "\"s3:GetObject\"",
         "\"s3:GetObjet\"",
     ),
     (
         "ineffective-iam-action",
-        "locals {\np = jsonencode({ Statement = [{ Action = \"s3:${var.v}\" }] })\n}\nresource \"aws_iam_policy\" \"a\" {\npolicy = local.p\n}",
+        indoc! {r#"
+            locals {
+            p = jsonencode({ Statement = [{ Action = "s3:${var.v}" }] })
+            }
+            resource "aws_iam_policy" "a" {
+            policy = local.p
+            }"#},
         "\"GetObject\"",
         "\"GetObjet\"",
     ),
     (
         "invalid-iam-policy",
-        "data \"aws_iam_policy_document\" \"a\" {\nstatement {\nactions = [\"s3:*\"]\nresources = [var.v]\n}\n}\nresource \"aws_iam_policy\" \"a\" {\npolicy = data.aws_iam_policy_document.a.json\n}",
+        indoc! {r#"
+            data "aws_iam_policy_document" "a" {
+            statement {
+            actions = ["s3:*"]
+            resources = [var.v]
+            }
+            }
+            resource "aws_iam_policy" "a" {
+            policy = data.aws_iam_policy_document.a.json
+            }"#},
         "\"*\"",
         "\"exports\"",
     ),
     (
         "wrong-identifier",
-        "resource \"aws_subnet\" \"a\" {\nvpc_id = var.v\n}",
+        indoc! {r#"
+            resource "aws_subnet" "a" {
+            vpc_id = var.v
+            }"#},
         "\"vpc-0a1b2c3d\"",
         "\"subnet-0a1b2c3d\"",
     ),
     (
         "duplicate-resource",
-        "resource \"aws_iam_role\" \"a\" {\nname = \"api\"\n}\nresource \"aws_iam_role\" \"b\" {\nname = var.v\n}",
+        indoc! {r#"
+            resource "aws_iam_role" "a" {
+            name = "api"
+            }
+            resource "aws_iam_role" "b" {
+            name = var.v
+            }"#},
         "\"web\"",
         "\"api\"",
     ),
     (
         "limit-exceeded",
-        "resource \"aws_instance\" \"a\" {\nuser_data = join(\"\", [for a in range(64) : join(\"\", [for b in range(var.v) : \"0123456789\"])])\n}",
+        indoc! {r#"
+            resource "aws_instance" "a" {
+            user_data = join("", [for a in range(64) : join("", [for b in range(var.v) : "0123456789"])])
+            }"#},
         "1",
         "26",
     ),
@@ -63,9 +99,21 @@ fn diagnostics(lint: &str, files: &[(&str, &str)]) -> Vec<Value> {
 fn a_wrong_input_is_reported_once_as_a_warning_with_its_place() {
     for (lint, block, right, wrong) in USES {
         let main = format!("{VARIABLE}{block}\n");
-        let call = |value: &str| format!("module \"m\" {{\nsource = \"../m\"\nv = {value}\n}}\n");
+        let call = |value: &str| {
+            formatdoc! {r#"
+                module "m" {{
+                source = "../m"
+                v = {value}
+                }}
+            "#}
+        };
         let unit = |value: &str| {
-            format!("terraform {{\nsource = \"../m\"\n}}\ninputs = {{ v = {value} }}\n")
+            formatdoc! {r#"
+                terraform {{
+                source = "../m"
+                }}
+                inputs = {{ v = {value} }}
+            "#}
         };
         let values = |value: &str| format!("v = {value}\n");
 
@@ -90,7 +138,12 @@ fn a_wrong_input_is_reported_once_as_a_warning_with_its_place() {
 #[test]
 fn a_secret_input_is_not_shown() {
     for (lint, block, _, wrong) in USES {
-        let main = format!("variable \"v\" {{\nsensitive = true\n}}\n{block}\n");
+        let main = formatdoc! {r#"
+            variable "v" {{
+            sensitive = true
+            }}
+            {block}
+        "#};
         let files = [("main.tf", &*main), ("terraform.tfvars", &format!("v = {wrong}\n"))];
         let out = TestDir::new(&files).rf(&["lint", "--select", lint]).out;
         assert!(

@@ -1,14 +1,25 @@
 //! Calls of modules that `terraform get` has installed.
 
 use crate::helpers::program::{TestDir, finish};
+use indoc::{formatdoc, indoc};
 
-const MODULE: &str = "variable \"name\" {}\n\noutput \"id\" {\n  value = var.name\n}\n";
+const MODULE: &str = indoc! {r#"
+    variable "name" {}
+
+    output "id" {
+      value = var.name
+    }
+"#};
 
 /// Returns a root module that calls `a/b/c`, of which version 1.4.2 is installed in `data_directory`.
 fn root(data_directory: &str, version: &str, arguments: &str) -> TestDir {
-    let call = format!(
-        "module \"m\" {{\n  source = \"a/b/c\"\n  version = \"{version}\"\n  {arguments}\n}}\n"
-    );
+    let call = formatdoc! {r#"
+        module "m" {{
+          source = "a/b/c"
+          version = "{version}"
+          {arguments}
+        }}
+    "#};
     let record = serde_json::json!({
         "Key": "m",
         "Source": "registry.terraform.io/a/b/c",

@@ -3,10 +3,17 @@
 
 use super::fixes::fixed;
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const LINTS: &str = "deprecated,unknown-attribute";
-const VERSIONING: &str = "versioning {\nenabled = true\n}";
-const WEBSITE: &str = "website {\nindex_document = \"index.html\"\n}";
+const VERSIONING: &str = indoc! {"
+    versioning {
+    enabled = true
+    }"};
+const WEBSITE: &str = indoc! {r#"
+    website {
+    index_document = "index.html"
+    }"#};
 
 const VARIABLES: &str = r#"variable "any" {}
 variable "null" { default = null }
@@ -18,15 +25,30 @@ locals {
 "#;
 
 fn bucket(body: &str) -> String {
-    format!("resource \"aws_s3_bucket\" \"b\" {{\n{body}\n}}\n")
+    formatdoc! {r#"
+        resource "aws_s3_bucket" "b" {{
+        {body}
+        }}
+    "#}
 }
 
 fn rule(body: &str) -> String {
-    format!("lifecycle_rule {{\nid = \"r\"\nenabled = true\n{body}\n}}")
+    formatdoc! {r#"
+        lifecycle_rule {{
+        id = "r"
+        enabled = true
+        {body}
+        }}"#}
 }
 
 fn versions(constraint: &str) -> String {
-    format!("terraform {{\nrequired_providers {{\naws = {{ version = \"{constraint}\" }}\n}}\n}}\n")
+    formatdoc! {r#"
+        terraform {{
+        required_providers {{
+        aws = {{ version = "{constraint}" }}
+        }}
+        }}
+    "#}
 }
 
 /// Returns a bucket with this body after the fixes, on one line.
@@ -40,25 +62,63 @@ fn migrated(body: &str, others: &str) -> String {
 fn values_are_carried_over() {
     for (body, expected) in [
         ("policy = local.document", "policy = local.document"),
-        ("policy = <<-E\n  { ${var.any} }\n  E", "policy = <<-E { ${var.any} } E }"),
-        ("policy = data.aws_iam_policy_document.d[0].json", "aws_s3_bucket_policy"),
-        ("logging {\ntarget_bucket = \"l\"\n}", "target_prefix = \"\""),
-        ("logging {\ntarget_bucket = \"l\"\ntarget_prefix = var.any\n}", "id target_bucket"),
-        ("versioning {\nenabled = \"true\"\nmfa_delete = false\n}", "mfa_delete = \"Disabled\""),
         (
-            "website {\nredirect_all_requests_to = \"example.com\"\n}",
+            indoc! {"
+                policy = <<-E
+                  { ${var.any} }
+                  E"},
+            "policy = <<-E { ${var.any} } E }",
+        ),
+        ("policy = data.aws_iam_policy_document.d[0].json", "aws_s3_bucket_policy"),
+        (
+            indoc! {r#"
+                logging {
+                target_bucket = "l"
+                }"#},
+            "target_prefix = \"\"",
+        ),
+        (
+            indoc! {r#"
+                logging {
+                target_bucket = "l"
+                target_prefix = var.any
+                }"#},
+            "id target_bucket",
+        ),
+        (
+            indoc! {r#"
+                versioning {
+                enabled = "true"
+                mfa_delete = false
+                }"#},
+            "mfa_delete = \"Disabled\"",
+        ),
+        (
+            indoc! {r#"
+                website {
+                redirect_all_requests_to = "example.com"
+                }"#},
             "{ host_name = \"example.com\" }",
         ),
         (
-            "website {\nredirect_all_requests_to = \"http://www.${var.any}\"\n}",
+            indoc! {r#"
+                website {
+                redirect_all_requests_to = "http://www.${var.any}"
+                }"#},
             "{ host_name = \"www.${var.any}\" protocol = \"http\" }",
         ),
         (
-            &rule("expiration {\ndays = 0 # Never.\nexpired_object_delete_marker = true\n}"),
+            &rule(indoc! {"
+                expiration {
+                days = 0 # Never.
+                expired_object_delete_marker = true
+                }"}),
             "filter {} expiration { # Never. expired_object_delete_marker = true }",
         ),
         (
-            &rule("tags = { a = 1, b = 2 }\nexpiration { days = 1 }"),
+            &rule(indoc! {"
+                tags = { a = 1, b = 2 }
+                expiration { days = 1 }"}),
             "filter { and { tags = { a = 1, b = 2 } } }",
         ),
         (
@@ -74,18 +134,31 @@ fn values_are_carried_over() {
 #[test]
 fn other_parts_of_the_module_can_prevent_the_fix() {
     let companion = |name: &str, bucket: &str| {
-        format!(
-            "resource \"aws_s3_bucket_website_configuration\" \"{name}\" {{\nbucket = {bucket}\n}}\n"
-        )
+        formatdoc! {r#"
+            resource "aws_s3_bucket_website_configuration" "{name}" {{
+            bucket = {bucket}
+            }}
+        "#}
     };
-    let output = |value: &str| format!("output \"o\" {{\nvalue = {value}\n}}\n");
+    let output = |value: &str| {
+        formatdoc! {r#"
+            output "o" {{
+            value = {value}
+            }}
+        "#}
+    };
     let other_bucket = "resource \"aws_s3_bucket\" \"other\" {}\n";
     for (others, has_fix) in [
         (output("aws_s3_bucket.b.website_endpoint"), false),
         (output("aws_s3_bucket.b[*].website_domain"), false),
         (output("aws_s3_bucket.b.*.website"), false),
         (output("[for b in [aws_s3_bucket.b] : b.website_endpoint]"), false),
-        (output("lookup(aws_s3_bucket.b,\n\"website\")"), false),
+        (
+            output(indoc! {r#"
+                lookup(aws_s3_bucket.b,
+                "website")"#}),
+            false,
+        ),
         (output("aws_s3_bucket.b[ \"website\" ].id"), false),
         (output("aws_s3_bucket.b"), true),
         (output("[aws_s3_bucket.b, \"see the.website\"]"), true),
@@ -93,14 +166,27 @@ fn other_parts_of_the_module_can_prevent_the_fix() {
             output("[aws_s3_bucket.b.arn, aws_s3_bucket.other.website_endpoint]") + other_bucket,
             true,
         ),
-        (output("var.any.website\ndepends_on = [aws_s3_bucket.b]"), true),
+        (
+            output(indoc! {"
+                var.any.website
+                depends_on = [aws_s3_bucket.b]"}),
+            true,
+        ),
         (companion("b", "aws_s3_bucket.other.id") + other_bucket, false),
         (companion("x", "aws_s3_bucket.b.bucket"), false),
         (companion("x", "\"named\""), false),
         (companion("x", "var.any"), false),
         (companion("x", "\"unrelated\""), true),
         (companion("x", "aws_s3_bucket.other.id") + other_bucket, true),
-        ("removed {\nfrom = aws_s3_bucket_website_configuration.b\n}\n".to_owned(), false),
+        (
+            indoc! {"
+                removed {
+                from = aws_s3_bucket_website_configuration.b
+                }
+            "}
+            .to_owned(),
+            false,
+        ),
         (versions(">= 3.0"), false),
         (versions(">= 4.0"), true),
     ] {
@@ -111,7 +197,12 @@ fn other_parts_of_the_module_can_prevent_the_fix() {
 
 #[test]
 fn messages_name_the_replacement_in_version_5() {
-    let others = "resource \"aws_eip\" \"a\" { vpc = false }\nresource \"aws_iam_role\" \"r\" {\ninline_policy {}\n}\n";
+    let others = indoc! {r#"
+        resource "aws_eip" "a" { vpc = false }
+        resource "aws_iam_role" "r" {
+        inline_policy {}
+        }
+    "#};
     let main = bucket("versioning {}") + others;
     let dir = TestDir::new(&[("main.tf", &main), ("v.tf", &versions("~> 5.0"))]);
     let out = dir.rf(&["lint", "--select", "deprecated", "--format", "concise"]).out;
@@ -123,22 +214,55 @@ fn messages_name_the_replacement_in_version_5() {
 #[test]
 fn settings_stay_if_a_later_resource_needs_them() {
     const POLICY: &str = "policy = local.document";
-    const ENCRYPTION: &str = "server_side_encryption_configuration {\nrule {\n\
-        apply_server_side_encryption_by_default {\nsse_algorithm = \"AES256\"\n}\n}\n}";
-    let resource = |of: &str, body: &str| format!("resource \"{of}\" \"r\" {{\n{body}\n}}\n");
+    const ENCRYPTION: &str = indoc! {r#"
+        server_side_encryption_configuration {
+        rule {
+        apply_server_side_encryption_by_default {
+        sse_algorithm = "AES256"
+        }
+        }
+        }"#};
+    let resource = |of: &str, body: &str| {
+        formatdoc! {r#"
+            resource "{of}" "r" {{
+            {body}
+            }}
+        "#}
+    };
 
     let trail = resource("aws_cloudtrail", "depends_on = [aws_s3_bucket.b]");
     let through_local = resource("aws_cloudtrail", "s3_bucket_name = local.name")
-        + "locals {\nname = aws_s3_bucket.b.id\n}\n";
+        + indoc! {"
+            locals {
+            name = aws_s3_bucket.b.id
+            }
+        "};
     let own_setting = resource("aws_s3_bucket_public_access_block", "bucket = aws_s3_bucket.b.id");
-    let logging =
-        resource("aws_s3_bucket_logging", "bucket = \"other\"\ntarget_bucket = aws_s3_bucket.b.id");
+    let logging = resource(
+        "aws_s3_bucket_logging",
+        indoc! {r#"
+            bucket = "other"
+            target_bucket = aws_s3_bucket.b.id"#},
+    );
     let object = resource("aws_s3_object", "bucket = aws_s3_bucket.b.id");
     let object_anywhere = resource("aws_s3_object", "bucket = var.any");
-    let upload =
-        resource("terraform_data", "input = aws_s3_bucket.b.id\nprovisioner \"local-exec\" {}");
-    let call = "module \"m\" {\nsource = \"a/b/c\"\nbucket = aws_s3_bucket.b.id\n}\n";
-    let output = "output \"o\" {\nvalue = aws_s3_bucket.b.arn\n}\n";
+    let upload = resource(
+        "terraform_data",
+        indoc! {r#"
+            input = aws_s3_bucket.b.id
+            provisioner "local-exec" {}"#},
+    );
+    let call = indoc! {r#"
+        module "m" {
+        source = "a/b/c"
+        bucket = aws_s3_bucket.b.id
+        }
+    "#};
+    let output = indoc! {r#"
+        output "o" {
+        value = aws_s3_bucket.b.arn
+        }
+    "#};
 
     for (setting, other, moves) in [
         (POLICY, &*trail, false),

@@ -1,6 +1,7 @@
 //! What belongs to a module, and what is right in it.
 
 use super::{assert_main_right, assert_messages, assert_right, messages};
+use indoc::indoc;
 
 #[test]
 fn tests_belong_to_the_module_above() {
@@ -34,8 +35,17 @@ run "setup" {
   }
 }
 "#;
-    let main = "resource \"a\" \"b\" {}\noutput \"o\" {\n  value = 1\n}\n";
-    let mock = "override_resource {\n  target = module.m.a.b\n}\n";
+    let main = indoc! {r#"
+        resource "a" "b" {}
+        output "o" {
+          value = 1
+        }
+    "#};
+    let mock = indoc! {"
+        override_resource {
+          target = module.m.a.b
+        }
+    "};
     assert_right(&[("main.tf", main), ("tests/mock.tftest.hcl", mock)]);
     assert_right(&[("main.tf", main), ("tests/unit.tftest.hcl", test)]);
     assert_eq!(

@@ -1,17 +1,25 @@
 //! Policies of AWS IAM: their grammar, actions and sizes.
 
 use super::messages_of;
+use indoc::{formatdoc, indoc};
 
 const LINTS: [&str; 4] =
     ["invalid-iam-policy", "ineffective-iam-action", "limit-exceeded", "near-limit"];
 
 fn messages(text: &str) -> Vec<String> {
-    let others = "variable \"text\" { type = string }\nresource \"aws_s3_bucket\" \"a\" {}\n";
+    let others = indoc! {r#"
+        variable "text" { type = string }
+        resource "aws_s3_bucket" "a" {}
+    "#};
     messages_of(&LINTS, &[("main.tf", text), ("others.tf", others)])
 }
 
 fn managed(policy: &str) -> String {
-    format!("resource \"aws_iam_policy\" \"a\" {{\n  policy = {policy}\n}}\n")
+    formatdoc! {r#"
+        resource "aws_iam_policy" "a" {{
+          policy = {policy}
+        }}
+    "#}
 }
 
 #[test]
@@ -42,7 +50,11 @@ fn statements_are_judged() {
 
 #[test]
 fn user_data_in_a_template_is_measured_once() {
-    let main = "resource \"aws_instance\" \"a\" {\n  user_data = templatefile(\"${path.module}/a.sh\", { a = 1 })\n}\n";
+    let main = indoc! {r#"
+        resource "aws_instance" "a" {
+          user_data = templatefile("${path.module}/a.sh", { a = 1 })
+        }
+    "#};
     let template = "echo ${a}\n".to_owned() + &"# comment\n".repeat(1_700);
     let lints = ["limit-exceeded", "out-of-bounds"];
     assert_eq!(messages_of(&lints, &[("main.tf", main), ("a.sh", &template)]).len(), 1);
@@ -55,15 +67,22 @@ fn only_statements_that_certainly_exist_count_for_the_size() {
         let numbers = (0..count).chain(0..count);
         let arns: Vec<_> = numbers.map(|at| format!("arn:aws:s3:::bucket-{at:05}")).collect();
 
-        let document = format!(
-            "data \"aws_iam_policy_document\" \"a\" {{\n{start}\n\
-             actions = [\"s3:*\"]\nresources = {arns:?}\n{end}\n}}\n"
-        );
+        let document = formatdoc! {r#"
+            data "aws_iam_policy_document" "a" {{
+            {start}
+            actions = ["s3:*"]
+            resources = {arns:?}
+            {end}
+            }}
+        "#};
         messages(&(document + &managed("data.aws_iam_policy_document.a.json"))).concat()
     };
     assert_eq!(with_buckets(100, "statement {", "}"), "");
     assert!(with_buckets(200, "statement {", "}").contains("6,144"));
     assert!(with_buckets(300, "statement {", "}").contains("must have at most 6,144"));
-    let dynamic = "dynamic \"statement\" {\nfor_each = compact([var.text])\ncontent {";
+    let dynamic = indoc! {r#"
+        dynamic "statement" {
+        for_each = compact([var.text])
+        content {"#};
     assert_eq!(with_buckets(300, dynamic, "}\n}"), "");
 }

@@ -2,16 +2,27 @@
 
 use crate::helpers::mdtest::variants_of;
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 
 /// A misspelled name, a name that no version has, and one that version 6 has removed.
-const PROBE: &str = "resource \"aws_eip\" \"a\" {\n  domian = 1\n  novelty = 1\n  vpc = null\n}\n";
+const PROBE: &str = indoc! {r#"
+    resource "aws_eip" "a" {
+      domian = 1
+      novelty = 1
+      vpc = null
+    }
+"#};
 
 fn requiring(source: &str, version: &str) -> String {
     let name = source.rsplit('/').next().unwrap().to_lowercase();
-    format!(
-        "terraform {{\n  required_providers {{\n    {name} = {{ source = \"{source}\", version = \"{version}\" }}\n  }}\n}}\n"
-    )
+    formatdoc! {r#"
+        terraform {{
+          required_providers {{
+            {name} = {{ source = "{source}", version = "{version}" }}
+          }}
+        }}
+    "#}
 }
 
 fn pinned(version: &str, main: &str) -> TestDir {
@@ -19,7 +30,11 @@ fn pinned(version: &str, main: &str) -> TestDir {
 }
 
 fn lock(version: &str) -> String {
-    format!("provider \"registry.opentofu.org/hashicorp/aws\" {{\n  version = \"{version}\"\n}}\n")
+    formatdoc! {r#"
+        provider "registry.opentofu.org/hashicorp/aws" {{
+          version = "{version}"
+        }}
+    "#}
 }
 
 fn lint(dir: &TestDir, args: &[&str]) -> String {
@@ -75,10 +90,15 @@ fn each_release_of_the_three_clouds_has_rules() {
 
 #[test]
 fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
-    let more = "terraform {\n  backend \"local\" {}\n}\n\
-        data \"aws_subnets\" \"a\" {}\ndata \"aws_ssm_parameter\" \"a\" { name = \"a\" }\n\
-        resource \"aws_vpc\" \"ids\" { for_each = data.aws_subnets.a.ids }\n\
-        output \"secret\" { value = data.aws_ssm_parameter.a.value }\n";
+    let more = indoc! {r#"
+        terraform {
+          backend "local" {}
+        }
+        data "aws_subnets" "a" {}
+        data "aws_ssm_parameter" "a" { name = "a" }
+        resource "aws_vpc" "ids" { for_each = data.aws_subnets.a.ids }
+        output "secret" { value = data.aws_ssm_parameter.a.value }
+    "#};
     assert_eq!(levels(&pinned("6.46.0", more), &[]), "error in line 6, error in line 7");
     let sample = variants_of("providers/schemas - Each mistake is reported once")[0];
     let text = sample.files["main.tf"].text.replace("version = \"", "version = \">= ") + more;
@@ -108,7 +128,10 @@ fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
 
 #[test]
 fn lock_files_callers_and_siblings_decide() {
-    let calls = "module \"a\" { source = \"../a\" }\nmodule \"b\" { source = \"../b\" }\n";
+    let calls = indoc! {r#"
+        module "a" { source = "../a" }
+        module "b" { source = "../b" }
+    "#};
     let dir = TestDir::new(&[
         (".git/HEAD", ""),
         ("a/main.tf", PROBE),
@@ -144,14 +167,18 @@ fn lock_files_callers_and_siblings_decide() {
 fn an_upgrade_names_what_was_removed() {
     let dir = pinned(
         "~> 4.0",
-        "resource \"aws_eip\" \"a\" { vpc = true }\nresource \"aws_opsworks_stack\" \"a\" {}\nlocals { a = aws_eip.a.vpc }\n",
+        indoc! {r#"
+            resource "aws_eip" "a" { vpc = true }
+            resource "aws_opsworks_stack" "a" {}
+            locals { a = aws_eip.a.vpc }
+        "#},
     );
     let out = lint(&dir, &["--provider-version", "aws=6"]);
     assert_eq!(out.matches(": removed in version 6").count(), 3, "{out}");
     for (value, message) in
         [("aws=9", "5.100.0 and 6.69.1"), ("asw=6", "this provider"), ("aws", "`aws=6`")]
     {
-        dir.rf(&["lint", "--provider-version", value]).status(2).err_holds(&[message]);
+        dir.rf(&["lint", "--provider-version", value]).status(2).err_contains(&[message]);
     }
 }
 
@@ -191,7 +218,10 @@ fn exported(main: &str) -> TestDir {
             }},
         }},
     }});
-    let config = "[terraform]\nprovider-schemas = \"export.json\"\n";
+    let config = indoc! {r#"
+        [terraform]
+        provider-schemas = "export.json"
+    "#};
     TestDir::new(&[
         ("m/main.tf", main),
         ("m/v.tf", &requiring("acme/shop", ">= 1")),
@@ -231,14 +261,25 @@ fn nested_attributes_and_labeled_blocks() {
         ("site \"a\" { port = 1 }", ""),
         ("site { port = 1 }", "error in line 2"),
     ] {
-        let dir = exported(&format!("resource \"shop_item\" \"a\" {{\n  {item}\n}}\n"));
+        let dir = exported(&formatdoc! {r#"
+            resource "shop_item" "a" {{
+              {item}
+            }}
+        "#});
         assert_eq!(levels(&dir, &[]), expected, "{item}");
     }
 }
 
 #[test]
 fn the_text_of_a_deprecation_gives_no_fix() {
-    let kept = "resource \"shop_old\" \"a\" {}\nresource \"shop_item\" \"b\" { note = 1 }\nresource \"shop_item\" \"c\" {\n  name  = 1\n  title = 1\n}\n";
+    let kept = indoc! {r#"
+        resource "shop_old" "a" {}
+        resource "shop_item" "b" { note = 1 }
+        resource "shop_item" "c" {
+          name  = 1
+          title = 1
+        }
+    "#};
     let renamed = "resource \"shop_item\" \"a\" { name = shop_item.b.name }\n";
     let dir = exported(&[kept, renamed].concat());
     assert!(lint(&dir, &["--fix"]).contains("`shop_old` is deprecated: use `shop_item` instead"));
@@ -248,9 +289,13 @@ fn the_text_of_a_deprecation_gives_no_fix() {
 
 #[test]
 fn sensitive_arguments_are_hidden() {
-    let dir = exported(
-        "resource \"shop_item\" \"a\" {\n  pin = \"hunter2\"\n  titel = 1\n}\nresource \"shop_item\" \"b\" { pinn = \"hunter2\" }\n",
-    );
+    let dir = exported(indoc! {r#"
+        resource "shop_item" "a" {
+          pin = "hunter2"
+          titel = 1
+        }
+        resource "shop_item" "b" { pinn = "hunter2" }
+    "#});
     for format in ["text", "json", "sarif"] {
         let out = dir.rf(&["lint", "--format", format]).status(1).out;
         assert!(out.contains("titel") && !out.contains("hunter2"), "{out}");
@@ -266,20 +311,22 @@ fn a_broken_export_is_one_error() {
     for text in (0..whole.len()).step_by(150).map(|end| &whole[..end]).chain(others) {
         dir.write("export.json", text);
         let run =
-            dir.rf(&["lint"]).status(2).out("").err_holds(&["`export.json` is not the output"]);
+            dir.rf(&["lint"]).status(2).out("").err_contains(&["`export.json` is not the output"]);
         assert_eq!(run.err.lines().count(), 1);
     }
     dir.rf(&["fmt"]).status(0);
     dir.rf(&["lint", "--no-config", "--provider-schemas", "none.json"])
         .status(2)
-        .err_holds(&["none.json"]);
+        .err_contains(&["none.json"]);
 }
 
 #[test]
 fn the_providers_in_use_are_listed() {
-    let dir = exported(
-        "provider \"google\" { version = \"~> 3.0\" }\nprovider \"nomad\" {}\nresource \"null_resource\" \"a\" {}\n",
-    );
+    let dir = exported(indoc! {r#"
+        provider "google" { version = "~> 3.0" }
+        provider "nomad" {}
+        resource "null_resource" "a" {}
+    "#});
     dir.rf(&["providers"]).status(0).out("\
 provider          version  modules  schema
 acme/shop         >= 1           1  in export.json
@@ -311,7 +358,12 @@ fn long_addresses_and_constraints_are_aligned() {
 
 #[test]
 fn messages_name_the_releases_that_they_are_based_on() {
-    let main = "resource \"aws_s3_bucket\" \"a\" {\n  buckte = 1\n  acl = \"private\"\n}\n";
+    let main = indoc! {r#"
+        resource "aws_s3_bucket" "a" {
+          buckte = 1
+          acl = "private"
+        }
+    "#};
     let out = lint(&pinned("~> 6.0.0", main), &[]);
     let versions: Vec<_> =
         out.lines().filter_map(|it| it.split("(hashicorp/aws ").nth(1)).collect();

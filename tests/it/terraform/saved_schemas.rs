@@ -1,6 +1,7 @@
 //! `rf providers --save`, and the files that it writes.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 
 const SAVED: &str = ".rf/providers/example/shop/1.2.0.json";
@@ -34,14 +35,23 @@ fn shop() -> String {
 }
 
 fn lock(source: &str, version: &str) -> String {
-    format!("provider \"{source}\" {{\n  version = \"{version}\"\n}}\n")
+    formatdoc! {r#"
+        provider "{source}" {{
+          version = "{version}"
+        }}
+    "#}
 }
 
 fn module(source: &str, version: &str, code: &str) -> String {
     let name = source.rsplit('/').next().unwrap();
-    format!(
-        "terraform {{\nrequired_providers {{\n{name} = {{ source = \"{source}\", version = \"{version}\" }}\n}}\n}}\n{code}\n"
-    )
+    formatdoc! {r#"
+        terraform {{
+        required_providers {{
+        {name} = {{ source = "{source}", version = "{version}" }}
+        }}
+        }}
+        {code}
+    "#}
 }
 
 fn repository() -> TestDir {
@@ -115,7 +125,7 @@ fn nothing_is_written_for_bad_input() {
         (export(escaping, "a", &json!({})), lock(escaping, "1.0.0"), "cannot be a path"),
     ] {
         let dir = TestDir::new(&[(".terraform.lock.hcl", &lock), ("export.json", &export)]);
-        dir.rf(&["providers", "--save", "export.json"]).status(2).err_holds(&[message]);
+        dir.rf(&["providers", "--save", "export.json"]).status(2).err_contains(&[message]);
         assert!(!dir.path(".rf").exists());
     }
 }
@@ -129,7 +139,7 @@ fn links_are_not_followed() {
 
     dir.pipe(&["providers", "--save", "-", "app"], shop())
         .status(2)
-        .err_holds(&["`.rf` is a symlink"]);
+        .err_contains(&["`.rf` is a symlink"]);
     assert_eq!(lint(&dir), "");
 }
 
@@ -172,11 +182,16 @@ fn a_built_in_release_is_not_saved() {
 #[test]
 fn a_saved_release_can_be_migrated_to() {
     let source = "registry.example.com/team/shop";
-    let code = "resource \"shop_shelf\" \"a\" {\n  size {\n    width = 2\n  }\n}";
+    let code = indoc! {r#"
+        resource "shop_shelf" "a" {
+          size {
+            width = 2
+          }
+        }"#};
     let dir = TestDir::new(&[("main.tf", &module(source, "~> 1.0", code))]);
     dir.rf(&["migrate", "--provider-version", "shop=2"])
         .status(2)
-        .err_holds(&["rf providers --save"]);
+        .err_contains(&["rf providers --save"]);
 
     let size = json!({"nesting_mode": "single", "attributes": {"width": {"type": "number", "optional": true}}});
     save(

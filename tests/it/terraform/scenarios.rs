@@ -2,6 +2,7 @@
 //! generated cases with the real `terraform plan`.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 const ROOT: &str = r#"variable "stage" {}
 variable "token" {
@@ -87,9 +88,15 @@ fn the_content_of_a_data_file_is_not_shown() {
     let data = r#"{"name": "canary1", "canary2": {}, "twice": ["canary3", "canary3"], "list": [{"canary4": 1}]}"#;
     for value in uses {
         let each = "  for_each = { for name in keys(local.data.list[0]) : name => local.data }";
-        let main = format!(
-            "locals {{\n  data = jsondecode(file(\"a.json\"))\n}}\nresource \"terraform_data\" \"a\" {{\n  input = {value}\n{each}\n}}\n"
-        );
+        let main = formatdoc! {r#"
+            locals {{
+              data = jsondecode(file("a.json"))
+            }}
+            resource "terraform_data" "a" {{
+              input = {value}
+            {each}
+            }}
+        "#};
         let out = TestDir::new(&[("main.tf", &main), ("a.json", data)]).rf(&["lint"]).status(0).out;
         let shows_content =
             (1..5).any(|number| out.to_lowercase().contains(&format!("canary{number}")));
@@ -111,10 +118,23 @@ fn a_run_says_when_there_are_too_many_scenarios() {
 #[test]
 #[ignore = "slow: 2,049 callers"]
 fn a_fix_is_withheld_unless_all_callers_were_evaluated() {
-    let variable = "variable \"labels\" {\n  type = map(string)\n}\n";
-    let inner = format!("{variable}output \"is_set\" {{\n  value = var.labels != {{}}\n}}\n");
+    let variable = indoc! {r#"
+        variable "labels" {
+          type = map(string)
+        }
+    "#};
+    let inner = formatdoc! {r#"
+        {variable}output "is_set" {{
+          value = var.labels != {{}}
+        }}
+    "#};
     let call = |source: &str, labels: &str| {
-        format!("module \"m\" {{\n  source = \"../{source}\"\n  labels = {labels}\n}}\n")
+        formatdoc! {r#"
+            module "m" {{
+              source = "../{source}"
+              labels = {labels}
+            }}
+        "#}
     };
 
     for (called, callers, is_fixed) in

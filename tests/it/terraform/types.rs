@@ -2,6 +2,7 @@
 
 use crate::helpers::mdtest::{Judge, cases};
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 use proptest::prelude::*;
 use proptest::sample::select;
 use serde_json::Value;
@@ -24,7 +25,14 @@ fn verdict(main: &str) -> String {
 #[test]
 fn messages_contain_neither_files_nor_secrets() {
     let rendering = ("main.tf", "locals { a = templatefile(\"t\", {}) }");
-    let variable = ("main.tf", "variable \"v\" {\n  type = number\n  sensitive = true\n}");
+    let variable = (
+        "main.tf",
+        indoc! {r#"
+            variable "v" {
+              type = number
+              sensitive = true
+            }"#},
+    );
     for files in [
         &[rendering, ("t", "hunter2 ${name}")][..],
         &[rendering, ("t", "${hunter2 hunter2}")],
@@ -41,7 +49,11 @@ fn messages_contain_neither_files_nor_secrets() {
 
 #[test]
 fn templates_outside_of_the_repository_are_not_read() {
-    let main = "locals {\n  a = [templatefile(\"../t\", {}), templatefile(\"link\", {}), file(\"../b\")]\n}\n";
+    let main = indoc! {r#"
+        locals {
+          a = [templatefile("../t", {}), templatefile("link", {}), file("../b")]
+        }
+    "#};
     let dir = TestDir::new(&[("t", "${a}"), ("inner/.git/HEAD", ""), ("inner/main.tf", main)]);
     #[cfg(unix)]
     std::os::unix::fs::symlink("../t", dir.path("inner/link")).unwrap();
@@ -52,7 +64,10 @@ fn templates_outside_of_the_repository_are_not_read() {
 
 /// Returns local values of which each is `step`, with the next one in the place of `@`.
 fn chain(length: usize, step: &str, last: &str) -> String {
-    let mut text = String::from("variable \"on\" { default = true }\nlocals {\n");
+    let mut text = String::from(indoc! {r#"
+        variable "on" { default = true }
+        locals {
+    "#});
     for at in 0..length {
         writeln!(text, "a{at} = {}", step.replace('@', &format!("local.a{}", at + 1))).unwrap();
     }
@@ -109,6 +124,6 @@ proptest! {
         trivia in select(&[" ", "/*é*/", ""]),
     ) {
         let spliced = outer.replace(replaced, &inner);
-        crate::fuzz::terraform::holds(&spliced.replace(sign, &format!("{trivia}{sign}{trivia}")));
+        crate::fuzz::terraform::assert_modules_are_checked(&spliced.replace(sign, &format!("{trivia}{sign}{trivia}")));
     }
 }

@@ -1,23 +1,113 @@
 //! The fix of `unused-definition`.
 
 use super::fixes::fixed;
+use indoc::{formatdoc, indoc};
 
 const LINT: &str = "unused-definition";
 const VARIABLE: &str = "variable \"spare\" {}\n";
-const OUTPUT: &str = "output \"o\" {\n  value = local.kept\n}\n";
+const OUTPUT: &str = indoc! {r#"
+    output "o" {
+      value = local.kept
+    }
+"#};
 
 #[test]
 fn definitions_are_removed_with_their_comments_and_blank_lines() {
     for (before, after) in [
-        ("locals {\n  # a\n  a = 1 # b\n\n  kept = 2\n}\n", "locals {\n  kept = 2\n}\n"),
-        ("locals {\n  a = 1\n\n  kept = 2\n\n  b = 1\n  c = 1\n}\n", "locals {\n  kept = 2\n}\n"),
-        ("locals { kept = 1 }\n\n# a\nlocals {\n  a = 1\n\n  b = 2\n}\n", "locals { kept = 1 }\n"),
-        ("locals { a = 1 }\n\nlocals { kept = 1 }\n", "locals { kept = 1 }\n"),
-        ("locals {\n  # far\n\n  a = <<E\ntext\nE\n}\n", "locals {\n  # far\n}\n"),
+        (
+            indoc! {"
+                locals {
+                  # a
+                  a = 1 # b
+
+                  kept = 2
+                }
+            "},
+            indoc! {"
+                locals {
+                  kept = 2
+                }
+            "},
+        ),
+        (
+            indoc! {"
+                locals {
+                  a = 1
+
+                  kept = 2
+
+                  b = 1
+                  c = 1
+                }
+            "},
+            indoc! {"
+                locals {
+                  kept = 2
+                }
+            "},
+        ),
+        (
+            indoc! {"
+                locals { kept = 1 }
+
+                # a
+                locals {
+                  a = 1
+
+                  b = 2
+                }
+            "},
+            "locals { kept = 1 }\n",
+        ),
+        (
+            indoc! {"
+                locals { a = 1 }
+
+                locals { kept = 1 }
+            "},
+            "locals { kept = 1 }\n",
+        ),
+        (
+            indoc! {"
+                locals {
+                  # far
+
+                  a = <<E
+                text
+                E
+                }
+            "},
+            indoc! {"
+                locals {
+                  # far
+                }
+            "},
+        ),
         ("\u{feff}data \"aws_region\" \"b\" {}\r\n\r\n# far\r\n", "# far\r\n"),
-        ("# Copyright\n# of all\nvariable \"a\" {}", "# Copyright\n# of all\n"),
-        ("###\n# Title\n###\n# a\nvariable \"a\" {}\n", ""),
-        ("# ----- Title -----\nvariable \"a\" {}\n", ""),
+        (
+            indoc! {r#"
+                # Copyright
+                # of all
+                variable "a" {}"#},
+            "# Copyright\n# of all\n",
+        ),
+        (
+            indoc! {r#"
+                ###
+                # Title
+                ###
+                # a
+                variable "a" {}
+            "#},
+            "",
+        ),
+        (
+            indoc! {r#"
+                # ----- Title -----
+                variable "a" {}
+            "#},
+            "",
+        ),
     ] {
         let others = if before.contains("kept") { OUTPUT } else { "" };
         assert_eq!(fixed(LINT, &[("main.tf", before), ("outputs.tf", others)]), after);
@@ -26,29 +116,111 @@ fn definitions_are_removed_with_their_comments_and_blank_lines() {
 
 #[test]
 fn comments_stay_if_they_are_about_more() {
-    let kept = "variable \"kept\" {}\nlocals { kept = var.kept }\n";
+    let kept = indoc! {r#"
+        variable "kept" {}
+        locals { kept = var.kept }
+    "#};
     for (before, removed) in [
-        ("locals {\n  # Sizes\n  area = 1\n  kept = 2\n}\n", "  area = 1\n"),
-        ("locals {\n  /* Sizes */\n  area = 1\n  kept = 2\n}\n", "  area = 1\n"),
-        ("locals {\n  # Sizes\n  area = 1\n  # Other\n  kept = 2\n}\n", "  # Sizes\n  area = 1\n"),
         (
-            "locals {\n  # Sizes\n  # tfsec:ignore:a\n  area = 1\n  kept = 2\n}\n",
+            indoc! {"
+                locals {
+                  # Sizes
+                  area = 1
+                  kept = 2
+                }
+            "},
+            "  area = 1\n",
+        ),
+        (
+            indoc! {"
+                locals {
+                  /* Sizes */
+                  area = 1
+                  kept = 2
+                }
+            "},
+            "  area = 1\n",
+        ),
+        (
+            indoc! {"
+                locals {
+                  # Sizes
+                  area = 1
+                  # Other
+                  kept = 2
+                }
+            "},
+            "  # Sizes\n  area = 1\n",
+        ),
+        (
+            indoc! {"
+                locals {
+                  # Sizes
+                  # tfsec:ignore:a
+                  area = 1
+                  kept = 2
+                }
+            "},
             "  # tfsec:ignore:a\n  area = 1\n",
         ),
-        ("locals {\n  kept = 2\n\n  # old = 1\n  # New\n  area = 1\n}\n", "  # New\n  area = 1\n"),
         (
-            "locals { kept = 1 }\n\n# variable \"old\" {\n# }\nvariable \"a\" {}\n",
+            indoc! {"
+                locals {
+                  kept = 2
+
+                  # old = 1
+                  # New
+                  area = 1
+                }
+            "},
+            "  # New\n  area = 1\n",
+        ),
+        (
+            indoc! {r#"
+                locals { kept = 1 }
+
+                # variable "old" {
+                # }
+                variable "a" {}
+            "#},
             "variable \"a\" {}\n",
         ),
-        ("# Runs the shop.\nvariable \"zone\" {}\nlocals { kept = 1 }\n", "variable \"zone\" {}\n"),
         (
-            "# Runs the shop.\nvariable \"zone\" {}\n\nlocals { kept = 1 }\n",
+            indoc! {r#"
+                # Runs the shop.
+                variable "zone" {}
+                locals { kept = 1 }
+            "#},
             "variable \"zone\" {}\n",
         ),
-        (&format!("# Network\nvariable \"zone\" {{}}\n\n{kept}"), "variable \"zone\" {}\n"),
         (
-            &format!("# The zone\nvariable \"zone\" {{}}\n\n{kept}"),
-            "# The zone\nvariable \"zone\" {}\n\n",
+            indoc! {r#"
+                # Runs the shop.
+                variable "zone" {}
+
+                locals { kept = 1 }
+            "#},
+            "variable \"zone\" {}\n",
+        ),
+        (
+            &formatdoc! {r#"
+                # Network
+                variable "zone" {{}}
+
+                {kept}"#},
+            "variable \"zone\" {}\n",
+        ),
+        (
+            &formatdoc! {r#"
+                # The zone
+                variable "zone" {{}}
+
+                {kept}"#},
+            indoc! {r#"
+                # The zone
+                variable "zone" {}
+
+            "#},
         ),
     ] {
         let after = fixed(LINT, &[("main.tf", before), ("outputs.tf", OUTPUT)]);
@@ -80,16 +252,43 @@ fn local_values_that_cannot_fail_are_removed_whatever_their_names_are() {
         "{ for key, value in var.map : key => upper(value) }",
         "length(var.list) / 2",
     ] {
-        let text = format!("locals {{\n  check = {value}\n}}\n");
+        let text = formatdoc! {"
+            locals {{
+              check = {value}
+            }}
+        "};
         assert_eq!(fixed(LINT, &[("main.tf", &text), ("inputs.tf", INPUTS)]), "", "{value}");
     }
 }
 
 #[test]
 fn variable_stays_if_anything_in_the_repository_may_set_it() {
-    let call = |source: &str| format!("module \"m\" {{\n  source = {source}\n  spare = 1\n}}\n");
-    let unit = |rest: &str| format!("terraform {{\n  source = \"../m\"\n}}\n{rest}\n");
-    let run = "run \"r\" {\nmodule {\nsource = \"../m\"\n}\nvariables {\nspare = 1\n}\n}\n";
+    let call = |source: &str| {
+        formatdoc! {r#"
+            module "m" {{
+              source = {source}
+              spare = 1
+            }}
+        "#}
+    };
+    let unit = |rest: &str| {
+        formatdoc! {r#"
+            terraform {{
+              source = "../m"
+            }}
+            {rest}
+        "#}
+    };
+    let run = indoc! {r#"
+        run "r" {
+        module {
+        source = "../m"
+        }
+        variables {
+        spare = 1
+        }
+        }
+    "#};
     for (path, text, stays) in [
         ("app/calls.tf", &*call("\"../m\""), true),
         ("app/calls.tf", &call("\"git::https://example.com/all.git//m?ref=v1\""), true),
@@ -99,7 +298,14 @@ fn variable_stays_if_anything_in_the_repository_may_set_it() {
         ("m/terraform.tfvars", "spare = 1\n", true),
         ("m/.auto.tfvars", "spare = 1\n", true),
         ("m/.local.auto.tfvars.json", "{\"spare\": 1}", true),
-        ("deploy", "#!/bin/sh\nterraform plan -var spare=1\n", true),
+        (
+            "deploy",
+            indoc! {"
+                #!/bin/sh
+                terraform plan -var spare=1
+            "},
+            true,
+        ),
         ("deploy.sh", "terraform plan -var \"$name=1\"\n", true),
         ("deploy.sh", "terraform plan -var other=spare\n", false),
         ("deploy.sh", "echo 'spare = 1' > m/terraform.tfvars\n", true),
@@ -110,9 +316,25 @@ fn variable_stays_if_anything_in_the_repository_may_set_it() {
         ("values/test.tfvars", "spare = 1\n", true),
         ("values/test.tfvars", "spare = [\n", true),
         ("app/terraform.tfvars", "spare = 1\n", false),
-        ("m/tests/a.tftest.hcl", "variables {\n  spare = 1\n}\n", true),
+        (
+            "m/tests/a.tftest.hcl",
+            indoc! {"
+                variables {
+                  spare = 1
+                }
+            "},
+            true,
+        ),
         ("app/a.tftest.hcl", run, true),
-        ("stack/a.tfcomponent.hcl", "component \"c\" {\n  inputs = { spare = 1 }\n}\n", true),
+        (
+            "stack/a.tfcomponent.hcl",
+            indoc! {r#"
+                component "c" {
+                  inputs = { spare = 1 }
+                }
+            "#},
+            true,
+        ),
         ("live/terragrunt.hcl", &unit("inputs = { spare = 1 }"), true),
         ("live/terragrunt.hcl", &unit("inputs = yamldecode(file(\"a.yml\"))"), true),
         ("live/terragrunt.hcl", &unit("inputs = { other = 1 }"), false),
@@ -135,7 +357,11 @@ fn linked_file_stays() {
 #[cfg(unix)]
 #[test]
 fn fixes_that_depend_on_each_other_are_written_together() {
-    let user = "locals {\n  a = var.spare\n}\n";
+    let user = indoc! {"
+        locals {
+          a = var.spare
+        }
+    "};
     // The variable is only unused after the local value is removed, whichever file is written first.
     for name in ["main.tf", "z.tf"] {
         let files = [(name, user), ("variables.tf", VARIABLE), ("other/main.tf", VARIABLE)];
@@ -144,7 +370,7 @@ fn fixes_that_depend_on_each_other_are_written_together() {
         std::fs::hard_link(dir.path(name), dir.path("backup.txt")).unwrap();
 
         let run = dir.rf(&["lint", "--fix", "--unsafe-fixes", "--select", LINT]).status(4);
-        run.err_holds(&[&format!("`variables.tf`: its fixes depend on those in `{name}`")]);
+        run.err_contains(&[&format!("`variables.tf`: its fixes depend on those in `{name}`")]);
         assert_eq!([dir.read(name), dir.read("variables.tf")], [user, VARIABLE]);
         assert_eq!(dir.read("other/main.tf"), "");
     }

@@ -1,6 +1,7 @@
 //! Code that Terraform or OpenTofu runs gets no error, and no fix breaks it.
 
 use crate::helpers::program::TestDir;
+use indoc::{formatdoc, indoc};
 
 /// Returns the first of `files` after all fixes.
 fn fixed(files: &[(&str, &str)]) -> String {
@@ -12,14 +13,32 @@ fn fixed(files: &[(&str, &str)]) -> String {
 #[test]
 fn length_is_only_called_with_what_is_not_null() {
     let main = |settings, operand| {
-        format!(
-            "variable \"a\" {{\n  type = list(string)\n  {settings}\n}}\n\
-             variable \"b\" {{\n  type = object({{ c = optional(list(string)) }})\n}}\n\
-             locals {{\n  a = var.a\n}}\noutput \"a\" {{\n  value = {operand} == []\n}}\n"
-        )
+        formatdoc! {r#"
+            variable "a" {{
+              type = list(string)
+              {settings}
+            }}
+            variable "b" {{
+              type = object({{ c = optional(list(string)) }})
+            }}
+            locals {{
+              a = var.a
+            }}
+            output "a" {{
+              value = {operand} == []
+            }}
+        "#}
     };
     let none = ("other.txt", "");
-    let caller = ("../app/a.tf", "module \"m\" {\n  source = \"../m\"\n  a = null\n}\n");
+    let caller = (
+        "../app/a.tf",
+        indoc! {r#"
+            module "m" {
+              source = "../m"
+              a = null
+            }
+        "#},
+    );
     for (settings, operand, (path, text), is_fixed) in [
         ("default = []", "var.a", none, true),
         ("default = null", "compact(var.a)", none, true),

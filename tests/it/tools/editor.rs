@@ -2,35 +2,141 @@
 
 use crate::server::client::Client;
 use crate::server::rename::rename;
+use indoc::indoc;
 use serde_json::json;
 
 #[test]
 fn requests_are_answered() {
     let mut client = Client::new(&[
-        ("m/main.tf", "variable \"size\" {}\noutput \"url\" { value = 1 }\n"),
+        (
+            "m/main.tf",
+            indoc! {r#"
+                variable "size" {}
+                output "url" { value = 1 }
+            "#},
+        ),
         ("m/terragrunt.hcl", "inputs = {}\n"),
         ("env.hcl", "locals { zone = 1 }\n"),
         ("v.pkr.hcl", "variable \"disk\" { type = object({ gb = number }) }\n"),
     ]);
-    let unit = "terraform { source = \"../m\" }\ndependency d { config_path = \"../m\" }\nlocals { e = read_terragrunt_config(\"../env.hcl\") }\n";
+    let unit = indoc! {r#"
+        terraform { source = "../m" }
+        dependency d { config_path = "../m" }
+        locals { e = read_terragrunt_config("../env.hcl") }
+    "#};
     for (request, name, text, expected) in [
-        ("completion", "a.nomad", "job a {\n^\n}", "datacenters"),
-        ("completion", "a.nomad", "job a {\ntype = ^\n}", "sysbatch"),
         (
             "completion",
             "a.nomad",
-            "job a {\ndynamic group {\ncontent {\n^\n}\n}\n}",
+            indoc! {"
+                job a {
+                ^
+                }"},
+            "datacenters",
+        ),
+        (
+            "completion",
+            "a.nomad",
+            indoc! {"
+                job a {
+                type = ^
+                }"},
+            "sysbatch",
+        ),
+        (
+            "completion",
+            "a.nomad",
+            indoc! {"
+                job a {
+                dynamic group {
+                content {
+                ^
+                }
+                }
+                }"},
             "ephemeral_disk",
         ),
-        ("hover", "a.nomad", "job a {\nreg^ion = 1\n}", "Region that runs"),
-        ("hover", "a.nomad", "job a {\nid = uu^idv4()\n}", "uuidv4() -> string"),
-        ("completion", "a.pkr.hcl", "locals {\na = var.^\n}", "var.disk"),
-        ("completion", "a.pkr.hcl", "locals {\na = var.disk.^\n}", "\"gb\""),
-        ("hover", "a.pkr.hcl", "locals {\n^a = var.disk.gb\n}", "type: number"),
-        ("definition", "a.pkr.hcl", "locals {\na = var.d^isk\n}", "v.pkr.hcl"),
-        ("completion", "bake.hcl", "TAG = 1\ntarget a {\ntags = [^]\n}", "TAG"),
-        ("definition", "bake.hcl", "target a {}\ntarget b { inherits = [\"^a\"] }", "bake.hcl"),
-        ("completion", "u/terragrunt.hcl", "@inputs = {\n^\n}", "size = "),
+        (
+            "hover",
+            "a.nomad",
+            indoc! {"
+                job a {
+                reg^ion = 1
+                }"},
+            "Region that runs",
+        ),
+        (
+            "hover",
+            "a.nomad",
+            indoc! {"
+                job a {
+                id = uu^idv4()
+                }"},
+            "uuidv4() -> string",
+        ),
+        (
+            "completion",
+            "a.pkr.hcl",
+            indoc! {"
+                locals {
+                a = var.^
+                }"},
+            "var.disk",
+        ),
+        (
+            "completion",
+            "a.pkr.hcl",
+            indoc! {"
+                locals {
+                a = var.disk.^
+                }"},
+            "\"gb\"",
+        ),
+        (
+            "hover",
+            "a.pkr.hcl",
+            indoc! {"
+                locals {
+                ^a = var.disk.gb
+                }"},
+            "type: number",
+        ),
+        (
+            "definition",
+            "a.pkr.hcl",
+            indoc! {"
+                locals {
+                a = var.d^isk
+                }"},
+            "v.pkr.hcl",
+        ),
+        (
+            "completion",
+            "bake.hcl",
+            indoc! {"
+                TAG = 1
+                target a {
+                tags = [^]
+                }"},
+            "TAG",
+        ),
+        (
+            "definition",
+            "bake.hcl",
+            indoc! {r#"
+                target a {}
+                target b { inherits = ["^a"] }"#},
+            "bake.hcl",
+        ),
+        (
+            "completion",
+            "u/terragrunt.hcl",
+            indoc! {"
+                @inputs = {
+                ^
+                }"},
+            "size = ",
+        ),
         ("completion", "u/terragrunt.hcl", "@inputs = dependency.d.outputs.^", "\"url\""),
         ("completion", "u/terragrunt.hcl", "@inputs = local.e.locals.^", "zone"),
         ("definition", "u/terragrunt.hcl", "@inputs = local.e.locals.z^one", "env.hcl"),
@@ -52,7 +158,10 @@ fn renames_reach_all_uses() {
         &[
             (
                 "a.nomad",
-                "variable \"OLD\" {}\njob old { id = \"${var.OLD}${var[\"OLD\"]}${old}\" }\n",
+                indoc! {r#"
+                    variable "OLD" {}
+                    job old { id = "${var.OLD}${var["OLD"]}${old}" }
+                "#},
             ),
             ("b.nomad", "variable \"old\" {}\n"),
         ],
@@ -63,36 +172,76 @@ fn renames_reach_all_uses() {
         ],
         &[(
             "a.pkr.hcl",
-            "data \"x\" \"OLD\" {}\ndata \"y\" \"old\" {}\nbuild { name = data.x.OLD.old }\n",
+            indoc! {r#"
+                data "x" "OLD" {}
+                data "y" "old" {}
+                build { name = data.x.OLD.old }
+            "#},
         )],
         &[
             (
                 "docker-bake.hcl",
-                "variable OLD { default = 1 }\nfunction f {\nparams = [old]\nresult = old\n}\n",
+                indoc! {"
+                    variable OLD { default = 1 }
+                    function f {
+                    params = [old]
+                    result = old
+                    }
+                "},
             ),
             ("docker-bake.override.hcl", "A = [for old in OLD : old]\n"),
         ],
         &[(
             "docker-bake.hcl",
-            "target \"OLD\" { target = \"old\" }\ntarget b {\ninherits = [\"OLD\"]\ncontexts = { old = \"target:OLD\" }\ntags = target.OLD.tags\n}\n",
+            indoc! {r#"
+                target "OLD" { target = "old" }
+                target b {
+                inherits = ["OLD"]
+                contexts = { old = "target:OLD" }
+                tags = target.OLD.tags
+                }
+            "#},
         )],
-        &[("docker-bake.hcl", "function OLD {\nparams = []\nresult = 1\n}\nA = OLD()\n")],
+        &[(
+            "docker-bake.hcl",
+            indoc! {"
+                function OLD {
+                params = []
+                result = 1
+                }
+                A = OLD()
+            "},
+        )],
         &[(
             "a/terragrunt.hcl",
-            "dependency \"OLD\" {}\ninputs = { old = dependency.OLD.outputs.old }\n",
+            indoc! {r#"
+                dependency "OLD" {}
+                inputs = { old = dependency.OLD.outputs.old }
+            "#},
         )],
         &[
             ("env.hcl", "locals { OLD = 1 }\n"),
             (
                 "a/terragrunt.hcl",
-                "locals {\ne = read_terragrunt_config(\"../env.hcl\")\nold = local.e.locals.OLD\n}\n",
+                indoc! {r#"
+                    locals {
+                    e = read_terragrunt_config("../env.hcl")
+                    old = local.e.locals.OLD
+                    }
+                "#},
             ),
         ],
         &[
             ("root.hcl", "locals { OLD = 1 }\n"),
             (
                 "a/terragrunt.hcl",
-                "include \"r\" {\npath = \"../root.hcl\"\nexpose = true\n}\ninputs = include.r.locals.OLD\n",
+                indoc! {r#"
+                    include "r" {
+                    path = "../root.hcl"
+                    expose = true
+                    }
+                    inputs = include.r.locals.OLD
+                "#},
             ),
         ],
     ];
@@ -107,8 +256,20 @@ fn renames_reach_all_uses() {
 #[test]
 fn renames_are_refused_if_a_use_cannot_be_resolved() {
     let repositories: &[&[(&str, &str)]] = &[
-        &[("a.nomad", "locals { OLD = 1 }\njob a { meta = local }\n")],
-        &[("a.nomad", "locals { OLD = 1 }\njob a { id = try(local.new, 1) }\n")],
+        &[(
+            "a.nomad",
+            indoc! {"
+                locals { OLD = 1 }
+                job a { meta = local }
+            "},
+        )],
+        &[(
+            "a.nomad",
+            indoc! {"
+                locals { OLD = 1 }
+                job a { id = try(local.new, 1) }
+            "},
+        )],
         &[("a.nomad", "variable OLD {}\n"), ("prod.vars", "old = 1\n")],
         &[("a.pkr.hcl", "variable OLD {}\nbuild {}\n"), ("run.sh", "export PKR_VAR_old=1\n")],
         &[("a.pkr.hcl", "variable OLD {}\nbuild {}\n"), ("other/a.pkrvars.hcl", "old = 1\n")],
@@ -118,14 +279,27 @@ fn renames_are_refused_if_a_use_cannot_be_resolved() {
             ("docker-bake.hcl", "variable OLD { default = 1 }\n"),
             (".github/workflows/a.yml", "env: { old: 2 }\n"),
         ],
-        &[("docker-bake.hcl", "OLD = 1\nA = [for new in [] : old]\n")],
         &[(
             "docker-bake.hcl",
-            "target OLD { pull = true }\nvariable L {}\ngroup g { targets = L }\n",
+            indoc! {"
+                OLD = 1
+                A = [for new in [] : old]
+            "},
         )],
         &[(
             "docker-bake.hcl",
-            "target OLD { pull = true }\ngroup g { targets = [lower(\"Old\")] }\n",
+            indoc! {"
+                target OLD { pull = true }
+                variable L {}
+                group g { targets = L }
+            "},
+        )],
+        &[(
+            "docker-bake.hcl",
+            indoc! {r#"
+                target OLD { pull = true }
+                group g { targets = [lower("Old")] }
+            "#},
         )],
         &[
             ("docker-bake.hcl", "target OLD { pull = true }\n"),
@@ -135,27 +309,42 @@ fn renames_are_refused_if_a_use_cannot_be_resolved() {
             ("root.hcl", "locals { OLD = 1 }\n"),
             (
                 "a/terragrunt.hcl",
-                "locals { e = read_terragrunt_config(find_in_parent_folders(\"root.hcl\")) }\ninputs = local.e.locals.old\n",
+                indoc! {r#"
+                    locals { e = read_terragrunt_config(find_in_parent_folders("root.hcl")) }
+                    inputs = local.e.locals.old
+                "#},
             ),
             ("a/b/terragrunt.hcl", "include \"r\" { path = \"../terragrunt.hcl\" }\n"),
         ],
         &[("terragrunt.hcl", "feature OLD {}\n")],
         &[
-            ("a/terragrunt.hcl", "dependency OLD {}\ninclude r { path = \"../root.hcl\" }\n"),
+            (
+                "a/terragrunt.hcl",
+                indoc! {r#"
+                    dependency OLD {}
+                    include r { path = "../root.hcl" }
+                "#},
+            ),
             ("root.hcl", "inputs = dependency.old.outputs\n"),
         ],
         &[
             ("env.hcl", "locals { OLD = 1 }\n"),
             (
                 "a/terragrunt.hcl",
-                "locals { e = read_terragrunt_config(\"../env.hcl\") }\ninputs = local.e.locals\n",
+                indoc! {r#"
+                    locals { e = read_terragrunt_config("../env.hcl") }
+                    inputs = local.e.locals
+                "#},
             ),
         ],
         &[
             ("root.hcl", "locals { OLD = 1 }\n"),
             (
                 "a/terragrunt.hcl",
-                "locals { e = read_terragrunt_config(get_env(\"F\")) }\ninputs = local.e.locals.old\n",
+                indoc! {r#"
+                    locals { e = read_terragrunt_config(get_env("F")) }
+                    inputs = local.e.locals.old
+                "#},
             ),
         ],
     ];

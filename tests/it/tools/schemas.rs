@@ -17,5 +17,5 @@ fn built_in_schemas_are_valid_and_formatted() {
         dir.rf(&["schema", "check", "a.schema.hcl"]).status(0).out("");
         dir.rf(&["fmt", "--check"]).status(0);
     }
-    dir.rf(&["schema", "show", "vault"]).status(2).err_holds(&["`nomad`"]);
+    dir.rf(&["schema", "show", "vault"]).status(2).err_contains(&["`nomad`"]);
 }

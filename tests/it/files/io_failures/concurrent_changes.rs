@@ -111,7 +111,7 @@ fn file_is_removed() {
 fn directory_is_removed() {
     let act = |path: &Path| fs::remove_dir_all(path.parent().unwrap()).unwrap();
     let (dir, run) = between(&FMT, act);
-    run.status(4).out("z.rf.hcl\n").err_holds(&["error: cannot write `d/a.rf.hcl`: "]);
+    run.status(4).out("z.rf.hcl\n").err_contains(&["error: cannot write `d/a.rf.hcl`: "]);
     assert!(!dir.path("d").exists());
 }
 

@@ -2,6 +2,7 @@
 
 use super::{count_tidy, left_behind, name, source, write_untidy};
 use crate::helpers::program::TestDir;
+use indoc::formatdoc;
 use std::process::Stdio;
 
 const FILES: usize = 200;
@@ -37,7 +38,12 @@ fn concurrent_runs_with_the_same_result_succeed() {
 
 /// Returns a source that `fmt` and `lint --fix` change in different ways.
 fn both_change(number: usize) -> String {
-    format!("# rf-lint: allow(duplicate-attribute)\n{}", source(number, false))
+    formatdoc!(
+        "
+            # rf-lint: allow(duplicate-attribute)
+            {}",
+        source(number, false)
+    )
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use super::{UNTIDY, count_tidy, left_behind, name, script, source, with_mounts, write_untidy};
 use crate::helpers::program::{Run, TestDir};
+use indoc::indoc;
 
 /// Mounts a small disk at `disk`, copies the sources to it, and fills it except for `$ROOM` bytes.
 const FULL_DISK: &str = "mkdir disk; mount -t tmpfs -o size=2m tmpfs disk; \
@@ -49,7 +50,20 @@ fn full_disk_does_not_leave_partial_files() {
          \"$RF\" init || echo $?; ls rf-lint.toml || true; ls -A",
     );
     let run = with_mounts(&dir, &run);
-    assert_eq!(run.out, "4\n4\n.git\nd0\nd1\nd2\nfiller\n", "{}", run.err);
+    assert_eq!(
+        run.out,
+        indoc! {"
+            4
+            4
+            .git
+            d0
+            d1
+            d2
+            filler
+        "},
+        "{}",
+        run.err
+    );
     for what in ["the report `new.json`", "`rf-lint.toml`"] {
         let sentence = format!("error: cannot write {what}: no space left on device");
         assert!(run.err.contains(&sentence), "{}", run.err);

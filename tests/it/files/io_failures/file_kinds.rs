@@ -55,16 +55,16 @@ fn named_pipe_as_configuration_or_schema_does_not_block() {
     let dir = TestDir::new(&[("a.hcl", "a = 1\n"), ("z.rf.hcl", TIDY)]);
     make_pipe(&dir.path("pipe"));
     let said = "error: cannot read `pipe`: it is not a regular file";
-    dir.rf(&["fmt", "--config", "pipe"]).status(2).err_holds(&[said]);
-    dir.rf(&["schema", "check", "pipe"]).status(4).err_holds(&[said]);
-    dir.rf(&["providers", "--save", "pipe"]).status(2).err_holds(&[said, "`--save -`"]);
+    dir.rf(&["fmt", "--config", "pipe"]).status(2).err_contains(&[said]);
+    dir.rf(&["schema", "check", "pipe"]).status(4).err_contains(&[said]);
+    dir.rf(&["providers", "--save", "pipe"]).status(2).err_contains(&[said, "`--save -`"]);
     dir.rf(&["lint", "--var-file", "pipe"])
         .status(2)
-        .err_holds(&["file; save the values in a file"]);
+        .err_contains(&["file; save the values in a file"]);
     let run = dir.rf(&["lint", "--schema", "pipe"]).status(1);
     assert!(run.out.contains("`pipe`: it is not a regular file"), "{run:?}");
     fs::rename(dir.path("pipe"), dir.path("rf-lint.toml")).unwrap();
-    dir.rf(&["fmt"]).status(2).err_holds(&["cannot read `rf-lint.toml`"]);
+    dir.rf(&["fmt"]).status(2).err_contains(&["cannot read `rf-lint.toml`"]);
 }
 
 #[test]
@@ -79,10 +79,10 @@ fn named_pipe_as_ignore_file_does_not_block() {
         std::fs::create_dir_all(dir.path(".git/info")).unwrap();
         make_pipe(&dir.path(pipe));
         let said = format!("`{pipe}` is not a regular file");
-        let run = dir.rf(&["fmt", "--check"]).status(4).err_holds(&[&said]);
+        let run = dir.rf(&["fmt", "--check"]).status(4).err_contains(&[&said]);
         assert_eq!(run.out.lines().collect::<Vec<_>>().join(" "), left);
         // Files in the parent directories matter as well.
-        dir.rf(&["fmt", "--check", "a/b"]).status(4).err_holds(&[pipe]);
+        dir.rf(&["fmt", "--check", "a/b"]).status(4).err_contains(&[pipe]);
         let run = dir.rf(&["fmt", "--check", "--no-ignore"]).status(1);
         assert_eq!(run.out, "a/b/c.rf.hcl\nz.rf.hcl\n");
     }

@@ -2,6 +2,7 @@
 
 use super::{TIDY, UNTIDY};
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 use std::ffi::OsStr;
 use std::fs;
 use std::os::unix::ffi::OsStrExt;
@@ -52,6 +53,14 @@ fn names_that_look_like_options() {
     let files: Vec<_> = names.iter().map(|name| (*name, UNTIDY)).collect();
     let dir = TestDir::new(&files);
     let run = dir.rf(&["fmt"]).status(0).err("");
-    assert_eq!(run.out, "$(x).rf.hcl\n-q.rf.hcl\na b.rf.hcl\né.rf.hcl\n");
+    assert_eq!(
+        run.out,
+        indoc! {"
+            $(x).rf.hcl
+            -q.rf.hcl
+            a b.rf.hcl
+            é.rf.hcl
+        "}
+    );
     dir.rf(&["fmt", "--", "--check", "./-"]).status(0).out("-\n--check\n").err("");
 }

@@ -13,14 +13,23 @@ mod standard_streams;
 mod unusable_files;
 
 use crate::helpers::program::{Run, TestDir, clean_command};
+use indoc::indoc;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
 /// Source that `fmt` changes.
-const UNTIDY: &str = "concept \"c\"{\ndescription=\"what it is\"\n}\n";
+const UNTIDY: &str = indoc! {r#"
+    concept "c"{
+    description="what it is"
+    }
+"#};
 /// Formatted text of `UNTIDY`.
-const TIDY: &str = "concept \"c\" {\n  description = \"what it is\"\n}\n";
+const TIDY: &str = indoc! {r#"
+    concept "c" {
+      description = "what it is"
+    }
+"#};
 
 /// Returns the text of the source with this number, which is a longer version of `TIDY` or
 /// `UNTIDY`.

@@ -40,7 +40,7 @@ fn not_utf_8() {
     }
     let dir = TestDir::new(&[]);
     let run = dir.pipe(&["fmt", "-"], b"\xff").status(4).out("");
-    run.err_holds(&["error: cannot read `stdin.rf.hcl`: invalid UTF-8 at line 1, column 1"]);
+    run.err_contains(&["error: cannot read `stdin.rf.hcl`: invalid UTF-8 at line 1, column 1"]);
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn symlink_to_another_directory() {
     let outside = TestDir::new(&[("a.rf.hcl", UNTIDY)]);
     let dir = beside(|dir| symlink(outside.path("a.rf.hcl"), dir.path("a.rf.hcl")).unwrap());
     let run = dir.rf(&["fmt"]).status(4).out("z.rf.hcl\n");
-    run.err_holds(&["error: `a.rf.hcl` is a symlink to `", "(SYMLINK_OUTSIDE_ROOT)"]);
+    run.err_contains(&["error: `a.rf.hcl` is a symlink to `", "(SYMLINK_OUTSIDE_ROOT)"]);
     assert_eq!(outside.read("a.rf.hcl"), UNTIDY);
     dir.rf(&["fmt", "a.rf.hcl"]).status(0).out("a.rf.hcl\n").err("");
     assert_eq!(outside.read("a.rf.hcl"), TIDY, "named outright it is taken");
@@ -112,7 +112,7 @@ fn empty_files_are_valid() {
     dir.rf(&["fmt"]).status(0).out("b.rf.hcl\nz.rf.hcl\n").err("");
     assert_eq!((dir.read("a.rf.hcl"), dir.read("b.rf.hcl")), (String::new(), String::new()));
     dir.write("c.rf.json", "");
-    dir.rf(&["fmt"]).status(1).out("").err_holds(&[" --> c.rf.json:1:1\n"]);
+    dir.rf(&["fmt"]).status(1).out("").err_contains(&[" --> c.rf.json:1:1\n"]);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn file_that_cannot_be_written() {
     if free {
         run.status(0).out("d/a.rf.hcl\nz.rf.hcl\n");
     } else {
-        run.status(4).out("z.rf.hcl\n").err_holds(&["`d/a.rf.hcl`"]);
+        run.status(4).out("z.rf.hcl\n").err_contains(&["`d/a.rf.hcl`"]);
         assert_eq!(dir.read("d/a.rf.hcl"), UNTIDY);
     }
 }

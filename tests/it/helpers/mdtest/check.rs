@@ -13,6 +13,9 @@ use std::fs;
 /// Where `rf` writes the diagnostics, so that its output stays that of the command in the case.
 const REPORT: &str = ".git/report.json";
 
+/// What `rf` says if it has left out a file or a part of the code.
+const SIGNS_OF_GAPS: [&str; 3] = ["not checked: ", "no HCL files", "skipped `"];
+
 #[derive(Deserialize)]
 struct Report {
     diagnostics: Vec<Diagnostic>,
@@ -78,6 +81,9 @@ impl Variant {
         for command in &self.commands {
             let (run, diagnostics) = command.run(&dir);
             failures.extend(command.compare_output(&run, &diagnostics));
+            if self.has_to_show_reach {
+                failures.extend(command.check_reach(&run));
+            }
 
             if command.only_reports() {
                 let files = self.current_files(&dir);
@@ -93,6 +99,17 @@ impl Variant {
         }
         failures.extend(self.compare_files(&dir));
         failures
+    }
+
+    /// Checks whether the variant would also pass if `rf` did nothing at all.
+    pub(super) fn only_expects_absences(&self) -> bool {
+        self.files.values().all(|file| file.markers.is_empty())
+            && self.afterwards.is_empty()
+            && self.removed.is_empty()
+            && self
+                .commands
+                .iter()
+                .all(|command| command.present.is_empty() && !command.is_complete)
     }
 
     /// Returns the blocks that describe the files as they are now.
@@ -199,6 +216,19 @@ impl Command {
         }
         let report: Report = serde_json::from_str(&dir.read(REPORT)).expect("a valid report");
         (run, report.diagnostics)
+    }
+
+    /// Checks that a run has reached the code about which it is expected to be silent.
+    fn check_reach(&self, run: &Run) -> Option<Failure> {
+        let has_checked =
+            self.args[0] == "fmt" || (self.has_diagnostics() && run.err.contains("checked "));
+        let gap = run.err.lines().find(|line| SIGNS_OF_GAPS.iter().any(|sign| line.contains(sign)));
+        if has_checked && gap.is_none() {
+            return None;
+        }
+
+        let advice = "this case only expects an absence; also expect a part of the output";
+        Some(Failure::new(self.line, format!("{advice}:\n{}{}", run.out, run.err)))
     }
 
     fn compare_output(&self, run: &Run, diagnostics: &[Diagnostic]) -> Option<Failure> {

@@ -40,6 +40,8 @@ pub(crate) struct Variant {
     /// The targets of symlinks.
     pub(crate) links: BTreeMap<String, String>,
     commands: Vec<Command>,
+    /// Whether no variant of the case expects anything but absences.
+    has_to_show_reach: bool,
 }
 
 /// A fenced block, split into the text of a file and the diagnostics that are expected in it.

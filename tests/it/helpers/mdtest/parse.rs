@@ -70,12 +70,18 @@ pub(crate) fn parse(document: &str, text: &str) -> Result<Vec<Case>, Failure> {
         if cases.iter().any(|case| case.name == name) {
             return Err(Failure::new(line, "another case has this name"));
         }
+
+        let mut variants = definitions.variants(line)?;
+        let only_expects_absences = variants.iter().all(Variant::only_expects_absences);
+        for variant in &mut variants {
+            variant.has_to_show_reach = only_expects_absences;
+        }
         cases.push(Case {
             document: document.to_owned(),
             name,
             source: section.lines.to_vec(),
             judge: definitions.judge,
-            variants: definitions.variants(line)?,
+            variants,
         });
     }
     Ok(cases)

@@ -5,6 +5,7 @@
 mod roots;
 
 use crate::helpers::program::TestDir;
+use indoc::indoc;
 use roots::{DIALECT, PACK};
 
 /// Replaces the only occurrence of `from` with `to`, and returns the diagnostics of `rf lint` as
@@ -82,8 +83,12 @@ fn unknown_name_in_place_of_a_required_one_is_reported_once() {
             "a.rf.hcl:67:5 unknown-attribute",
         ),
         (
-            "match {\n    type = \"acme_service\"",
-            "resource {\n    type = \"acme_service\"",
+            indoc! {r#"
+                match {
+                    type = "acme_service""#},
+            indoc! {r#"
+                resource {
+                    type = "acme_service""#},
             "a.rf.hcl:56:3 unknown-block",
         ),
         (
@@ -111,7 +116,14 @@ fn unrelated_name_does_not_replace_a_required_one() {
         ["a.rf.hcl:82:3 invalid-fact", "a.rf.hcl:84:5 unknown-attribute"]
     );
     assert_eq!(
-        found("match {\n    type = \"acme_service\"", "lifecycle {\n    ignore = \"acme_service\""),
+        found(
+            indoc! {r#"
+                match {
+                    type = "acme_service""#},
+            indoc! {r#"
+                lifecycle {
+                    ignore = "acme_service""#}
+        ),
         ["a.rf.hcl:55:1 invalid-rule", "a.rf.hcl:56:3 unknown-block"]
     );
 }
@@ -120,8 +132,17 @@ fn unrelated_name_does_not_replace_a_required_one() {
 fn misplaced_items_are_not_also_reported_as_missing() {
     each(&[
         (
-            "    version = \"~> 3.1.0\"\n  }\n}\n",
-            "  }\n\n  version = \"~> 3.1.0\"\n}\n",
+            indoc! {r#"
+                    version = "~> 3.1.0"
+                  }
+                }
+            "#},
+            indoc! {r#"
+                  }
+
+                  version = "~> 3.1.0"
+                }
+            "#},
             "a.rf.hcl:11:3 duplicate-attribute",
         ),
         (
@@ -171,18 +192,30 @@ fn unbalanced_brace_or_quote_is_reported_once() {
     each(&[
         ("rule \"service\" {", "rule \"service\"", "a.rf.hcl:55:15 syntax-error"),
         (
-            "match {\n    type = \"acme_versioning\"",
-            "match\n    type = \"acme_versioning\"",
+            indoc! {r#"
+                match {
+                    type = "acme_versioning""#},
+            indoc! {r#"
+                match
+                    type = "acme_versioning""#},
             "a.rf.hcl:117:8 syntax-error",
         ),
         (
             "type = \"acme_service\"\n  }\n",
-            "type = \"acme_service\"\n  }\n  }\n",
+            indoc! {r#"
+                type = "acme_service"
+                  }
+                  }
+            "#},
             "a.rf.hcl:115:1 syntax-error",
         ),
         (
             "attributes = [\"url\"]\n  }\n",
-            "attributes = [\"url\"]\n  }\n}\n",
+            indoc! {r#"
+                attributes = ["url"]
+                  }
+                }
+            "#},
             "a.rf.hcl:54:1 syntax-error",
         ),
         ("concept \"service\" {", "concept \"service {", "a.rf.hcl:17:9 syntax-error"),

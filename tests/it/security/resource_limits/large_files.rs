@@ -1,6 +1,7 @@
 //! Very long tokens, and files with very many tokens, items or comments.
 
 use super::{TestDir, all, assert_said, handle, rf};
+use indoc::{formatdoc, indoc};
 
 const MEGABYTES: usize = 2_000_000;
 const MANY: usize = 6_000;
@@ -18,10 +19,24 @@ fn one_token_of_two_megabytes() {
         format!("a = 1 # {}\n", long("é")),
         format!("/*{}*/\n", long("\n")),
         format!("/*{}", long("/*")),
-        format!("a = <<E\n{}\nE\n", long("x")),
+        formatdoc!(
+            "
+                a = <<E
+                {}
+                E
+            ",
+            long("x")
+        ),
         format!("a = <<-E\n{}E\n", long("  x\n")),
         format!("a = <<E\n{}", long("x\n")),
-        format!("a = <<{0}\nx\n{0}\n", "E".repeat(MEGABYTES / 2)),
+        formatdoc!(
+            "
+                a = <<{0}
+                x
+                {0}
+            ",
+            "E".repeat(MEGABYTES / 2)
+        ),
         format!("a = {}\n", long("1")),
         format!("{} = 1\n", long("a")),
         format!("b \"{}\" {{\n}}\n", long("a")),
@@ -46,9 +61,20 @@ fn one_token_of_two_megabytes() {
         handle("a.rf.json", &text);
     }
     // Numbers that must not be expanded to all their digits.
-    let policy = format!("policy \"p\" {{\n  assert = {} == 1\n}}\n", "9".repeat(300_000));
+    let policy = formatdoc!(
+        r#"
+            policy "p" {{
+              assert = {} == 1
+            }}
+        "#,
+        "9".repeat(300_000)
+    );
     assert_said(&handle("a.rf.hcl", &policy), "limit-exceeded");
-    let rule = "rule \"r\" {\n  description = \"${1e999999999}\"\n}\n";
+    let rule = indoc! {r#"
+        rule "r" {
+          description = "${1e999999999}"
+        }
+    "#};
     assert!(!handle("a.rf.hcl", rule).is_empty());
 }
 
@@ -74,7 +100,14 @@ fn thousands_of_each_construct() {
         "a = = 1\n".repeat(many),
         "a = \"x\n".repeat(many),
         "a = <<E\n".repeat(many),
-        all(many, |_| "a = <<E\nx\nE\n".to_owned()),
+        all(many, |_| {
+            indoc! {"
+                a = <<E
+                x
+                E
+            "}
+            .to_owned()
+        }),
         "a = 1\r\nb = 2\n".repeat(many),
         "a = 1   \n".repeat(many),
         "@é ".repeat(many),
@@ -85,9 +118,26 @@ fn thousands_of_each_construct() {
         handle("a.hcl", &text);
     }
     let rootform = [
-        all(many, |n| format!("rule \"r{n}\" {{\n  description = \"x\"\n}}\n")),
-        "rule \"r\" {\n  description = \"x\"\n}\n".repeat(many),
-        all(many, |n| format!("concept \"c{n}\" {{\n  description = \"x\"\n}}\n")),
+        all(many, |n| {
+            formatdoc! {r#"
+                rule "r{n}" {{
+                  description = "x"
+                }}
+            "#}
+        }),
+        indoc! {r#"
+            rule "r" {
+              description = "x"
+            }
+        "#}
+        .repeat(many),
+        all(many, |n| {
+            formatdoc! {r#"
+                concept "c{n}" {{
+                  description = "x"
+                }}
+            "#}
+        }),
         format!(
             "rule \"r\" {{\n{}}}\n",
             "  emit \"e\" {\n    to = concept.x\n  }\n".repeat(many / 4)
@@ -95,14 +145,46 @@ fn thousands_of_each_construct() {
         format!("dialect \"d\" {{\n{}}}\n", "  version = \"1.0.0\"\n".repeat(many)),
         "policy_pack \"p\" {\n}\n".repeat(many),
         "rul \"x\" {\n}\n".repeat(many),
-        format!("policy \"p\" {{\n  assert = 1{}\n}}\n", " && 1".repeat(many)),
-        format!("policy \"p\" {{\n  assert = a{}\n}}\n", ".b".repeat(many)),
-        format!("rule \"r\" {{\n  description = \"{}\"\n}}\n", "${\"a\"}".repeat(many)),
-        format!(
-            "rule \"r\" {{\n  description = {}\n}}\n",
+        formatdoc!(
+            r#"
+                policy "p" {{
+                  assert = 1{}
+                }}
+            "#,
+            " && 1".repeat(many)
+        ),
+        formatdoc!(
+            r#"
+                policy "p" {{
+                  assert = a{}
+                }}
+            "#,
+            ".b".repeat(many)
+        ),
+        formatdoc!(
+            r#"
+                rule "r" {{
+                  description = "{}"
+                }}
+            "#,
+            "${\"a\"}".repeat(many)
+        ),
+        formatdoc!(
+            r#"
+                rule "r" {{
+                  description = {}
+                }}
+            "#,
             "join(\"\", [\"a\", ".repeat(12) + &"\"b\"])".repeat(12)
         ),
-        format!("rule \"r\" {{\n  description = join(\"\", range(1{}))\n}}\n", "0".repeat(12)),
+        formatdoc!(
+            r#"
+                rule "r" {{
+                  description = join("", range(1{}))
+                }}
+            "#,
+            "0".repeat(12)
+        ),
     ];
     for text in rootform {
         handle("a.rf.hcl", &text);
@@ -185,10 +267,17 @@ fn ten_megabytes_on_one_line() {
 fn a_list_of_a_million_strings() {
     let strings: Vec<_> = (0..1_000_000).map(|n| format!("\"a{n}\"")).collect();
     let list = strings.join(", ");
-    let policy = format!(
-        "policy \"p\" {{\n  target {{\n    concept  = a.concept.b\n    dialects = [{list}]\n  }}\n\n  \
-         assert  = true\n  message = \"m\"\n}}\n"
-    );
+    let policy = formatdoc! {r#"
+        policy "p" {{
+          target {{
+            concept  = a.concept.b
+            dialects = [{list}]
+          }}
+
+          assert  = true
+          message = "m"
+        }}
+    "#};
     let dir = TestDir::new(&[("a.rf.hcl", &policy)]);
     rf(&dir, &["fmt", "a.rf.hcl"]).status(0).out("").err("");
     let run = rf(&dir, &["lint", "--format", "concise", "a.rf.hcl"]).status(1);

@@ -1,6 +1,7 @@
 //! Deep nesting of every construct that can be nested.
 
 use super::{assert_said, handle};
+use indoc::formatdoc;
 
 const DEPTH: usize = 12_000;
 const TOO_DEEP: &str = "nesting-too-deep";
@@ -58,12 +59,22 @@ fn native_syntax() {
 #[ignore = "takes long; .ci/run long-tests runs it"]
 fn rootform_sources() {
     for expression in nested() {
-        let policy = format!(
-            "policy \"p\" {{\n  target {{\n    concept = a.concept.b\n  }}\n\n  assert  = \
-             {expression}\n  message = \"m\"\n}}\n"
-        );
+        let policy = formatdoc! {r#"
+            policy "p" {{
+              target {{
+                concept = a.concept.b
+              }}
+
+              assert  = {expression}
+              message = "m"
+            }}
+        "#};
         assert!(!handle("a.rf.hcl", &policy).is_empty());
-        let rule = format!("rule \"r\" {{\n  description = {expression}\n}}\n");
+        let rule = formatdoc! {r#"
+            rule "r" {{
+              description = {expression}
+            }}
+        "#};
         assert!(!handle("a.rf.hcl", &rule).is_empty());
     }
 }

@@ -1,13 +1,22 @@
 //! Schemas and configurations that are designed to use much time or memory.
 
 use super::{TestDir, all, assert_said, rf};
+use indoc::{formatdoc, indoc};
 
 fn schema(body: &str) -> String {
-    format!("__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n\n{body}")
+    formatdoc! {r#"
+        __schema = "https://hcl-schema.example/draft/2026-09/schema"
+
+        {body}"#}
 }
 
 fn attribute(name: &str, extra: &str) -> String {
-    format!("attribute \"{name}\" {{\n  type = string\n  {extra}\n}}\n")
+    formatdoc! {r#"
+        attribute "{name}" {{
+          type = string
+          {extra}
+        }}
+    "#}
 }
 
 /// Runs all commands for schemas, and returns the diagnostics in the schema and in a file that uses
@@ -31,7 +40,11 @@ fn handle(body: &str, file: &str, others: &[(String, String)]) -> (Vec<String>, 
 }
 
 fn import(name: &str) -> String {
-    format!("import \"{name}\" {{\n  source = \"{name}.schema.hcl\"\n}}\n")
+    formatdoc! {r#"
+        import "{name}" {{
+          source = "{name}.schema.hcl"
+        }}
+    "#}
 }
 
 #[test]
@@ -92,9 +105,18 @@ fn patterns() {
 
 /// Returns a `one_of` block with these two bodies.
 fn one_of(a: &str, b: &str) -> String {
-    format!(
-        "one_of {{\nvariant \"a\" {{\nbody {{\n{a}}}\n}}\nvariant \"b\" {{\nbody {{\n{b}}}\n}}\n}}\n"
-    )
+    formatdoc! {r#"
+        one_of {{
+        variant "a" {{
+        body {{
+        {a}}}
+        }}
+        variant "b" {{
+        body {{
+        {b}}}
+        }}
+        }}
+    "#}
 }
 
 #[test]
@@ -113,10 +135,18 @@ fn variants() {
     assert_said(&own, "invalid-schema");
     // Each of many levels has two variants.
     let inside = one_of(&attribute("p", ""), &attribute("q", ""));
-    let body = format!(
-        "body {{\nblock_header \"b\" {{\nid = \"r\"\nbody {{\nblock_header \"b\" {{\n\
-         ref = block_header.r\n}}\n{inside}}}\n}}\n}}\n"
-    );
+    let body = formatdoc! {r#"
+        body {{
+        block_header "b" {{
+        id = "r"
+        body {{
+        block_header "b" {{
+        ref = block_header.r
+        }}
+        {inside}}}
+        }}
+        }}
+    "#};
     let file = "b {\n".repeat(60) + "p = \"1\"\nq = \"2\"\n" + &"}\n".repeat(60);
     let (own, of_file) = handle(&body, &file, &[]);
     assert_eq!(own, [""; 0]);
@@ -126,16 +156,37 @@ fn variants() {
 #[test]
 #[ignore = "takes long; .ci/run long-tests runs it"]
 fn shared_bodies() {
-    let body = "body {\nblock_header \"b\" {\nid = \"r\"\nbody {\nblock_header \"b\" {\n\
-        ref = block_header.r\n}\n}\n}\n}\n";
+    let body = indoc! {r#"
+        body {
+        block_header "b" {
+        id = "r"
+        body {
+        block_header "b" {
+        ref = block_header.r
+        }
+        }
+        }
+        }
+    "#};
     let file = "b {\n".repeat(4000) + &"}\n".repeat(4000);
     assert_said(&handle(body, &file, &[]).1, "more than 200 levels of nesting");
     let many = 3000;
     let refer = |n: usize, to: usize| {
-        format!("block_header \"b{n}\" {{\nref = block_header.r{to}\nid = \"r{n}\"\n}}\n")
+        formatdoc! {r#"
+            block_header "b{n}" {{
+            ref = block_header.r{to}
+            id = "r{n}"
+            }}
+        "#}
     };
     let chain: String = (0..many).map(|n| refer(n, n + 1)).collect();
-    let last = format!("block_header \"b{many}\" {{\nid = \"r{many}\"\nbody {{\n}}\n}}\n");
+    let last = formatdoc! {r#"
+        block_header "b{many}" {{
+        id = "r{many}"
+        body {{
+        }}
+        }}
+    "#};
     assert_eq!(handle(&format!("body {{\n{chain}{last}}}\n"), "b0 {\n}\n", &[]).0, [""; 0]);
     let circle: String = (0..many).map(|n| refer(n, (n + 1) % many)).collect();
     let (own, _) = handle(&format!("body {{\n{circle}}}\n"), "b0 {\n}\n", &[]);
@@ -166,7 +217,13 @@ fn thousands_of_names() {
     assert_eq!(hidden.len(), many);
     assert!(!hidden.iter().any(|line| line.contains("secret\"")));
     let list = all(many, |n| format!("\"v{n}\", "));
-    let body = "body {\nattribute \"a\" {\ntype = set(string)\n}\n}\n";
+    let body = indoc! {r#"
+        body {
+        attribute "a" {
+        type = set(string)
+        }
+        }
+    "#};
     assert_eq!(handle(body, &format!("a = [{list}]\n"), &[]).1, [""; 0]);
 }
 
@@ -185,8 +242,12 @@ fn configurations() {
         (all(many, |n| format!("x{n} = 1\n")), 2),
         (format!("[lints]\n{}", all(many, |n| format!("x{n} = \"warn\"\n"))), 2),
         (
-            "[[overrides]]\nfiles = [\"x/**\"]\nlints = { deprecated = \"allow\" }\n"
-                .repeat(many / 10),
+            indoc! {r#"
+                [[overrides]]
+                files = ["x/**"]
+                lints = { deprecated = "allow" }
+            "#}
+            .repeat(many / 10),
             0,
         ),
         (format!("# {}\n", "x".repeat(5_000_000)), 0),

@@ -10,9 +10,8 @@
 //! }
 //! ```
 //!
-//! This pass compares the condition in the `count` of `x` with the conditions around each use of `x[0]`.
-//! The engine reports the instances that do not exist in a *scenario*, which is one set of known inputs. It uses the
-//! function in `messages.rs`.
+//! This pass compares the condition in the `count` of `x` with the conditions around each use of `x[0]`. The engine
+//! reports the instances that do not exist in a scenario. It uses the function in `messages.rs`.
 
 pub(crate) mod messages;
 mod uses;

@@ -1,9 +1,8 @@
 //! Collects the diagnostics of a module: decides their severity, merges repeats, and adds the inputs that
 //! cause them.
 //!
-//! A module is evaluated once for all inputs, and again for each *scenario*, which is one set of inputs such as
-//! `prod.tfvars`. One mistake can therefore be found many times. Each time gives a *finding*, and the findings of one
-//! mistake are merged into one diagnostic.
+//! A module is evaluated once for all inputs, and again for each scenario. One mistake can therefore be found many
+//! times. Each time gives a *finding*, and the findings of one mistake are merged into one diagnostic.
 //!
 //! ```hcl
 //! zone = var.zones[2]

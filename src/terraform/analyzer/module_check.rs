@@ -1,6 +1,4 @@
 //! The steps of the check of one module: passes, built-in checks, types, custom lints and fixes.
-//!
-//! A *pass* is the check of one lint. A *scenario* is one set of inputs for the module, such as `prod.tfvars`.
 
 use super::omissions;
 use super::queries::CachedQueries;

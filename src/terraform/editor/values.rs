@@ -1,6 +1,4 @@
 //! Hover and inlay hints that show values in the scenarios of a module.
-//!
-//! A scenario is one set of inputs for the module, such as the values in `prod.tfvars`.
 
 use super::value_list::ValueList;
 use crate::analysis::editor::{EditorCursor, EditorHint};

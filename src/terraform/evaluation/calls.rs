@@ -1,4 +1,4 @@
-//! Evaluates the calls of modules in a *scenario*, which is a set of inputs such as `prod.tfvars`.
+//! Evaluates the calls of modules in a scenario.
 //!
 //! Each instance of a call is in turn a scenario for the child module:
 //!

@@ -7,7 +7,7 @@
 //! }
 //! ```
 //!
-//! A *scenario* is a set of inputs, such as `prod.tfvars`. It *affects* the items whose values it can change.
+//! A scenario *affects* the items whose values it can change.
 
 use super::ScenarioResults;
 use super::custom_decisions::CustomDecisions;

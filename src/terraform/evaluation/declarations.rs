@@ -1,8 +1,8 @@
 //! Evaluates a local value, an output, a provider or a resource in one scenario. [Variables](super::variables) and
 //! [calls](super::calls) have modules of their own.
 //!
-//! A *scenario* is a set of inputs, such as `prod.tfvars`. To *plan* a declaration is to evaluate it with these inputs,
-//! as `terraform plan` would. A declaration is *affected* if the scenario tells more about a value that it refers to:
+//! To *plan* a declaration is to evaluate it in a scenario, as `terraform plan` would. A declaration is *affected* if
+//! the scenario tells more about a value that it refers to:
 //!
 //! ```hcl
 //! locals {

@@ -1,6 +1,5 @@
 //! Turns the [declared environments](crate::terraform::environments::declared) of a module into scenarios.
 //!
-//! A *scenario* is the inputs of one run. It has a *layer* of values for each source, and a later layer wins. So
 //! `--var-file prod.tfvars --var size=2` gives two layers, on top of automatic files such as `terraform.tfvars`.
 
 use super::layers::InputLayer;

@@ -1,8 +1,6 @@
 //! Explains to a user who asks for a value why an input is not known, and what the answer assumes.
 //!
-//! A *run* is one way in which the module is deployed, and its *scenario* is its inputs, with a *layer* of values for
-//! each file. An unknown value carries its *cause*, so that the answer for `upper(var.zone)` can say why `var.zone` is
-//! unknown.
+//! An unknown value carries its *cause*, so that the answer for `upper(var.zone)` can say why `var.zone` is unknown.
 
 use super::EvaluationPurpose;
 use super::UnknownInputReason;

@@ -9,17 +9,13 @@
 //!
 //! # Terms
 //!
-//! - An *environment* is one way to run a root module: a declared environment, a `*.tfvars` file or a
-//!   Terragrunt unit.
-//! - A *run* is an environment, with the calls that lead from its root module to a module. Runs with equal inputs
-//!   share a scenario.
-//! - A *layer* is the values that one file, one `--var` or one call gives. A scenario is a stack of layers.
+//! `docs/architecture.md` defines scenarios, environments, runs, layers and witnesses.
+//!
 //! - To *plan* a declaration is to evaluate it in a scenario, as `terraform plan` would.
 //! - A declaration is *refined* in a scenario if its value is more precise than without a scenario. With
 //!   `size = 2` in `prod.tfvars`, `var.size` is `2`, and not just a number.
 //! - The *focus* is the parts of a declaration that refer to refined declarations. Only these parts are
 //!   evaluated again.
-//! - A *witness* is a made-up scenario that turns on code which no real scenario reaches.
 
 mod answers;
 mod arguments;

@@ -7,7 +7,7 @@
 //! }
 //! ```
 //!
-//! The arguments of each instance are a *scenario*, a set of inputs, for the child module. Here, the scenario *refines*
+//! The arguments of each instance are a scenario for the child module. Here, the scenario *refines*
 //! `module.queue.title`: the output is `"MAIL"`, and not just a string.
 //!
 //! Only the outputs that the caller uses are evaluated, and only the declarations that these need.

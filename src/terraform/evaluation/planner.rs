@@ -1,4 +1,4 @@
-//! Evaluates a module in one *scenario* after the other. A scenario is a set of inputs, such as `prod.tfvars`.
+//! Evaluates a module in one scenario after the other.
 //!
 //! ```hcl
 //! # `dev.tfvars` sets `size = 2` and `zone = "a"`, and then `prod.tfvars` sets `size = 8` and `zone = "a"`.

@@ -1,7 +1,7 @@
 //! Evaluates an expression that a user asks for, in each run of a module.
 //!
-//! A *run* is one way in which the module is deployed, and its *scenario* is its inputs. With `size = 2` in
-//! `dev.tfvars` and `size = 8` in `prod.tfvars`, the *question* `var.size * 2` has the *answers* `4` and `16`.
+//! With `size = 2` in `dev.tfvars` and `size = 8` in `prod.tfvars`, the *question* `var.size * 2` has the *answers* `4`
+//! and `16`.
 
 use super::EvaluationPurpose;
 use super::arguments::{ArgumentConverter, ResourceView};

@@ -1,7 +1,7 @@
 //! Collects what a [`Planner`] finds in its scenarios, and hands it over after the last scenario.
 //!
-//! A *scenario* is a set of inputs, such as `prod.tfvars`. Its findings get notes on their *causes*, such as "`size` is
-//! set here". A *witness* is a made-up scenario, so the messages of its findings name its inputs instead.
+//! The findings of a scenario get notes on their *causes*, such as "`size` is set here". The messages of a witness name
+//! its inputs instead.
 
 use super::calls::CallScenario;
 use super::causes::{CauseFinder, MistakeCause};

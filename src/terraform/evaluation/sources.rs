@@ -1,4 +1,4 @@
-//! Collects the *scenarios* of a module: the sets of inputs that the repository gives it.
+//! Collects the scenarios of a module.
 //!
 //! | Source                    | Example                                            |
 //! |---------------------------|----------------------------------------------------|

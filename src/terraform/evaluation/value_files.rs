@@ -1,6 +1,6 @@
 //! Reads the variable files of a module, checks them against its variables, and stacks them into scenarios.
 //!
-//! A *layer* is the values in one file. A *scenario* is the layers of one run, of which a later layer wins:
+//! Each file is a layer, and a later layer wins:
 //!
 //! ```text
 //! terraform.tfvars   size = 2, zone = "a"   the automatic layer, which Terraform loads by itself

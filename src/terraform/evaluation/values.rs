@@ -1,8 +1,7 @@
 //! The values that the expressions of a module have in each of its scenarios.
 //!
-//! A *scenario* is a set of inputs that the repository gives the module, such as `prod.tfvars` or the arguments of a
-//! call. An *evaluation* is the values in one declaration in one scenario. It also holds in the following scenarios,
-//! until one of them changes the declaration:
+//! An *evaluation* is the values in one declaration in one scenario. It also holds in the following scenarios, until
+//! one of them changes the declaration:
 //!
 //! ```text
 //! scenario                              dev     staging   prod

@@ -1,4 +1,4 @@
-//! The values of variables in a *scenario*, which is a set of inputs such as `prod.tfvars`.
+//! The values of variables in a scenario.
 //!
 //! ```hcl
 //! variable "size" { default = 2 }           # 8 if the scenario has `size = 8`, or else 2

@@ -1,6 +1,4 @@
 //! The costly facts about a module, which are only computed if a lint or a check asks for them.
-//!
-//! See [`super::values`] for the terms *scenario* and *for all inputs*.
 
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;

@@ -9,8 +9,6 @@
 //!   bucket = local.name # equal to the argument above, even if the value is not known
 //! }
 //! ```
-//!
-//! See [`super::values`] for the terms *scenario* and *for all inputs*.
 
 use super::{ModuleContext, ScenarioInstance};
 use crate::eval::Number;

@@ -1,7 +1,6 @@
 //! The lint pass for Terraform modules, and the queries that its context offers to lints.
 //!
-//! Each answer is computed when a lint first needs it, and is then shared with the other lints. See [`values`] for the
-//! terms *scenario* and *for all inputs*.
+//! Each answer is computed when a lint first needs it, and is then shared with the other lints.
 
 mod analysis;
 mod equal_blocks;

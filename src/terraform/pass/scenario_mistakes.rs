@@ -1,6 +1,4 @@
 //! Reports mistakes in the values of an instance, with notes that point to the inputs behind these values.
-//!
-//! See [`super::values`] for the terms *scenario* and *for all inputs*.
 
 use super::{InstanceId, InstanceValue, ModuleContext};
 use crate::diagnostic::full::FullDiagnostic;

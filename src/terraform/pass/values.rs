@@ -1,7 +1,4 @@
 //! The values of arguments in each scenario and instance.
-//!
-//! A *scenario* is one set of inputs that the repository gives the module, such as `prod.tfvars`. A value
-//! *for all inputs* is what is known without any scenario.
 
 use super::{InstanceId, ModuleContext};
 use crate::id::{FileId, ScenarioId};

@@ -60,7 +60,7 @@ impl<'m> ModuleFacts<'m> {
     }
 }
 
-/// The values of a module, either for all inputs or in a *scenario*, which is one set of inputs.
+/// The values of a module, either for all inputs or in a scenario.
 pub(crate) struct ModuleValues {
     /// For each declaration, its value once it is evaluated.
     pub(crate) by_declaration: Vec<Option<Type>>,

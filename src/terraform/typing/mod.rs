@@ -5,7 +5,7 @@
 //!
 //! [`super::evaluation`] later runs the same checks in two other ways:
 //!
-//! - A *scenario* evaluates the module with one set of inputs, as `terraform plan` does.
+//! - A scenario evaluates the module with known inputs, as `terraform plan` does.
 //! - A *question* computes a value that a user asks for, as with `rf eval`.
 
 mod bare_names;

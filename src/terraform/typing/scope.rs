@@ -3,7 +3,7 @@
 //! Two special evaluations change how expressions are inferred:
 //!
 //! - A *question* asks for one value, as `rf eval local.name` does. Its answer explains each unknown part.
-//! - A *witness* sets just enough inputs for some code to run, such as `var.on = true` for `count = var.on ? 1 : 0`,
+//! - A witness sets just enough inputs for some code to run, such as `var.on = true` for `count = var.on ? 1 : 0`,
 //!   and leaves all other inputs unknown.
 
 use super::context::BlockSection;

@@ -6,8 +6,7 @@
 //! queues = { mail = { days = 100 } } # prod.tfvars gets the note "`queues` is set here", at `100`
 //! ```
 //!
-//! The *steps* are the keys and names that lead to the marked entry, here `mail` and `days`. The *scenario* is the set
-//! of inputs with which the mistake shows. It has a *layer* of values for each file, `--var` or call.
+//! The *steps* are the keys and names that lead to the marked entry, here `mail` and `days`.
 
 use super::CauseFinder;
 use super::entries::EntrySteps;

@@ -9,7 +9,7 @@
 //! 3. The *witness* is the made-up input that fulfills the guard, `is_audited = true`.
 //! 4. The block is evaluated with the witness, and the findings that are due to the branch are reported.
 //!
-//! A *scenario* is a real set of inputs, such as `prod.tfvars`. All scenarios have been evaluated before.
+//! All scenarios have been evaluated before.
 
 use super::guard_witness::GuardWitness;
 use super::indexes::IndexScanner;

@@ -1,4 +1,4 @@
-//! Makes up the inputs (a *witness*) that fulfill the conditions under which some code runs (its *guard*).
+//! Makes up a witness that fulfills a guard.
 
 use super::VariableAssignment;
 use crate::id::FileId;

@@ -1,7 +1,7 @@
-//! Finds mistakes in code that no *scenario* reaches, that is, no real set of inputs such as `prod.tfvars`.
+//! Finds mistakes in code that no scenario reaches.
 //!
-//! A *witness* sets just enough inputs for that code to run, and leaves all other inputs unknown. So code that fails
-//! with a witness fails whenever it is turned on.
+//! A witness sets just enough inputs for that code to run, and leaves all other inputs unknown. So code that fails with
+//! a witness fails whenever it is turned on.
 //!
 //! ```hcl
 //! resource "aws_cloudwatch_log_group" "app" {

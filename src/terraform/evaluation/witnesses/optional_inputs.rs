@@ -1,6 +1,6 @@
 //! Finds the code that fails if an `optional` attribute without a default is left out.
 //!
-//! The users of the variable are evaluated with a made-up value, a *witness*, in which only that attribute is known.
+//! The users of the variable are evaluated with a witness in which only that attribute is known.
 //!
 //! ```hcl
 //! variable "teams" {

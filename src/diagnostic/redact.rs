@@ -54,7 +54,8 @@ impl<'a> SecretSource<'a> {
             return;
         }
 
-        diagnostic.message = format!("{} in a sensitive value", diagnostic.lint.replace('-', " "));
+        let problem = diagnostic.lint.replace('-', " ").replace(" iam ", " IAM ");
+        diagnostic.message = format!("{problem} in a sensitive value");
         diagnostic.label.clear();
         diagnostic.help = None;
         for related in diagnostic.related.iter_mut().filter(|related| related.file.is_none()) {

@@ -6,6 +6,8 @@
 //! Tests that are slow, or need another program or root, are marked with `#[ignore]`. `.ci/run --all`
 //! runs them, and the property tests with more cases.
 
+#![expect(clippy::too_many_lines, reason = "tables of inputs are written as they stand in a file")]
+
 mod commands;
 mod config;
 mod files;

@@ -21,3 +21,23 @@ output "settings" {
     can(var.backup.days),
   ]
 }
+
+locals {
+  site     = jsondecode(file("${path.module}/site.json"))
+  fallback = { vaults = {}, extra = null }
+  tags     = [{ key = "team", value = "shop" }]
+}
+
+output "optional_attributes" {
+  description = "Attributes that an object may gain later."
+  value = [
+    # A data file can leave out a setting.
+    try(local.site.ports, []),
+    # The literal only looks like the type of `var.backup`.
+    try(local.fallback.days, var.backup.extra),
+    # `tag` is not the iterator of a `dynamic` block.
+    [for tag in local.tags : try(tag.propagate, true)],
+    # Similar names only count as typos in local values.
+    [for rule in [{ port = 80 }] : try(rule.ports, [])],
+  ]
+}

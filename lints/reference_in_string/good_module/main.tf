@@ -18,3 +18,19 @@ output "texts" {
     terraform_data.network.output["var.zone"],
   ]
 }
+
+# A default cannot contain a reference.
+variable "example" {
+  description = "An expression for the documentation."
+  type        = string
+  default     = "var.zone"
+}
+
+resource "terraform_data" "label" {
+  input = [
+    # A resource cannot refer to itself.
+    "terraform_data.label.id",
+    # The braces contain more than a reference.
+    "{var.zone: ${var.example}}",
+  ]
+}

@@ -10,3 +10,8 @@ module "server" {
 module "archive" {
   source = "https://example.com/archive.zip"
 }
+
+# The override file sets the version.
+module "database" {
+  source = "example/database/aws"
+}

@@ -37,3 +37,9 @@ resource "aws_ssm_parameter" "token" {
   value_wo         = uuid()
   value_wo_version = 1
 }
+
+# The name of the argument shows that the change is intended.
+resource "aws_ecs_service" "web" {
+  name                 = "web"
+  force_new_deployment = timestamp() != ""
+}

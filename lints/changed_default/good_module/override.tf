@@ -1,0 +1,3 @@
+resource "azurerm_lb" "api" {
+  sku = "Standard"
+}

@@ -1,0 +1,3 @@
+module "database" {
+  version = "~> 2.0"
+}

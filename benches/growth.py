@@ -240,7 +240,22 @@ def generated(n: Input, *flags: str) -> Files:
         return {str(path.relative_to(directory)): path.read_text() for path in Path(directory).rglob("*.*")}
 
 
+def stack(n: Input, stage: str) -> Files:
+    """Returns a stack whose units depend on the first one. Each passes `stage` to its module."""
+    block = f'unit "u#" {{\nsource = "../units/app"\npath = "u#"\nvalues = {{ stage = {stage} }}\n}}\n'
+    source = 'terraform { source = "${get_repo_root()}/module" }\n'
+    return {
+        "live/terragrunt.stack.hcl": 'unit "base" {\nsource = "../units/base"\npath = "base"\n}\n' + n.text(block),
+        "units/base/terragrunt.hcl": source + 'inputs = { stage = "base" }\n',
+        "units/app/terragrunt.hcl": source
+        + 'dependency "base" { config_path = "../base" }\ninputs = { stage = upper(values.stage) }\n',
+        "module/main.tf": MODULE,
+    }
+
+
 COUNTED = {
+    "stack-instances": Benchmark(lambda n: stack(n, '"s#"'), size=100),
+    "failing-instances": Benchmark(lambda n: stack(n, "[#]"), size=100),
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},
     "migrated-calls": Benchmark(migrated_calls, "lint --fix --unsafe-fixes", size=60),
     "changed-files": Benchmark(roots_with_data, "environments --affected data/p#.json", size=300),

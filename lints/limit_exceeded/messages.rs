@@ -73,3 +73,11 @@ pub(crate) fn expression(
     };
     diagnostic.help(help)
 }
+
+/// Reports the block with which a Terragrunt stack passes `max` instances. That is a limit of `rf`.
+pub(crate) fn too_many_instances(span: Span, max: usize) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("the stack generates more than {max} units and stacks"))
+        .label("none of them is checked")
+        .help("split it into several stacks")
+        .warning()
+}

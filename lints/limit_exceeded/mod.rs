@@ -19,7 +19,7 @@ declare_lint! {
     name: "limit-exceeded",
     group: Correctness,
     summary: "value that exceeds a limit of Rootform or AWS",
-    languages: [Rootform, Terraform],
+    languages: [Rootform, Terraform, Terragrunt],
     codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
     fix: Safe,
     no_fix: "parentheses cannot bring it within the limit",

@@ -42,7 +42,7 @@ impl<'a> UncheckedParts<'a> {
         for (path, omission) in self.omissions {
             let is_reported = omission.kind == OmissionKind::File
                 && self.reported_files.binary_search(path).is_ok();
-            let is_denied = self.denied.contains(&omission.kind);
+            let is_denied = self.denied.iter().any(|kind| kind.name() == omission.kind.name());
             if is_reported && !is_denied {
                 continue;
             }
@@ -111,13 +111,11 @@ pub(crate) fn detailed_summary(
 fn describe_share(kind: OmissionKind, omissions: &[&Omission], totals: Totals) -> String {
     let count = omissions.iter().map(|omission| omission.count()).sum();
 
-    // An omission without names is about a Terragrunt unit, which the totals do not count.
-    let has_unit = || omissions.iter().any(|omission| omission.names.is_empty());
     match kind {
         OmissionKind::Resources if totals.resources >= count => {
             format!("{count} of {}", counted(totals.resources, "resource"))
         }
-        OmissionKind::ModuleCall if totals.calls >= count && !has_unit() => {
+        OmissionKind::ModuleCall if totals.calls >= count => {
             format!("{count} of {}", kind.describe(totals.calls))
         }
         _ => kind.describe(count),

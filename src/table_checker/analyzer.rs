@@ -6,6 +6,7 @@ use super::{ToolLanguage, secrets};
 use crate::analysis::editor::LanguageEditor;
 use crate::analysis::{Analyzer, EnabledPasses, TypedUnit, UnitEdge, UnitFile, UnitReport};
 use crate::db::{Files, ParsedFile, Storage};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::id::{FileId, Id};
@@ -15,6 +16,7 @@ use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::{StepBudget, Type};
+use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -23,6 +25,26 @@ use std::sync::Arc;
 pub(crate) struct TableAnalyzer;
 
 impl TableAnalyzer {
+    /// Returns the mistakes that a copy of the file at `path` has in `directory`, and that the original does not have.
+    pub(crate) fn further_mistakes_in(
+        directory: &Path,
+        path: &Path,
+        files: Files<'_>,
+    ) -> Vec<Diagnostic> {
+        let original = files.get::<UnitAnalysis>(path);
+        let known: HashSet<_> = original
+            .diagnostics
+            .iter()
+            .map(|known| (known.diagnostic.lint, known.diagnostic.span))
+            .collect();
+
+        let in_copy = UnitAnalysis::in_directory(path, directory, files).diagnostics.into_iter();
+        in_copy
+            .map(|mistake| mistake.diagnostic.into_public())
+            .filter(|mistake| !known.contains(&(mistake.lint, mistake.span)))
+            .collect()
+    }
+
     /// Checks whether the tables and rules of a language report something at a span of the file at `path`.
     pub(crate) fn has_mistake_at(path: &Path, span: Span, files: Files<'_>) -> bool {
         let (analysis, file) = UnitAnalysis::containing(path, files);

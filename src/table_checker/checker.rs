@@ -10,7 +10,7 @@ use super::placeholders::is_about_placeholder;
 use super::structure::has_user_schema;
 use super::units::{members, tool_of};
 use super::{NameMention, NamePattern, NameTable, TableItem, ToolLanguage, UnitItems};
-use crate::db::{Derived, Files, ParsedFile};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedValues};
@@ -51,12 +51,19 @@ impl Derived for UnitAnalysis {
     }
 
     fn derive(unit: &Path, files: Files<'_>) -> Self {
+        Self::in_directory(unit, parent(unit), files)
+    }
+}
+
+impl UnitAnalysis {
+    /// Checks a unit as if its files were in `directory`.
+    pub(super) fn in_directory(unit: &Path, directory: &Path, files: Files<'_>) -> Self {
         let tool = tool_of(unit, files);
         let paths = members(unit, files).to_vec();
         let parsed: Vec<Arc<ParsedFile>> = paths.iter().map(|path| files.get(path)).collect();
         let items = UnitItems::new(tool, &paths, &parsed);
 
-        let mut checker = TableChecker::new(tool, &items, files);
+        let mut checker = TableChecker::new(tool, &items, directory, files);
         checker.run();
         let diagnostics = checker.take_diagnostics();
 
@@ -76,6 +83,8 @@ impl Derived for UnitAnalysis {
 pub(crate) struct TableChecker<'a> {
     pub(crate) tool: &'static ToolLanguage,
     pub(crate) unit: &'a UnitItems<'a>,
+    /// The directory in which the tool evaluates the files. It differs from their own directory for a copy.
+    pub(crate) directory: &'a Path,
     pub(crate) files: Files<'a>,
     /// For each file, whether a schema of the user replaces the built-in schema.
     pub(super) has_user_schema: Vec<bool>,
@@ -97,7 +106,12 @@ pub(crate) struct TableChecker<'a> {
 }
 
 impl<'a> TableChecker<'a> {
-    fn new(tool: &'static ToolLanguage, unit: &'a UnitItems<'a>, files: Files<'a>) -> Self {
+    fn new(
+        tool: &'static ToolLanguage,
+        unit: &'a UnitItems<'a>,
+        directory: &'a Path,
+        files: Files<'a>,
+    ) -> Self {
         let names = NameTable::new(tool, unit);
         let dependencies = DefinitionGraph::new(&names);
         let has_user_schema = zip(unit.paths, unit.parsed)
@@ -107,6 +121,7 @@ impl<'a> TableChecker<'a> {
         Self {
             tool,
             unit,
+            directory,
             files,
             has_user_schema,
             names,

@@ -71,8 +71,8 @@ impl UnitAdditions {
                 }
             }
 
-            if deployment.directory != module.directory {
-                let unit_module = files.get::<Module>(&deployment.directory);
+            if deployment.home() != module.directory {
+                let unit_module = files.get::<Module>(deployment.home());
                 added_files.extend(unit_module.files.iter().map(ModuleFile::copied));
                 for gap in unit_module.missing_files() {
                     if seen_gaps.insert(gap.reason.clone()) {

@@ -6,6 +6,7 @@
 use super::editor::UseSearch;
 use super::environments::declared::DeclaredEnvironment;
 use super::evaluation::EvaluationPurpose;
+use super::stack_instance::StackInstance;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::span::Span;
@@ -19,9 +20,12 @@ use std::sync::Arc;
 pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
 
 /// A directory from which a module is run with further files: a unit of Terragrunt.
-#[derive(Default, PartialEq, Eq)]
+#[derive(Default, PartialEq)]
 pub(crate) struct Deployment {
+    /// The directory in which it runs. For an instance of a stack, it need not exist.
     pub(crate) directory: PathBuf,
+    /// The unit or the nested stack that a stack generates in the directory.
+    pub(crate) instance: Option<Arc<StackInstance>>,
     /// The unit's own configuration file, followed by the files that it includes. Empty if the directory is not a unit.
     pub(crate) configs: Vec<PathBuf>,
     /// The directories of the local modules that the unit runs. There are several if `source` has a condition.
@@ -38,6 +42,21 @@ pub(crate) struct Deployment {
 }
 
 impl Deployment {
+    /// Returns the directory that has the files of the unit. For an instance of a stack, that is its source.
+    pub(crate) fn home(&self) -> &Path {
+        self.instance.as_ref().map_or(&self.directory, |instance| instance.source())
+    }
+
+    /// Returns the files of the stacks that generate the unit.
+    pub(crate) fn stack_files(&self) -> impl Iterator<Item = &PathBuf> {
+        self.instance.iter().flat_map(|instance| instance.stack_files())
+    }
+
+    /// Checks whether the unit may run the Terraform files in its own directory.
+    pub(crate) fn runs_own_files(&self) -> bool {
+        self.modules.iter().any(|module| module == self.home())
+    }
+
     /// Checks whether the directory has a unit at all.
     pub(crate) const fn is_unit(&self) -> bool {
         !self.configs.is_empty()
@@ -75,6 +94,8 @@ pub(crate) struct UnitValues {
     pub(crate) arguments: DeclaredEnvironment,
     /// The local values of the unit. They are only collected to answer a question, as `rf eval` does.
     pub(crate) locals: Vec<ObjectField>,
+    /// The `values` that a stack gives to the unit. They are collected like `locals`.
+    pub(crate) stack_values: Option<Type>,
     /// A note for each value that `rf eval` assumes and does not know, by the address of the value.
     pub(crate) assumptions: HashMap<String, String>,
 }
@@ -91,7 +112,7 @@ pub(crate) struct InputsObject {
     /// it is unknown.
     pub(crate) fallback_value: Type,
     /// Whether the evaluation of the module has to report values of the wrong type. The check of a unit only
-    /// reports them in its own `inputs`, and only if they are not merged deeply.
+    /// reports them in its own `inputs`, and only if they are not merged deeply or come from a stack.
     pub(crate) needs_type_check: bool,
 }
 
@@ -123,6 +144,12 @@ pub(crate) trait Orchestrator: Sync {
     /// Returns the deployment in a directory, which is empty if there is none.
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
 
+    /// Returns the units that the stack in a directory generates, and whether they are all of its units.
+    fn units_of_stack(&self, directory: &Path, files: Files<'_>) -> (Vec<Arc<Deployment>>, bool);
+
+    /// Returns the copies that stacks make of the unit in a directory. Searches the repository.
+    fn instances_of_unit(&self, directory: &Path, files: Files<'_>) -> Vec<Arc<Deployment>>;
+
     /// Checks whether a directory has a unit or a stack that is planned in place. Searches the repository.
     fn is_planned_in_place(&self, directory: &Path, files: Files<'_>) -> bool;
 
@@ -131,6 +158,10 @@ pub(crate) trait Orchestrator: Sync {
 
     /// Returns the deployments that run or may run a module. Searches the repository.
     fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>>;
+
+    /// Like [`Self::deployments_of`], as if no stack were expanded and each unit ran in its own directory. The list of
+    /// roots uses these, so that a path which CI plans does not come or go with the values of a stack.
+    fn unexpanded_deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>>;
 
     /// Checks whether a deployment reads the text of a file. Searches the repository.
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool;

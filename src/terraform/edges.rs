@@ -44,8 +44,9 @@ pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> 
     }
 
     for unit in orchestrator(files).deployments_of(directory, files) {
-        let unit_paths = unit.configs.iter().chain(&unit.templates).chain([&unit.directory]);
+        let unit_paths = unit.configs.iter().chain(&unit.templates).chain(unit.stack_files());
         edges.extend(UnitEdge::all(EdgeReason::Uses, unit_paths));
+        edges.push(UnitEdge::new(EdgeReason::Uses, unit.home()));
     }
     edges
 }
@@ -201,7 +202,7 @@ fn collect_inputs(
 pub(crate) fn generated_file_edges(unit: &Deployment, files: Files<'_>) -> Vec<UnitEdge> {
     let directory = unit.modules.first().unwrap_or(&unit.directory);
     let generated_files = unit.generated.iter().map(|file| ModuleFile::generated(file, files));
-    let copied_files = files.get::<Module>(&unit.directory).files.clone();
+    let copied_files = files.get::<Module>(unit.home()).files.clone();
     let module =
         Module::new(directory.clone(), generated_files.chain(copied_files).collect(), Vec::new());
 

@@ -32,6 +32,7 @@ pub(crate) mod providers;
 pub(crate) mod purpose;
 pub(crate) mod reporter;
 pub(crate) mod scripts;
+pub(crate) mod stack_instance;
 mod test_run;
 pub(crate) mod tool;
 pub(crate) mod typing;

@@ -40,11 +40,11 @@ impl FileOverlay {
 
 /// Checks whether a unit copies anything into its module, besides the files of Terragrunt and Terraform themselves.
 fn has_own_files(unit: &Deployment, files: Files<'_>) -> bool {
-    if unit.modules.contains(&unit.directory) {
+    if unit.runs_own_files() {
         return false;
     }
 
-    let AllEntries(entries) = &*files.get::<AllEntries>(&unit.directory);
+    let AllEntries(entries) = &*files.get::<AllEntries>(unit.home());
     entries.keys().map(|name| name.to_string_lossy()).any(|name| {
         let is_of_tool = name.starts_with("terragrunt.hcl") || name.starts_with(".terra");
         !is_of_tool
@@ -128,7 +128,7 @@ fn replacement_by(unit: &Deployment, relative: &Path, files: Files<'_>) -> Optio
         return None;
     }
 
-    let (copied, kind) = files.locate(&unit.directory, relative)?;
+    let (copied, kind) = files.locate(unit.home(), relative)?;
     let CopyRules { may_add_hidden_files, may_skip_files } = unit.copy_rules;
     let may_have_hidden_files = is_hidden(relative) || kind == EntryKind::Directory;
 

@@ -3,17 +3,18 @@
 
 use super::checks::reason_for_unchecked_inputs;
 use super::checks::report_unit_failures;
-use super::components::CopiedConfigs;
+use super::stacks::find_stack_file;
 use super::{ConfigReaders, TERRAGRUNT, TerragruntUnit};
 use crate::analysis::editor::LanguageEditor;
 use crate::analysis::{Analyzer, UnitEdge, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
+use crate::diagnostic::omission::OmissionKind;
 use crate::languages::{Family, FileType, Semantics};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::analyzer::attach_broken_lock_file;
+use crate::terragrunt::checks::report_expansion;
 use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -53,7 +54,7 @@ impl Analyzer for Terragrunt {
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
-        super::secrets::secret_spans(path, files)
+        super::secrets::secret_spans(path, files).to_vec()
     }
 
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -80,15 +81,14 @@ impl Analyzer for Terragrunt {
             report_unit_failures(unit, &mut report, files);
         }
 
-        if CopiedConfigs::find(unit, files).has_unresolved_source {
-            let reason = UncheckedCall::UnknownSourceOfStack;
-            report.omissions.add(OmissionKind::ModuleCall, reason, None);
+        if find_stack_file(parent(unit), files).is_some_and(|stack_file| stack_file == unit) {
+            report_expansion(unit, &mut report, files);
         }
 
         if files.get::<TerragruntUnit>(parent(unit)).is_configured_by(unit) {
             attach_broken_lock_file(parent(unit), files, &mut report);
             if let Some(reason) = reason_for_unchecked_inputs(unit, files) {
-                report.omissions.add(OmissionKind::ModuleCall, reason, None);
+                report.omissions.add(OmissionKind::Unit, reason, None);
             }
         }
         report

@@ -14,10 +14,13 @@ use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
 use super::merge_strategy::may_skip_merge;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
+use crate::source::absolute;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME};
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::environments::guess::EnvironmentGuess;
+use crate::terraform::stack_instance::StackInstance;
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::{Marks, Type};
 use indexmap::IndexMap;
 use std::path::Path;
@@ -43,7 +46,7 @@ pub(super) fn value_sources(
         let Some(document) = file.document() else { continue };
 
         for block in extra_arguments(document) {
-            let config = evaluator.config(path, &unit.directory);
+            let config = evaluator.config(path, UnitPlace::of(unit));
             let sources = ExtraArguments { block, config }.value_sources()?;
 
             // With `merge_strategy = "no_merge"`, the block of an included file may not apply.
@@ -55,9 +58,8 @@ pub(super) fn value_sources(
     }
 
     let mut sources = Vec::new();
-    let is_copied_into_module = !unit.modules.contains(&unit.directory);
-    if is_copied_into_module {
-        let copied_files = EnvironmentGuess::of(&files.get(&unit.directory), files).automatic;
+    if !unit.runs_own_files() {
+        let copied_files = EnvironmentGuess::of(&files.get(unit.home()), files).automatic;
         sources.extend(copied_files.into_iter().map(ValueSource::File));
     }
     sources.extend(sources_by_label.into_values().flatten());
@@ -179,7 +181,7 @@ impl ExtraArguments<'_> {
         let mut sources = Vec::new();
         for path in paths.parts() {
             let path = path.as_str()?;
-            if !is_certainly_absent(self.config.unit_directory, path, self.config.files) {
+            if !is_certainly_absent(self.config.place, path, self.config.files) {
                 sources.push(self.variable_file(path)?);
             }
         }
@@ -201,7 +203,7 @@ impl ExtraArguments<'_> {
     }
 
     fn variable_file(&self, path: &str) -> Option<ValueSource> {
-        self.config.files.file(self.config.unit_directory, path).map(ValueSource::File)
+        self.config.place.file(path, self.config.files).map(ValueSource::File)
     }
 }
 
@@ -219,7 +221,12 @@ fn parse_assignment(assignment: &str) -> Option<ValueSource> {
     }))
 }
 
-/// Checks whether nothing is at `path`, which starts at the directory `from`, and no build creates it.
-fn is_certainly_absent(from: &Path, path: &str, files: Files<'_>) -> bool {
-    files.locate(from, path.as_ref()).is_none() && !files.is_build_product(from, path.as_ref())
+/// Checks whether nothing is at `path`, which starts at `from`, and no build creates it.
+fn is_certainly_absent(from: UnitPlace<'_>, path: &str, files: Files<'_>) -> bool {
+    let path = absolute(from.directory, path.as_ref());
+    let home = from.instance.map_or(from.directory, StackInstance::source);
+    let original = from.copies().find_map(|copy| copy.original_of(&path));
+
+    from.locate(&path, files).is_none()
+        && !files.is_build_product(home, original.as_ref().unwrap_or(&path))
 }

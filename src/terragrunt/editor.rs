@@ -2,9 +2,9 @@
 //! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
 use super::checks::{ImportKind, dependency_module, resolve_import};
-use super::components::{ReadValues, StackComponent};
+use super::stacks::{ReadValues, StackComponent};
 use super::symbols::{find_interface_uses, find_uses_with_copies};
-use super::unit::{find_unit_file, unit_configured_by};
+use super::unit::{UnitPlace, find_unit_file};
 use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
 use crate::analysis::editor::{EditorCursor, EditorTarget, LanguageEditor};
 use crate::analysis::symbols::{SymbolRename, SymbolResolver};
@@ -15,6 +15,8 @@ use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
 use crate::table_checker::{TableAnalyzer, uniform_object};
 use crate::terraform;
+use crate::terragrunt::stacks::StackIndex;
+use crate::terragrunt::unit::unit_evaluating;
 use crate::types::{FunctionTable, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -87,7 +89,7 @@ impl LanguageEditor for Terragrunt {
     }
 
     fn definition(&self, cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
-        let unit = unit_configured_by(&cursor.path, cursor.files)?;
+        let unit = unit_at(cursor)?;
         module_of_source(cursor, &unit).or_else(|| definition_in_copy(cursor, &unit))
     }
 
@@ -153,7 +155,8 @@ fn values_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
         .filter(|component| (component.block.header().start as usize) < cursor.offset)
         .max_by_key(|component| component.block.header())?;
 
-    let read_values = ReadValues::of(&component.configuration(*files)?, *files);
+    let read_values =
+        ReadValues::of(&component.configuration(UnitPlace::at(parent(path)), *files)?, *files);
     let field = |name: &String| schema::types::Field {
         name: name.clone(),
         of: schema::types::Type::default(),
@@ -181,7 +184,7 @@ fn type_of_reference(cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
         ["dependency", _] => Some(uniform_object(&["outputs"], &Type::UNKNOWN)),
         ["feature", _] => Some(uniform_object(&["value"], &Type::UNKNOWN)),
         ["dependency", label, "outputs"] => {
-            let unit = unit_configured_by(path, *files)?;
+            let unit = unit_at(cursor)?;
             dependency_module(&unit, label, *files)?.outputs.clone()
         }
         ["include", name, ref rest @ ..] => type_in_import(cursor, ImportKind::Include, name, rest),
@@ -197,10 +200,20 @@ fn type_in_import(
     name: &str,
     steps: &[&str],
 ) -> Option<Type> {
-    let config = resolve_import(&cursor.path, kind, name, cursor.files)?;
+    let config = resolve_import(&*unit_at(cursor)?, kind, name, cursor.files)?;
     match steps {
         [] => Some(uniform_object(&["inputs", "locals"], &Type::UNKNOWN)),
         ["locals"] => Some(config.locals),
         _ => None,
     }
+}
+
+/// Returns the unit of the file at the cursor. If stacks copy the file, their first instance stands for all.
+fn unit_at(
+    &EditorCursor { ref path, files, .. }: &EditorCursor<'_>,
+) -> Option<Arc<TerragruntUnit>> {
+    let stacks = StackIndex::around(path, files);
+    let directory =
+        stacks.instances_of(path).first().map_or(parent(path), |instance| &instance.directory);
+    unit_evaluating(path, directory, files)
 }

@@ -8,7 +8,7 @@
 mod analyzer;
 mod arguments;
 mod checks;
-mod components;
+
 pub(crate) mod edges;
 mod editor;
 mod evaluation;

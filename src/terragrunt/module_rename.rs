@@ -80,8 +80,8 @@ fn check_added_files(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVer
         }
     }
 
-    if unit.directory != search.home {
-        let copied_files = module_paths(&unit.directory, search.files);
+    if unit.home() != search.home {
+        let copied_files = module_paths(unit.home(), search.files);
         for path in copied_files.iter().filter(|path| Role::of_file(path).is_configuration()) {
             let reason = "a file that Terragrunt copies into the module may use it";
             search.refuse_if_mentioned(reason, path, search.name_before_rename())?;

@@ -5,18 +5,40 @@ use super::input_keys::PossibleInputs;
 use super::planning::is_planned_in;
 use super::unit::{find_unit_file, mentions_directory};
 use super::unit_values::unit_values;
-use super::{STACK_FILE, Terragrunt, TerragruntUnit, UnitIndex, module_rename};
+use super::{STACK_FILE, Terragrunt, TerragruntUnit, UNIT_FILE, UnitIndex, module_rename};
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::terraform::editor::{RenameVerdict, UseSearch};
 use crate::terraform::evaluation::EvaluationPurpose;
+use crate::terragrunt::stacks::{StackExpansion, StackIndex, doubt_about_stack};
 use std::path::Path;
 use std::sync::Arc;
 
 impl Orchestrator for Terragrunt {
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment> {
         Arc::clone(&files.get::<TerragruntUnit>(directory).deployment)
+    }
+
+    fn units_of_stack(&self, directory: &Path, files: Files<'_>) -> (Vec<Arc<Deployment>>, bool) {
+        let Some(file) = files.file(directory, STACK_FILE) else { return (Vec::new(), true) };
+
+        let stack = files.get::<StackExpansion>(directory);
+        let units = stack.units().map(|instance| self.deployment_in(&instance.directory, files));
+        (
+            units.collect(),
+            stack.unexpanded.is_empty() && doubt_about_stack(&files.get(&file)).is_none(),
+        )
+    }
+
+    fn instances_of_unit(&self, directory: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {
+        let unit_file = directory.join(UNIT_FILE);
+        let stacks = StackIndex::around(&unit_file, files);
+        stacks
+            .instances_of(&unit_file)
+            .iter()
+            .map(|instance| self.deployment_in(&instance.directory, files))
+            .collect()
     }
 
     fn is_planned_in_place(&self, directory: &Path, files: Files<'_>) -> bool {
@@ -34,6 +56,13 @@ impl Orchestrator for Terragrunt {
             .units_running(module)
             .map(|unit| Arc::clone(&unit.deployment))
             .collect()
+    }
+
+    fn unexpanded_deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {
+        let index = UnitIndex::around(module, files);
+        let in_place = index.units_running(module).filter(|unit| unit.instance.is_none());
+        let copied = index.only_copied.iter().filter(|unit| unit.may_run(module));
+        in_place.chain(copied).map(|unit| Arc::clone(&unit.deployment)).collect()
     }
 
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool {

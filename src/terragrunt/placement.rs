@@ -1,17 +1,37 @@
 //! Decides whether a configuration is evaluated in its own directory.
 //!
-//! If it is included, copied or linked, its relative paths start in another directory, and other files
-//! are around it. Most checks that look at the file system then have to be silent.
+//! If it is included, copied or linked, its relative paths start in another directory, and other files are around it.
+//! Checks that look at the file system then only apply to its instances, if a stack has any.
 
-use super::{ConfigReaders, StackIndex, VALUES_FILE};
+use super::{ConfigReaders, StackIndex, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::selections::Selections;
 use std::path::Path;
 
-/// Checks whether a configuration is run in its own directory: it is neither included nor copied.
+/// Checks whether a unit or a stack is run in its directory: it is an instance, or is neither included nor copied.
 /// Searches the repository.
-pub(super) fn runs_in_place(path: &Path, files: Files<'_>) -> bool {
+pub(super) fn is_run(unit: &TerragruntUnit, files: Files<'_>) -> bool {
+    let Some(path) = unit.evaluated_files().next() else { return false };
+    if unit.instance.is_some() {
+        return true;
+    }
     !ConfigReaders::around(path, files).is_included(path) && !may_run_in_copy(path, files)
+}
+
+/// Checks whether the unit file at `path` has instances, and is not meant to run in its own directory too.
+pub(super) fn is_only_copied(path: &Path, files: Files<'_>) -> bool {
+    if StackIndex::around(path, files).instances_of(path).is_empty() {
+        return false;
+    }
+
+    let directory = parent(path);
+    uses_values(&files.get(path))
+        || is_below_catalog(directory, files)
+        || files.ancestors(directory).any(|ancestor| ancestor.ends_with("units"))
+}
+
+pub(super) fn is_below_catalog(directory: &Path, files: Files<'_>) -> bool {
+    files.ancestors(directory).any(|ancestor| ancestor.ends_with("catalog"))
 }
 
 /// Checks whether the file at `path` may be copied or linked to the directory in which it is run.
@@ -29,7 +49,12 @@ pub(super) fn may_run_in_copy(path: &Path, files: Files<'_>) -> bool {
         return true;
     }
 
-    StackIndex::may_copy(directory, files) || files.is_target_of_links(path)
+    let stacks = StackIndex::around(path, files);
+    let is_in_catalog = stacks.has_sources() && is_below_catalog(directory, files);
+    is_in_catalog
+        || stacks.may_copy(directory)
+        || stacks.is_template(path)
+        || files.is_target_of_links(path)
 }
 
 /// Checks whether a file has a reference such as `values.region`. A stack gives these values to a unit.

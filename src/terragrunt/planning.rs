@@ -2,7 +2,8 @@
 //!
 //! Some configurations only exist to be included by other units, or to be copied by stacks.
 
-use super::components::ReadValues;
+use super::placement::is_below_catalog;
+use super::stacks::ReadValues;
 use super::{ConfigReaders, STACK_FILE, StackIndex, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, parent};
 use crate::terraform::model::{Declaration, Module};
@@ -53,6 +54,6 @@ fn is_in_catalog(config: &Path, files: Files<'_>) -> bool {
     let collection = if config.ends_with(STACK_FILE) { "stacks" } else { "units" };
 
     let is_in_collection = directory.starts_with(files.repository(directory).join(collection))
-        || files.ancestors(directory).any(|ancestor| ancestor.ends_with("catalog"));
-    is_in_collection && StackIndex::copies(directory, files)
+        || is_below_catalog(directory, files);
+    is_in_collection && StackIndex::around(config, files).copies(directory)
 }

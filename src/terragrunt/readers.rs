@@ -2,10 +2,12 @@
 //!
 //! A reader of a file can see its values, through `read_terragrunt_config` or an exposed `include`.
 
+use super::placement::is_only_copied;
 use super::reads::{ResolvedRead, UnitReads, UnresolvedRead};
 use super::unit::unit_configured_by;
 use super::{STACK_FILE, TerragruntUnit, UnitIndex};
 use crate::db::{Derived, Files, parent};
+use crate::terragrunt::stacks::StackIndex;
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -45,6 +47,11 @@ impl Derived for ConfigReaders {
         for stack in files.tree(root).files().filter(|entry| entry.path.ends_with(STACK_FILE)) {
             readers.add_reads(&files.get(parent(&stack.path)));
         }
+        for instance in &files.get::<StackIndex>(root).instances {
+            if instance.config.ends_with(STACK_FILE) {
+                readers.add_reads(&files.get(&instance.directory));
+            }
+        }
         readers
     }
 }
@@ -80,12 +87,17 @@ impl ConfigReaders {
         self.read_by_generated_units.contains(path)
     }
 
-    /// Returns the units that include the file at `path`, or else the unit that the file configures.
+    /// Returns the units that include the file at `path`, or else the unit and the instances that it configures.
     pub(super) fn units_using(&self, path: &Path, files: Files<'_>) -> Vec<Arc<TerragruntUnit>> {
-        match self.includers_by_file.get(path) {
-            Some(directories) => directories.iter().map(|directory| files.get(directory)).collect(),
-            None => Vec::from_iter(unit_configured_by(path, files)),
+        if let Some(directories) = self.includers_by_file.get(path) {
+            return directories.iter().map(|directory| files.get(directory)).collect();
         }
+        let Some(own_unit) = unit_configured_by(path, files) else { return Vec::new() };
+
+        let stacks = StackIndex::around(path, files);
+        let instances =
+            stacks.instances_of(path).iter().map(|instance| files.get(&instance.directory));
+        (!is_only_copied(path, files)).then_some(own_unit).into_iter().chain(instances).collect()
     }
 
     /// Returns the files that may see the values of the file at `path`, also through other files.

@@ -12,6 +12,7 @@ use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::keys;
 use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
+use crate::terragrunt::unit::{UnitPlace, resolve_unit};
 use std::path::{Path, PathBuf};
 
 /// Returns the references to variables and outputs in `file`, which is one of the configurations of `unit`.
@@ -185,8 +186,15 @@ fn dependency_units(
     let block = parsed.document()?.top_level().blocks("dependency", 1).find(has_label)?;
 
     let evaluator = UnitEvaluator::new(files);
-    let paths =
-        evaluator.config(file, &unit.directory).attribute_texts(block.attribute("config_path")?);
+    let paths = evaluator
+        .config(file, UnitPlace::of(unit))
+        .attribute_texts(block.attribute("config_path")?);
 
-    paths.into_iter().map(|path| files.directory(&unit.directory, path)).collect()
+    paths
+        .into_iter()
+        .map(|path| {
+            resolve_unit(UnitPlace::of(unit), &path, files)
+                .or_else(|| UnitPlace::of(unit).directory_at(&path, files))
+        })
+        .collect()
 }

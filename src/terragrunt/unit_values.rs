@@ -11,6 +11,7 @@ use crate::terraform::deployment::{Deployment, GeneratedSource, InputsObject, Un
 use crate::terraform::environments::declared::DeclaredEnvironment;
 use crate::terraform::evaluation::EvaluationPurpose;
 use crate::terraform::model::{ModuleFile, Role, module_paths};
+use crate::terragrunt::unit::UnitPlace;
 use std::sync::Arc;
 
 /// Returns the values of a unit, or the reason why something else may replace any of its inputs.
@@ -62,7 +63,7 @@ fn check_inputs_apply(
     }
 
     // In a copy, a relative source can lead to a different module.
-    if !is_answer && may_run_in_copy(unit_file, files) {
+    if !is_answer && unit.instance.is_none() && may_run_in_copy(unit_file, files) {
         return Err(UnknownUnitInputs::UncertainModule);
     }
 
@@ -83,13 +84,13 @@ fn check_inputs_apply(
 }
 
 /// Checks whether a file that Terragrunt copies from the unit replaces or overrides a file of its module.
-fn replaces_code(unit: &Deployment, files: Files<'_>) -> bool {
+pub(super) fn replaces_code(unit: &Deployment, files: Files<'_>) -> bool {
     let Some(module) = unit.modules.first() else { return false };
-    if *module == unit.directory {
+    if module == unit.home() {
         return false;
     }
 
-    module_paths(&unit.directory, files).iter().any(|path| {
+    module_paths(unit.home(), files).iter().any(|path| {
         Role::of_file(path) == Role::Override
             || files.file(module, path.file_name().unwrap_or_default()).is_some()
     })
@@ -125,9 +126,11 @@ fn values_for_answer(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitVa
 }
 
 fn evaluate_unit(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> UnitValues {
+    let config = evaluator.config(&unit.configs[0], UnitPlace::of(unit));
     UnitValues {
         inputs: read_inputs(unit, evaluator).into(),
-        locals: evaluator.config(&unit.configs[0], &unit.directory).locals(),
+        locals: config.locals(),
+        stack_values: config.values(),
         ..UnitValues::default()
     }
 }
@@ -139,6 +142,14 @@ fn differing_addresses(assumed_values: &UnitValues, certain_values: &UnitValues)
         if !certain_values.locals.contains(local) {
             addresses.push(format!("local.{}", local.name));
         }
+    }
+
+    if let (Some(assumed), Some(certain)) =
+        (&assumed_values.stack_values, &certain_values.stack_values)
+    {
+        let differing =
+            assumed.names().into_iter().filter(|name| assumed.field(name) != certain.field(name));
+        addresses.extend(differing.map(|name| format!("values.{name}")));
     }
 
     for input in assumed_values.inputs.iter().flat_map(|object| &object.values) {

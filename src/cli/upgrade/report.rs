@@ -171,7 +171,7 @@ impl UpgradeReport<'_> {
 fn warn_of_unchecked_calls(omissions: &[(PathBuf, Omission)], output: &mut CommandOutput) {
     let mut calls = Vec::new();
     for (path, omission) in omissions {
-        if omission.kind == OmissionKind::ModuleCall {
+        if matches!(omission.kind, OmissionKind::ModuleCall | OmissionKind::Unit) {
             let path = path.display();
             calls.extend(omission.names.iter().map(|name| format!("`{name}` in `{path}`")));
         }

@@ -69,15 +69,31 @@ pub(crate) enum UncheckedCall {
     IncompleteModule { gaps: GapReasons },
 
     // Terragrunt.
-    #[error("a source of the stack is not a path in the repository")]
+    #[error("the source in the stack has no configuration in this repository")]
     UnknownSourceOfStack,
+    #[error("the source in the stack is remote; add it to `[terraform.source-map]`")]
+    RemoteUnit,
+    #[error("the `source` in the stack is computed from a value that is not known")]
+    ComputedSource,
+    #[error("the `path` in the stack is not a known directory below the stack")]
+    ComputedPath,
+    #[error("another configuration is at the `path` in the stack")]
+    OccupiedPath,
+    #[error("`rf` does not follow `{name}` in a stack")]
+    StackSetting { name: &'static str },
+    #[error("the stack has a syntax error")]
+    BrokenStack,
+    #[error("the stack includes itself, or generates too many units")]
+    EndlessStack,
+    #[error("the stack is a template without a known copy; use it in another stack")]
+    UnusedTemplate,
     #[error("the source of the unit is not one known module")]
     UnknownSourceOfUnit,
     #[error("a part of the module of the unit is not known")]
     IncompleteModuleOfUnit,
     #[error("the inputs in `terragrunt.hcl.json` are not compared with the module")]
     UnitInJson,
-    #[error("the unit is copied to the place where it is run")]
+    #[error("the unit is copied to the place where it is run, and no copy is known")]
     CopiedUnit,
 }
 

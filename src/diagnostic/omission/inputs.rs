@@ -87,7 +87,7 @@ pub(crate) enum UnknownRunInputs {
 /// Reason why none of the inputs of a Terragrunt unit are known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownUnitInputs {
-    #[error("it is a stack, whose units are generated")]
+    #[error("it is a stack with units that are not known")]
     Stack,
     #[error("it runs no known module of this repository")]
     UnknownModule,

@@ -43,6 +43,9 @@ pub(crate) enum OmissionKind {
     Names,
     /// The arguments and outputs of a call whose module is not known.
     ModuleCall,
+    /// The inputs of a Terragrunt unit. Programs know this kind as `module-call`.
+    #[value(skip)]
+    Unit,
     /// A `module` block in Markdown.
     Example,
     /// Resources without a schema.
@@ -80,7 +83,7 @@ impl OmissionKind {
             Self::File => "file",
             Self::HiddenDirectory => "hidden-directory",
             Self::Names => "names",
-            Self::ModuleCall => "module-call",
+            Self::ModuleCall | Self::Unit => "module-call",
             Self::Example => "example",
             Self::Resources => "resources",
             Self::Arguments => "arguments",
@@ -106,6 +109,7 @@ impl OmissionKind {
             Self::HiddenDirectory => format!("{count} hidden directories"),
             Self::Names => format!("names in {}", counted(count, "module")),
             Self::ModuleCall => counted(count, "module call"),
+            Self::Unit => counted(count, "unit"),
             Self::Example => counted(count, "example"),
             Self::Resources => format!("{} without a schema", counted(count, "resource")),
             Self::Arguments => format!("{} without a schema", counted(count, "argument")),

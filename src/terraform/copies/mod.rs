@@ -16,7 +16,7 @@ mod terragrunt_cache;
 pub(crate) use installed::DataDirectory;
 pub(crate) use source_map::{SourceMap, SourceMapFlags, has_source_map};
 
-use super::model::ModuleSource;
+use super::model::{Module, ModuleSource};
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownTarget;
 use crate::version::VersionConstraint;
@@ -64,14 +64,24 @@ pub(crate) fn find_copy(
         Ok(copy) => return Ok(ModuleLocation::exact(copy)),
         Err(reason) => reason,
     };
-    if let Some(mapped) = source_map::find(source, directory, files) {
-        return Ok(ModuleLocation { directory: mapped?, is_mapped: true });
+    let mapped = find_mapped_directory(source, directory, files).ok_or(not_installed)??;
+    if !files.get::<Module>(&mapped).has_primary_file() {
+        return Err(UnknownTarget::MissingInCheckout);
     }
+    Ok(ModuleLocation { directory: mapped, is_mapped: true })
+}
 
-    match source_map::entry_for_own_remote(source, directory, files) {
-        Some(entry) => Err(UnknownTarget::OwnRemote { entry }),
-        None => Err(not_installed),
-    }
+/// Returns the directory to which the source map sends a `source` in `directory`. Returns `None` if no entry matches,
+/// unless the source names this repository, so that an entry can be suggested.
+pub(crate) fn find_mapped_directory(
+    source: &str,
+    directory: &Path,
+    files: Files<'_>,
+) -> Option<Result<PathBuf, UnknownTarget>> {
+    source_map::find(source, directory, files).or_else(|| {
+        let entry = source_map::entry_for_own_remote(source, directory, files)?;
+        Some(Err(UnknownTarget::OwnRemote { entry }))
+    })
 }
 
 /// Checks whether a path is in a copy that Terraform or Terragrunt has made. The next download would undo a change.

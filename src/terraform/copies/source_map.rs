@@ -10,7 +10,6 @@ use crate::config::terraform::SourceMapping;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UnknownTarget;
 use crate::path::{relative_path, with_slashes};
-use crate::terraform::model::Module;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
@@ -53,7 +52,7 @@ pub(crate) fn has_source_map(directory: &Path, files: Files<'_>) -> bool {
     has_flags || !files.config_in(directory).more.terraform.source_map.is_empty()
 }
 
-/// Returns the module to which the source map sends a `source` in `directory`, or `None` if no entry matches.
+/// Returns the directory to which the source map sends a `source` in `directory`, or `None` if no entry matches.
 pub(super) fn find(
     source: &str,
     directory: &Path,
@@ -69,7 +68,7 @@ pub(super) fn find(
     if let Some(SourceMapFlags(flags)) = files.option()
         && let Some((checkout, path)) = flags.get(&address)
     {
-        return Some(find_module(checkout, &checkout.join(path), files));
+        return Some(find_directory(checkout, &checkout.join(path), files));
     }
 
     let config = files.config_in(directory);
@@ -78,7 +77,7 @@ pub(super) fn find(
     }
     let source_map = files.get::<SourceMap>(&config.directory);
     let (checkout, path) = source_map.get(&address)?;
-    Some(find_module(directory, &checkout.join(path), files))
+    Some(find_directory(directory, &checkout.join(path), files))
 }
 
 /// Returns the line that the source map needs, if a `source` in `directory` names the repository that it is in.
@@ -107,12 +106,10 @@ pub(super) fn entry_for_own_remote(
     Some(format!("\"{}\" = \"{path}\"", remote.spelled()))
 }
 
-/// Returns the module at `path`, which has to be in the same repository as the directory `from`.
-fn find_module(from: &Path, path: &Path, files: Files<'_>) -> Result<PathBuf, UnknownTarget> {
+/// Returns the directory at `path`, which has to be in the same repository as the directory `from`.
+fn find_directory(from: &Path, path: &Path, files: Files<'_>) -> Result<PathBuf, UnknownTarget> {
     match files.locate(from, path) {
-        Some((module, EntryKind::Directory)) if files.get::<Module>(&module).has_primary_file() => {
-            Ok(module)
-        }
+        Some((directory, EntryKind::Directory)) => Ok(directory),
         Some((_, EntryKind::Unreadable)) => Err(UnknownTarget::MappedOutside),
         _ => Err(UnknownTarget::MissingInCheckout),
     }

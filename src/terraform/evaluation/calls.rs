@@ -98,6 +98,7 @@ impl Planner<'_> {
         // The call may have no instance in this environment, so a mistake in the child module must not name it.
         let without_environment = Scenario {
             environment_path: None,
+            instance: None,
             declared_environment: None,
             workspace: None,
             ..scenario.clone()
@@ -156,6 +157,7 @@ impl Planner<'_> {
             environment_path: caller_scenario.environment_path.clone(),
             declared_environment: caller_scenario.declared_environment.clone(),
             workspace,
+            instance: caller_scenario.instance.clone(),
             overlay: caller_scenario.overlay.clone(),
             callers: caller_scenario.callers.iter().chain([&module.directory]).cloned().collect(),
             origin: caller_scenario.origin.clone(),

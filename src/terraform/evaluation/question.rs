@@ -30,61 +30,84 @@ use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use hcl_edit::{Decorated, Span as _};
 use std::path::Path;
+use std::slice;
 use std::sync::Arc;
 
-/// A module with the runs in which it can be asked for values.
+/// The runs in which a directory can be asked for values.
 pub(crate) struct QuestionSubject {
-    typing: Arc<Typing>,
+    /// The module in the directory. A Terragrunt unit or a stack has none, since each of its runs names a module.
+    typing: Option<Arc<Typing>>,
     pub(crate) runs: Vec<ModuleRun>,
 }
 
 impl QuestionSubject {
-    /// Returns the module in a directory, or the module that the Terragrunt unit in it runs. Fails with the reason.
+    /// Returns the runs of the module, the Terragrunt unit or the stack in a directory. Fails with the reason.
     pub(crate) fn at(directory: &Path, files: Files<'_>) -> Result<Self, String> {
-        let unit = orchestrator(files).deployment_in(directory, files);
-        let directory = match &unit.modules[..] {
-            [module] => module,
-            _ => directory,
-        };
+        let runs = runs_of_units(directory, files);
+        if !runs.is_empty() {
+            for module in runs.iter().flat_map(|run| &run.module_of_unit) {
+                check_module(&files.get(module), files)?;
+            }
+            return Ok(Self { typing: None, runs });
+        }
 
         let module = files.get::<Module>(directory);
-        if module.configuration_files().next().is_none() && !unit.is_unit() {
+        if module.configuration_files().next().is_none() {
             return Err("it has no Terraform module and no Terragrunt unit".to_owned());
         }
-        if let Some((_, broken_file)) =
-            module.configuration_files().find(|(_, file)| file.is_broken())
-        {
-            let path = files.shown(&broken_file.path).display();
-            return Err(format!("`{path}` cannot be read or has a syntax error"));
-        }
-        if is_untyped(&module, files) {
-            return Err("the module is for Terraform 0.11".to_owned());
-        }
+        check_module(&module, files)?;
 
-        let runs = runs_to_answer(directory, &unit, files);
-        Ok(Self { typing: deployed_typing(directory, files), runs })
+        // A module that nothing runs can still be asked for the values that do not depend on its inputs.
+        let mut runs = files.get::<ModuleRuns>(directory).runs.clone();
+        if runs.is_empty() {
+            runs.push(ModuleRun::new(
+                "default",
+                EnvironmentOrigin::Guessed,
+                Ok(Scenario::default()),
+            ));
+        }
+        Ok(Self { typing: Some(deployed_typing(directory, files)), runs })
     }
 
     /// Checks whether the module is run as a root, and has no variable with this name.
     pub(crate) fn lacks_variable(&self, name: &str) -> bool {
-        self.runs.iter().all(|run| run.caller.is_none() && run.unit.is_none())
-            && self.typing.interface.variable(name).is_none()
+        self.runs.iter().all(|run| run.caller.is_none())
+            && self.typing.as_ref().is_some_and(|typing| typing.interface.variable(name).is_none())
     }
 }
 
-/// Returns the run of the Terragrunt `unit` if there is one, or else the runs of the module in a directory.
-fn runs_to_answer(directory: &Path, unit: &Deployment, files: Files<'_>) -> Vec<ModuleRun> {
-    if unit.is_unit() {
-        return vec![ModuleRun::of_unit(unit, EvaluationPurpose::Answer, files)];
+/// Fails with the reason if a module cannot be evaluated.
+fn check_module(module: &Module, files: Files<'_>) -> Result<(), String> {
+    if let Some((_, broken_file)) = module.configuration_files().find(|(_, file)| file.is_broken())
+    {
+        let path = files.shown(&broken_file.path).display();
+        return Err(format!("`{path}` cannot be read or has a syntax error"));
+    }
+    if is_untyped(module, files) {
+        return Err("the module is for Terraform 0.11".to_owned());
+    }
+    Ok(())
+}
+
+/// Returns the runs of the Terragrunt unit in a directory and of its instances, or of the units of the stack there.
+fn runs_of_units(directory: &Path, files: Files<'_>) -> Vec<ModuleRun> {
+    let terragrunt = orchestrator(files);
+    let run_of =
+        |unit: &Arc<Deployment>| ModuleRun::of_unit(unit, EvaluationPurpose::Answer, files);
+
+    let unit = terragrunt.deployment_in(directory, files);
+    if !unit.is_unit() {
+        let (units, _) = terragrunt.units_of_stack(directory, files);
+        return units.iter().map(run_of).collect();
     }
 
-    let runs = files.get::<ModuleRuns>(directory).runs.clone();
-    if !runs.is_empty() {
-        return runs;
+    let instances = terragrunt.instances_of_unit(directory, files);
+    let mut runs: Vec<ModuleRun> =
+        instances.iter().map(|instance| ModuleRun::of_other_unit(instance, files)).collect();
+    if runs.is_empty() || terragrunt.is_planned_in_place(directory, files) {
+        runs.insert(0, run_of(&unit));
     }
-
-    // A module that nothing runs can still be asked for the values that do not depend on its inputs.
-    vec![ModuleRun::new("default", EnvironmentOrigin::Guessed, Ok(Scenario::default()))]
+    runs
 }
 
 /// The value of an expression in one run.
@@ -103,18 +126,42 @@ pub(crate) fn answer_question(
     files: Files<'_>,
 ) -> Result<Vec<RunAnswer>, Vec<Diagnostic>> {
     let file = ExpressionFile::new(expression);
-    let attribute = file.attribute().map_err(|error| vec![file.relocate(*error)])?;
-
-    let module = &subject.typing.interface.module;
-    let references = file.references();
+    if let Some(typing) = &subject.typing {
+        return answer_in_module(&file, typing, &subject.runs, HashMap::default(), files);
+    }
 
     // In the directory of a Terragrunt unit, the expression can also use the values of that unit.
-    let unit_values = match &subject.runs[..] {
-        [run] if run.caller.is_none() && run.origin == EnvironmentOrigin::Terragrunt => {
-            values_of_unit(run, &references, module, files)
-        }
-        _ => HashMap::default(),
+    let mut results = Vec::new();
+    for (run, module) in
+        subject.runs.iter().filter_map(|run| Some((run, run.module_of_unit.as_ref()?)))
+    {
+        let typing = deployed_typing(module, files);
+        let unit_values = values_of_unit(run, &file.references(), &typing.interface.module, files);
+        results.push(answer_in_module(&file, &typing, slice::from_ref(run), unit_values, files));
+    }
+    if results.iter().all(Result::is_err) {
+        return results.swap_remove(0);
+    }
+
+    // The units of a stack run different modules, so a name may only exist in some of them.
+    let unanswered = |mistakes: Vec<Diagnostic>| {
+        let notes = mistakes.into_iter().map(|mistake| mistake.message).collect();
+        vec![RunAnswer { value: Type::UNKNOWN, mistakes: Vec::new(), notes }]
     };
+    Ok(results.into_iter().flat_map(|result| result.unwrap_or_else(unanswered)).collect())
+}
+
+/// Like [`answer_question`], for some `runs` of one module.
+fn answer_in_module(
+    file: &ExpressionFile,
+    typing: &Typing,
+    runs: &[ModuleRun],
+    unit_values: HashMap<String, Type>,
+    files: Files<'_>,
+) -> Result<Vec<RunAnswer>, Vec<Diagnostic>> {
+    let attribute = file.attribute().map_err(|error| vec![file.relocate(*error)])?;
+    let module = &typing.interface.module;
+    let references = file.references();
 
     let mut unknown_names = Vec::new();
     for reference in &references {
@@ -128,15 +175,15 @@ pub(crate) fn answer_question(
     }
 
     let question = Question {
-        file: &file,
+        file,
         attribute,
         references: &references,
         unit_values,
-        typing: &subject.typing,
+        typing,
         sources: &ModuleSources::new(module, files),
         files,
     };
-    Ok(subject.runs.iter().map(|run| question.answer_in(run)).collect())
+    Ok(runs.iter().map(|run| question.answer_in(run)).collect())
 }
 
 /// Returns the diagnostic for a reference to a symbol that the module lacks.

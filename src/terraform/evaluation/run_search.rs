@@ -1,9 +1,9 @@
 //! Finds all runs of a module, by evaluating the modules that call it.
 
+use super::evaluated_callers;
 use super::planner::Planner;
 use super::request::EvalRequest;
 use super::runs::{CallChain, MAX_RUNS, ModuleRun, deployed_typing};
-use super::{EvaluationPurpose, evaluated_callers};
 use crate::db::{Derived, Files};
 use crate::id::DeclarationId;
 use crate::terraform::deployment::orchestrator;
@@ -40,10 +40,7 @@ impl ModuleRuns {
     fn add_units(&mut self, directory: &Path, files: Files<'_>) {
         for unit in &orchestrator(files).deployments_of(directory, files) {
             if unit.modules.first().is_some_and(|module| module == directory) {
-                self.runs.push(ModuleRun {
-                    caller: Some(CallChain::starting_at(&unit.directory, files)),
-                    ..ModuleRun::of_unit(unit, EvaluationPurpose::Answer, files)
-                });
+                self.runs.push(ModuleRun::of_other_unit(unit, files));
             }
         }
     }

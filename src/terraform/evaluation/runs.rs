@@ -10,7 +10,7 @@ use super::scenario::Scenario;
 use super::scenario_names::from_repository;
 use super::units::scenario_of_unit;
 use super::value_files::{FileAssociation, ValueReader};
-use crate::db::{Derived, Files};
+use crate::db::{Derived, Files, parent};
 use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, UnitValues, orchestrator};
@@ -20,7 +20,7 @@ use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::Module;
 use crate::terraform::typing::Typing;
 use std::fmt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Maximum number of runs of a module.
@@ -38,6 +38,8 @@ pub(crate) struct ModuleRun {
     pub(crate) scenario: Result<Scenario, UnknownRunInputs>,
     /// The values of the Terragrunt unit that runs the module itself.
     pub(super) unit: Option<Arc<UnitValues>>,
+    /// The directory of the module that this unit runs, or of the unit if it has no single local module.
+    pub(super) module_of_unit: Option<PathBuf>,
     /// What the evaluation of its callers has assumed.
     pub(super) notes: Vec<String>,
 }
@@ -84,6 +86,7 @@ impl ModuleRun {
             caller: None,
             scenario,
             unit: None,
+            module_of_unit: None,
             notes: Vec::new(),
         }
     }
@@ -134,15 +137,23 @@ impl ModuleRun {
 
     /// Returns the run of the module of a Terragrunt unit.
     pub(crate) fn of_unit(unit: &Deployment, purpose: EvaluationPurpose, files: Files<'_>) -> Self {
-        let name = unit.directory.file_name().unwrap_or_default().to_string_lossy();
+        let name = match &unit.instance {
+            Some(instance) => instance.labels.as_str().into(),
+            None => unit.directory.file_name().unwrap_or_default().to_string_lossy(),
+        };
+        let directory = match &unit.modules[..] {
+            [module] => module,
+            _ => unit.home(),
+        };
+        let run_with = |scenario| Self {
+            module_of_unit: Some(directory.to_owned()),
+            ..Self::new(&name, EnvironmentOrigin::Terragrunt, scenario)
+        };
         let values = match orchestrator(files).values_of(unit, purpose, files) {
             Ok(values) => values,
-            Err(reason) => {
-                return Self::new(&name, EnvironmentOrigin::Terragrunt, Err(reason.into()));
-            }
+            Err(reason) => return run_with(Err(reason.into())),
         };
 
-        let directory = unit.modules.first().unwrap_or(&unit.directory);
         let typing = deployed_typing(directory, files);
         let mut reader = ValueReader::new(&typing, files);
         let automatic_layers =
@@ -151,9 +162,16 @@ impl ModuleRun {
         let scenario = scenario_of_unit(unit, &values, &automatic_layers, &mut reader);
         let scenario = with_flag_inputs(scenario, &mut reader);
 
+        Self { unit: Some(Arc::new(values)), ..run_with(Ok(scenario)) }
+    }
+
+    /// Like [`Self::of_unit`], for a user who asks in another directory. The run then names its unit or its stack.
+    pub(super) fn of_other_unit(unit: &Deployment, files: Files<'_>) -> Self {
+        let root =
+            unit.stack_files().last().map_or(&*unit.directory, |stack_file| parent(stack_file));
         Self {
-            unit: Some(Arc::new(values)),
-            ..Self::new(&name, EnvironmentOrigin::Terragrunt, Ok(scenario))
+            caller: Some(CallChain::starting_at(root, files)),
+            ..Self::of_unit(unit, EvaluationPurpose::Answer, files)
         }
     }
 

@@ -6,6 +6,7 @@ use crate::diagnostic::run_names::RunNames;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::DeclaredEnvironment;
 use crate::terraform::overlay::FileOverlay;
+use crate::terraform::stack_instance::StackInstance;
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::Marks;
 use std::path::PathBuf;
@@ -20,6 +21,8 @@ pub(crate) struct Scenario {
     pub(crate) unset: UnsetVariables,
     /// The variable file or the Terragrunt unit with which the root module is run.
     pub(crate) environment_path: Option<PathBuf>,
+    /// The instance of a stack, if that unit is one.
+    pub(super) instance: Option<Arc<StackInstance>>,
     /// The environment of the root module, if the configuration or the command line declares it. It replaces the file.
     pub(super) declared_environment: Option<Arc<DeclaredEnvironment>>,
     /// The value of `terraform.workspace`, if it is known.
@@ -111,6 +114,7 @@ impl Scenario {
             .chain(caller_layers)
             .filter(|layer| !layer.is_inline())
             .map(|layer| &layer.path)
+            .chain(self.instance.iter().flat_map(|instance| instance.stack_files()))
     }
 
     /// Checks whether the files that `--affected` names may alter the inputs of this scenario.

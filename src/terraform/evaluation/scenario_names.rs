@@ -18,6 +18,10 @@ impl Scenario {
             return Some(declared.name.clone());
         }
 
+        if let Some(instance) = &self.instance {
+            return Some(instance.name(files));
+        }
+
         let path = self.environment_path.as_ref().or(self.callers.first())?;
         let relative_path = from_repository(path, files);
         if relative_path.as_os_str().is_empty() {
@@ -43,11 +47,19 @@ impl Scenario {
         name.replace(MAIN_SEPARATOR, "/")
     }
 
+    /// Returns its variable file, its Terragrunt unit or its instance of a stack, in backticks.
+    pub(super) fn quoted_environment(&self, files: Files<'_>) -> Option<String> {
+        match &self.instance {
+            Some(instance) => Some(format!("`{}`", instance.name(files))),
+            None => Some(quoted_path(self.environment_path.as_ref()?, files)),
+        }
+    }
+
     /// Returns the name for messages, such as `module.db` with `prod.tfvars`.
     pub(super) fn name(&self, files: Files<'_>) -> String {
         let environment = match &self.declared_environment {
             Some(declared) => Some(format!("environment `{}`", declared.name)),
-            None => self.environment_path.as_ref().map(|path| quoted_path(path, files)),
+            None => self.quoted_environment(files),
         };
         let last_layer = match self.layers.last() {
             Some(layer) if !layer.is_inline() => layer,

@@ -30,7 +30,6 @@ use crate::terraform::environments::declared::{
 };
 use crate::terraform::environments::guess::{EnvironmentGuess, MAX_ENVIRONMENTS};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
-use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::Typing;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -195,7 +194,8 @@ impl ModuleScenarios {
         reader: &mut ValueReader<'_>,
     ) {
         for unit in units {
-            if !unit.configs.first().is_some_and(|path| is_left_out(path, purpose, reader.files)) {
+            let mut defining_files = unit.configs.first().into_iter().chain(unit.stack_files());
+            if !defining_files.any(|path| is_left_out(path, purpose, reader.files)) {
                 self.add_unit(unit, automatic_layers, reader);
             }
         }
@@ -216,12 +216,7 @@ impl ModuleScenarios {
             Ok(values) => scenario_of_unit(unit, &values, automatic_layers, reader),
             Err(reason) => {
                 self.omissions.add(OmissionKind::Values, reason, None);
-                let without_inputs = Scenario {
-                    environment_path: unit.configs.first().cloned(),
-                    overlay: FileOverlay::of(unit, files),
-                    ..Scenario::default()
-                };
-                self.add(&without_inputs, files);
+                self.add(&Scenario::in_unit(unit, files), files);
                 return;
             }
         };

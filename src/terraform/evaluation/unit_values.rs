@@ -51,6 +51,10 @@ fn value_in_unit(
     let Some(unit) = &run.unit else { return Some(Type::UNKNOWN) };
 
     match symbol.kind {
+        // `values.size` is written like the address of a resource.
+        SymbolKind::Resource if symbol.type_name() == Some("values") => {
+            run.unit.as_ref()?.stack_values.as_ref()?.field(symbol.name()).cloned()
+        }
         SymbolKind::Local => {
             let local = unit.locals.iter().find(|local| local.name == symbol.name())?;
             Some(local.value.clone())

@@ -66,7 +66,7 @@ impl RootRun {
     fn for_deployment(&self, root: &Module, deployment: &Deployment, files: Files<'_>) -> Self {
         // Terragrunt copies the files of the unit into the root module, and generates others.
         let mut added_files = Vec::new();
-        let unit = files.get::<Module>(&deployment.directory);
+        let unit = files.get::<Module>(deployment.home());
         if unit.directory != root.directory {
             added_files.extend(unit.files.iter().map(ModuleFile::copied));
         }
@@ -80,10 +80,10 @@ impl RootRun {
         let mut modules = self.modules.clone();
         modules[0] = Arc::new(ModuleRequirements::new(root.files.iter().chain(&added_files)));
 
-        let unit_locks = files.get::<LockedProviders>(&deployment.directory);
+        let unit_locks = files.get::<LockedProviders>(deployment.home());
         let locks =
             if unit_locks.providers.is_empty() { Arc::clone(&self.locks) } else { unit_locks };
-        Self { directory: deployment.directory.clone(), modules, locks }
+        Self { directory: deployment.home().to_owned(), modules, locks }
     }
 }
 

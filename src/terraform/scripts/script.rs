@@ -90,6 +90,9 @@ impl ScriptNames {
             }
         }
 
+        // Doppler turns each of its secrets into a `TF_VAR_`.
+        self.computes_environment_names |= text.contains("name-transformer tf-var");
+
         for captures in VAR_FLAG.captures_iter(text) {
             if let Some(name) = captures.name("name") {
                 self.passed_variables.insert(name.as_str().into());
@@ -206,6 +209,11 @@ mod tests {
 
     #[test]
     fn computed_names_are_noticed() {
+        assert!(
+            ScriptFacts::search("doppler run --name-transformer tf-var")
+                .names
+                .computes_environment_names
+        );
         assert!(ScriptFacts::search("export TF_VAR_${key}=1").names.computes_environment_names);
         assert!(ScriptFacts::search("env['TF_VAR_' + key] = 1").names.computes_environment_names);
         assert!(ScriptFacts::search("terraform plan -var \"$key=1\"").names.computes_flag_names);

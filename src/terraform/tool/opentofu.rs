@@ -54,7 +54,8 @@ pub(super) fn has_evidence(module: &Module, search: EvidenceSearch, files: Files
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
     let modules = reachable_directories(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);
-    let mut directories = modules.chain(units.iter().map(|unit| unit.directory.clone()));
+    let mut directories = modules
+        .chain(units.iter().flat_map(|unit| [unit.home().to_owned(), unit.directory.clone()]));
 
     directories.any(|start| {
         files.ancestors(&start).any(|directory| directory_has_evidence(directory, search, files))

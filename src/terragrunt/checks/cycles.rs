@@ -12,7 +12,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::reference_cycle;
 use crate::path::{relative_path, with_slashes};
 use crate::table_checker::TableChecker;
-use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::placement::is_run;
 use crate::terragrunt::{TerragruntUnit, UnitIndex};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -26,7 +26,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     let Some(diagnostic) = find_cycle(unit, files) else { return };
 
     // In another directory, the paths lead to different units.
-    if runs_in_place(&checker.unit.paths[CHECKED_FILE], files) {
+    if is_run(unit, files) {
         checker.report_in(CHECKED_FILE, [diagnostic]);
     }
 }

@@ -8,13 +8,13 @@
 
 use super::paths::path_expressions;
 use super::unit_module::UnitModule;
-use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::{CertainText, native_tree};
 use crate::terragrunt::merge_strategy::may_skip_merge;
-use crate::terragrunt::reads::resolve_config_path;
-use crate::terragrunt::{TerragruntUnit, UNIT_FILE};
+use crate::terragrunt::unit::{UnitPlace, resolve_unit};
 use crate::types::constant_bool;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -90,7 +90,7 @@ impl UnitDependencies {
 
             let header_in_unit_file =
                 if unit.is_configured_by(file) { Some(block.header()) } else { None };
-            for directory in resolve_units(block, file, &unit.directory, files) {
+            for directory in resolve_units(block, file, UnitPlace::of(unit), files) {
                 self.targets.push(UnitDependency {
                     directory,
                     label: label.clone(),
@@ -107,23 +107,19 @@ fn may_be_disabled(block: Node<'_>) -> bool {
 }
 
 /// Returns the directories of the units that a block in `file` certainly names, when it is evaluated for the
-/// unit in `unit_directory`.
+/// unit at `place`.
 fn resolve_units(
     block: Node<'_>,
     file: &Path,
-    unit_directory: &Path,
+    place: UnitPlace<'_>,
     files: Files<'_>,
 ) -> Vec<PathBuf> {
     let mut directories = Vec::new();
     for name in ["paths", "config_path"] {
         let Some(tree) = block.attribute(name).and_then(native_tree) else { continue };
         for expression in path_expressions(tree.expression()) {
-            if let Some(path) =
-                CertainText::evaluate(&tree, expression, file, unit_directory, files)
-                && let Some(config) = resolve_config_path(unit_directory, &path.text, files)
-                && config.ends_with(UNIT_FILE)
-            {
-                directories.push(parent(&config).to_owned());
+            if let Some(path) = CertainText::evaluate(&tree, expression, file, place, files) {
+                directories.extend(resolve_unit(place, &path.text, files));
             }
         }
     }

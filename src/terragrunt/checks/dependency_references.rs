@@ -1,18 +1,17 @@
 //! Checks references such as `dependency.vpc.outputs.id` against the outputs and the mocks of the dependency.
 
-use super::DEPENDENCY;
 use super::dependencies::dependency_module;
 use super::mocks::MockOutputs;
 use super::references::fitting_names;
 use super::unit_module::type_in_state;
+use super::{DEPENDENCY, checked_unit};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::table_checker::{NamedStep, TableChecker, TableItem, failure, named_step, unknown_name};
 use crate::terragrunt::merge_strategy::may_merge_deeply;
-use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::placement::is_run;
 use crate::terragrunt::settings::required_version;
-use crate::terragrunt::unit::unit_configured_by;
 use crate::types::{Marks, ResolvedSymbol, Type, TypeProblem, ValueReference};
 use crate::version::MinorRelease;
 use std::path::Path;
@@ -86,7 +85,7 @@ fn check_output<'a>(
     }
 
     // Only a unit file is checked. The block of a shared file can be changed by each unit that includes it.
-    let unit = unit_configured_by(path, checker.files)?;
+    let unit = checked_unit(checker)?;
 
     let has_only_mocks = mocks.skips_real_outputs;
     let (outputs, module) = match mocks.outputs {
@@ -97,14 +96,14 @@ fn check_output<'a>(
         }
     };
 
-    // The output exists, and there is no type to return. This saves the search in `runs_in_place`.
+    // The output exists, and there is no type to return. This saves the search in `is_run`.
     let output_type = outputs.field(output.name);
     if output_type.is_some_and(Type::is_unknown) {
         return None;
     }
 
     // In another directory, `config_path` can lead to a different unit.
-    if !runs_in_place(path, checker.files) {
+    if !is_run(&unit, checker.files) {
         return None;
     }
 

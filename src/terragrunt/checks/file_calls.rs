@@ -1,16 +1,17 @@
 //! Reports calls that fail because a file does not exist, such as `find_in_parent_folders("root.hcl")`.
 
+use super::checked_unit;
 use super::paths::{has_certain_root, is_missing};
 use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
-use crate::table_checker::AttributeCall;
+use crate::table_checker::{AttributeCall, TableChecker};
 use crate::terragrunt::UNIT_FILE;
 use crate::terragrunt::evaluation::{CertainText, native_tree};
-use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::placement::is_run;
 use crate::terragrunt::reads::READ_CONFIG;
-use crate::terragrunt::unit::unit_configured_by;
+use crate::terragrunt::unit::UnitPlace;
 use std::path::Path;
 
 /// A function that fails if a file does not exist.
@@ -36,11 +37,12 @@ impl FileFunction {
 }
 
 /// Checks a call that fails without a file, in a unit file.
-pub(super) fn check(call: AttributeCall<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
+pub(super) fn check(checker: &TableChecker<'_>, call: AttributeCall<'_, '_>) -> Option<Diagnostic> {
     let function = FileFunction::named(call.function())?;
-    let path = call.attribute.path();
-    let unit_directory = &unit_configured_by(path, files)?.directory;
-    let required_path = evaluate_path_argument(call, function, unit_directory, files)?;
+    let files = checker.files;
+    let unit = checked_unit(checker)?;
+    let unit_directory = &unit.directory;
+    let required_path = evaluate_path_argument(call, function, UnitPlace::of(&unit), files)?;
 
     let diagnostic = match function {
         FileFunction::FindInParents => {
@@ -52,14 +54,14 @@ pub(super) fn check(call: AttributeCall<'_, '_>, files: Files<'_>) -> Option<Dia
 
     // An included or copied file runs in a different directory, where the path may exist. This is checked
     // last, since it searches the repository.
-    if runs_in_place(path, files) { Some(diagnostic) } else { None }
+    if is_run(&unit, files) { Some(diagnostic) } else { None }
 }
 
 /// Returns the path of the file that a call needs, or `None` if it is not certain or there is a fallback.
 fn evaluate_path_argument(
     call: AttributeCall<'_, '_>,
     function: FileFunction,
-    unit_directory: &Path,
+    place: UnitPlace<'_>,
     files: Files<'_>,
 ) -> Option<CertainText> {
     let arguments = &call.expression.args;
@@ -74,7 +76,7 @@ fn evaluate_path_argument(
     }
 
     let tree = native_tree(call.attribute.node)?;
-    CertainText::evaluate(&tree, arguments.get(0)?, call.attribute.path(), unit_directory, files)
+    CertainText::evaluate(&tree, arguments.get(0)?, call.attribute.path(), place, files)
 }
 
 /// Checks that the file exists whose text a function such as `file` reads.

@@ -15,6 +15,7 @@ use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::UnitEvaluator;
 use crate::terragrunt::merge_strategy::MergeStrategy;
+use crate::terragrunt::unit::UnitPlace;
 use foldhash::HashMap;
 use std::path::PathBuf;
 
@@ -73,6 +74,6 @@ fn shallowly_merged_file<'a>(
 
     let path = include.attribute("path")?;
     UnitEvaluator::new(checker.files)
-        .config(include.path(), &unit.directory)
+        .config(include.path(), UnitPlace::of(unit))
         .resolve_file(path.node)
 }

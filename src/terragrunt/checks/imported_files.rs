@@ -1,13 +1,13 @@
 //! Finds the files whose values a unit file can refer to, and the names that these files define.
 
-use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::db::{Derived, Files, ParsedFile};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
-use crate::terragrunt::VALUES_FILE;
 use crate::terragrunt::evaluation::{CertainText, local_attributes, native_tree};
-use crate::terragrunt::placement::runs_in_place;
-use crate::terragrunt::reads::{READ_CONFIG, read_config_path, resolve_config_path};
-use crate::terragrunt::unit::unit_configured_by;
+use crate::terragrunt::placement::is_run;
+use crate::terragrunt::reads::{READ_CONFIG, read_config_path};
+use crate::terragrunt::unit::{UnitPlace, unit_configured_by};
+use crate::terragrunt::{TerragruntUnit, VALUES_FILE};
 use crate::types::{Marks, ObjectField, Type, infer_constant};
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
@@ -29,14 +29,14 @@ pub(crate) struct ImportedConfig {
     pub(crate) locals: Type,
 }
 
-/// Returns the configuration that the unit file at `path` imports under this name.
+/// Returns the configuration that a unit imports under this name.
 pub(crate) fn resolve_import(
-    path: &Path,
+    unit: &TerragruntUnit,
     kind: ImportKind,
     name: &str,
     files: Files<'_>,
 ) -> Option<ImportedConfig> {
-    let imports = files.get::<ConfigImports>(path);
+    let imports = files.get::<ConfigImports>(&unit.directory);
     let imported_path = match kind {
         ImportKind::Include => imports.paths_by_include.get(name)?,
         ImportKind::Local => imports.paths_by_local.get(name)?,
@@ -46,7 +46,7 @@ pub(crate) fn resolve_import(
     Some(ImportedConfig { path: imported_path.clone(), locals })
 }
 
-/// The files that a unit file certainly includes or reads.
+/// The files that the unit in a directory certainly includes or reads.
 #[derive(Default)]
 struct ConfigImports {
     /// The included files, by the labels of their blocks.
@@ -56,17 +56,16 @@ struct ConfigImports {
 }
 
 impl Derived for ConfigImports {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        if unit_configured_by(path, files).is_none() {
-            return Self::default();
-        }
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let unit = files.get::<TerragruntUnit>(directory);
+        let Some(path) = unit.configs.first() else { return Self::default() };
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { return Self::default() };
 
-        let unit_directory = parent(path);
+        let place = UnitPlace::of(&unit);
         let resolve_config = |tree: &ValueTree<'_>, expression: &Expression| {
-            let value = CertainText::evaluate(tree, expression, path, unit_directory, files)?;
-            resolve_config_path(unit_directory, &value.text, files)
+            let value = CertainText::evaluate(tree, expression, path, place, files)?;
+            place.config_at(&value.text, files)
         };
 
         let mut imports = Self::default();
@@ -115,12 +114,12 @@ impl Derived for LocalOutlines {
 /// Returns the object `values` for the unit file at `path`, if a `terragrunt.values.hcl` next to the file
 /// defines it.
 pub(super) fn read_values_file(path: &Path, files: Files<'_>) -> Option<Type> {
-    let directory = &unit_configured_by(path, files)?.directory;
-    let file = files.get::<ParsedFile>(&files.file(directory, VALUES_FILE)?);
+    let unit = unit_configured_by(path, files)?;
+    let file = files.get::<ParsedFile>(&files.file(&unit.directory, VALUES_FILE)?);
     let document = file.valid_document()?;
 
     // In another directory, the unit gets different values.
-    if !runs_in_place(path, files) {
+    if !is_run(&unit, files) {
         return None;
     }
 

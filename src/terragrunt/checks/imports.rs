@@ -7,14 +7,14 @@
 //! }
 //! ```
 
-use super::INCLUDE;
 use super::imported_files::{ImportKind, resolve_import};
 use super::references::fitting_names;
+use super::{INCLUDE, checked_unit};
 use crate::messages::unknown_symbol;
 use crate::table_checker::{
     LOCAL, NameMention, TableChecker, TableItem, failure, named_step, unknown_name,
 };
-use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::placement::is_run;
 use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// The number of steps after `include` in `include.root.locals.region`.
@@ -63,18 +63,19 @@ pub(super) fn check_imported_local<'a>(
     }
     let local = named_step(reference, 2)?;
 
-    let config = resolve_import(attribute.path(), kind, import.name, checker.files)?;
+    let unit = checked_unit(checker)?;
+    let config = resolve_import(&unit, kind, import.name, checker.files)?;
     let mention = NameMention::new(&LOCAL, local.name, attribute, local.span);
     checker.names.add_imported(mention, config.path.clone());
 
-    // The local value exists, and there is no type to return. This saves the search in `runs_in_place`.
+    // The local value exists, and there is no type to return. This saves the search in `is_run`.
     let local_type = config.locals.field(local.name);
     if local_type.is_some_and(Type::is_unknown) {
         return None;
     }
 
     // In another directory, the same path can lead to a different file.
-    if !runs_in_place(attribute.path(), checker.files) {
+    if !is_run(&unit, checker.files) {
         return None;
     }
 

@@ -62,7 +62,7 @@ fn may_be_replaced(
     files: Files<'_>,
 ) -> bool {
     // A file that is copied from the unit can replace the declaration.
-    if module_directory != unit.directory && !module_paths(&unit.directory, files).is_empty() {
+    if module_directory != unit.home() && !module_paths(unit.home(), files).is_empty() {
         return true;
     }
 

@@ -14,8 +14,9 @@ use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::copies::ModuleLocation;
 use crate::terragrunt::input_keys::InputKeys;
 use crate::terragrunt::merge_strategy::may_merge_deeply;
-use crate::terragrunt::placement::{may_run_in_copy, runs_in_place};
+use crate::terragrunt::placement::{is_run, may_run_in_copy};
 use crate::terragrunt::possible_names::names_read_from;
+use crate::terragrunt::stacks::StackIndex;
 use crate::terragrunt::{ConfigReaders, TerragruntUnit};
 use std::path::Path;
 
@@ -46,7 +47,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
     // This is checked last, since it searches the repository.
-    if !diagnostics.is_empty() && runs_in_place(path, files) {
+    if !diagnostics.is_empty() && is_run(unit, files) {
         checker.report_in(
             CHECKED_FILE,
             diagnostics.into_iter().map(|diagnostic| module.qualify(diagnostic)),
@@ -113,22 +114,34 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
 }
 
 /// Returns the reason why the inputs in the unit file at `path` are not checked, so that the run can say so.
-/// Returns `None` if they are checked, or if the file is not run as a unit.
+/// Returns `None` if they are checked, if the file is not run as a unit, or if stacks answer for its instances.
 pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<OmissionReason> {
     let unit = files.get::<TerragruntUnit>(parent(path));
+    if !StackIndex::around(path, files).instances_of(path).is_empty() {
+        return None;
+    }
+
     let reason = if files.file_type(path).is_json {
         UncheckedCall::UnitInJson.into()
     } else if may_run_in_copy(path, files) {
         // This comes first, since no copy of its module would get such a unit checked.
         UncheckedCall::CopiedUnit.into()
-    } else if let Err(reason) = unit.locate_module(files) {
-        reason
-    } else if !files.get::<UnitModule>(&unit.directory).is_known() {
-        UncheckedCall::IncompleteModuleOfUnit.into()
     } else {
-        return None;
+        reason_for_unknown_module(&unit, files)?
     };
 
     // A file that other files include is not a unit.
     if ConfigReaders::around(path, files).is_included(path) { None } else { Some(reason) }
+}
+
+/// Returns the reason why the variables of the module of a unit are not known.
+pub(super) fn reason_for_unknown_module(
+    unit: &TerragruntUnit,
+    files: Files<'_>,
+) -> Option<OmissionReason> {
+    if let Err(reason) = unit.locate_module(files) {
+        return Some(reason);
+    }
+    let is_known = files.get::<UnitModule>(&unit.directory).is_known();
+    if is_known { None } else { Some(UncheckedCall::IncompleteModuleOfUnit.into()) }
 }

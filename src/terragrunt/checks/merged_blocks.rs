@@ -19,7 +19,8 @@ pub(super) fn may_exist(path: &Path, block_type: &str, label: &str, files: Files
 fn may_define(unit: &TerragruntUnit, block_type: &str, label: &str, files: Files<'_>) -> bool {
     unit.has_unknown_include
         || unit.configs.iter().any(|path| may_have_block(&files.get(path), block_type, label))
-        || unit.configs.first().is_some_and(|config| may_run_in_copy(config, files))
+        || (unit.instance.is_none()
+            && unit.configs.first().is_some_and(|config| may_run_in_copy(config, files)))
 }
 
 /// Checks whether a file may have a block with this type and label. A file in JSON or with syntax errors

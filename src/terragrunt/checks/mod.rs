@@ -16,6 +16,7 @@ mod imports;
 mod include_label;
 mod input_types;
 mod inputs;
+mod instances;
 mod leniency;
 mod merge_switch;
 mod merged_blocks;
@@ -34,28 +35,29 @@ mod unset_variables;
 pub(super) use dependencies::{UnitDependencies, dependency_module};
 pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
+pub(super) use instances::report_expansion;
 pub(super) use paths::{has_certain_root, is_missing};
 pub(super) use unit_failures::report_unit_failures;
 
 use super::evaluation::native_tree;
 use super::settings::required_version;
-use super::unit::unit_configured_by;
-use super::{STACK_FILE, VALUES_FILE};
+use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, ParsedFile};
 use crate::id::FileId;
 use crate::languages::Family;
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
-use crate::syntax::parse::calls_any;
+use crate::syntax::parse::{calls_any, unwrapped};
 use crate::table_checker::{
     AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,
     ToolNameKind, ToolRules, failure, functions,
 };
-use crate::types::{ResolvedSymbol, TypeProblem, ValueReference};
+use crate::terragrunt::unit::unit_evaluating;
+use crate::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
 use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 /// The tables and rules for all configurations except stacks.
 pub(crate) static TERRAGRUNT: ToolLanguage = tool(
@@ -116,6 +118,11 @@ pub(crate) fn tool_of(path: &Path) -> &'static ToolLanguage {
     if path.ends_with(STACK_FILE) { &STACK } else { &TERRAGRUNT }
 }
 
+/// Returns the unit or the instance for which a unit file is checked. Any other file has none.
+fn checked_unit(checker: &TableChecker<'_>) -> Option<Arc<TerragruntUnit>> {
+    unit_evaluating(&checker.unit.paths[CHECKED_FILE], checker.directory, checker.files)
+}
+
 /// The rules of both [`TERRAGRUNT`] and [`STACK`].
 struct TerragruntRules;
 
@@ -141,7 +148,7 @@ impl ToolRules for TerragruntRules {
         call: AttributeCall<'_, 'a>,
         problems: &mut Vec<TypeProblem>,
     ) -> bool {
-        if let Some(diagnostic) = file_calls::check(call, checker.files) {
+        if let Some(diagnostic) = file_calls::check(checker, call) {
             problems.push(failure(diagnostic));
         }
         if let Some(diagnostic) = deprecations::check_root_search(call, checker.files) {
@@ -176,6 +183,13 @@ impl ToolRules for TerragruntRules {
             return true;
         }
 
+        // Or to stop the run, as with `local.is_valid ? true : tobool("unknown stage")`.
+        if let Some(check) = unwrapped(tree.expression()).as_conditional()
+            && (is_assertion(&check.true_expr) || is_assertion(&check.false_expr))
+        {
+            return true;
+        }
+
         may_be_read_by_atlantis(name) || files.get::<ExportedLocals>(item.path()).contains(name)
     }
 
@@ -188,9 +202,8 @@ impl ToolRules for TerragruntRules {
     }
 
     fn check(&self, checker: &mut TableChecker<'_>) {
-        let files = checker.files;
         let path = &checker.unit.paths[CHECKED_FILE];
-        let unit = unit_configured_by(path, files);
+        let unit = checked_unit(checker);
 
         top_level::check(checker, unit.as_deref());
         if path.ends_with(STACK_FILE) {

@@ -1,5 +1,6 @@
 //! Reports paths to configurations and modules that do not exist.
 
+use super::checked_unit;
 use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
 use crate::messages::invalid_source;
@@ -9,8 +10,9 @@ use crate::syntax::parse::unwrapped;
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::evaluation::{CertainText, native_tree};
 use crate::terragrunt::placement::may_run_in_copy;
-use crate::terragrunt::unit::unit_configured_by;
-use crate::terragrunt::{ConfigReaders, StackIndex, TerragruntUnit};
+use crate::terragrunt::stacks::{is_generated, may_create};
+use crate::terragrunt::unit::{UnitPlace, unit_configured_by};
+use crate::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::types::constant_bool;
 use hcl_edit::expr::Expression;
 use std::path::Path;
@@ -30,7 +32,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
 
         let Some(tree) = native_tree(attribute.node) else { continue };
         for expression in path_expressions(tree.expression()) {
-            let Some(path) = find_missing_path(attribute, &tree, expression, checker.files) else {
+            let Some(path) = find_missing_path(checker, attribute, &tree, expression) else {
                 continue;
             };
 
@@ -59,21 +61,23 @@ fn severity_of_missing_path(attribute: TableItem<'_>, files: Files<'_>) -> Sever
 
 /// Returns the text of a path if it does not exist. In an included file, it has to be missing for all units.
 fn find_missing_path(
+    checker: &TableChecker<'_>,
     attribute: TableItem<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
-    files: Files<'_>,
 ) -> Option<CertainText> {
+    let files = checker.files;
     let file = attribute.path();
     let path_if_missing = |unit: &TerragruntUnit| {
-        evaluate_missing_path(attribute, tree, expression, &unit.directory, files)
+        evaluate_missing_path(attribute, tree, expression, UnitPlace::of(unit), files)
     };
 
-    // Fast path: if the path exists for the unit of a unit file, there is no need to search for other units.
-    if let Some(unit) = unit_configured_by(file, files)
-        && path_if_missing(&unit).is_none()
-    {
-        return None;
+    // The path comes first, since the other questions search the repository.
+    if let Some(unit) = checked_unit(checker) {
+        let path = path_if_missing(&unit)?;
+        if !ConfigReaders::around(file, files).is_included(file) {
+            return is_placed(&unit, files).then_some(path);
+        }
     }
 
     let mut missing_path = None;
@@ -81,7 +85,7 @@ fn find_missing_path(
         let path = path_if_missing(&unit)?;
 
         // The path may exist in the directory that the unit is copied to.
-        if unit.configs.iter().any(|config| may_run_in_copy(config, files)) {
+        if !is_placed(&unit, files) {
             return None;
         }
         missing_path = Some(path);
@@ -89,19 +93,24 @@ fn find_missing_path(
     missing_path
 }
 
+/// Checks whether the directory in which the paths of a unit start is known.
+fn is_placed(unit: &TerragruntUnit, files: Files<'_>) -> bool {
+    unit.instance.is_some() || !unit.configs.iter().any(|config| may_run_in_copy(config, files))
+}
+
 /// Evaluates a path for one unit. Returns it only if it is certain, local and missing.
 fn evaluate_missing_path(
     attribute: TableItem<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
-    unit_directory: &Path,
+    place: UnitPlace<'_>,
     files: Files<'_>,
 ) -> Option<CertainText> {
-    let path = CertainText::evaluate(tree, expression, attribute.path(), unit_directory, files)?;
+    let path = CertainText::evaluate(tree, expression, attribute.path(), place, files)?;
     if attribute.name() == "source" && !is_plain_path(&path.text) {
         return None;
     }
-    if is_missing(unit_directory, &path.text, files) { Some(path) } else { None }
+    if is_missing(place.directory, &path.text, files) { Some(path) } else { None }
 }
 
 /// Checks whether a `source` is neither a remote address nor a path with a query, such as `../m?ref=v1`.
@@ -113,13 +122,15 @@ fn is_plain_path(source: &str) -> bool {
 /// is created later.
 pub(crate) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool {
     let absolute_path = absolute(directory, path.as_ref());
+    if is_generated(&absolute_path) {
+        return !may_create(&absolute_path, files);
+    }
     if files.locate(directory, &absolute_path).is_some() {
         return false;
     }
 
-    let may_exist_later = path.contains(".terragrunt-stack")
-        || files.is_skipped(&absolute_path)
-        || StackIndex::may_create(directory, &absolute_path, files)
+    let may_exist_later = files.is_skipped(&absolute_path)
+        || may_create(&absolute_path, files)
         || files.is_in_missing_submodule(directory, &absolute_path);
     !may_exist_later
 }

@@ -14,8 +14,8 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::table_checker::TableChecker;
 use crate::terragrunt::known_inputs::UnitInputs;
-use crate::terragrunt::placement::runs_in_place;
-use crate::terragrunt::{ConfigReaders, TerragruntUnit};
+use crate::terragrunt::placement::is_run;
+use crate::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
@@ -38,7 +38,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
         }
 
         // In another directory, the unit may read a different file.
-        if !runs_in_place(&unit.configs[0], files) {
+        if !is_run(&unit, files) {
             continue;
         }
 
@@ -77,8 +77,9 @@ pub(super) fn misspelled_inputs(
 ) -> Vec<MisspelledInput> {
     let module = files.get::<UnitModule>(&unit.directory);
     let inputs = files.get::<UnitInputs>(&unit.directory);
-    let imported_objects =
-        inputs.objects.iter().filter(|object| !unit.configs.contains(&object.path));
+    let imported_objects = inputs.objects.iter().filter(|object| {
+        !unit.configs.contains(&object.path) && !object.path.ends_with(STACK_FILE)
+    });
 
     let mut typos = Vec::new();
     for object in imported_objects {

@@ -8,10 +8,12 @@ use crate::messages::{duplicate_definition, invalid_source, invalid_value};
 use crate::source::absolute;
 use crate::span::Span;
 use crate::table_checker::{TableChecker, TableItem};
-use crate::terragrunt::components::StackComponent;
+use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::last_name;
 use crate::terragrunt::placement::may_run_in_copy;
 use crate::terragrunt::settings::may_be_true;
+use crate::terragrunt::stacks::StackComponent;
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::Type;
 use foldhash::HashMap;
 
@@ -24,6 +26,9 @@ struct ComponentPath<'a> {
 
 /// Checks each `unit` and `stack` block at the top level of a stack.
 pub(super) fn check(checker: &mut TableChecker<'_>) {
+    let stack = checker.files.get::<TerragruntUnit>(checker.directory);
+    let place = UnitPlace::of(&stack);
+
     let mut earlier_paths = HashMap::default();
     for block in checker.unit.top_level() {
         if !block.is_block || !matches!(block.name(), "unit" | "stack") {
@@ -39,9 +44,9 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
         }
 
         let component = StackComponent { block: block.node, stack: block.path() };
-        check_path(checker, block, component, &mut earlier_paths);
-        check_source(checker, block, component);
-        if let Some(copied_config) = component.configuration(checker.files) {
+        check_path(checker, block, component, place, &mut earlier_paths);
+        check_source(checker, block, component, place);
+        if let Some(copied_config) = component.configuration(place, checker.files) {
             stack_values::check(checker, block, &copied_config);
         }
     }
@@ -63,11 +68,13 @@ fn check_path<'a>(
     checker: &mut TableChecker<'a>,
     block: TableItem<'a>,
     component: StackComponent<'_>,
+    place: UnitPlace<'_>,
     earlier_paths: &mut HashMap<ComponentPath<'a>, Span>,
 ) {
     let Some(attribute) = block.attribute("path") else { return };
     let inferred_path = checker.type_of(attribute).as_str().map(str::to_owned);
-    let Some(path) = inferred_path.or_else(|| component.evaluate_text("path", checker.files))
+    let Some(path) =
+        inferred_path.or_else(|| component.evaluate_text("path", place, checker.files))
     else {
         return;
     };
@@ -94,6 +101,7 @@ fn check_source<'a>(
     checker: &mut TableChecker<'a>,
     block: TableItem<'a>,
     component: StackComponent<'_>,
+    place: UnitPlace<'_>,
 ) {
     let files = checker.files;
     let Some(attribute) = block.attribute("source") else { return };
@@ -102,19 +110,20 @@ fn check_source<'a>(
         return;
     }
 
-    let Some(source) = component.local_source(files) else { return };
-    let stack_directory = parent(block.path());
+    let Some(source) = component.local_source(place, files) else { return };
+    let stack_directory = place.directory;
     let name = component.file_name();
     let diagnostic = if is_missing(stack_directory, &source, files) {
         invalid_source::not_found(attribute.span(), last_name(&source))
-    } else if lacks_configuration(component, &source, files) && !may_skip_validation(block) {
+    } else if lacks_configuration(component, place, &source, files) && !may_skip_validation(block) {
         invalid_value::expected(attribute.span(), "source", &format!("a directory with `{name}`"))
     } else {
         return;
     };
 
     // The source may exist in the place that this stack is copied to.
-    if may_run_in_copy(block.path(), files) {
+    let is_placed = place.instance.is_some() || !may_run_in_copy(block.path(), files);
+    if !is_placed || may_be_true(block.node, "update_source_with_cas") {
         return;
     }
 
@@ -124,8 +133,13 @@ fn check_source<'a>(
 }
 
 /// Checks whether the directory `source` lacks the configuration that a block copies, also in JSON.
-fn lacks_configuration(component: StackComponent<'_>, source: &str, files: Files<'_>) -> bool {
-    let stack_directory = parent(component.stack);
+fn lacks_configuration(
+    component: StackComponent<'_>,
+    place: UnitPlace<'_>,
+    source: &str,
+    files: Files<'_>,
+) -> bool {
+    let stack_directory = place.directory;
     let path = format!("{source}/{}", component.file_name());
     is_missing(stack_directory, &path, files)
         && is_missing(stack_directory, &format!("{path}.json"), files)

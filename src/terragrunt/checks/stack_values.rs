@@ -13,7 +13,7 @@ use crate::diagnostic::Severity;
 use crate::messages::{missing_argument, unknown_argument};
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::VALUES_FILE;
-use crate::terragrunt::components::ReadValues;
+use crate::terragrunt::stacks::ReadValues;
 use crate::types::Type;
 use std::path::Path;
 

@@ -1,20 +1,24 @@
 //! Reports the expressions of a configuration that fail for some units, each once and with these units.
 
+use super::instances::{InstanceMistakes, has_reported_values};
+use super::unit_module::UnitModule;
 use crate::analysis::UnitReport;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
 use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::messages::invalid_call;
-use crate::path::with_slashes;
+use crate::messages::{invalid_call, unknown_argument};
+use crate::path::{relative_path, with_slashes};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::reporter::ENOUGH_RELATED;
+use crate::terraform::stack_instance::StackInstance;
 use crate::terragrunt::evaluation::{ConfigFailure, UnitFailures};
+use crate::terragrunt::stacks::StackIndex;
 use crate::terragrunt::unit::unit_configured_by;
-use crate::terragrunt::{ConfigReaders, TerragruntUnit};
+use crate::terragrunt::{ConfigReaders, STACK_FILE, TerragruntUnit, UNIT_FILE};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::path::{Path, PathBuf};
@@ -22,41 +26,93 @@ use std::sync::Arc;
 
 /// Adds the failures in the configuration at `path` to its `report`.
 pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: Files<'_>) {
-    let mut diagnostics: BTreeMap<MistakeKey, FullDiagnostic> = BTreeMap::new();
+    let mut diagnostics: BTreeMap<MistakeKey, (FullDiagnostic, usize)> = BTreeMap::new();
+    let mut in_other_files = BTreeMap::new();
 
     for unit in units_evaluating(path, files).values() {
         let result = files.get::<UnitFailures>(&unit.directory);
-        let failures = result.failures.iter().filter(|failure| failure.file == path);
-
-        // An expression can fail several times in one unit, as in a loop.
-        let mut failures_by_span = BTreeMap::new();
-        for failure in failures {
-            failures_by_span.entry(failure.diagnostic.span).or_insert(failure);
+        let entry_file = unit.stack_files().last().or(unit.evaluated_files().next());
+        let is_entry_file = entry_file.is_some_and(|file| file == path);
+        if is_entry_file {
+            for reason in &result.omissions {
+                report.omissions.add(OmissionKind::Values, *reason, None);
+            }
         }
 
-        for (span, failure) in failures_by_span {
-            // The check of the file has found the mistakes that do not depend on a unit.
-            if TableAnalyzer::has_mistake_at(path, span, files) {
+        for failure in failures_of(unit, &result, files) {
+            let span = failure.diagnostic.span;
+            if failure.file == path {
+                let in_unit = diagnostic_in_unit(&failure, unit, &result, files);
+                match diagnostics.entry(MistakeKey::of(&failure.diagnostic)) {
+                    Entry::Vacant(entry) => {
+                        entry.insert((in_unit, 1));
+                    }
+                    Entry::Occupied(entry) => {
+                        let (diagnostic, unit_count) = entry.into_mut();
+                        add_unit(diagnostic, in_unit);
+                        *unit_count += 1;
+                    }
+                }
+            } else if is_entry_file {
+                in_other_files
+                    .entry((failure.file.clone(), span))
+                    .or_insert_with(|| diagnostic_at_unit(&failure, unit, &result, files));
+            }
+        }
+    }
+
+    for (mut diagnostic, unit_count) in diagnostics.into_values() {
+        // The other instances may need the code as it is.
+        if unit_count < StackIndex::around(path, files).instances_of(path).len() {
+            if diagnostic.lint == unknown_argument::NAME && path.ends_with(UNIT_FILE) {
                 continue;
             }
-
-            let in_unit = diagnostic_in_unit(failure, unit, &result, files);
-            match diagnostics.entry(MistakeKey::of(&failure.diagnostic)) {
-                Entry::Vacant(entry) => {
-                    entry.insert(in_unit);
-                }
-                Entry::Occupied(entry) => add_unit(entry.into_mut(), in_unit),
-            }
+            diagnostic.text_mut().doubt();
         }
-
-        if unit.is_configured_by(path) {
-            report_in_unit_file(unit, &result, report, files);
-        }
-    }
-
-    for diagnostic in diagnostics.into_values() {
         report.add(path, diagnostic);
     }
+    for diagnostic in in_other_files.into_values() {
+        report.add(path, diagnostic);
+    }
+}
+
+/// Returns one failure for each place that fails in a unit, unless the check of its file reports that place.
+fn failures_of(
+    unit: &TerragruntUnit,
+    result: &UnitFailures,
+    files: Files<'_>,
+) -> Vec<ConfigFailure> {
+    let instance = unit.instance.as_deref();
+    let mistakes =
+        instance.map(|_| files.get::<InstanceMistakes>(&unit.directory)).unwrap_or_default();
+    let mut failures = mistakes.in_config.clone();
+
+    for failure in result.failures.iter().chain(&mistakes.rejected_inputs) {
+        let span = failure.diagnostic.span;
+
+        // An expression can fail several times in one unit, as in a loop.
+        let is_known = failures
+            .iter()
+            .any(|known| known.file == failure.file && known.diagnostic.span.overlaps(span))
+            || TableAnalyzer::has_mistake_at(&failure.file, span, files)
+            || (failure.lacks_value
+                && instance.is_some_and(|instance| has_reported_values(instance, files)));
+        if !is_known {
+            // It is a warning and has no fix, like a mistake that only shows with some inputs of a module.
+            let mut failure = failure.clone();
+            failure.diagnostic.doubt();
+            failures.push(failure);
+        }
+    }
+
+    if instance.is_some_and(|instance| instance.is_mapped)
+        && !files.get::<UnitModule>(&unit.directory).is_mapped
+    {
+        for failure in &mut failures {
+            failure.diagnostic = failure.diagnostic.clone().in_mapped_checkout();
+        }
+    }
+    failures
 }
 
 /// Failures with the same key are one mistake.
@@ -76,9 +132,12 @@ impl MistakeKey {
 
 /// Returns the units that evaluate the configuration at `path`, by their directories.
 fn units_evaluating(path: &Path, files: Files<'_>) -> BTreeMap<PathBuf, Arc<TerragruntUnit>> {
-    // Fast path: a file with an `include` cannot be included, so the repository need not be searched.
+    let stacks = StackIndex::around(path, files);
+
+    // Fast path: a file with an `include` cannot be included, so its readers need not be searched.
     if let Some(unit) = unit_configured_by(path, files)
         && unit.configs.len() > 1
+        && stacks.instances_of(path).is_empty()
     {
         return BTreeMap::from([(unit.directory.clone(), unit)]);
     }
@@ -86,27 +145,36 @@ fn units_evaluating(path: &Path, files: Files<'_>) -> BTreeMap<PathBuf, Arc<Terr
     let readers = ConfigReaders::around(path, files);
     let configs = readers.readers_of(path).into_iter().chain([path]);
 
+    let mut units = Vec::new();
+    for config in configs {
+        units.extend(readers.units_using(config, files));
+        if config.ends_with(STACK_FILE) {
+            let instances = stacks.instances_of(config).iter().chain(stacks.generated_by(config));
+            units.extend(instances.map(|instance| files.get(&instance.directory)));
+            units.push(files.get(parent(config)));
+        }
+    }
+
     // Users exclude code that is broken on purpose, so it must not cause diagnostics elsewhere.
-    configs
-        .flat_map(|config| readers.units_using(config, files))
+    units
+        .into_iter()
         .filter(|unit| {
-            unit.configs.first().is_some_and(|config| config == path || !files.is_excluded(config))
+            let mut own_files = unit.evaluated_files().take(1).chain(unit.stack_files());
+            own_files.all(|file| file == path || !files.is_excluded(file))
         })
         .map(|unit| (unit.directory.clone(), unit))
         .collect()
 }
 
-/// Returns the diagnostic for a failure in one unit. It is a warning and has no fix, like a mistake that only shows
-/// with some inputs of a module.
+/// Returns the diagnostic for a failure in one unit.
 fn diagnostic_in_unit(
     failure: &ConfigFailure,
     unit: &TerragruntUnit,
     result: &UnitFailures,
     files: Files<'_>,
 ) -> FullDiagnostic {
-    let unit_file = &unit.configs[0];
-    let mut text = failure.diagnostic.clone().warning();
-    text.fix_in_words();
+    let unit_file = unit.evaluated_files().next().unwrap_or(&failure.file);
+    let mut text = failure.diagnostic.clone();
 
     if let Some(lacking_file) = &failure.lacking_file {
         let place = place_in(lacking_file, "locals", files);
@@ -114,15 +182,23 @@ fn diagnostic_in_unit(
     }
 
     // A diagnostic in a unit file needs no note on its unit.
-    if failure.file == *unit_file {
+    if failure.file == *unit_file && unit.instance.is_none() {
         let mut diagnostic = FullDiagnostic::from(text);
         diagnostic.add_inputs(&[], &result.input_files);
         return diagnostic;
     }
-    text.add_related(place_in(unit_file, "include", files), "it fails for this unit");
-
-    let repository = files.repository(parent(unit_file));
-    let name = with_slashes(unit_file.strip_prefix(repository).unwrap_or(unit_file));
+    let name = if let Some(instance) = &unit.instance {
+        let StackInstance { stack_file, header, .. } = instance.outermost();
+        let file = (*stack_file != failure.file).then(|| files.get(stack_file));
+        text.add_related(
+            Location { file, span: *header },
+            &format!("it fails for `{}`", instance.labels),
+        );
+        instance.name(files)
+    } else {
+        text.add_related(place_in(unit_file, "include", files), "it fails for this unit");
+        with_slashes(&relative_path(&files.repository(parent(unit_file)), unit_file))
+    };
 
     let mut diagnostic = FullDiagnostic::from(text);
     diagnostic.set_failing_runs(RunNames::of_root(&name));
@@ -143,35 +219,26 @@ fn add_unit(diagnostic: &mut FullDiagnostic, repeat: FullDiagnostic) {
     }
 }
 
-/// Adds what only the file of a unit reports: the values that were not evaluated, and the failures in other files.
-/// Such a failure is only shown here if its own file is not a part of the run.
-fn report_in_unit_file(
+/// Returns the diagnostic with which the file of a unit, or its outermost stack, reports a failure in another file. It
+/// is only shown if that other file is not a part of the run.
+fn diagnostic_at_unit(
+    ConfigFailure { file, diagnostic: failure, .. }: &ConfigFailure,
     unit: &TerragruntUnit,
     result: &UnitFailures,
-    report: &mut UnitReport,
     files: Files<'_>,
-) {
-    let unit_file = &unit.configs[0];
-    for reason in &result.omissions {
-        report.omissions.add(OmissionKind::Values, *reason, None);
-    }
+) -> FullDiagnostic {
+    let unit_span = match &unit.instance {
+        Some(instance) => instance.outermost().header,
+        None => place_in(unit.evaluated_files().next().unwrap_or(file), "include", files).span,
+    };
+    let span = failure.span;
+    let text = Diagnostic::new(failure.lint, unit_span, failure.message.clone())
+        .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
 
-    let mut failures_by_place = BTreeMap::new();
-    for failure in result.failures.iter().filter(|failure| failure.file != *unit_file) {
-        failures_by_place.entry((&failure.file, failure.diagnostic.span)).or_insert(failure);
-    }
-
-    for ((file, span), ConfigFailure { diagnostic: failure, .. }) in failures_by_place {
-        let unit_span = place_in(unit_file, "include", files).span;
-        let text = Diagnostic::new(failure.lint, unit_span, failure.message.clone())
-            .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
-
-        let mut diagnostic = FullDiagnostic::from(text.warning());
-        diagnostic.add_inputs(&[], &result.input_files);
-        diagnostic
-            .set_precedence(DiagnosticPrecedence::Superseded { by: vec![(file.clone(), span)] });
-        report.add(unit_file, diagnostic);
-    }
+    let mut diagnostic = FullDiagnostic::from(text.warning());
+    diagnostic.add_inputs(&[], &result.input_files);
+    diagnostic.set_precedence(DiagnosticPrecedence::Superseded { by: vec![(file.clone(), span)] });
+    diagnostic
 }
 
 /// Returns the place of the first block of a type in the file at `path`, or else of its first item.

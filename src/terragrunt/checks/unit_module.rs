@@ -21,7 +21,7 @@ use std::path::Path;
 #[derive(Default)]
 pub(crate) struct UnitModule {
     /// Whether the source map has given the module, so that it may differ from the version that the unit runs.
-    is_mapped: bool,
+    pub(super) is_mapped: bool,
     /// The outputs as an object. `None` if the name of any variable or output may be unknown.
     pub(crate) outputs: Option<Type>,
     pub(super) variables: BTreeSet<String>,
@@ -81,7 +81,7 @@ impl Derived for UnitModule {
             }
         }
 
-        let variables_in_tfvars = find_tfvars_names(module, directory, files);
+        let variables_in_tfvars = find_tfvars_names(module, unit.home(), files);
         Self { is_mapped, outputs, variables, required_variables, variables_in_tfvars }
     }
 }
@@ -94,8 +94,8 @@ fn extend_module(source: &Module, unit: &TerragruntUnit, files: Files<'_>) -> Op
         candidates.map(|file| ModuleFile::generated(file, files)).collect();
     added_files.retain(|file| affects_interface(file));
 
-    if source.directory != unit.directory {
-        let copied_module = files.get::<Module>(&unit.directory);
+    if source.directory != unit.home() {
+        let copied_module = files.get::<Module>(unit.home());
         added_files.extend(copied_module.files.iter().map(ModuleFile::copied));
     }
 

@@ -6,18 +6,31 @@ pub(crate) use plan::unit_plan_edges;
 
 use super::arguments::value_sources;
 use super::checks::UnitDependencies;
-use super::components::CopiedConfigs;
 use super::evaluation::UnitEvaluator;
 use super::reads::UnitReads;
 use super::{TerragruntUnit, VALUES_FILE};
 use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::{Files, parent};
+use crate::terragrunt::stacks::StackIndex;
+use indexmap::IndexSet;
+use std::iter::once;
 use std::path::{Path, PathBuf};
 
 /// Returns the edges that the check of the configuration at `path` needs.
 pub(super) fn config_edges(path: &Path, files: Files<'_>) -> Vec<UnitEdge> {
-    let reads = files.get::<UnitReads>(parent(path));
-    let unit = files.get::<TerragruntUnit>(parent(path));
+    let stacks = StackIndex::around(path, files);
+    let instances = stacks.instances_of(path).iter().chain(stacks.generated_by(path));
+    let directories = once(parent(path)).chain(instances.map(|instance| &*instance.directory));
+
+    let edges: IndexSet<UnitEdge> =
+        directories.flat_map(|directory| edges_in(directory, files)).collect();
+    edges.into_iter().collect()
+}
+
+/// Returns the edges of the unit or the stack that runs in a directory.
+fn edges_in(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
+    let reads = files.get::<UnitReads>(directory);
+    let unit = files.get::<TerragruntUnit>(directory);
 
     let included_files = reads
         .resolved
@@ -28,21 +41,28 @@ pub(super) fn config_edges(path: &Path, files: Files<'_>) -> Vec<UnitEdge> {
         .chain(&reads.generated_configs);
 
     let mut edges = UnitEdge::all(EdgeReason::Includes, included_files);
-    edges.extend(UnitEdge::all(EdgeReason::Uses, used_paths(path, &unit, files)));
+    edges.extend(UnitEdge::all(EdgeReason::Uses, used_paths(&unit, files)));
     edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules));
     edges
 }
 
-/// Returns the files and directories against which the configuration at `path` is checked.
-fn used_paths(path: &Path, unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
-    let mut paths = vec![unit.directory.join(VALUES_FILE)];
+/// Returns the files and directories against which a unit or a stack is checked.
+fn used_paths(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
+    let mut paths = vec![unit.home().join(VALUES_FILE)];
 
     if let Some(sources) = value_sources(unit, &UnitEvaluator::new(files)) {
         paths.extend(sources.iter().filter_map(|source| source.path()).map(Path::to_owned));
     }
 
-    // A stack depends on the configurations that it copies.
-    paths.extend(CopiedConfigs::find(path, files).local_paths);
+    // A stack and the configurations that it copies depend on each other, and on the files that their values come from.
+    paths.extend(unit.stack_file.clone());
+    for instance in unit.instance.iter().flat_map(|instance| instance.chain()) {
+        let stack_directory =
+            instance.parent.as_ref().map_or(parent(&instance.stack_file), |stack| &stack.directory);
+        paths.extend(
+            files.get::<UnitReads>(stack_directory).resolved.iter().map(|read| read.file.clone()),
+        );
+    }
 
     // The outputs of a dependency come from its module, so the check also depends on its files.
     for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
@@ -53,7 +73,13 @@ fn used_paths(path: &Path, unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathB
 }
 
 fn paths_of_unit(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
-    let own_paths = unit.configs.iter().chain(&unit.modules).chain(&unit.templates).cloned();
+    let own_paths = unit
+        .configs
+        .iter()
+        .chain(&unit.modules)
+        .chain(&unit.templates)
+        .chain(unit.stack_files())
+        .cloned();
     let mapped_module = unit.locate_module(files).ok().filter(|module| module.is_mapped);
     own_paths.chain(mapped_module.map(|module| module.directory)).collect()
 }

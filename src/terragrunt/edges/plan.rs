@@ -5,21 +5,26 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::path::absolute;
 use crate::syntax::document::Node;
 use crate::terraform::edges::{generated_file_edges, source_edges};
-use crate::terragrunt::components::StackComponent;
 use crate::terragrunt::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
-use crate::terragrunt::reads::resolve_config_path;
-use crate::terragrunt::stacks::nearest_root_config;
-use crate::terragrunt::unit::{SourcePath, evaluate_source, find_unit_file};
-use crate::terragrunt::{STACK_FILE, TerragruntUnit};
+use crate::terragrunt::stacks::{MAX_INSTANCES, StackExpansion};
+use crate::terragrunt::stacks::{instance_at, nearest_root_config};
+use crate::terragrunt::unit::{SourcePath, UnitPlace, evaluate_source};
+use crate::terragrunt::{STACK_FILE, TerragruntUnit, UNIT_FILE};
+use foldhash::HashSet;
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 
-/// Maximum number of configurations that are evaluated for one plan. Stacks can contain each other.
-const MAX_CONFIGS: usize = 4096;
+/// Maximum number of configurations that are evaluated for one plan.
+const MAX_CONFIGS: usize = 8 * MAX_INSTANCES;
 
 /// Returns the edges of the plan of the unit or the stack in a directory.
 pub(crate) fn unit_plan_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
-    let mut collector = PlanEdgeCollector { edges: Vec::new(), configs: IndexSet::new(), files };
+    let mut collector = PlanEdgeCollector {
+        edges: Vec::new(),
+        configs: IndexSet::new(),
+        stacks: HashSet::default(),
+        files,
+    };
     collector.add_unit(directory, directory);
 
     // The set grows during the loop, so it cannot be iterated.
@@ -39,6 +44,8 @@ struct PlanEdgeCollector<'a> {
     edges: Vec<UnitEdge>,
     /// The configurations that are found so far. A visit can add more configurations.
     configs: IndexSet<PlanConfig>,
+    /// The directories of the stacks whose expansions are added. Stacks can contain each other.
+    stacks: HashSet<PathBuf>,
     files: Files<'a>,
 }
 
@@ -68,14 +75,19 @@ impl PlanEdgeCollector<'_> {
         self.edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules));
         self.edges.extend(generated_file_edges(&unit, self.files));
 
-        let unit_file = find_unit_file(directory, self.files);
-        let stack_file = self.files.file(directory, STACK_FILE);
-        for file in unit_file.into_iter().chain(stack_file) {
+        for file in unit.configs.first().into_iter().chain(&unit.stack_file) {
             self.configs.insert(PlanConfig {
-                file,
+                file: file.clone(),
                 unit_directory: run_directory.to_owned(),
                 role: ConfigRole::Run,
             });
+        }
+
+        if unit.stack_file.is_some()
+            && unit.instance.is_none()
+            && self.stacks.insert(directory.to_owned())
+        {
+            self.add_stack(directory, run_directory);
         }
     }
 
@@ -84,7 +96,12 @@ impl PlanEdgeCollector<'_> {
         let parsed = self.files.get::<ParsedFile>(file);
         let Some(document) = parsed.document() else { return };
         let evaluator = UnitEvaluator::new(self.files);
-        let config = evaluator.config(file, unit_directory);
+        let instance = self
+            .files
+            .ancestors(unit_directory)
+            .find_map(|directory| instance_at(directory, self.files));
+        let config = evaluator
+            .config(file, UnitPlace { directory: unit_directory, instance: instance.as_deref() });
 
         for item in document.top_level().iter() {
             for edge in config.path_edges(item) {
@@ -96,11 +113,21 @@ impl PlanEdgeCollector<'_> {
         }
 
         if *role == ConfigRole::Run {
-            for block in document.top_level().blocks("terraform", 0) {
-                self.edges.extend(unit_source_edges(block, config));
-            }
-            for component in StackComponent::all(file, document) {
-                self.add_component(component, config);
+            for source in document
+                .top_level()
+                .blocks("terraform", 0)
+                .filter_map(|block| block.attribute("source"))
+            {
+                // If the place of a copy is only guessed, a relative source may also start at the original.
+                let is_guessed =
+                    instance.is_none() && self.files.directory(unit_directory, "").is_none();
+                let starts =
+                    [&**unit_directory, if is_guessed { parent(file) } else { unit_directory }];
+                self.edges.extend(unit_source_edges(
+                    &evaluate_source(source, config),
+                    &starts,
+                    self.files,
+                ));
             }
         }
     }
@@ -117,17 +144,19 @@ impl PlanEdgeCollector<'_> {
     ) {
         // If the name of the file is unknown, it may be the result of a search.
         if path.ends_with(UNKNOWN) {
-            self.add_upward_search(config.unit_directory);
+            self.add_upward_search(config.place.directory);
         }
 
-        for start in [config.unit_directory, parent(config.file)] {
-            for file in matching_configs(start, path, self.files) {
+        for start in [config.place.directory, parent(config.file)] {
+            for file in
+                matching_configs(UnitPlace { directory: start, ..config.place }, path, self.files)
+            {
                 let target = if item.is("include") {
-                    PlanConfig { file, unit_directory: config.unit_directory.to_owned(), role }
+                    PlanConfig { file, unit_directory: config.place.directory.to_owned(), role }
                 } else {
                     // A file that is read is evaluated in its own directory.
                     PlanConfig {
-                        unit_directory: parent(&file).to_owned(),
+                        unit_directory: config.place.directory_of(&file),
                         file,
                         role: ConfigRole::Read,
                     }
@@ -140,41 +169,62 @@ impl PlanEdgeCollector<'_> {
     /// Adds the edge for a path as it is written. A relative path can start at the unit or at the file.
     fn add_path(&mut self, edge: UnitEdge, config: UnitConfig<'_>) {
         if edge.reason != EdgeReason::Names && !edge.to.to_string_lossy().starts_with(UNKNOWN) {
-            for start in [config.unit_directory, parent(config.file)] {
-                self.edges.push(UnitEdge { to: absolute(start, &edge.to), ..edge });
+            for start in [config.place.directory, parent(config.file)] {
+                let path = absolute(start, &edge.to);
+                let originals: Vec<PathBuf> =
+                    config.place.copies().filter_map(|copy| copy.original_of(&path)).collect();
+                self.edges
+                    .extend(originals.into_iter().chain([path]).map(|to| UnitEdge { to, ..edge }));
             }
         }
         self.edges.push(edge);
     }
 
-    /// Adds the unit or the stack that a block of the stack `config` generates.
-    fn add_component(&mut self, component: StackComponent<'_>, config: UnitConfig<'_>) {
-        let UnitConfig { files, file, unit_directory, .. } = config;
+    /// Adds all that the stack in `directory` generates when it runs in `run_directory`.
+    fn add_stack(&mut self, directory: &Path, run_directory: &Path) {
+        let files = self.files;
+        let stack = files.get::<StackExpansion>(directory);
+        let in_run = |generated: &Path| {
+            run_directory.join(generated.strip_prefix(directory).unwrap_or(generated))
+        };
 
-        // The stack itself may be run in a copy.
-        let destination = component.destination(files);
-        let copy_directory =
-            unit_directory.join(destination.strip_prefix(parent(file)).unwrap_or(&destination));
-
-        for source in unit_source_edges(component.block, config) {
-            self.add_unit(&source.to, &copy_directory);
-
-            let copied_file = source.to.join(component.file_name());
-            self.edges.push(UnitEdge { to: copied_file, reason: EdgeReason::Reads, ..source });
-            self.edges.push(source);
+        for instance in stack.instances.values() {
+            self.edges.push(UnitEdge::new(EdgeReason::Runs, instance.source()));
+            self.add_unit(&instance.directory, &in_run(&instance.directory));
         }
 
-        // The code of a remote source is not known. It is assumed to include the nearest `root.hcl`, and to
-        // search for other files.
-        if component.configuration(files).is_none() {
-            if let Some(file) = nearest_root_config(unit_directory, files) {
-                self.configs.insert(PlanConfig {
-                    file,
-                    unit_directory: copy_directory,
-                    role: ConfigRole::Run,
-                });
+        for block in &stack.unexpanded {
+            let copy_directory = in_run(&block.directory);
+            let mut sources = unit_source_edges(
+                &block.sources,
+                &[parent(&block.stack_file), run_directory],
+                files,
+            );
+            sources.extend(UnitEdge::all(EdgeReason::Runs, block.config.as_deref().map(parent)));
+            for source in sources {
+                self.add_unit(&source.to, &copy_directory);
+                for name in [UNIT_FILE, STACK_FILE] {
+                    self.edges.push(UnitEdge {
+                        to: source.to.join(name),
+                        reason: EdgeReason::Reads,
+                        ..source
+                    });
+                }
+                self.edges.push(source);
             }
-            self.add_upward_search(unit_directory);
+
+            // The code of a remote source is not known. It is assumed to include the nearest `root.hcl`, and to
+            // search for other files.
+            if block.config.is_none() {
+                if let Some(file) = nearest_root_config(run_directory, files) {
+                    self.configs.insert(PlanConfig {
+                        file,
+                        unit_directory: copy_directory,
+                        role: ConfigRole::Run,
+                    });
+                }
+                self.add_upward_search(run_directory);
+            }
         }
     }
 
@@ -186,8 +236,9 @@ impl PlanEdgeCollector<'_> {
 }
 
 /// Returns the configurations that a path may name. It can have unknown parts, as in `../${stage}/env.hcl`.
-fn matching_configs(start: &Path, path: &str, files: Files<'_>) -> Vec<PathBuf> {
-    let mut configs = Vec::from_iter(resolve_config_path(start, path, files));
+fn matching_configs(place: UnitPlace<'_>, path: &str, files: Files<'_>) -> Vec<PathBuf> {
+    let start = place.directory;
+    let mut configs = Vec::from_iter(place.config_at(path, files));
 
     if path.contains(UNKNOWN) && !path.ends_with(UNKNOWN) {
         let pattern = UnitEdge::new(EdgeReason::Reads, absolute(start, path.as_ref()));
@@ -202,25 +253,19 @@ fn matching_configs(start: &Path, path: &str, files: Files<'_>) -> Vec<PathBuf> 
     configs
 }
 
-/// Returns the edges to the directories that the `source` in a block may name.
-fn unit_source_edges(block: Node<'_>, config: UnitConfig<'_>) -> Vec<UnitEdge> {
-    let UnitConfig { files, file, unit_directory, .. } = config;
-    let Some(attribute) = block.attribute("source") else { return Vec::new() };
-
+/// Returns the edges to the directories that some `sources` may name from any of the `starts`.
+fn unit_source_edges(sources: &[String], starts: &[&Path; 2], files: Files<'_>) -> Vec<UnitEdge> {
     let mut edges = Vec::new();
-    for source in evaluate_source(attribute, config) {
-        match SourcePath::parse(&source) {
+    for source in sources {
+        match SourcePath::parse(source) {
             Some(SourcePath::Remote(path)) => {
                 // The remote repository may be a copy of this repository.
                 let repository_edges =
-                    source_edges(EdgeReason::Runs, &files.repository(unit_directory), path, files);
+                    source_edges(EdgeReason::Runs, &files.repository(starts[0]), path, files);
                 edges.extend(repository_edges.into_iter().map(UnitEdge::possible));
             }
             Some(SourcePath::Local(path)) => {
-                // In a copy that does not exist yet, a relative source starts at the original.
-                let unit_exists = files.directory(unit_directory, "").is_some();
-                let original_directory = if unit_exists { unit_directory } else { parent(file) };
-                for start in [unit_directory, original_directory] {
+                for start in starts {
                     edges.extend(source_edges(EdgeReason::Runs, start, path, files));
                 }
             }

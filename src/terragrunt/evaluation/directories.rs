@@ -2,7 +2,6 @@
 
 use super::UnitConfig;
 use super::scope::ConfigScope;
-use crate::db::parent;
 use crate::path::{relative_path, with_slashes};
 use crate::syntax::parse::builtin_name;
 use crate::types::Type;
@@ -12,9 +11,10 @@ use std::path::{Path, PathBuf};
 impl ConfigScope<'_, '_> {
     /// Returns the result of a function that names a directory. `label` selects an `include` block.
     pub(super) fn named_directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
-        let UnitConfig { files, unit_directory, file, .. } = self.config;
+        let UnitConfig { files, place, file, .. } = self.config;
+        let unit_directory = place.directory;
         let included_directory =
-            || parent(self.included_file(label).as_deref().unwrap_or(file)).to_owned();
+            || place.directory_of(self.included_file(label).as_deref().unwrap_or(file));
 
         Some(match function {
             "get_terragrunt_dir" => unit_directory.to_owned(),
@@ -37,12 +37,12 @@ impl ConfigScope<'_, '_> {
 
     /// Returns the path of the nearest entry with this name in the directories above the unit.
     pub(super) fn find_in_parents(&self, name: &str) -> Option<String> {
-        let UnitConfig { files, unit_directory, .. } = self.config;
+        let UnitConfig { files, place, .. } = self.config;
         let path = files
-            .ancestors(unit_directory)
+            .ancestors(place.directory)
             .skip(1)
             .map(|directory| directory.join(name))
-            .find(|path| files.locate(unit_directory, path).is_some())?;
+            .find(|path| place.locate(path, files).is_some())?;
         Some(with_slashes(&path))
     }
 }

@@ -16,7 +16,8 @@ use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terragrunt::TerragruntUnit;
-use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::placement::is_run;
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::{Certainty, Type, TypeProblem};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -29,9 +30,17 @@ pub(crate) struct ConfigFailure {
     pub(crate) diagnostic: Diagnostic,
     /// The configuration whose `locals` lack the name that the expression selects, if that is the cause.
     pub(crate) lacking_file: Option<PathBuf>,
+    /// Whether the cause is a name that `values` lacks.
+    pub(crate) lacks_value: bool,
 }
 
-/// The result of evaluating all expressions for the unit in a directory.
+impl ConfigFailure {
+    pub(crate) fn new(file: &Path, diagnostic: Diagnostic) -> Self {
+        Self { file: file.to_owned(), diagnostic, lacking_file: None, lacks_value: false }
+    }
+}
+
+/// The result of evaluating all expressions for the unit or the stack in a directory.
 #[derive(Default)]
 pub(crate) struct UnitFailures {
     pub(crate) failures: Vec<ConfigFailure>,
@@ -44,7 +53,6 @@ pub(crate) struct UnitFailures {
 impl Derived for UnitFailures {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<TerragruntUnit>(directory);
-        let Some(unit_file) = unit.configs.first() else { return Self::default() };
 
         // Most units have nothing to report, and need none of the searches below.
         let result = Self::evaluate(&unit, SecretValues::Unmarked, files);
@@ -53,7 +61,7 @@ impl Derived for UnitFailures {
         }
 
         // An included or copied file is evaluated with other files around it.
-        if !runs_in_place(unit_file, files) {
+        if !is_run(&unit, files) {
             return Self::default();
         }
         Self::evaluate(&unit, SecretValues::Hidden, files)
@@ -63,17 +71,19 @@ impl Derived for UnitFailures {
 impl UnitFailures {
     fn evaluate(unit: &TerragruntUnit, secrets: SecretValues, files: Files<'_>) -> Self {
         let goal = EvaluationGoal::Failures { secrets };
-        let evaluator = UnitEvaluator { goal, ..UnitEvaluator::new(files) };
+        let stack_size =
+            unit.stack_file.as_ref().and_then(|file| files.text(file)).map_or(0, |text| text.len());
+        let evaluator = UnitEvaluator { goal, ..UnitEvaluator::for_size(stack_size, files) };
 
         let mut state = EvaluationState::default();
-        for file in &unit.configs {
-            let config = evaluator.config(file, &unit.directory);
+        for file in unit.evaluated_files() {
+            let config = evaluator.config(file, UnitPlace::of(unit));
             ConfigScope::new(config, &mut state).evaluate_all_attributes(file);
         }
 
         let mut input_files = BTreeSet::from_iter(evaluator.text_files());
         input_files.extend(evaluator.config_cache.take().into_keys());
-        input_files.extend(unit.configs.iter().cloned());
+        input_files.extend(unit.evaluated_files().chain(unit.stack_files()).cloned());
 
         let mut omissions = evaluator.omissions.take();
         if evaluator.budget.is_exhausted() {
@@ -147,7 +157,8 @@ impl ConfigScope<'_, '_> {
             return;
         }
 
-        for nested_item in item.items().iter() {
+        // An `autoinclude` is evaluated in the copy.
+        for nested_item in item.items().iter().filter(|item| !item.is("autoinclude")) {
             self.evaluate_item(file, nested_item);
         }
     }
@@ -180,6 +191,7 @@ impl ConfigScope<'_, '_> {
                 file: self.config.file.to_owned(),
                 diagnostic: problem.diagnostic.into_public(),
                 lacking_file: object.and_then(|object| evaluator.file_with_locals(object)),
+                lacks_value: object.is_some() && object == self.values().as_ref(),
             });
         }
     }

@@ -3,13 +3,13 @@
 use super::directories::path_value;
 use super::scope::{ConfigScope, EvaluationState};
 use super::{EnvVariables, UnitConfig};
-use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::db::{Derived, Files, ParsedFile};
 use crate::source::absolute;
 use crate::syntax::parse::{builtin_name, expression};
 use crate::syntax::template::JsonTemplate;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terragrunt::UNIT_FILE;
-use crate::terragrunt::reads::{READ_CONFIG, resolve_config_path};
+use crate::terragrunt::reads::READ_CONFIG;
 use crate::types::{
     FileLookup, Marks, ObjectField, Type, decode_yaml, encode_json, infer_constant,
 };
@@ -84,7 +84,7 @@ impl ConfigScope<'_, '_> {
             ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
             ("abspath", [path]) => {
                 let path = Path::new(path.as_str()?);
-                path_value(&absolute(self.config.unit_directory, path))
+                path_value(&absolute(self.config.place.directory, path))
             }
             // Any other function may name a directory, as `get_repo_root()` and
             // `path_relative_to_include("root")` do. `named_directory` returns `None` if it does not.
@@ -106,19 +106,16 @@ impl ConfigScope<'_, '_> {
     /// Returns the result of `read_terragrunt_config`. If the path is unknown, evaluates it again with the
     /// defaults of `get_env`. The result is then a guess, and gets [`Marks::GUARD`].
     fn read_terragrunt_config(&self, call: &FuncCall, path: &Type) -> Option<Type> {
-        let UnitConfig { files, unit_directory, .. } = self.config;
+        let UnitConfig { files, place, .. } = self.config;
         if let Some(path) = path.as_str() {
-            return Some(
-                self.evaluate_config(&resolve_config_path(unit_directory, path, files)?)?.value,
-            );
+            return Some(self.evaluate_config(&place.config_at(path, files)?)?.value);
         }
 
         let mut state =
             EvaluationState { env_variables: EnvVariables::Unset, ..self.nested_state() };
         let path =
             ConfigScope::new(self.config, &mut state).infer_in(self.source, call.args.get(0)?);
-        let config =
-            self.evaluate_config(&resolve_config_path(unit_directory, path.as_str()?, files)?)?;
+        let config = self.evaluate_config(&place.config_at(path.as_str()?, files)?)?;
         Some(config.value.marked(Marks::GUARD))
     }
 
@@ -155,8 +152,8 @@ impl ConfigScope<'_, '_> {
 
     /// Resolves a path from the configuration that contains the call, or else from the unit.
     pub(super) fn find_file(&self, path: &str) -> Option<PathBuf> {
-        let UnitConfig { files, unit_directory, file, .. } = self.config;
-        files.file(parent(file), path).or_else(|| files.file(unit_directory, path))
+        let UnitConfig { files, place, file, .. } = self.config;
+        place.file(place.directory_of(file).join(path), files).or_else(|| place.file(path, files))
     }
 
     /// Returns the cached result of `yamldecode(file(…))`, or `None` if `text` is not the content of the file

@@ -3,7 +3,6 @@
 use super::UnitConfig;
 use super::last_name;
 use super::scope::ConfigScope;
-use crate::db::parent;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::invalid_source;
@@ -12,7 +11,8 @@ use crate::syntax::parse::builtin_name;
 use crate::table_checker::has_placeholder;
 use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::checks::{has_certain_root, is_missing};
-use crate::terragrunt::reads::{READ_CONFIG, resolve_config_path};
+use crate::terragrunt::placement::may_run_in_copy;
+use crate::terragrunt::reads::READ_CONFIG;
 use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, Type};
 use hcl_edit::expr::FuncCall;
 
@@ -41,9 +41,8 @@ impl ConfigScope<'_, '_> {
                 Some(invalid_source::not_found(span, last_name(shown_text)))
             }
             READ_CONFIG => {
-                let UnitConfig { files, unit_directory, .. } = self.config;
-                let config =
-                    self.evaluate_config(&resolve_config_path(unit_directory, text, files)?)?;
+                let UnitConfig { files, place, .. } = self.config;
+                let config = self.evaluate_config(&place.config_at(text, files)?)?;
                 self.trace.pass_on(config.failures, span)
             }
             _ => None,
@@ -77,19 +76,21 @@ impl ConfigScope<'_, '_> {
 
     /// Checks whether nothing is at a path, whether it starts at the current file or at the unit.
     pub(super) fn is_missing(&self, path: &Type) -> bool {
-        let UnitConfig { evaluator, files, unit_directory, file } = self.config;
+        let UnitConfig { evaluator, files, place, file } = self.config;
         let Some(path) = path.as_str() else { return false };
 
         // Another program replaces a placeholder such as `{{ stage }}` before Terragrunt runs.
         if !evaluator.knows_missing_files() || path.starts_with('~') || has_placeholder(path) {
             return false;
         }
-        [parent(file), unit_directory].iter().all(|start| is_missing(start, path, files))
+        [&place.directory_of(file), place.directory]
+            .iter()
+            .all(|start| is_missing(start, path, files))
     }
 
     /// Checks whether `find_in_parent_folders` fails for a name.
     fn is_missing_in_parents(&self, name: &str) -> bool {
-        let UnitConfig { files, unit_directory, file, .. } = self.config;
+        let UnitConfig { files, place, file, .. } = self.config;
         if self.find_in_parents(name).is_some() || has_placeholder(name) {
             return false;
         }
@@ -101,8 +102,13 @@ impl ConfigScope<'_, '_> {
 
         // The search may succeed in a copy of the unit. A file that is read stays where it is.
         let is_in_place = self.state.is_in_read_config
-            || orchestrator(files).is_planned_in_place(unit_directory, files);
+            || place.instance.is_some()
+            || (orchestrator(files).is_planned_in_place(place.directory, files)
+                && !may_run_in_copy(file, files));
         is_in_place
-            && files.ancestors(unit_directory).skip(1).all(|parent| is_missing(parent, name, files))
+            && files
+                .ancestors(place.directory)
+                .skip(1)
+                .all(|parent| is_missing(parent, name, files))
     }
 }

@@ -11,17 +11,21 @@ mod missing_files;
 mod other_files;
 mod scope;
 mod texts;
+mod values;
 
 pub(super) use directories::takes_include_label;
 pub(super) use failures::{ConfigFailure, UnitFailures};
+pub(super) use other_files::through_json;
 pub(super) use texts::{
     CertainText, PossibleTexts, UNKNOWN, last_name, texts_of_values, unknown_texts,
 };
+pub(super) use values::values_in_file;
 
 use crate::analysis::{PathCollector, UnitEdge};
 use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::syntax::document::{Document, Node, ValueTree};
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::{CauseTable, ObjectField, StepBudget, Type};
 use choices::BranchChoices;
 use foldhash::HashMap;
@@ -59,6 +63,8 @@ enum EvaluationGoal {
     /// Its includes, its source and its inputs are needed. The index of all units is built from these, so the
     /// evaluation must not search the repository. It leaves a file unknown that is not there.
     Structure,
+    /// The same values are needed for a message, so their secrets are hidden.
+    Messages,
     /// The expressions that make Terragrunt fail are collected.
     Failures { secrets: SecretValues },
     /// A user asks for values, as with `rf eval`. The table gets the reasons why values are unknown.
@@ -83,21 +89,33 @@ pub(super) struct UnitEvaluator<'a> {
     text_files: RefCell<Vec<PathBuf>>,
     /// The results of `read_terragrunt_config`.
     config_cache: RefCell<HashMap<PathBuf, ReadConfig>>,
+    /// The `values` of instances with their secrets hidden, by the directories of the instances.
+    values_cache: RefCell<HashMap<PathBuf, Type>>,
     /// The reasons why values are unknown although Terragrunt knows them.
     omissions: RefCell<Vec<UncheckedValues>>,
 }
 
 impl<'a> UnitEvaluator<'a> {
     pub(super) fn new(files: Files<'a>) -> Self {
+        Self::for_size(0, files)
+    }
+
+    /// Returns an evaluator whose budget is enough for all expressions in a file of this size.
+    pub(super) fn for_size(size: usize, files: Files<'a>) -> Self {
         Self {
             files,
             goal: EvaluationGoal::Structure,
             env_variables: EnvVariables::Unknown,
-            budget: Rc::new(StepBudget::for_size(0)),
+            budget: Rc::new(StepBudget::for_size(size)),
             text_files: RefCell::default(),
             config_cache: RefCell::default(),
+            values_cache: RefCell::default(),
             omissions: RefCell::default(),
         }
+    }
+
+    pub(super) fn for_messages(files: Files<'a>) -> Self {
+        Self { goal: EvaluationGoal::Messages, ..Self::new(files) }
     }
 
     /// Returns an evaluator for an answer, which shows the values to a user, as `rf eval` does.
@@ -118,23 +136,24 @@ impl<'a> UnitEvaluator<'a> {
     pub(super) const fn hides_secrets(&self) -> bool {
         matches!(
             self.goal,
-            EvaluationGoal::Answer { .. }
+            EvaluationGoal::Messages
+                | EvaluationGoal::Answer { .. }
                 | EvaluationGoal::Failures { secrets: SecretValues::Hidden }
         )
     }
 
     /// Checks whether a file that is not there counts as missing, and not as unknown.
     const fn knows_missing_files(&self) -> bool {
-        !matches!(self.goal, EvaluationGoal::Structure)
+        !matches!(self.goal, EvaluationGoal::Structure | EvaluationGoal::Messages)
     }
 
     const fn collects_failures(&self) -> bool {
         matches!(self.goal, EvaluationGoal::Failures { .. })
     }
 
-    /// Returns the configuration in `file`, as a part of the unit in `unit_directory`.
-    pub(super) fn config(&'a self, file: &'a Path, unit_directory: &'a Path) -> UnitConfig<'a> {
-        UnitConfig { evaluator: self, files: self.files, unit_directory, file }
+    /// Returns the configuration in `file`, as a part of the unit at `place`.
+    pub(super) fn config(&'a self, file: &'a Path, place: UnitPlace<'a>) -> UnitConfig<'a> {
+        UnitConfig { evaluator: self, files: self.files, place, file }
     }
 
     /// If `value` is the `locals` object of a file that `read_terragrunt_config` has read, returns that file.
@@ -167,8 +186,8 @@ impl<'a> UnitEvaluator<'a> {
 pub(super) struct UnitConfig<'a> {
     pub(super) evaluator: &'a UnitEvaluator<'a>,
     pub(super) files: Files<'a>,
-    /// The directory of the unit, where relative paths start.
-    pub(super) unit_directory: &'a Path,
+    /// The place of the unit, where relative paths start.
+    pub(super) place: UnitPlace<'a>,
     /// The unit file, or a file that the unit includes.
     pub(super) file: &'a Path,
 }
@@ -177,6 +196,11 @@ impl UnitConfig<'_> {
     /// Returns what is known of an expression in `tree`, whichever branches are taken.
     pub(super) fn evaluate(self, tree: &ValueTree<'_>, expression: &Expression) -> Type {
         ConfigScope::new(self, &mut EvaluationState::default()).infer(tree, expression)
+    }
+
+    /// Returns what the file reads as `values`.
+    pub(super) fn values(self) -> Option<Type> {
+        ConfigScope::new(self, &mut EvaluationState::default()).values()
     }
 
     /// Returns the local values of the file.
@@ -245,7 +269,7 @@ impl UnitConfig<'_> {
             let mut state = EvaluationState { env_variables, ..EvaluationState::default() };
             let scope = &mut ConfigScope::new(self, &mut state);
             let mut collector =
-                PathCollector { scope, directory: self.unit_directory, edges: &mut edges };
+                PathCollector { scope, directory: self.place.directory, edges: &mut edges };
             collector.add_item(item, &item.name());
         }
         edges.into_iter().collect()
@@ -254,7 +278,7 @@ impl UnitConfig<'_> {
     /// Returns the file that the value of an attribute names, if no environment variable is set.
     pub(super) fn resolve_file(self, attribute: Node<'_>) -> Option<PathBuf> {
         let tree = native_tree(attribute)?;
-        self.files.file(self.unit_directory, self.default_path(&tree, tree.expression())?)
+        self.place.file(self.default_path(&tree, tree.expression())?, self.files)
     }
 
     /// Returns the text of a path, in which each `get_env` has its default.
@@ -263,5 +287,22 @@ impl UnitConfig<'_> {
             EvaluationState { env_variables: EnvVariables::Unset, ..EvaluationState::default() };
         let value = ConfigScope::new(self, &mut state).infer(tree, path);
         value.as_str().map(str::to_owned)
+    }
+}
+
+/// Evaluates many attributes of one configuration, and each of its local values only once.
+pub(super) struct AttributeEvaluator<'a> {
+    pub(super) config: UnitConfig<'a>,
+    state: EvaluationState,
+}
+
+impl<'a> AttributeEvaluator<'a> {
+    pub(super) fn new(config: UnitConfig<'a>) -> Self {
+        Self { config, state: EvaluationState::default() }
+    }
+
+    pub(super) fn evaluate(&mut self, attribute: Node<'_>) -> Type {
+        ConfigScope::new(self.config, &mut self.state)
+            .evaluate_attribute(self.config.file, attribute)
     }
 }

@@ -4,9 +4,10 @@
 use super::ConfigFailure;
 use super::scope::{ConfigScope, EvaluationState, step_name};
 use super::{EnvVariables, UnitConfig, native_tree};
-use crate::db::{ParsedFile, parent};
+use crate::db::ParsedFile;
 use crate::syntax::document::Document;
 use crate::syntax::document::Node;
+use crate::terragrunt::unit::UnitPlace;
 use crate::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
 use std::borrow::Cow;
@@ -51,7 +52,7 @@ pub(super) struct ReadConfig {
 impl ConfigScope<'_, '_> {
     /// Returns the file of the `include` block with this label, or of the first such block.
     pub(super) fn included_file(&self, label: Option<&str>) -> Option<PathBuf> {
-        let UnitConfig { files, file, unit_directory, .. } = self.config;
+        let UnitConfig { files, file, place, .. } = self.config;
         let parsed = files.get::<ParsedFile>(file);
         let has_label = |block: &Node<'_>| match label {
             Some(label) => block.label().is_some_and(|block_label| block_label.text == label),
@@ -63,7 +64,7 @@ impl ConfigScope<'_, '_> {
         let mut state =
             EvaluationState { env_variables: EnvVariables::Unset, ..self.nested_state() };
         let path = ConfigScope::new(self.config, &mut state).infer(&tree, tree.expression());
-        files.file(unit_directory, path.as_str()?)
+        place.file(path.as_str()?, files)
     }
 
     /// Resolves a reference such as `include.root.locals.name`.
@@ -111,7 +112,9 @@ impl ConfigScope<'_, '_> {
         evaluator.config_cache.borrow_mut().insert(file.to_owned(), unknown);
 
         let mut state = EvaluationState { is_in_read_config: true, ..self.nested_state() };
-        let mut scope = ConfigScope::new(evaluator.config(file, parent(file)), &mut state);
+        let place =
+            UnitPlace { directory: &self.config.place.directory_of(file), ..self.config.place };
+        let mut scope = ConfigScope::new(evaluator.config(file, place), &mut state);
         let value = scope.evaluate_items(document);
         if evaluator.collects_failures() {
             scope.evaluate_all_attributes(file);
@@ -157,7 +160,7 @@ impl ConfigScope<'_, '_> {
 
 /// Returns a value as another file sees it. Terragrunt passes it through JSON, so a set becomes a tuple, which can be
 /// indexed, and a map becomes an object.
-fn through_json(value: &Type) -> Type {
+pub(crate) fn through_json(value: &Type) -> Type {
     if !value.is_keyed() && !value.is_sequence() {
         return value.clone();
     }

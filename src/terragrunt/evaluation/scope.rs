@@ -194,6 +194,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
             ("local", Some(name)) => {
                 self.evaluate_local(file, name).map(|value| ResolvedSymbol::new(value, 1))
             }
+            ("values", _) => self.values().map(ResolvedSymbol::root),
             ("include", _) => self.resolve_include(reference),
             _ => None,
         };

@@ -4,6 +4,7 @@ use super::UnitEvaluator;
 use crate::db::Files;
 use crate::syntax::document::ValueTree;
 use crate::table_checker::has_placeholder;
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::{Marks, Type, convert};
 use hcl_edit::expr::Expression;
 use std::path::Path;
@@ -41,16 +42,18 @@ pub(crate) struct CertainText {
 }
 
 impl CertainText {
-    /// Evaluates an expression in `file` for the unit in `unit_directory`.
+    /// Evaluates an expression in `file` for the unit at `place`.
     pub(crate) fn evaluate(
         tree: &ValueTree<'_>,
         expression: &Expression,
         file: &Path,
-        unit_directory: &Path,
+        place: UnitPlace<'_>,
         files: Files<'_>,
     ) -> Option<Self> {
-        let value =
-            UnitEvaluator::new(files).config(file, unit_directory).evaluate(tree, expression);
+        Self::of(&UnitEvaluator::new(files).config(file, place).evaluate(tree, expression))
+    }
+
+    pub(crate) fn of(value: &Type) -> Option<Self> {
         let text = value.as_str()?;
 
         // `GUARD` marks a value from a file that was chosen by a default of `get_env`, so it is a guess.

@@ -11,10 +11,14 @@ use super::secrets::secret_spans;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::syntax::document::ValueTree;
 use crate::terraform::deployment::{Deployment, InputEntry, InputsObject};
+use crate::terraform::stack_instance::WrittenValue;
+use crate::terragrunt::stacks::forwarded_values;
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::Type;
 use deep_merge::merge_included_values;
 use hcl_edit::expr::Expression;
 use locations::{InputSpans, KeyLocations};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -34,7 +38,7 @@ impl Derived for UnitInputs {
 /// Evaluates the inputs of a unit.
 pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Vec<InputsObject> {
     let Some((unit_file, included_files)) = unit.configs.split_first() else { return Vec::new() };
-    let mut objects = input_objects(evaluator.config(unit_file, &unit.directory));
+    let mut objects = input_objects(evaluator.config(unit_file, UnitPlace::of(unit)));
     let own_count = objects.len();
 
     // The numbers of strategies and files can differ if an included file was not found, and in JSON.
@@ -49,7 +53,7 @@ pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> V
             continue;
         }
 
-        let included_objects = input_objects(evaluator.config(path, &unit.directory));
+        let included_objects = input_objects(evaluator.config(path, UnitPlace::of(unit)));
         if strategy == MergeStrategy::Deep {
             merge_included_values(&mut objects, &included_objects);
         }
@@ -63,7 +67,8 @@ pub(super) fn read_inputs(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> V
         let is_merged_deeply = strategies.contains(&MergeStrategy::Deep);
         let included_count = objects.len() - own_count;
         for (position, object) in objects.iter_mut().enumerate() {
-            object.needs_type_check = is_merged_deeply || position < included_count;
+            object.needs_type_check =
+                is_merged_deeply || unit.instance.is_some() || position < included_count;
         }
     }
     objects
@@ -84,10 +89,29 @@ fn input_objects(config: UnitConfig<'_>) -> Vec<InputsObject> {
     let Some(tree) = native_tree(attribute) else {
         return vec![unknown_object(config, &Type::UNKNOWN)];
     };
-    merged_parts(tree.expression())
-        .into_iter()
-        .map(|part| evaluate_object(config, &tree, part))
-        .collect()
+    let instance = config.place.instance.filter(|instance| instance.config == config.file);
+
+    let mut objects = Vec::new();
+    for part in merged_parts(tree.expression()) {
+        let mut object = evaluate_object(config, &tree, part);
+        if let Some(instance) = instance {
+            objects.extend(take_stack_values(&mut object, forwarded_values(part, instance)));
+        }
+        objects.push(object);
+    }
+    objects
+}
+
+/// Moves the inputs that are `written` in stacks out of an `object`, so that diagnostics point at these stacks.
+fn take_stack_values(object: &mut InputsObject, written: Vec<WrittenValue>) -> Vec<InputsObject> {
+    let mut inputs_by_file: BTreeMap<PathBuf, Vec<InputEntry>> = BTreeMap::new();
+    for WrittenValue { name, stack_file, name_span, value_span } in written.into_iter().rev() {
+        if let Some(position) = object.values.iter().position(|input| input.name == name) {
+            let input = InputEntry { name_span, value_span, ..object.values.remove(position) };
+            inputs_by_file.entry(stack_file).or_default().push(input);
+        }
+    }
+    inputs_by_file.into_iter().map(|(path, inputs)| known_object(path, inputs)).collect()
 }
 
 /// Returns an object that sets no other variables than its `values`.
@@ -133,7 +157,7 @@ fn evaluate_object(
     let secrets = if config.evaluator.hides_secrets() {
         secret_spans(&path, config.files)
     } else {
-        Vec::new()
+        Arc::default()
     };
 
     let mut inputs = Vec::with_capacity(fields.len());

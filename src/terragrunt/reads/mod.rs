@@ -17,16 +17,18 @@ mod paths;
 
 pub(super) use paths::{READ_CONFIG, read_config_path};
 
-use super::components::StackComponent;
-use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
+use super::TerragruntUnit;
+use super::evaluation::{UnitConfig, UnitEvaluator};
 use super::stacks::nearest_root_config;
-use super::unit::find_unit_file;
-use super::{STACK_FILE, TerragruntUnit};
 use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::terraform::stack_instance::StackInstance;
+use crate::terragrunt::stacks::{StackExpansion, StackIndex};
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::UNKNOWN_GAP;
 use foldhash::HashSet;
 use paths::{exposed_paths, paths_in_read_calls};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The files whose values the unit or stack in a directory can see.
 #[derive(Default, PartialEq, Eq)]
@@ -34,9 +36,9 @@ pub(super) struct UnitReads {
     /// The reads of files that exist.
     pub(super) resolved: Vec<ResolvedRead>,
     pub(super) unresolved: Vec<UnresolvedRead>,
-    /// The configurations of the units that the stack generates.
+    /// The configurations of the units that the stack may generate, and that have no instance.
     pub(super) generated_configs: Vec<PathBuf>,
-    /// The files that the generated units of the stack read. Not all of their readers are known.
+    /// The files that these units read. Not all of their readers are known.
     pub(super) read_by_generated_units: Vec<PathBuf>,
 }
 
@@ -67,21 +69,19 @@ impl Derived for UnitReads {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<TerragruntUnit>(directory);
-        let stack = files.file(directory, STACK_FILE);
-
         let direct_configs = unit
-            .configs
-            .iter()
-            .chain(&stack)
+            .evaluated_files()
             .map(|file| PendingConfig { file: file.clone(), directory: directory.to_owned() });
-        let mut reads = Self::collect(direct_configs.collect(), files);
+        let mut reads = Self::collect(direct_configs.collect(), unit.instance.as_deref(), files);
 
-        if let Some(stack) = stack {
-            let generated_configs = find_generated_configs(&stack, files);
+        if let Some(stack) = &unit.stack_file
+            && unit.instance.is_none()
+        {
+            let generated_configs = find_generated_configs(stack, files);
             reads.generated_configs =
                 generated_configs.iter().map(|config| config.file.clone()).collect();
 
-            let resolved_reads = Self::collect(generated_configs, files).resolved;
+            let resolved_reads = Self::collect(generated_configs, None, files).resolved;
             reads.read_by_generated_units =
                 resolved_reads.into_iter().map(|read| read.file).collect();
         }
@@ -91,7 +91,11 @@ impl Derived for UnitReads {
 
 impl UnitReads {
     /// Returns the files that the `pending` configurations read, directly or through other files.
-    fn collect(mut pending: Vec<PendingConfig>, files: Files<'_>) -> Self {
+    fn collect(
+        mut pending: Vec<PendingConfig>,
+        instance: Option<&StackInstance>,
+        files: Files<'_>,
+    ) -> Self {
         let mut reads = Self::default();
         let mut visited = HashSet::default();
         let evaluator = UnitEvaluator::new(files);
@@ -99,7 +103,7 @@ impl UnitReads {
         while let Some(PendingConfig { file, directory }) = pending.pop() {
             let parsed = files.get::<ParsedFile>(&file);
             let Some(document) = parsed.document() else { continue };
-            let config = evaluator.config(&file, &directory);
+            let config = evaluator.config(&file, UnitPlace { directory: &directory, instance });
 
             for path in paths_in_read_calls(document, config) {
                 if let Some(target) = reads.record(&path, config)
@@ -107,7 +111,7 @@ impl UnitReads {
                 {
                     // A file that is read is evaluated in its own directory.
                     pending.push(PendingConfig {
-                        directory: parent(&target).to_owned(),
+                        directory: config.place.directory_of(&target),
                         file: target,
                     });
                 }
@@ -124,7 +128,7 @@ impl UnitReads {
     fn record(&mut self, path: &str, config: UnitConfig<'_>) -> Option<PathBuf> {
         let reader = config.file.to_owned();
 
-        let Some(target) = resolve_config_path(config.unit_directory, path, config.files) else {
+        let Some(target) = config.place.config_at(path, config.files) else {
             // The known end of the name follows the last `/`, or the last unknown part.
             let name_suffix = path.rsplit(['/', UNKNOWN_GAP]).next().unwrap_or_default().to_owned();
             self.unresolved.push(UnresolvedRead { name_suffix, reader });
@@ -135,26 +139,27 @@ impl UnitReads {
     }
 }
 
-/// Returns the configurations of the units that a stack generates, as far as they are in the repository.
-fn find_generated_configs(stack: &Path, files: Files<'_>) -> Vec<PendingConfig> {
-    let parsed = files.get::<ParsedFile>(stack);
-    let Some(document) = parsed.document() else { return Vec::new() };
-    let root_config = nearest_root_config(parent(stack), files);
+/// Guesses the configurations of the units that a stack generates without a known instance.
+fn find_generated_configs(stack_file: &Path, files: Files<'_>) -> Vec<PendingConfig> {
+    let stack = files.get::<StackExpansion>(parent(stack_file));
+    let mut copies: Vec<_> =
+        stack.unexpanded.iter().map(|block| (block.config.as_ref(), &block.directory)).collect();
+    if StackIndex::around(stack_file, files).is_template(stack_file) {
+        copies.extend(stack.units().map(|unit| (Some(&unit.config), &unit.directory)));
+    } else {
+        // The files that `root.hcl` reads are meant for these units, even if they do not include it yet.
+        let lacks_include = |unit: &&Arc<StackInstance>| {
+            files.get::<TerragruntUnit>(&unit.directory).configs.len() == 1
+        };
+        copies.extend(stack.units().find(lacks_include).map(|unit| (None, &unit.directory)));
+    }
 
+    let root_config = nearest_root_config(parent(stack_file), files);
     let mut configs = Vec::new();
-    for component in StackComponent::all(stack, document) {
-        let directory = component.destination(files);
-        for file in component.configuration(files).into_iter().chain(root_config.clone()) {
-            configs.push(PendingConfig { file, directory: directory.clone() });
+    for (config, directory) in copies {
+        for file in config.into_iter().chain(&root_config) {
+            configs.push(PendingConfig { file: file.clone(), directory: directory.clone() });
         }
     }
     configs
-}
-
-/// Returns the file at `path`, or the configuration of the unit if `path` is a directory.
-pub(super) fn resolve_config_path(from: &Path, path: &str, files: Files<'_>) -> Option<PathBuf> {
-    if path.contains(UNKNOWN) {
-        return None;
-    }
-    files.file(from, path).or_else(|| find_unit_file(&files.directory(from, path)?, files))
 }

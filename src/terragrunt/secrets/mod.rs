@@ -11,34 +11,55 @@
 
 mod credentials;
 
-use super::ConfigReaders;
-use super::evaluation::local_attributes;
-use crate::db::{Derived, Files, ParsedFile};
+use super::evaluation::{local_attributes, native_tree};
+use super::objects::has_only_literal_keys;
+use super::stacks::StackComponent;
+use super::{ConfigReaders, STACK_FILE};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
 use crate::syntax::parse::{expression, step_name, unwrapped};
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::analyzer::SecretNames;
+use crate::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::types::passed_references;
 use credentials::{credentials_in_flags, parts_with_credentials};
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Returns the spans of the values of secret inputs, and of the local values that are passed to them
 /// unchanged.
-pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Vec<Span> {
-    let readers = ConfigReaders::around(path, files);
-    let mut reader_secrets = HashSet::default();
-    for reader in readers.readers_of(path) {
-        reader_secrets.extend(files.get::<ImportedSecrets>(reader).names.iter().cloned());
-    }
-    SecretFinder::search(path, &reader_secrets, files).spans
+pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Arc<[Span]> {
+    Arc::clone(&files.get::<SecretSpans>(path).0)
 }
+
+/// The cached result of [`secret_spans`].
+struct SecretSpans(Arc<[Span]>);
+
+impl Derived for SecretSpans {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let readers = ConfigReaders::around(path, files);
+        let mut reader_secrets = HashSet::default();
+        for reader in readers.readers_of(path) {
+            reader_secrets.extend(files.get::<ImportedSecrets>(reader).names.iter().cloned());
+        }
+        Self(
+            SecretFinder::search(path, &reader_secrets, &mut CopiedSecrets::default(), files)
+                .spans
+                .into(),
+        )
+    }
+}
+
+/// The names of the secret `values` of each copied configuration that a search has visited.
+type CopiedSecrets = HashMap<PathBuf, HashSet<String>>;
 
 /// The names of the values that a configuration may import and pass to secret variables.
 ///
 /// With `password = local.env.locals.key`, the name `key` is secret in the files that the configuration reads.
+/// With `password = values.key`, it is secret in the blocks that copy the configuration.
 #[derive(PartialEq, Eq)]
 struct ImportedSecrets {
     names: HashSet<String>,
@@ -48,7 +69,15 @@ impl Derived for ImportedSecrets {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self { names: SecretFinder::search(path, &HashSet::default(), files).imported_names }
+        Self {
+            names: SecretFinder::search(
+                path,
+                &HashSet::default(),
+                &mut CopiedSecrets::default(),
+                files,
+            )
+            .imported_names,
+        }
     }
 }
 
@@ -65,7 +94,12 @@ struct SecretFinder {
 
 impl SecretFinder {
     /// Searches the file at `path`. `reader_secrets` are the [`ImportedSecrets`] of the files that read it.
-    fn search(path: &Path, reader_secrets: &HashSet<String>, files: Files<'_>) -> Self {
+    fn search(
+        path: &Path,
+        reader_secrets: &HashSet<String>,
+        copied: &mut CopiedSecrets,
+        files: Files<'_>,
+    ) -> Self {
         let file = files.get::<ParsedFile>(path);
         let units = ConfigReaders::around(path, files).units_using(path, files);
         let modules: HashSet<PathBuf> =
@@ -94,8 +128,69 @@ impl SecretFinder {
             finder.spans.extend(credentials_in_flags(&file.text, part));
         }
 
+        if path.ends_with(STACK_FILE) {
+            finder.add_stack_values(path, document, &is_secret, copied, files);
+        }
         finder.add_pending_locals(document);
         finder
+    }
+
+    /// Adds the `values` in the stack at `path` that reach a secret variable. `may_be_secret` decides for a block without
+    /// a known instance.
+    fn add_stack_values(
+        &mut self,
+        path: &Path,
+        document: Document<'_>,
+        may_be_secret: &dyn Fn(&str) -> bool,
+        copied: &mut CopiedSecrets,
+        files: Files<'_>,
+    ) {
+        let stacks = StackIndex::around(path, files);
+        let own_expansion = files.get::<StackExpansion>(parent(path));
+        let instances = stacks.generated_by(path).iter().chain(own_expansion.instances.values());
+
+        let mut names_by_block: HashMap<Span, HashSet<String>> = HashMap::default();
+        for instance in instances.filter(|instance| instance.stack_file == path) {
+            let config = &instance.config;
+            if !copied.contains_key(config) {
+                // Stacks can copy each other. This entry ends the recursion.
+                copied.insert(config.clone(), HashSet::default());
+                let names = Self::search(config, &HashSet::default(), copied, files).imported_names;
+                copied.insert(config.clone(), names);
+            }
+            names_by_block
+                .entry(instance.header)
+                .or_default()
+                .extend(copied[config].iter().cloned());
+        }
+
+        for StackComponent { block, .. } in StackComponent::all(path, document) {
+            let names = names_by_block.remove(&block.header());
+            let is_secret = |name: &str| match &names {
+                Some(names) => names.contains(name) || is_named_like_secret(name),
+                None => may_be_secret(name),
+            };
+            for item in block.items().iter() {
+                if item.is("values") {
+                    self.add_secret_values(document.text(), item.value_span(), is_secret);
+                } else if item.is("autoinclude") {
+                    self.add_secret_values(document.text(), item.extent(), may_be_secret);
+                }
+            }
+
+            // `values = local.common` and `values = values` pass values without naming them.
+            let tree = block.attribute("values").and_then(native_tree);
+            if tree.is_some_and(|tree| !has_only_literal_keys(unwrapped(tree.expression()))) {
+                self.imported_names.extend(names.into_iter().flatten());
+            }
+        }
+
+        let passed_names = self.imported_names.clone();
+        for locals in document.top_level().blocks("locals", 0) {
+            self.add_secret_values(document.text(), locals.extent(), |name| {
+                passed_names.contains(name)
+            });
+        }
     }
 
     /// Adds the definitions of the secret local values. For `password = local.key`, the secret is written in
@@ -140,6 +235,13 @@ impl SecretFinder {
                 && let Some(name) = reference.name
             {
                 self.pending_locals.push(name.to_owned());
+            }
+
+            // `values.key` and `values.database.key`
+            if reference.root == "values"
+                && let Some(name) = reference.last
+            {
+                self.imported_names.insert(name.to_owned());
             }
 
             // `local.env.locals.key` and `include.root.locals.key`

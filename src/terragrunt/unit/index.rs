@@ -3,6 +3,8 @@
 use super::{TerragruntUnit, find_unit_file};
 use crate::db::{Derived, Files};
 use crate::syntax::comments::without_comments;
+use crate::terragrunt::placement::is_only_copied;
+use crate::terragrunt::stacks::StackIndex;
 use crate::text::find_word;
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
@@ -11,8 +13,10 @@ use std::sync::Arc;
 /// The units of the repository at a root.
 #[derive(Default)]
 pub(crate) struct UnitIndex {
-    /// All units, except the units whose `terragrunt.hcl` is included by other units.
+    /// All units and instances, except the units that are only included or copied.
     pub(crate) units: Vec<Arc<TerragruntUnit>>,
+    /// The units that only run as instances, as they would be in their own directories.
+    pub(crate) only_copied: Vec<Arc<TerragruntUnit>>,
     /// The units that have a local module as a source, by the directory of the module.
     units_by_module: HashMap<PathBuf, Vec<Arc<TerragruntUnit>>>,
     /// The units with [`TerragruntUnit::possible_modules`].
@@ -27,7 +31,11 @@ impl Derived for UnitIndex {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut index = Self::default();
         for unit in find_units(root, files) {
-            index.add(unit);
+            if unit.instance.is_none() && is_only_copied(&unit.configs[0], files) {
+                index.only_copied.push(unit);
+            } else {
+                index.add(unit);
+            }
         }
         index
     }
@@ -45,10 +53,10 @@ impl UnitIndex {
         module: &'a Path,
     ) -> impl Iterator<Item = &'a Arc<TerragruntUnit>> {
         let certain_units = self.units_by_module.get(module).into_iter().flatten();
-        let possible_units = self.uncertain_units.iter().filter(move |unit| {
-            unit.possible_modules.iter().any(|pattern| pattern.matches(module))
-                && !unit.certainly_runs(module)
-        });
+        let possible_units = self
+            .uncertain_units
+            .iter()
+            .filter(move |unit| unit.may_run(module) && !unit.certainly_runs(module));
         certain_units.chain(possible_units)
     }
 
@@ -77,6 +85,14 @@ fn find_units(root: &Path, files: Files<'_>) -> Vec<Arc<TerragruntUnit>> {
             units.push(files.get(directory));
         }
     }
+    units.retain(|unit| unit.instance.is_none());
+    units.extend(
+        files
+            .get::<StackIndex>(root)
+            .instances
+            .iter()
+            .map(|instance| files.get(&instance.directory)),
+    );
 
     // A `terragrunt.hcl` that other units include is not run itself.
     let included_files: HashSet<PathBuf> =

@@ -4,17 +4,22 @@
 mod hooks;
 mod index;
 mod module_pattern;
+mod place;
 mod reader;
 mod source;
 
 pub(super) use index::UnitIndex;
-pub(super) use source::{SourcePath, evaluate_source};
+pub(super) use place::UnitPlace;
+pub(super) use source::{SourcePath, evaluate_source, is_remote_source};
 
 use super::UNIT_FILE;
+use super::stacks::instance_at;
 use crate::db::{Derived, Files, Listing, parent};
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall, UnknownTarget};
+use crate::source::absolute;
 use crate::terraform::copies::{ModuleLocation, RemoteUser, find_copy};
 use crate::terraform::deployment::Deployment;
+use crate::terragrunt::stacks::is_generated;
 use crate::text::find_word;
 use module_pattern::ModulePattern;
 use reader::UnitReader;
@@ -22,11 +27,14 @@ use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// A directory with a `terragrunt.hcl`. For any other directory, it has no configurations and no modules.
-#[derive(PartialEq, Eq)]
+/// A directory with a `terragrunt.hcl`, or one in which a stack generates a unit. For any other directory, it has no
+/// configurations and no modules.
+#[derive(PartialEq)]
 pub(crate) struct TerragruntUnit {
     /// The files and modules of the unit, in the form that the code for Terraform can read.
     pub(super) deployment: Arc<Deployment>,
+    /// The stack that runs in the directory.
+    pub(super) stack_file: Option<PathBuf>,
     /// The modules that the unit may run, if its source is partly unknown or may be a remote copy of this
     /// repository.
     possible_modules: Vec<ModulePattern>,
@@ -55,6 +63,11 @@ impl Deref for TerragruntUnit {
 }
 
 impl TerragruntUnit {
+    /// Returns the configurations that Terragrunt evaluates in the directory, starting with the unit file.
+    pub(super) fn evaluated_files(&self) -> impl Iterator<Item = &PathBuf> {
+        self.configs.iter().chain(&self.stack_file)
+    }
+
     /// Returns the directory of the local module that the unit certainly runs.
     pub(super) fn module(&self) -> Option<&Path> {
         if self.has_several_sources {
@@ -86,6 +99,12 @@ impl TerragruntUnit {
         self.modules.iter().any(|source| source == module)
     }
 
+    /// Like [`Self::certainly_runs`], also for a source that is remote or partly unknown.
+    pub(super) fn may_run(&self, module: &Path) -> bool {
+        self.certainly_runs(module)
+            || self.possible_modules.iter().any(|pattern| pattern.matches(module))
+    }
+
     /// Checks whether the file at `path` is the unit file.
     pub(super) fn is_configured_by(&self, path: &Path) -> bool {
         self.configs.first().is_some_and(|config| config == path)
@@ -94,7 +113,33 @@ impl TerragruntUnit {
 
 /// Returns the unit of the file at `path`, if that file is a `terragrunt.hcl`.
 pub(super) fn unit_configured_by(path: &Path, files: Files<'_>) -> Option<Arc<TerragruntUnit>> {
-    if path.ends_with(UNIT_FILE) { Some(files.get(parent(path))) } else { None }
+    unit_evaluating(path, parent(path), files)
+}
+
+/// Like [`unit_configured_by`], for the file or its copy in `directory`.
+pub(super) fn unit_evaluating(
+    path: &Path,
+    directory: &Path,
+    files: Files<'_>,
+) -> Option<Arc<TerragruntUnit>> {
+    if !path.ends_with(UNIT_FILE) {
+        return None;
+    }
+
+    // A generated file on the disk is not the file that its instance is read from.
+    Some(files.get::<TerragruntUnit>(directory))
+        .filter(|unit| unit.instance.is_none() || unit.is_configured_by(path))
+}
+
+/// Returns the directory of the unit that a dependency names with `path`, which may be an instance.
+pub(super) fn resolve_unit(place: UnitPlace<'_>, path: &str, files: Files<'_>) -> Option<PathBuf> {
+    let target = absolute(place.directory, path.trim_end_matches(UNIT_FILE).as_ref());
+    if let Some(instance) = instance_at(&target, files) {
+        return instance.config.ends_with(UNIT_FILE).then_some(target);
+    }
+
+    let config = UnitPlace::at(place.directory).config_at(path, files)?;
+    (config.ends_with(UNIT_FILE) && !is_generated(&config)).then(|| parent(&config).to_owned())
 }
 
 /// Returns the unit file in `directory`, if there is one.

@@ -15,15 +15,18 @@ use super::hooks::may_copy_files;
 use super::module_pattern::ModulePattern;
 use super::source::{SourcePath, evaluate_source, is_remote_source};
 use super::{TerragruntUnit, find_unit_file};
-use crate::db::{Files, ParsedFile};
+use crate::db::{Files, ParsedFile, parent};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Document, Node};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::deployment::{Deployment, GeneratedSource, UNKNOWN_NAME};
+use crate::terragrunt::STACK_FILE;
 use crate::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, UnitEvaluator, native_tree, texts_of_values,
 };
 use crate::terragrunt::objects::has_only_literal_keys;
+use crate::terragrunt::stacks::{find_stack_file, instance_at};
+use crate::terragrunt::unit::UnitPlace;
 use crate::types::Type;
 use std::path::Path;
 use std::sync::Arc;
@@ -48,9 +51,22 @@ struct FileGenerator {
 
 impl UnitReader<'_> {
     pub(super) fn read(directory: &Path, files: Files<'_>) -> TerragruntUnit {
+        let instance = instance_at(directory, files);
+        let (unit_file, stack_file) = match &instance {
+            Some(instance) if instance.config.ends_with(STACK_FILE) => {
+                (None, Some(instance.config.clone()))
+            }
+            Some(instance) => (Some(instance.config.clone()), None),
+            None => (find_unit_file(directory, files), find_stack_file(directory, files)),
+        };
+
         let evaluator = UnitEvaluator::new(files);
         let mut reader = UnitReader {
-            deployment: Deployment { directory: directory.to_owned(), ..Deployment::default() },
+            deployment: Deployment {
+                directory: directory.to_owned(),
+                instance: instance.clone(),
+                ..Deployment::default()
+            },
             possible_modules: Vec::new(),
             has_unknown_include: false,
             has_several_sources: false,
@@ -58,13 +74,15 @@ impl UnitReader<'_> {
             files,
         };
 
-        if let Some(unit_file) = find_unit_file(directory, files) {
-            reader.read_configs(evaluator.config(&unit_file, directory));
+        if let Some(unit_file) = unit_file {
+            let place = UnitPlace { directory, instance: instance.as_deref() };
+            reader.read_configs(evaluator.config(&unit_file, place));
         }
         reader.deployment.templates = evaluator.text_files();
 
         TerragruntUnit {
             deployment: Arc::new(reader.deployment),
+            stack_file,
             possible_modules: reader.possible_modules,
             has_unknown_include: reader.has_unknown_include,
             has_several_sources: reader.has_several_sources,
@@ -89,7 +107,7 @@ impl UnitReader<'_> {
         // The unit overrides what it includes, and a later include overrides an earlier include.
         let Some(sources) = own_sources.or(included_sources) else {
             // Without a `source`, the unit runs the Terraform files in its own directory.
-            self.deployment.modules.push(unit_config.unit_directory.to_owned());
+            self.deployment.modules.push(parent(unit_config.file).to_owned());
             return;
         };
 
@@ -164,7 +182,11 @@ impl UnitReader<'_> {
             return;
         }
 
-        let Some(module) = self.files.directory(&base, path) else { return };
+        let Some(module) =
+            UnitPlace::of(&self.deployment).directory_at(base.join(path), self.files)
+        else {
+            return;
+        };
         if matches!(source_path, SourcePath::Remote(_)) {
             self.possible_modules.push(ModulePattern::exact(module));
         } else if !self.deployment.modules.contains(&module) {

@@ -2,6 +2,7 @@
 
 use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::Module;
+use crate::terraform::stack_instance::StackInstance;
 use crate::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, native_tree, unknown_texts,
 };
@@ -15,7 +16,8 @@ pub(crate) fn evaluate_source(source: Node<'_>, config: UnitConfig<'_>) -> Possi
 
     // With `source = null`, the unit runs its own Terraform files. A unit without such files does nothing
     // then, so that branch is left out.
-    if config.files.get::<Module>(config.unit_directory).has_primary_file() {
+    let home = config.place.instance.map_or(config.place.directory, StackInstance::source);
+    if config.files.get::<Module>(home).has_primary_file() {
         config.texts(&tree, tree.expression())
     } else {
         config.texts_unless_null(&tree)
@@ -54,7 +56,7 @@ impl<'a> SourcePath<'a> {
 }
 
 /// Checks whether a `source` certainly names something that Terragrunt downloads, such as a Git repository.
-pub(super) fn is_remote_source(source: &str) -> bool {
+pub(crate) fn is_remote_source(source: &str) -> bool {
     let location = source.split('?').next().unwrap_or(source);
     let is_path = matches!(SourcePath::parse(source), Some(SourcePath::Local(_)))
         && !location.starts_with("git::");

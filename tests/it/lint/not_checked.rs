@@ -307,7 +307,7 @@ fn the_summary_counts_what_the_json_output_lists() {
     let stderr = |files| {
         String::from_utf8(TestDir::new(files).command(&["lint"]).output().unwrap().stderr).unwrap()
     };
-    let summary = "not checked: 1 skipped file, 2 module calls, 2 resources without a schema, \
+    let summary = "not checked: 1 skipped file, 1 module call, 1 unit, 2 resources without a schema, \
                    1 argument without a schema, 1 rule without a schema (--format json lists them); \
                    `terraform get` installs the modules; `terragrunt init` downloads the module of a unit; \
                    `rf providers` says which schemas are missing\n\
@@ -359,7 +359,7 @@ fn long_cycles_of_units_are_found() {
 }
 
 #[test]
-fn a_stack_only_excuses_the_paths_that_it_copies_or_creates() {
+fn a_stack_only_excuses_the_paths_of_unknown_copies() {
     let unit = (
         "units/db/terragrunt.hcl",
         indoc! {r#"
@@ -385,7 +385,7 @@ fn a_stack_only_excuses_the_paths_that_it_copies_or_creates() {
             indoc! {r#"
                 source = "../units/db"
                 path = "a""#},
-            0,
+            1,
         ),
         (
             indoc! {r#"
@@ -404,7 +404,7 @@ fn a_stack_only_excuses_the_paths_that_it_copies_or_creates() {
                 source = "../a"
                 path = "../units/network"
                 no_dot_terragrunt_stack = true"#},
-            0,
+            1,
         ),
     ] {
         let stack = formatdoc! {r#"
@@ -532,7 +532,7 @@ fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked(
     );
     for (path, is_listed) in [("live", false), ("remote", true)] {
         let out = dir.rf(&["lint", "--format", "json", path]).out;
-        assert_eq!(out.contains("a source of the stack"), is_listed, "{out}");
+        assert_eq!(out.contains("the source in the stack is remote"), is_listed, "{out}");
     }
 }
 

@@ -178,3 +178,23 @@ fn a_secret_is_followed_through_many_levels_of_calls() {
     assert_eq!(report["diagnostics"][0]["lint"], "exposed-value", "{report}");
     assert_eq!(report["not_checked"], serde_json::json!([]));
 }
+
+#[test]
+fn stacks_that_multiply_each_other_are_not_expanded() {
+    let dir = TestDir::new(&[("level2/terragrunt.stack.hcl", "")]);
+    for level in 0..2 {
+        let block = |copy| {
+            formatdoc! {r#"
+                stack "s{copy}" {{
+                  source = "${{get_repo_root()}}/level{}"
+                  path   = "s{copy}"
+                }}
+            "#, level + 1}
+        };
+        let blocks: String = (0..101).map(block).collect();
+        dir.write(&format!("level{level}/terragrunt.stack.hcl"), blocks);
+    }
+
+    let run = dir.rf(&["lint", "--format", "concise"]);
+    assert_eq!(run.out.matches("generates more than 10000 units").count(), 1, "{run:?}");
+}

@@ -187,13 +187,13 @@ impl EnvironmentGuess {
 
     /// Like [`Self::can_run`], unless the module is only run through a Terragrunt unit.
     pub(crate) fn can_run_without_unit(&self, module: &Module, files: Files<'_>) -> bool {
-        let units = orchestrator(files).deployments_of(&module.directory, files);
+        let units = orchestrator(files).unexpanded_deployments_of(&module.directory, files);
         let stands_alone = module.has_backend() && self.has_inputs();
 
         // A module with a backend and inputs is also run directly, unless it is in the directory of the unit.
         let takes_over = |unit: &Arc<Deployment>| {
             unit.modules.contains(&module.directory)
-                && (!stands_alone || unit.directory == module.directory)
+                && (!stands_alone || unit.home() == module.directory)
         };
         self.can_run(module, files) && !units.iter().any(takes_over)
     }

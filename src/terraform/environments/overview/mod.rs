@@ -100,8 +100,18 @@ pub(crate) fn summarize_environments(
         summaries = environments_of_root(directory, files);
     }
 
-    let unit = orchestrator(files).deployment_in(directory, files);
-    if orchestrator(files).is_planned_in_place(directory, files) {
+    if !orchestrator(files).is_planned_in_place(directory, files) {
+        return summaries;
+    }
+
+    // A stack is an environment of its own if that has to stand for units which are not known.
+    let (mut units, are_all_known) = orchestrator(files).units_of_stack(directory, files);
+    let own_unit = orchestrator(files).deployment_in(directory, files);
+    if own_unit.is_unit() || units.is_empty() || !are_all_known {
+        units.insert(0, own_unit);
+    }
+
+    for unit in units {
         let run = ModuleRun::of_unit(&unit, EvaluationPurpose::Mistakes, files);
         let module_directory = unit.modules.first().unwrap_or(&unit.directory);
         summaries.push(EnvironmentSummary::new(&run, module_directory, files));

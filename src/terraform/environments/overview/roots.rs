@@ -7,7 +7,7 @@ use crate::terraform::environments::guess::EnvironmentGuess;
 use crate::terraform::evaluation::sources::only_shares_variables;
 use crate::terraform::model::Module;
 use crate::terraform::providers::LOCK_FILE;
-use crate::terraform::purpose::is_library;
+use crate::terraform::purpose::{is_library, may_be_run_by_unit};
 use crate::terraform::variable_setters::VariableSetters;
 use std::path::Path;
 
@@ -34,6 +34,28 @@ pub(super) fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
     EnvironmentGuess::of(&module, files).can_run_without_unit(&module, files)
         && !only_shares_variables(&module, files)
         && !only_has_templates(&module, files)
+        && !is_library_of_stacks(&module, files)
+}
+
+/// Checks for a library that gets its required variables from the instances of stacks, and from no other unit.
+fn is_library_of_stacks(module: &Module, files: Files<'_>) -> bool {
+    may_be_run_by_unit(&module.directory, files)
+        && orchestrator(files).unexpanded_deployments_of(&module.directory, files).is_empty()
+        && is_library_with_inputs(module, files)
+}
+
+/// Checks for a module below `modules` that has required variables, and no part of a root module.
+fn is_library_with_inputs(module: &Module, files: Files<'_>) -> bool {
+    // A module without required variables can be planned as it is.
+    if module.required_variables().next().is_none() || !is_library(module, files) {
+        return false;
+    }
+
+    let has_part_of_root = module.has_backend()
+        || files.file(&module.directory, LOCK_FILE).is_some()
+        || DeclaredEnvironments::of(module, files).is_some()
+        || EnvironmentGuess::of(module, files).has_inputs();
+    !has_part_of_root
 }
 
 /// Checks for a module without a backend, all of whose files Terragrunt copies into other modules.
@@ -48,20 +70,7 @@ fn only_has_templates(module: &Module, files: Files<'_>) -> bool {
 /// of a root module, and nothing sets its required variables. Other repositories probably call it.
 pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
     let module = files.get::<Module>(directory);
-
-    // A module without required variables can be planned as it is.
-    if module.required_variables().next().is_none() {
-        return false;
-    }
-    if !is_library(&module, files) {
-        return false;
-    }
-
-    let has_part_of_root = module.has_backend()
-        || files.file(directory, LOCK_FILE).is_some()
-        || DeclaredEnvironments::of(&module, files).is_some()
-        || EnvironmentGuess::of(&module, files).has_inputs();
-    if has_part_of_root {
+    if !is_library_with_inputs(&module, files) {
         return false;
     }
 

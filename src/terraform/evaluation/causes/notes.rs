@@ -17,7 +17,6 @@ use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::evaluation::layers::{InputLayer, ScenarioInput};
-use crate::terraform::evaluation::scenario_names::quoted_path;
 use crate::terraform::model::{Declaration, Role, SymbolKind};
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::Type;
@@ -195,10 +194,12 @@ impl CauseFinder<'_> {
         mut message: String,
         diagnostic_file: FileId,
     ) -> Related {
-        if let Some(environment) = &self.scenario.environment_path
-            && environment != path
+        let is_in_environment = self.scenario.instance.is_none()
+            && self.scenario.environment_path.as_deref() == Some(path);
+        if !is_in_environment
+            && let Some(environment) = self.scenario.quoted_environment(self.files)
         {
-            message = format!("{message}, with {}", quoted_path(environment, self.files));
+            message = format!("{message}, with {environment}");
         }
         self.note(path, span, message, diagnostic_file)
     }

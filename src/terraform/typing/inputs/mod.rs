@@ -44,6 +44,10 @@ pub(crate) struct CheckedValue {
 }
 
 impl CheckedValue {
+    pub(crate) fn valid(value: Type) -> Self {
+        Self { value: Some(value), ..Self::default() }
+    }
+
     /// Checks the value of `input` against the variables of called modules that it is passed on to, as with
     /// `name = var.name`. Mistakes are warnings.
     pub(super) fn follow_forwards(
@@ -116,7 +120,7 @@ impl CheckedValue {
 
     /// Records that the mistake is reported at the value, so the rejection need not be shown. `places` are the
     /// places of the diagnostics at the value. See [`DiagnosticPrecedence::Superseded`].
-    fn supersede_rejection(&mut self, places: Vec<(PathBuf, Span)>) {
+    pub(crate) fn supersede_rejection(&mut self, places: Vec<(PathBuf, Span)>) {
         if let Some(rejection) = &mut self.rejection {
             Arc::make_mut(rejection)
                 .diagnostic

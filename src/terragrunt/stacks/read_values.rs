@@ -2,12 +2,13 @@
 //! copies the configuration has to provide them.
 
 use super::StackComponent;
-use crate::db::{Files, ParsedFile};
+use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{builtin_call, keys, step_name, unwrapped};
 use crate::syntax::reach::{ExpressionReach, visit_parts};
 use crate::terragrunt::evaluation::native_tree;
 use crate::terragrunt::objects::{has_only_literal_keys, merged_parts};
+use crate::terragrunt::unit::UnitPlace;
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
@@ -18,6 +19,8 @@ const VALUES: &str = "values";
 /// The names after `values.` in a configuration or a stack.
 #[derive(Default)]
 pub(crate) struct ReadValues {
+    /// Whether the file refers to `values` at all.
+    pub(super) is_used: bool,
     /// All names that may be read.
     pub(crate) names: BTreeSet<String>,
     /// The names that are always evaluated, so that the file fails without them.
@@ -74,7 +77,11 @@ impl ReadValues {
     ) {
         let Some(attribute) = component.block.attribute(VALUES) else { return };
         let Some(added_keys) = keys_besides_all_values(attribute) else { return };
-        let Some(copied_config) = component.configuration(files) else { return };
+        let Some(copied_config) =
+            component.configuration(UnitPlace::at(parent(component.stack)), files)
+        else {
+            return;
+        };
         if !visited.insert(copied_config.clone()) {
             return;
         }
@@ -92,6 +99,9 @@ impl ReadValues {
 
     /// Adds the name that one part of an expression reads from `values`, if it reads one.
     fn add_use(&mut self, part: &Expression, reach: ExpressionReach<'_>) {
+        self.is_used |=
+            is_all_values(part.as_traversal().map_or(part, |traversal| &traversal.expr));
+
         // `values.region`
         if let Expression::Traversal(traversal) = part
             && is_all_values(&traversal.expr)
@@ -118,7 +128,7 @@ impl ReadValues {
 }
 
 /// Checks whether an expression is `values` itself.
-fn is_all_values(expression: &Expression) -> bool {
+pub(super) fn is_all_values(expression: &Expression) -> bool {
     unwrapped(expression).as_variable().is_some_and(|name| name.as_str() == VALUES)
 }
 

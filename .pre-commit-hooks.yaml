@@ -17,7 +17,7 @@
   description: Check the format and the code of HCL files
   entry: rf check --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
+  files: \.(hcl|tf|tfvars|tfbackend|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
   types: [text]
   require_serial: true
 - id: rf-fmt-wheel
@@ -33,7 +33,7 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
+  files: \.(hcl|tf|tfvars|tfbackend|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
   types: [text]
   require_serial: true
 
@@ -50,7 +50,7 @@
   description: Check the format and the code of HCL files
   entry: rf check --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
+  files: \.(hcl|tf|tfvars|tfbackend|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
   types: [text]
   require_serial: true
 - id: rf-fmt
@@ -66,6 +66,6 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
+  files: \.(hcl|tf|tfvars|tfbackend|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$|(^|/)rootform\.lock$
   types: [text]
   require_serial: true

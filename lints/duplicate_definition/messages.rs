@@ -31,3 +31,20 @@ pub(crate) fn emission(span: Span, block_type: &str, first: Span) -> Diagnostic 
         .related(first, "first defined here")
         .help("remove one of them")
 }
+
+/// Reports a `generate` block that stops at the file at `path`. With `setting`, it would not.
+pub(crate) fn existing_file(span: Span, path: &str, setting: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("Terragrunt stops here, since `{path}` already exists"))
+        .help(format!("rename one of the files, or set `{setting}`"))
+}
+
+/// Reports a generated file with a block that a module can only have once.
+pub(crate) fn generated_block(span: Span, block_type: &str, other: Location) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("the generated file gives the module a second `{block_type}` block"),
+    )
+    .related_at(other, "the other block")
+    .help("remove one of them, or end the name of the generated file with `_override.tf`")
+}

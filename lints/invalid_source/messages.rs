@@ -46,3 +46,8 @@ pub(crate) fn not_above(span: Span, name: &str) -> Diagnostic {
     let message = format!("no parent directory in the repository contains `{}`", spelled(name));
     Diagnostic::new(NAME, span, message)
 }
+
+/// Reports the source of a Terragrunt unit whose copy lacks the called module at `path`.
+pub(crate) fn not_copied(span: Span, path: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("Terragrunt does not copy the called module `{path}`"))
+}

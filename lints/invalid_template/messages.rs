@@ -23,3 +23,11 @@ pub(crate) fn fails(span: Span, position: &str, lint: &str) -> Diagnostic {
     let kind = lint.replace('-', " ");
     Diagnostic::new(NAME, span, format!("{kind} in the template at `{position}`"))
 }
+
+/// Reports a call at `position` in a template of a function that only the calling file has. It is a warning, since the
+/// call may be in a branch that is not taken.
+pub(crate) fn foreign_function(span: Span, name: &str, position: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("a template cannot call `{name}`, used at `{position}`"))
+        .help("call it here, and pass the result as a variable")
+        .warning()
+}

@@ -66,6 +66,15 @@ fn example(block_type: &str, name: &str) -> Option<(&'static str, &'static str)>
     })
 }
 
+/// Reports a `remote_state` block whose settings reach no `backend` block.
+pub(crate) fn state_without_backend(span: Span, backend: &str) -> Diagnostic {
+    let message = format!(
+        "`remote_state` needs `generate`, since the module has no `backend \"{backend}\"` block"
+    );
+    Diagnostic::new(NAME, span, message)
+        .help("add `generate = { path = \"backend.tf\", if_exists = \"overwrite_terragrunt\" }`")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

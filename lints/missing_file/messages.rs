@@ -9,3 +9,18 @@ use crate::text::spelled;
 pub(crate) fn missing(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("file `{}` does not exist at this path", spelled(name)))
 }
+
+/// Reports the source of a Terragrunt unit whose copy lacks the file at `path`.
+pub(crate) fn not_copied(span: Span, path: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("Terragrunt does not copy the file `{path}`, which the module reads"),
+    )
+}
+
+/// Reports a `generate` block whose `path` leads through a `directory` that does not exist.
+pub(crate) fn no_directory_to_generate_in(span: Span, directory: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("the module has no directory `{directory}` for this file"))
+        .label("Terragrunt does not create it")
+}

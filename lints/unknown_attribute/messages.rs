@@ -214,3 +214,20 @@ pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
     let message = format!("`{}` is not allowed in {place}", name.text);
     Diagnostic::new(NAME, name.span, message)
 }
+
+/// Reports a setting that a `backend` does not have. Unless it looks like a typo, it may be newer than the schema.
+pub(crate) fn backend_setting(
+    name: &Name<'_>,
+    backend: &str,
+    suggestion: Option<&str>,
+) -> Diagnostic {
+    let diagnostic = Diagnostic::new(
+        NAME,
+        name.span,
+        format!("the backend `{backend}` has no setting `{}`", name.text),
+    );
+    match suggestion {
+        Some(suggestion) => diagnostic.suggest(name.span, suggestion),
+        None => diagnostic.warning(),
+    }
+}

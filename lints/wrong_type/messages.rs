@@ -50,6 +50,23 @@ pub(crate) fn list_as_text(span: Span, name: &str) -> Diagnostic {
         .warning()
 }
 
+/// Reports an input of a Terragrunt unit whose text Terraform cannot parse.
+pub(crate) fn unparsable_input(span: Span, name: &str, is_string: bool) -> Diagnostic {
+    let help = if is_string {
+        "write `jsonencode(…)` around it, or give the variable `type = string`"
+    } else {
+        "`%{` starts a template directive there; pass it as `%%{`"
+    };
+    mismatch(
+        span,
+        name,
+        "Terraform parses this input as an expression, and it is not a valid one",
+        None,
+    )
+    .help(help)
+    .quoting_no_secret()
+}
+
 /// Reports a name that is probably meant as a `literal`. It is a warning, since a program can define any variable.
 pub(crate) fn bare_word(span: Span, word: &str, literal: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{word}` is read as the name of a variable"))

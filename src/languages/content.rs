@@ -151,6 +151,11 @@ pub(crate) fn is_template(path: &Path) -> bool {
     [".pkrtpl.hcl", ".tftpl.hcl"].iter().any(|suffix| name.ends_with(suffix.as_bytes()))
 }
 
+/// Checks for a file such as `prod.s3.tfbackend`. It is plain HCL, which a search lints but does not format.
+pub(crate) fn is_backend_file(path: &Path) -> bool {
+    path.as_os_str().as_encoded_bytes().ends_with(b".tfbackend")
+}
+
 /// Checks whether the name of a file is also used for other things than HCL, so that the file only
 /// counts if its content has a language.
 pub(crate) fn needs_content(path: &Path) -> bool {

@@ -14,7 +14,7 @@ mod terraform;
 mod terragrunt;
 mod unrelated;
 
-pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
+pub(crate) use content::{UNNAMED, is_backend_file, is_template, name_of_stdin, needs_content};
 pub(crate) use family::Family;
 pub(crate) use scripts::may_run_terraform;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};

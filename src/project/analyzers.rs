@@ -11,6 +11,7 @@ use crate::rootform::analyzer::Rootform;
 use crate::schema::built_in::BuiltIn;
 use crate::table_checker::{TableAnalyzer, ToolLanguage, ToolRegistry};
 use crate::terraform::analyzer::Terraform;
+use crate::terraform::analyzer::backend_files::BackendFiles;
 use crate::terraform::copies::DataDirectory;
 use crate::terraform::deployment::Orchestrator;
 use crate::terraform::example_calls::ExampleCalls;
@@ -20,7 +21,7 @@ use std::path::{Path, PathBuf};
 
 /// The first analyzer that handles a file applies.
 pub(super) static ALL: &[&dyn Analyzer] =
-    &[&Rootform, &Terraform, &TableAnalyzer, &Terragrunt, &ExampleCalls];
+    &[&Rootform, &Terraform, &BackendFiles, &TableAnalyzer, &Terragrunt, &ExampleCalls];
 
 /// The languages that only consist of tables and rules. A new one only needs an entry here.
 static TOOLS: &[&ToolLanguage] = &[&NOMAD, &PACKER, &BAKE];

@@ -36,6 +36,11 @@ struct ReachCondition<'a> {
 }
 
 impl<'a> ExpressionReach<'a> {
+    /// Checks whether the part is evaluated whenever its attribute is, and nothing catches its failure.
+    pub(crate) fn is_always_evaluated(self) -> bool {
+        !self.is_caught && !self.is_in_loop && self.conditions().next().is_none()
+    }
+
     /// Returns the conditions around the part with the values that they need, starting with the innermost.
     pub(crate) fn conditions(self) -> impl Iterator<Item = (&'a Expression, bool)> {
         iter::successors(self.innermost, |condition| condition.outer)

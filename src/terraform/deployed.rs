@@ -3,6 +3,7 @@
 //! A unit copies its own `*.tf` files into the module that it runs, and writes the files of its `generate` blocks
 //! there. If some of these files cannot be known, the module gets a [`ModuleGap`].
 
+use super::unit_files::UnitFiles;
 use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
@@ -65,7 +66,8 @@ impl UnitAdditions {
         let mut seen_gaps = HashSet::default();
 
         for deployment in deployments {
-            for generated in &deployment.generated {
+            let copy = UnitFiles { unit: deployment, module: &module.directory, files };
+            for generated in copy.generated_files() {
                 if seen_texts.insert(&generated.text) {
                     added_files.push(ModuleFile::generated(generated, files));
                 }
@@ -73,7 +75,7 @@ impl UnitAdditions {
 
             if deployment.home() != module.directory {
                 let unit_module = files.get::<Module>(deployment.home());
-                added_files.extend(unit_module.files.iter().map(ModuleFile::copied));
+                added_files.extend(copy.copied_files());
                 for gap in unit_module.missing_files() {
                     if seen_gaps.insert(gap.reason.clone()) {
                         gaps.push(gap.clone());

@@ -32,11 +32,11 @@ pub(crate) struct Deployment {
     pub(crate) modules: Vec<PathBuf>,
     /// The Terraform files that the `generate` blocks of the unit write.
     pub(crate) generated: Vec<GeneratedSource>,
-    /// The paths of the generated files that are not Terraform code, relative to the module.
-    pub(crate) generated_data: Vec<PathBuf>,
+    /// The blocks that write or remove any file.
+    pub(crate) generators: Vec<FileGenerator>,
     /// Whether the unit may generate files that are not in `generated`.
     pub(crate) may_generate_more: bool,
-    pub(crate) copy_rules: CopyRules,
+    pub(crate) copy: CopySettings,
     /// The files whose text the unit reads, as with `file("provider.tf")`.
     pub(crate) templates: Vec<PathBuf>,
 }
@@ -63,13 +63,58 @@ impl Deployment {
     }
 }
 
-/// The settings that change which files of a unit are copied into its module. Their patterns are not read.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct CopyRules {
-    /// Whether it has `include_in_copy`. Without that setting, hidden files are not copied.
-    pub(crate) may_add_hidden_files: bool,
-    /// Whether it has `exclude_from_copy`.
-    pub(crate) may_skip_files: bool,
+/// What a unit says about the files that are copied.
+#[derive(Default, PartialEq)]
+pub(crate) struct CopySettings {
+    /// The directory that the first step copies, if it is certain and local.
+    pub(crate) root: Option<PathBuf>,
+    /// The globs in `include_in_copy`, which add hidden files.
+    pub(crate) included: Vec<CopyGlob>,
+    /// The globs in `exclude_from_copy`, which take precedence.
+    pub(crate) excluded: Vec<CopyGlob>,
+}
+
+/// A glob that starts at the root of a copied directory.
+#[derive(PartialEq)]
+pub(crate) struct CopyGlob {
+    pub(crate) text: String,
+    /// Whether it certainly applies. The glob `**` stands for a list that is not known.
+    pub(crate) is_certain: bool,
+}
+
+/// A `generate` block, or the `generate` of `remote_state`.
+#[derive(Clone, PartialEq)]
+pub(crate) struct FileGenerator {
+    /// The configuration with the block.
+    pub(crate) origin: PathBuf,
+    pub(crate) header: Span,
+    /// The path of the file, from the module.
+    pub(crate) path: PathBuf,
+    pub(crate) action: GeneratorAction,
+    /// Whether it writes the `backend` block for `remote_state`.
+    pub(crate) writes_backend: bool,
+}
+
+/// What a [`FileGenerator`] does if its file is already there.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum GeneratorAction {
+    Overwrite,
+    /// It replaces a file with the signature of Terragrunt, and stops the run at any other file.
+    OverwriteSigned,
+    Skip,
+    Stop,
+    /// It is disabled, and removes the file.
+    Remove,
+    /// Like [`Self::Remove`], but it stops the run at a file without the signature.
+    RemoveSigned,
+    /// It may or may not write the file.
+    Unknown,
+}
+
+impl GeneratorAction {
+    pub(crate) const fn removes(self) -> bool {
+        matches!(self, Self::Remove | Self::RemoveSigned)
+    }
 }
 
 /// A Terraform file that a deployment generates.
@@ -89,8 +134,10 @@ pub(crate) struct GeneratedSource {
 pub(crate) struct UnitValues {
     /// The objects that are merged into `inputs`. Later objects take precedence.
     pub(crate) inputs: Arc<[InputsObject]>,
+    /// The variables in the `env_vars` of the unit. They take precedence over the inputs, but not over any file.
+    pub(crate) environment: DeclaredEnvironment,
     /// The variable files and the variables that the unit passes on the command line. They take precedence
-    /// over the inputs.
+    /// over all other values.
     pub(crate) arguments: DeclaredEnvironment,
     /// The local values of the unit. They are only collected to answer a question, as `rf eval` does.
     pub(crate) locals: Vec<ObjectField>,
@@ -165,6 +212,9 @@ pub(crate) trait Orchestrator: Sync {
 
     /// Checks whether a deployment reads the text of a file. Searches the repository.
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool;
+
+    /// Checks whether a deployment gives a variable file to its module. Searches the repository.
+    fn uses_variable_file(&self, path: &Path, files: Files<'_>) -> bool;
 
     /// Checks whether the inputs or the arguments of a deployment may set the variable `name` of a module.
     /// Searches the repository.

@@ -8,11 +8,11 @@
 //! live/prod/settings.yaml     read in `live/prod`
 //! ```
 
-use super::deployment::{CopyRules, Deployment, orchestrator};
-use super::providers::LOCK_FILE;
-use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
-use std::ffi::OsStr;
-use std::path::{Component, Path, PathBuf};
+use super::deployment::{Deployment, orchestrator};
+use super::model::Role;
+use super::unit_files::{CopiedEntry, UnitFiles};
+use crate::db::{AllEntries, Derived, Files, parent};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The files that lie over the root module in one run.
@@ -30,7 +30,11 @@ pub(crate) enum FileOverlay {
 impl FileOverlay {
     /// Returns the overlay of a unit. Units without files of their own are equal, so that they can share an evaluation.
     pub(crate) fn of(unit: &Deployment, files: Files<'_>) -> Self {
-        if has_own_files(unit, files) || !unit.generated_data.is_empty() {
+        let generates_data = unit
+            .generators
+            .iter()
+            .any(|generator| !Role::of_file(&generator.path).is_configuration());
+        if generates_data || has_own_files(unit, files) {
             Self::Unit(unit.directory.as_path().into())
         } else {
             Self::Empty
@@ -90,9 +94,18 @@ impl Derived for Replacements {
                     continue;
                 }
 
-                if let Some(replacement) = replacement_by(&unit, relative, files) {
-                    by_unit.push((unit.directory.clone(), replacement));
+                if FileOverlay::of(&unit, files) == FileOverlay::Empty {
+                    continue;
                 }
+
+                let replacement = match (UnitFiles { unit: &unit, module, files }).entry(relative) {
+                    CopiedEntry::FromUnit(copied) => Replacement::Copy(copied),
+                    CopiedEntry::Unknown => Replacement::Unknown,
+                    CopiedEntry::FromSource(_) | CopiedEntry::LeftOut(_) | CopiedEntry::Absent => {
+                        continue;
+                    }
+                };
+                by_unit.push((unit.directory.clone(), replacement));
             }
         }
         Self { by_unit }
@@ -116,36 +129,4 @@ impl Replacements {
             }
         }
     }
-}
-
-/// Returns what a unit puts at a path that is `relative` to its module.
-fn replacement_by(unit: &Deployment, relative: &Path, files: Files<'_>) -> Option<Replacement> {
-    // Files are generated after the copy.
-    if unit.generated_data.iter().any(|generated| generated.starts_with(relative)) {
-        return Some(Replacement::Unknown);
-    }
-    if !has_own_files(unit, files) {
-        return None;
-    }
-
-    let (copied, kind) = files.locate(unit.home(), relative)?;
-    let CopyRules { may_add_hidden_files, may_skip_files } = unit.copy_rules;
-    let may_have_hidden_files = is_hidden(relative) || kind == EntryKind::Directory;
-
-    if may_skip_files || (may_add_hidden_files && may_have_hidden_files) {
-        Some(Replacement::Unknown)
-    } else if is_hidden(relative) {
-        None
-    } else {
-        Some(Replacement::Copy(copied))
-    }
-}
-
-/// Checks whether Terragrunt leaves out a `relative` path by default, since one of its names starts with a dot.
-pub(super) fn is_hidden(relative: &Path) -> bool {
-    let is_hidden_name =
-        |name: &OsStr| name.as_encoded_bytes().starts_with(b".") && name != LOCK_FILE;
-    relative
-        .components()
-        .any(|part| matches!(part, Component::Normal(name) if is_hidden_name(name)))
 }

@@ -1,55 +1,139 @@
 //! The values that the variables of a module receive for the inputs of a Terragrunt unit.
 //!
-//! Inputs reach the module as text: strings as they are, and all other values as JSON. So a `string` variable
-//! accepts a list, and a `list(number)` variable accepts the string `"[1, 2]"`.
+//! Inputs reach the module as text: strings as they are, and all other values as JSON.
+//!
+//! | Type of the variable        | What Terraform does with the text                   |
+//! |-----------------------------|-----------------------------------------------------|
+//! | none, `string`              | keeps it, so `{ a = 1 }` arrives as `"{\"a\":1}"`   |
+//! | `number`, `bool`            | converts it                                         |
+//! | `any`, collections, objects | parses it, so `"[1, 2]"` is a list and `"a"` fails  |
 
 use super::deployment::{InputEntry, InputsObject};
 use super::evaluation::parse_value;
-use super::model::ModuleSources;
-use super::typing::evaluator::item_named;
 use super::typing::inputs::CheckedValue;
 use super::typing::{ModuleInterface, ValueSite};
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::terraform::model::SymbolKind;
-use crate::types::{Marks, StepBudget, Type, TypeShape, convert, may_equal};
+use crate::types::{StepBudget, Type, TypeShape, convert, encode_json, may_equal};
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// Returns the value that Terraform converts to `variable_type` for an input, if that value is known.
-pub(crate) fn received_value(input: &Type, variable_type: &Type) -> Option<Type> {
-    // A `string` variable takes the text as it is. The JSON for a list or an object is not computed here.
-    let string = convert(input, &Type::STRING).ok();
-    if matches!(variable_type.shape(), TypeShape::String(_)) {
+/// What a variable receives for an input, before Terraform converts it to the type of the variable.
+enum ReceivedValue {
+    Value(Type),
+    /// Terraform has to parse the text, and cannot.
+    Unparsable,
+    Unknown,
+}
+
+impl ReceivedValue {
+    fn of(name: &str, input: &Type, interface: &ModuleInterface) -> Self {
+        let Some(variable_type) = interface.variable_type(name) else { return Self::Unknown };
+        if input.is_null() {
+            return Self::Value(input.clone());
+        }
+
+        if keeps_text(name, variable_type, interface) {
+            Self::Value(text_of(input))
+        } else if variable_type.is_primitive() {
+            Self::Value(if input.is_primitive() { text_of(input) } else { input.clone() })
+        } else if matches!(input.shape(), TypeShape::String(_)) {
+            Self::from_string(input, variable_type)
+        } else {
+            Self::from_json(input)
+        }
+    }
+
+    /// Parses a string, such as `"[1, 2]"`.
+    fn from_string(input: &Type, variable_type: &Type) -> Self {
+        // Only some releases escape an interpolation.
+        if input.text().is_none_or(|text| text.contains("${")) {
+            return Self::Unknown;
+        }
+
+        let parsed = input.as_str().map(parse_value);
+        match parsed {
+            Some(Some(value)) if variable_type.is_unknown() || !value.is_primitive() => {
+                Self::Value(value.marked(input.marks()))
+            }
+            None if !is_plain_text(input) => Self::Unknown,
+            Some(None) if input.as_str().is_some_and(|text| text.contains(['[', '{'])) => {
+                Self::Unparsable
+            }
+            _ if variable_type.is_unknown() => Self::Unparsable,
+            // "Expected a list, found a string" says more than a syntax error.
+            _ => Self::Value(input.clone()),
+        }
+    }
+
+    /// Parses the JSON of any other value. In its strings, `%{` starts a template directive.
+    fn from_json(input: &Type) -> Self {
+        if !has_directive(input) {
+            return Self::Value(if input.is_present() {
+                through_json(input)
+            } else {
+                input.clone()
+            });
+        }
+
+        let Some(json) = encode_json(input) else { return Self::Unknown };
+        parse_value(&json.replace("${", "$${"))
+            .map_or(Self::Unparsable, |value| Self::Value(value.marked(input.all_marks())))
+    }
+}
+
+/// Returns the value that Terraform converts for the variable `name` if a unit has this `input`, if that is known.
+pub(crate) fn received_value(
+    name: &str,
+    input: &Type,
+    interface: &ModuleInterface,
+) -> Option<Type> {
+    match ReceivedValue::of(name, input, interface) {
+        ReceivedValue::Value(value) => Some(value),
+        ReceivedValue::Unparsable | ReceivedValue::Unknown => None,
+    }
+}
+
+/// Checks whether Terraform fails to parse an `input` for the variable `name`.
+pub(crate) fn is_unparsable(name: &str, input: &Type, interface: &ModuleInterface) -> bool {
+    matches!(ReceivedValue::of(name, input, interface), ReceivedValue::Unparsable)
+}
+
+/// Checks for a variable with the type `string`, or without a type.
+fn keeps_text(name: &str, variable_type: &Type, interface: &ModuleInterface) -> bool {
+    let declaration = || interface.module.find_by_names(SymbolKind::Variable, &[name])?.variable();
+    matches!(variable_type.shape(), TypeShape::String(_))
+        || (variable_type.is_unknown() && declaration().is_some_and(|variable| !variable.has_type))
+}
+
+/// Returns the text of the environment variable for an input.
+fn text_of(input: &Type) -> Type {
+    if input.is_primitive()
+        && let Ok(string) = convert(input, &Type::STRING)
+    {
         return string;
     }
 
-    // A `number` or `bool` variable converts the text. For a variable of any other type, Terraform parses it.
-    let is_complex = !variable_type.is_primitive() && !variable_type.is_unknown();
-    match string {
-        Some(string) if string.is_constant() && variable_type.is_primitive() => Some(string),
-        Some(string) if may_be_code(&string) && is_complex => parse_input(&string),
-        Some(string) if may_be_code(&string) => None,
-        Some(string) if variable_type.is_primitive() => Some(string),
-        _ => Some(input.clone()),
-    }
+    // Only some releases escape an interpolation.
+    let text = match encode_json(input) {
+        Some(json) if !json.contains("${") => Type::string(json),
+        _ if input.is_present() => Type::some_string().due_to(input.first_cause()),
+        _ => Type::STRING.due_to(input.first_cause()),
+    };
+    text.marked(input.all_marks())
 }
 
-/// Returns the value that a string spells, such as the list in `"[1, 2]"`. The value of a secret string is hidden.
-pub(super) fn parse_input(string: &Type) -> Option<Type> {
-    let value = parse_value(string.as_str()?)?;
-    Some(if string.marks().has(Marks::SECRET) { value.hidden() } else { value })
+/// Checks for a partly known string that cannot be a constant expression, such as `"vpc-${id}"`.
+fn is_plain_text(string: &Type) -> bool {
+    string.text().is_some_and(|text| {
+        text.starts_with(char::is_alphabetic)
+            && !["null", "true", "false"].iter().any(|keyword| may_equal(text, keyword))
+    })
 }
 
-/// Checks whether a string may be parsed as a list, an object or `null`, such as `"[1, 2]"`.
-fn may_be_code(string: &Type) -> bool {
-    if let Some(text) = string.as_str() {
-        return text.contains(['[', '{']) || text == "null";
-    }
-
-    // A text that starts with a letter, such as `"vpc-${id}"`, is not a list or an object.
-    let Some(partial_text) = string.text() else { return true };
-    !partial_text.starts_with(char::is_alphabetic) || may_equal(partial_text, "null")
+fn has_directive(value: &Type) -> bool {
+    value.text().is_some_and(|text| text.contains("%{")) || value.parts().any(has_directive)
 }
 
 /// Returns the variable that an `input` of an `object` sets, and what that variable makes of the value.
@@ -57,22 +141,20 @@ pub(crate) fn check_input(
     input: &InputEntry,
     object: &InputsObject,
     interface: &ModuleInterface,
-    sources: &ModuleSources<'_>,
     budget: &Rc<StepBudget>,
     files: Files<'_>,
 ) -> Option<(DeclarationId, CheckedValue)> {
     let variable = interface.find_declaration(SymbolKind::Variable, &input.name)?;
     let variable_input = interface.input(variable)?;
 
-    // A variable without a type gets the text of the environment variable as it is.
-    let is_untyped = variable_input.constraint.is_unknown() && !has_type(variable, sources);
-    let constraint = if is_untyped { &Type::STRING } else { &variable_input.constraint };
-
-    let mut value = convert_environment_value(&input.value, constraint);
-    if value.is_none() && object.needs_type_check {
-        // The check of the variable below reports this value.
-        value = mismatched_value(&input.value, constraint);
-    }
+    // The check of the variable below reports a value of the wrong type.
+    let is_usable = |value: &Type| match convert(value, &variable_input.constraint) {
+        Ok(_) => true,
+        Err(mismatches) => {
+            object.needs_type_check && mismatches.iter().any(|mismatch| mismatch.is_certain)
+        }
+    };
+    let value = received_value(&input.name, &input.value, interface).filter(is_usable);
     let value = value.unwrap_or_else(|| Type::UNKNOWN.due_to(input.value.first_cause()));
 
     let is_secret = files.is_confidential(&object.path) || interface.is_secret(variable);
@@ -85,28 +167,20 @@ pub(crate) fn check_input(
     Some((variable, variable_input.check(&site, &value, budget)))
 }
 
-/// Returns what a variable gets from `TF_VAR_name`, if that is known and has the right type. Terraform
-/// takes the text as it is for a primitive type, and parses it for the others.
-fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
-    if !value.is_present() {
-        return None;
+/// Returns a value as another file or Terraform sees it. Terragrunt passes it through JSON, so a set becomes a tuple, which can be
+/// indexed, and a map becomes an object.
+pub(crate) fn through_json(value: &Type) -> Type {
+    if !value.is_keyed() && !value.is_sequence() {
+        return value.clone();
     }
 
-    let needs_parsing = matches!(value.shape(), TypeShape::String(_)) && !constraint.is_primitive();
-    if !needs_parsing {
-        return convert(value, constraint).ok();
-    }
-    convert(&parse_input(value)?, constraint).ok()
-}
-
-/// Returns the value that a variable receives for an input, if that value certainly has the wrong type.
-fn mismatched_value(input: &Type, constraint: &Type) -> Option<Type> {
-    let value = received_value(input, constraint)?;
-    let mismatches = convert(&value, constraint).err()?;
-    mismatches.iter().any(|mismatch| mismatch.is_certain).then_some(value)
-}
-
-/// Checks whether a variable has a `type`, which may be `any`.
-pub(super) fn has_type(variable: DeclarationId, sources: &ModuleSources<'_>) -> bool {
-    item_named(&sources.items(&sources.module.declarations[variable]), "type").is_some()
+    let converted = match value.fields() {
+        Some(fields) if value.is_present() => {
+            Type::object(fields.iter().map(|field| field.with_value(through_json(&field.value))))
+        }
+        None if value.is_present() => Type::tuple(value.parts().map(through_json)),
+        _ if value.is_null() => Type::NULL,
+        _ => Type::UNKNOWN.due_to(value.first_cause()),
+    };
+    converted.marked(value.marks())
 }

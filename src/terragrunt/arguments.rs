@@ -10,60 +10,98 @@
 //! }
 //! ```
 
+use super::UnitIndex;
 use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
 use super::merge_strategy::may_skip_merge;
 use crate::config::terraform::InlineVariable;
-use crate::db::{Files, ParsedFile};
+use crate::db::{Derived, Files, ParsedFile};
 use crate::source::absolute;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME};
 use crate::terraform::environments::declared::ValueSource;
-use crate::terraform::environments::guess::EnvironmentGuess;
+use crate::terraform::evaluation::copied_variable_files;
 use crate::terraform::stack_instance::StackInstance;
+use crate::terraform::unit_files::{CopiedEntry, UnitFiles};
 use crate::terragrunt::unit::UnitPlace;
 use crate::types::{Marks, Type};
+use foldhash::HashSet;
 use indexmap::IndexMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The attribute with the variable files that are only passed if they exist.
 const OPTIONAL_FILES: &str = "optional_var_files";
 
-/// Returns the variables and variable files that the plan of a unit gets besides its `inputs`.
-///
-/// The variable files that the unit copies into its module come first, followed by its `extra_arguments`.
-/// A later source takes precedence. Returns `None` if the arguments may set any variable.
+/// The values in the `extra_arguments` blocks of a unit. In each list, a later source takes precedence.
+#[derive(Default)]
+pub(super) struct ExtraValues {
+    /// The `TF_VAR_name` in `env_vars`.
+    pub(super) environment: Vec<ValueSource>,
+    /// The variables and the variable files on the command line.
+    pub(super) arguments: Vec<ValueSource>,
+}
+
+impl ExtraValues {
+    const fn is_empty(&self) -> bool {
+        self.environment.is_empty() && self.arguments.is_empty()
+    }
+
+    /// Returns `None` if the blocks may set any variable.
+    pub(super) fn of(unit: &Deployment, evaluator: &UnitEvaluator<'_>) -> Option<Self> {
+        let files = evaluator.files;
+        let (unit_file, included_files) = unit.configs.split_first()?;
+
+        // A block replaces an included block with the same label.
+        let mut sources_by_label = IndexMap::new();
+        for path in included_files.iter().chain([unit_file]) {
+            let file = files.get::<ParsedFile>(path);
+            let Some(document) = file.document() else { continue };
+
+            for block in extra_arguments(document) {
+                let config = evaluator.config(path, UnitPlace::of(unit));
+                let sources = ExtraArguments { block, config, copy: UnitFiles::of(unit, files) }
+                    .value_sources()?;
+
+                // With `merge_strategy = "no_merge"`, the block of an included file may not apply.
+                if !sources.is_empty() && path != unit_file && may_skip_merge(unit_file, files) {
+                    return None;
+                }
+                sources_by_label.insert(block.label()?.text.into_owned(), sources);
+            }
+        }
+
+        let mut values = Self::default();
+        for block in sources_by_label.into_values() {
+            values.environment.extend(block.environment);
+            values.arguments.extend(block.arguments);
+        }
+        Some(values)
+    }
+}
+
+/// Returns all variables and variable files that a unit adds to its `inputs`, or `None` if they are not known.
 pub(super) fn value_sources(
     unit: &Deployment,
     evaluator: &UnitEvaluator<'_>,
 ) -> Option<Vec<ValueSource>> {
-    let files = evaluator.files;
-    let (unit_file, included_files) = unit.configs.split_first()?;
-
-    // A block replaces an included block with the same label.
-    let mut sources_by_label = IndexMap::new();
-    for path in included_files.iter().chain([unit_file]) {
-        let file = files.get::<ParsedFile>(path);
-        let Some(document) = file.document() else { continue };
-
-        for block in extra_arguments(document) {
-            let config = evaluator.config(path, UnitPlace::of(unit));
-            let sources = ExtraArguments { block, config }.value_sources()?;
-
-            // With `merge_strategy = "no_merge"`, the block of an included file may not apply.
-            if !sources.is_empty() && path != unit_file && may_skip_merge(unit_file, files) {
-                return None;
-            }
-            sources_by_label.insert(block.label()?.text.into_owned(), sources);
-        }
-    }
-
-    let mut sources = Vec::new();
-    if !unit.runs_own_files() {
-        let copied_files = EnvironmentGuess::of(&files.get(unit.home()), files).automatic;
-        sources.extend(copied_files.into_iter().map(ValueSource::File));
-    }
-    sources.extend(sources_by_label.into_values().flatten());
+    let ExtraValues { environment: mut sources, arguments } = ExtraValues::of(unit, evaluator)?;
+    sources.extend(copied_variable_files(unit, evaluator.files).into_iter().map(ValueSource::File));
+    sources.extend(arguments);
     Some(sources)
+}
+
+/// The variable files that the units of a repository give to their modules.
+#[derive(PartialEq, Eq)]
+pub(super) struct UsedVariableFiles(pub(super) HashSet<PathBuf>);
+
+impl Derived for UsedVariableFiles {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let index = files.get::<UnitIndex>(root);
+        let sources =
+            index.units.iter().filter_map(|unit| value_sources(unit, &UnitEvaluator::new(files)));
+        Self(sources.flatten().filter_map(|source| source.path().map(Path::to_owned)).collect())
+    }
 }
 
 /// Checks whether a unit may set a variable without its `inputs`.
@@ -102,14 +140,16 @@ fn extra_arguments(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
 struct ExtraArguments<'a> {
     block: Node<'a>,
     config: UnitConfig<'a>,
+    copy: UnitFiles<'a>,
 }
 
 impl ExtraArguments<'_> {
-    fn value_sources(&self) -> Option<Vec<ValueSource>> {
-        let mut sources = self.environment_variables()?;
-        sources.extend(self.flags()?);
-        sources.extend(self.required_files()?);
-        sources.extend(self.optional_files()?);
+    fn value_sources(&self) -> Option<ExtraValues> {
+        let arguments = [self.flags()?, self.required_files()?, self.optional_files()?]
+            .into_iter()
+            .flatten()
+            .collect();
+        let sources = ExtraValues { environment: self.environment_variables()?, arguments };
 
         // With `commands = ["apply"]`, the module gets different values than in a plan.
         if !sources.is_empty() && !self.applies_to_plan() {
@@ -126,11 +166,13 @@ impl ExtraArguments<'_> {
         for key in environment.names() {
             let Some(name) = key.strip_prefix("TF_VAR_") else { continue };
 
-            // The value is left unknown, since a variable file may take precedence over it.
+            // A secret would lose its mark, and could appear in a message.
+            let is_secret = environment.all_marks().has(Marks::SECRET);
+            let text = environment.field(key).and_then(Type::as_str).filter(|_| !is_secret);
             sources.push(ValueSource::Variable(InlineVariable {
                 name: name.to_owned(),
-                text: UNKNOWN_NAME.to_owned(),
-                is_expression: true,
+                text: text.unwrap_or(UNKNOWN_NAME).to_owned(),
+                is_expression: text.is_none(),
             }));
         }
         Some(sources)
@@ -203,6 +245,12 @@ impl ExtraArguments<'_> {
     }
 
     fn variable_file(&self, path: &str) -> Option<ValueSource> {
+        // Terraform reads a relative path in the copy, which also has the files of the module.
+        if Path::new(path).is_relative()
+            && let CopiedEntry::FromSource(file) = self.copy.entry(path.as_ref())
+        {
+            return Some(ValueSource::File(file));
+        }
         self.config.place.file(path, self.config.files).map(ValueSource::File)
     }
 }

@@ -1,6 +1,6 @@
 //! Answers the questions of the Terraform code about the units that run a module.
 
-use super::arguments::may_pass_variable;
+use super::arguments::{UsedVariableFiles, may_pass_variable};
 use super::input_keys::PossibleInputs;
 use super::planning::is_planned_in;
 use super::unit::{find_unit_file, mentions_directory};
@@ -67,6 +67,10 @@ impl Orchestrator for Terragrunt {
 
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool {
         UnitIndex::around(parent(path), files).templates.contains(path)
+    }
+
+    fn uses_variable_file(&self, path: &Path, files: Files<'_>) -> bool {
+        files.get::<UsedVariableFiles>(&files.repository(parent(path))).0.contains(path)
     }
 
     fn may_set_variable(&self, module: &Path, name: &str, files: Files<'_>) -> bool {

@@ -1,11 +1,13 @@
 //! Reads the settings of a configuration that several checks depend on.
 
 use super::unit::unit_configured_by;
-use crate::db::{Files, ParsedFile};
+use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
+use crate::source::text::strip_bom;
 use crate::syntax::document::Node;
+use crate::terraform::deployment::Deployment;
 use crate::types::constant_bool;
-use crate::version::VersionConstraint;
-use std::path::Path;
+use crate::version::{MinorRelease, Version, VersionConstraint};
+use std::path::{Path, PathBuf};
 
 /// Checks whether a block has a `bool` setting that may be true.
 pub(super) fn may_be_true(block: Node<'_>, setting: &str) -> bool {
@@ -19,11 +21,52 @@ pub(super) fn required_version(path: &Path, files: Files<'_>) -> VersionConstrai
         None => vec![path.to_owned()],
     };
 
-    // The unit file comes first, and its constraint overrides the constraints of the included files.
-    configs.iter().find_map(|config| version_constraint(&files.get(config))).unwrap_or_default()
+    version_constraint(&configs, files)
 }
 
-fn version_constraint(file: &ParsedFile) -> Option<VersionConstraint> {
-    let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
-    VersionConstraint::parse(&attribute.literal()?.text).ok()
+fn version_constraint(configs: &[PathBuf], files: Files<'_>) -> VersionConstraint {
+    let text = literal_setting(configs, "terragrunt_version_constraint", files);
+    text.and_then(|text| VersionConstraint::parse(&text).ok()).unwrap_or_default()
+}
+
+/// Returns the text of a top-level attribute in the `configs` of a unit. The unit file comes first, and overrides the
+/// included files.
+pub(super) fn literal_setting(configs: &[PathBuf], name: &str, files: Files<'_>) -> Option<String> {
+    configs.iter().find_map(|config| {
+        let file = files.get::<ParsedFile>(config);
+        Some(file.document()?.top_level().attribute(name)?.literal()?.text.into_owned())
+    })
+}
+
+/// Checks whether a unit certainly runs with a `release` of Terragrunt, or a later one.
+pub(super) fn is_at_least(release: MinorRelease, unit: &Deployment, files: Files<'_>) -> bool {
+    version_constraint(&unit.configs, files).is_at_least(release)
+        || files.get::<PinnedRelease>(&unit.directory).0.is_some_and(|pinned| pinned >= release)
+}
+
+/// The release of Terragrunt that a version manager selects for a directory.
+#[derive(PartialEq, Eq)]
+struct PinnedRelease(Option<MinorRelease>);
+
+impl Derived for PinnedRelease {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        // Each file comes with the text before the version.
+        for (name, key) in [
+            (".terragrunt-version", ""),
+            (".tool-versions", "terragrunt "),
+            ("mise.toml", "terragrunt"),
+            (".mise.toml", "terragrunt"),
+        ] {
+            if let Some(text) =
+                files.file(directory, name).and_then(|path| files.text_up_to(&path, SMALL_FILE))
+                && let Some(line) = strip_bom(&text).lines().find_map(|line| line.strip_prefix(key))
+            {
+                let word = line.split([' ', '=', '"', '\'', 'v']).find(|word| !word.is_empty());
+                return Self(word.and_then(Version::parse).as_ref().map(MinorRelease::of));
+            }
+        }
+        Self(files.ancestors(directory).nth(1).and_then(|above| files.get::<Self>(above).0))
+    }
 }

@@ -1,6 +1,6 @@
 //! The values with which the module of a unit is evaluated, and the reasons why they may not be known.
 
-use super::arguments::value_sources;
+use super::arguments::ExtraValues;
 use super::evaluation::{EnvVariables, UnitEvaluator};
 use super::known_inputs::{UnitInputs, read_inputs};
 use super::merge_strategy::{MergeStrategy, merge_strategies};
@@ -10,7 +10,8 @@ use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::terraform::deployment::{Deployment, GeneratedSource, InputsObject, UnitValues};
 use crate::terraform::environments::declared::DeclaredEnvironment;
 use crate::terraform::evaluation::EvaluationPurpose;
-use crate::terraform::model::{ModuleFile, Role, module_paths};
+use crate::terraform::model::{ModuleFile, Role};
+use crate::terraform::unit_files::UnitFiles;
 use crate::terragrunt::unit::UnitPlace;
 use std::sync::Arc;
 
@@ -32,18 +33,19 @@ pub(super) fn unit_values(
         UnitEvaluator::new(files)
     };
 
-    let sources = value_sources(unit, &evaluator).ok_or(UnknownUnitInputs::ExtraArguments)?;
-    let arguments = DeclaredEnvironment {
-        sources,
-        has_secret_variables: !is_answer,
-        ..DeclaredEnvironment::default()
-    };
+    let extra = ExtraValues::of(unit, &evaluator).ok_or(UnknownUnitInputs::ExtraArguments)?;
+    let [environment, arguments] =
+        [extra.environment, extra.arguments].map(|sources| DeclaredEnvironment {
+            sources,
+            has_secret_variables: !is_answer,
+            ..DeclaredEnvironment::default()
+        });
 
     if is_answer {
-        return Ok(UnitValues { arguments, ..values_for_answer(unit, &evaluator) });
+        return Ok(UnitValues { environment, arguments, ..values_for_answer(unit, &evaluator) });
     }
     let inputs = Arc::clone(&files.get::<UnitInputs>(&unit.directory).objects);
-    Ok(UnitValues { inputs, arguments, ..UnitValues::default() })
+    Ok(UnitValues { inputs, environment, arguments, ..UnitValues::default() })
 }
 
 /// Fails unless it is known how the inputs of a unit are merged, and which code gets them.
@@ -67,9 +69,10 @@ fn check_inputs_apply(
         return Err(UnknownUnitInputs::UncertainModule);
     }
 
+    let copy = UnitFiles::of(unit, files);
     let may_change_module = unit.may_generate_more
-        || replaces_code(unit, files)
-        || unit.generated.iter().any(|file| affects_variables(file, files));
+        || copy.changes_definitions()
+        || copy.generated_files().any(|file| affects_variables(file, files));
     if may_change_module {
         return Err(UnknownUnitInputs::AddedFiles);
     }
@@ -81,19 +84,6 @@ fn check_inputs_apply(
         return Err(UnknownUnitInputs::MergeStrategy);
     }
     Ok(())
-}
-
-/// Checks whether a file that Terragrunt copies from the unit replaces or overrides a file of its module.
-pub(super) fn replaces_code(unit: &Deployment, files: Files<'_>) -> bool {
-    let Some(module) = unit.modules.first() else { return false };
-    if module == unit.home() {
-        return false;
-    }
-
-    module_paths(unit.home(), files).iter().any(|path| {
-        Role::of_file(path) == Role::Override
-            || files.file(module, path.file_name().unwrap_or_default()).is_some()
-    })
 }
 
 /// Checks whether a generated file sets variables, or overrides their definitions.

@@ -68,6 +68,11 @@ pub(crate) trait InferenceScope {
         None
     }
 
+    /// Returns the functions that a template file can call.
+    fn template_functions(&self) -> Option<&'static FunctionTable> {
+        self.functions()
+    }
+
     /// Checks a call of a function that is not in [`Self::functions`], and returns its type if it is
     /// known.
     fn check_unknown_call(

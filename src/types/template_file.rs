@@ -108,7 +108,11 @@ impl TemplateFile {
 
     /// Returns the text in the file that a literal in the excerpt stands for.
     fn literal_text(&self, literal: Range<usize>) -> &str {
-        let Span { start, end } = self.span_in_heredoc(literal.into());
+        self.text_at(self.span_in_heredoc(literal.into()))
+    }
+
+    /// Returns the text in the file at the span of a problem.
+    pub(super) fn text_at(&self, Span { start, end }: Span) -> &str {
         self.text.get(self.offset_in_file(start)..self.offset_in_file(end)).unwrap_or_default()
     }
 

@@ -39,6 +39,12 @@ pub(crate) enum UncheckedValues {
     ReplacedFile,
     #[error("a data file is too large, or cannot be read")]
     UnreadableDataFile,
+    #[error("the backend or the keys of the `config` in `remote_state` are not known")]
+    RemoteState,
+    #[error("the name of the file does not show its backend; name it like `prod.s3.tfbackend`")]
+    UnnamedBackend,
+    #[error("a hook of the unit may change the files that Terraform gets")]
+    FilesAfterHook,
     #[error("a template is too large, or cannot be read")]
     UnreadableTemplate,
     #[error("a data file is not valid JSON")]

@@ -137,7 +137,7 @@ impl Project {
             !other_place.is_some_and(|place| self.baselines.has_entry_for(place))
         });
 
-        if let Some(unformatted) = file.unformatted() {
+        if let Some(unformatted) = file.unformatted(&self.scope) {
             let FileDiagnostics { text, sensitive, .. } = results;
             let diagnostic = match self.formatted_text(&file.entry.path, text, None) {
                 Some(formatted) if formatted != text => format_preview::with_first_change(

@@ -8,7 +8,7 @@ use super::error::Problem;
 use super::hidden::HiddenDirectory;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
-use crate::languages::{FileType, is_template, needs_content};
+use crate::languages::{FileType, is_backend_file, is_template, needs_content};
 use crate::source::Source;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -177,6 +177,10 @@ pub(crate) fn selected_type_with(
     config: &Config,
     read: impl Fn() -> Option<String> + Copy,
 ) -> Option<FileType> {
+    if is_backend_file(path) {
+        return config.settings.has_language(FileType::TERRAFORM.language).then_some(FileType::HCL);
+    }
+
     let file_type = FileType::recognize(path).or_else(|| type_by_content(path, read))?;
 
     let settings = &config.settings;

@@ -6,6 +6,7 @@ use super::Project;
 use super::check::results::{CheckedFile, FileCheck};
 use super::diagnostics::coverage::LintCoverage;
 use super::diagnostics::superseded;
+use super::discovery::RunScope;
 use super::discovery::discover::FileEntry;
 use super::fix::bisection::FixId;
 use super::skipped::FileSkip;
@@ -14,6 +15,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::languages::is_backend_file;
 use crate::lint::{Level, LintDeclaration, ReportFilter, add_from_unit, is_error, is_syntax_error};
 use crate::messages::skipped_file;
 use crate::path::SharedPath;
@@ -176,9 +178,18 @@ impl ProjectFile {
         self.unit().unwrap_or(&self.key)
     }
 
+    /// Checks for a `*.tfbackend` file that neither the user nor the configuration has asked to format.
+    pub(super) fn is_only_linted(&self, scope: &RunScope) -> bool {
+        let FileEntry { config, named, .. } = &self.entry;
+        let is_named_by_user = *named && scope.changed_files().is_empty();
+        is_backend_file(&self.key)
+            && !is_named_by_user
+            && !config.takes(config.for_globs(&self.key))
+    }
+
     /// Returns the diagnostic for a file that is not formatted, if the run checks that.
-    pub(super) fn unformatted(&self) -> Option<&FullDiagnostic> {
-        if !self.is_checked_as_a_whole() {
+    pub(super) fn unformatted(&self, scope: &RunScope) -> Option<&FullDiagnostic> {
+        if !self.is_checked_as_a_whole() || self.is_only_linted(scope) {
             return None;
         }
         self.checked()?.file_check.unformatted.as_deref()

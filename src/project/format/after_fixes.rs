@@ -48,7 +48,9 @@ impl Project {
         let unformatted: Vec<&ProjectFile> = self
             .files
             .iter()
-            .filter(|file| file.purpose == FilePurpose::Requested && file.unformatted().is_some())
+            .filter(|file| {
+                file.purpose == FilePurpose::Requested && file.unformatted(&self.scope).is_some()
+            })
             .collect();
 
         let changes = self.map_in_parallel(&unformatted, |file| self.formatting_change(file));

@@ -133,7 +133,8 @@ impl Project {
     /// Like [`Project::format`], with the causes of skipped files.
     pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<FormatResult> {
         let replacer = Replacer::default();
-        let files: Vec<&ProjectFile> = self.files.requested().collect();
+        let files: Vec<&ProjectFile> =
+            self.files.requested().filter(|file| !file.is_only_linted(&self.scope)).collect();
 
         let results = self.threads.map_with(&files, |buffers, file| {
             self.threads.progress.fetch_add(1, Ordering::Relaxed);

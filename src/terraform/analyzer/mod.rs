@@ -1,5 +1,6 @@
 //! The analyzer of Terraform, whose units are modules.
 
+pub(crate) mod backend_files;
 mod checked;
 mod input_dependence;
 mod module_check;
@@ -21,8 +22,8 @@ use super::deployed::with_added_files;
 use super::editor::owning_module;
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, is_hidden_code, local_calls,
-    module_directory, module_paths,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, is_hidden_code,
+    is_lone_backend_file, local_calls, module_directory, module_paths,
 };
 use super::providers::{self, LOCK_FILE, LockedProviders};
 use crate::analysis::editor::LanguageEditor;
@@ -47,8 +48,9 @@ use std::sync::Arc;
 pub(crate) struct Terraform;
 
 impl Analyzer for Terraform {
-    fn handles(&self, path: &Path, file_type: FileType, _: Files<'_>) -> bool {
-        file_type.semantics() == Semantics::Terraform || self.is_attachment(path)
+    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+        (file_type.semantics() == Semantics::Terraform && !is_lone_backend_file(path, files))
+            || self.is_attachment(path)
     }
 
     fn is_attachment(&self, path: &Path) -> bool {

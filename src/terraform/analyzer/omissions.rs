@@ -9,6 +9,7 @@ use crate::diagnostic::omission::{
     UncheckedInputs, UncheckedValues,
 };
 use crate::sort;
+use crate::terraform::deployment::orchestrator;
 use crate::terraform::environments::declared::{DeclaredEnvironments, find_file_users};
 use crate::terraform::evaluation::add_declared_omissions;
 use crate::terraform::model::{
@@ -112,8 +113,11 @@ fn why_values_are_unchecked(
 
     let has_configuration = || module.configuration_files().next().is_some();
     if !file.values.is_empty() && !has_configuration() && queries.module_of_values(file).is_none() {
-        // A file for `init -backend-config` sets no variables.
-        if has_backend_settings(&file.path, queries.analysis().files) {
+        // A file for `init -backend-config` sets no variables, and a unit has its own module.
+        let files = queries.analysis().files;
+        if has_backend_settings(&file.path, files)
+            || orchestrator(files).uses_variable_file(&file.path, files)
+        {
             return None;
         }
         return Some(OmissionReason::Environment(UncheckedEnvironment::NoModule));

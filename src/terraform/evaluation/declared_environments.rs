@@ -12,6 +12,7 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::{
     FileUnavailability, OmissionKind, Omissions, UncheckedEnvironment,
 };
+use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::messages::invalid_value;
 use crate::terraform::environments::declared::{
@@ -20,8 +21,8 @@ use crate::terraform::environments::declared::{
 use crate::terraform::grammar::find_non_constant;
 use crate::terraform::model::{FileDefinitions, ModuleSources, SymbolKind};
 use crate::terraform::typing::ValueSite;
+use crate::terraform::typing::evaluator::item_named;
 use crate::terraform::typing::inputs::GivenValue;
-use crate::terraform::unit_inputs::has_type;
 use crate::types::{Type, infer_constant};
 use std::sync::Arc;
 
@@ -174,4 +175,9 @@ pub(crate) fn add_declared_omissions(
         let reason = UncheckedEnvironment::UnavailableFile { path, cause };
         omissions.add(OmissionKind::Values, reason, None);
     }
+}
+
+/// Checks whether a variable has a `type`, which may be `any`.
+fn has_type(variable: DeclarationId, sources: &ModuleSources<'_>) -> bool {
+    item_named(&sources.items(&sources.module.declarations[variable]), "type").is_some()
 }

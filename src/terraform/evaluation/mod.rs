@@ -74,6 +74,7 @@ pub(crate) use defaults::failures_with_defaults;
 pub(crate) use known_inputs::{KnownInputs, known_inputs};
 pub(crate) use purpose::EvaluationPurpose;
 pub(crate) use results::ScenarioResults;
+pub(crate) use units::copied_variable_files;
 pub(crate) use unknown_input::UnknownInputReason;
 pub(crate) use values::{CauseSearch, ScenarioValues};
 

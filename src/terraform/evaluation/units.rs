@@ -4,11 +4,15 @@ use super::layers::InputLayer;
 use super::scenario::{Scenario, UnsetVariables};
 use super::value_files::{FileAssociation, ValueReader};
 use crate::db::Files;
+use crate::sort;
 use crate::terraform::deployment::{Deployment, InputsObject, UnitValues};
-use crate::terraform::model::{ModuleSources, SymbolKind};
+use crate::terraform::environments::guess::EnvironmentGuess;
+use crate::terraform::model::SymbolKind;
 use crate::terraform::overlay::FileOverlay;
-use crate::terraform::typing::inputs::GivenValue;
+use crate::terraform::typing::inputs::{GivenValue, load_order};
+use crate::terraform::unit_files::UnitFiles;
 use crate::terraform::unit_inputs::check_input;
+use std::path::PathBuf;
 
 impl Scenario {
     /// Returns the scenario of a Terragrunt unit whose inputs are not known.
@@ -45,9 +49,65 @@ pub(super) fn scenario_of_unit(
     }
 
     // Terragrunt passes its inputs as environment variables. Any variable file takes precedence over them.
-    scenario.layers.extend_from_slice(automatic_layers);
+    let null_layers = layers_of_null_inputs(&scenario, reader);
+    scenario.layers.extend(reader.read_sources(&values.environment, FileAssociation::AdHoc));
+
+    let mut file_layers = automatic_layers_in_copy(unit, automatic_layers, reader);
+    let first_auto_file = file_layers.partition_point(|layer| !load_order(&layer.path).0);
+    file_layers.splice(first_auto_file..first_auto_file, null_layers);
+    scenario.layers.extend(file_layers);
+
     scenario.layers.extend(reader.read_sources(&values.arguments, FileAssociation::AdHoc));
     scenario
+}
+
+/// Returns the inputs that are `null` once more. Terragrunt writes them to the first `*.auto.tfvars` file.
+fn layers_of_null_inputs(scenario: &Scenario, reader: &ValueReader<'_>) -> Vec<InputLayer> {
+    let variables =
+        scenario.given_values().filter(|given| given.value.is_null()).map(|given| given.variable);
+    variables
+        .filter_map(|variable| scenario.input(variable))
+        .filter(|input| input.given.value.is_null())
+        .map(|input| {
+            InputLayer::new(input.layer.path.clone(), vec![input.given.clone()], reader.files)
+        })
+        .collect()
+}
+
+/// Returns the files of the module and of the unit that Terraform loads by itself, in the order of loading.
+fn automatic_layers_in_copy(
+    unit: &Deployment,
+    layers_of_module: &[InputLayer],
+    reader: &mut ValueReader<'_>,
+) -> Vec<InputLayer> {
+    let copy = UnitFiles::of(unit, reader.files);
+    let mut layers: Vec<InputLayer> =
+        layers_of_module.iter().filter(|layer| !copy.lacks(&layer.path)).cloned().collect();
+
+    for path in copied_variable_files(unit, reader.files) {
+        // The names in the file can only be compared with the module if the unit adds no variables.
+        let adds_code = copy.copied_files().iter().any(|file| file.role.is_configuration())
+            || copy.generated_files().any(|file| file.text.contains("variable"));
+        let association = if adds_code || unit.instance.is_some() {
+            FileAssociation::AdHoc
+        } else {
+            FileAssociation::Known
+        };
+        layers.push(reader.read_layer(&path, association));
+    }
+
+    sort::by(&mut layers, |a, b| load_order(&a.path).cmp(&load_order(&b.path)));
+    layers
+}
+
+/// Returns the variable files that a unit copies into its module, and that Terraform loads by itself.
+pub(crate) fn copied_variable_files(unit: &Deployment, files: Files<'_>) -> Vec<PathBuf> {
+    if unit.runs_own_files() {
+        return Vec::new();
+    }
+    let mut paths = EnvironmentGuess::of(&files.get(unit.home()), files).automatic;
+    paths.retain(|path| !UnitFiles::of(unit, files).lacks(path));
+    paths
 }
 
 /// Returns a layer that makes each variable unknown, for `inputs` whose keys are not all known. The unknown value has
@@ -72,12 +132,10 @@ fn layer_of_known_keys(
 ) -> InputLayer {
     let ValueReader { typing, files, ref budget, .. } = *reader;
     let interface = &typing.interface;
-    let sources = ModuleSources::new(&interface.module, files);
 
     let mut values = Vec::new();
     for input in &inputs.values {
-        let Some((variable, mut checked)) =
-            check_input(input, inputs, interface, &sources, budget, files)
+        let Some((variable, mut checked)) = check_input(input, inputs, interface, budget, files)
         else {
             continue;
         };

@@ -8,9 +8,10 @@
 //! ```
 
 use super::{FileDefinitions, FileReferences, Role};
-use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, parent};
+use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::path::{is_hidden, is_same_path};
+use crate::terraform::grammar::is_backend_setting;
 use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -27,6 +28,45 @@ pub(super) fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> 
             && !is_hidden_code(&entry.path)
     };
     listing.entries.iter().filter(is_terraform).map(|entry| &*entry.path)
+}
+
+/// Checks whether the file at `path` only has the settings of a backend, and is the only `*.tf` file in its directory.
+/// People pass such a file to `terraform init -backend-config`, so it is not a module.
+pub(crate) fn is_lone_backend_file(path: &Path, files: Files<'_>) -> bool {
+    files.get::<LoneBackendFile>(parent(path)).0.as_deref() == Some(path)
+}
+
+/// The file in a directory for which [`is_lone_backend_file`] holds.
+#[derive(PartialEq, Eq)]
+struct LoneBackendFile(Option<PathBuf>);
+
+impl Derived for LoneBackendFile {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let listing = files.get::<Listing>(directory);
+        let mut code_files =
+            terraform_files(&listing).filter(|path| Role::of_file(path).is_configuration());
+        let (Some(path), None) = (code_files.next(), code_files.next()) else { return Self(None) };
+
+        // The settings have no block, so this search only saves the parsing of other files.
+        let first_sign = files.text(path).and_then(|text| {
+            let code = text.lines().filter(|line| !line.trim_start().starts_with(['#', '/', '*']));
+            code.flat_map(str::chars).find(|sign| matches!(sign, '=' | '{'))
+        });
+        if first_sign != Some('=') {
+            return Self(None);
+        }
+
+        let file = files.get::<ParsedFile>(path);
+        let has_only_settings = file.valid_document().is_some_and(|document| {
+            document
+                .top_level()
+                .iter()
+                .all(|item| !item.is_block() && is_backend_setting(&item.name()))
+        });
+        Self(has_only_settings.then(|| path.to_owned()))
+    }
 }
 
 /// Returns the directory of the module that the file at `path` belongs to. For a test in `tests` or in `tests/unit`,
@@ -87,6 +127,7 @@ fn can_run_in_place(test: &Path, files: Files<'_>) -> bool {
 /// Returns the paths of the files of the module in `directory`.
 pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let listing = files.get::<Listing>(directory);
+    let LoneBackendFile(backend_file) = &*files.get(directory);
     let test_listings = list_test_directories(directory, &listing, files);
 
     // The directories of tests can be modules too. Only their tests belong to the module above them.
@@ -94,6 +135,7 @@ pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
         .chain(&test_listings)
         .flat_map(|listing| terraform_files(listing))
         .filter(|path| is_same_path(module_directory(path, files), directory))
+        .filter(|path| backend_file.as_deref() != Some(path))
         .map(Path::to_owned)
         .collect()
 }
@@ -132,7 +174,9 @@ impl Derived for ConfigurationPresence {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let listing = files.get::<Listing>(directory);
         Self {
-            exists: terraform_files(&listing).any(|path| Role::of_file(path).is_configuration()),
+            exists: terraform_files(&listing).any(|path| {
+                Role::of_file(path).is_configuration() && !is_lone_backend_file(path, files)
+            }),
         }
     }
 }

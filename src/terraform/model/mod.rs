@@ -41,7 +41,9 @@ pub(crate) use constants::ConstantScope;
 pub(crate) use definition::{
     DefinitionDetails, ProviderBlock, Repetition, ResourceDetails, VersionText, WrittenDefinition,
 };
-pub(crate) use directories::{has_configuration, is_hidden_code, module_directory, module_paths};
+pub(crate) use directories::{
+    has_configuration, is_hidden_code, is_lone_backend_file, module_directory, module_paths,
+};
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
 pub(crate) use files::{FileAudience, FileOrigin, ModuleFile};
 pub(crate) use gaps::ModuleGap;

@@ -6,6 +6,7 @@ use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{
     Module, ModuleFile, ModuleRequirements, has_callers, local_calls, reachable_directories,
 };
+use crate::terraform::unit_files::UnitFiles;
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -65,20 +66,20 @@ impl RootRun {
     /// Returns the run of the same modules from a deployment, which adds files to `root`.
     fn for_deployment(&self, root: &Module, deployment: &Deployment, files: Files<'_>) -> Self {
         // Terragrunt copies the files of the unit into the root module, and generates others.
-        let mut added_files = Vec::new();
-        let unit = files.get::<Module>(deployment.home());
-        if unit.directory != root.directory {
-            added_files.extend(unit.files.iter().map(ModuleFile::copied));
-        }
+        let copy = UnitFiles { unit: deployment, module: &root.directory, files };
+        let mut added_files = copy.copied_files();
 
         // This search only skips work: only a `provider` or a `required_providers` block matters, and both
         // contain this word.
-        let provider_files =
-            deployment.generated.iter().filter(|file| file.text.contains("provider"));
+        let provider_files = copy.generated_files().filter(|file| file.text.contains("provider"));
         added_files.extend(provider_files.map(|file| ModuleFile::generated(file, files)));
 
+        // A unit whose source is not known may run another module, so it replaces nothing here.
+        let is_certain = deployment.modules.contains(&root.directory);
+        let kept_files = root.files.iter().filter(|file| !is_certain || !copy.lacks(&file.path));
+
         let mut modules = self.modules.clone();
-        modules[0] = Arc::new(ModuleRequirements::new(root.files.iter().chain(&added_files)));
+        modules[0] = Arc::new(ModuleRequirements::new(kept_files.chain(&added_files)));
 
         let unit_locks = files.get::<LockedProviders>(deployment.home());
         let locks =

@@ -16,11 +16,12 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::id::FileId;
-use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::messages::deprecated_block;
 use crate::schema::tool_deprecation::{
     DeprecatedItem, EquivalentAttribute, ToolDeprecation, ToolRelease,
 };
 use crate::syntax::document::Node;
+use crate::terraform::backend_settings::BackendSchema;
 use crate::terraform::grammar;
 use crate::terraform::model::{ModuleFile, SymbolKind};
 use crate::terraform::pass::ModuleContext;
@@ -82,16 +83,14 @@ pub(crate) fn check_remote_states(context: &ModuleContext<'_>) {
             continue;
         };
         let Some(config) = context.argument(state, "config") else { continue };
-        let Some(backends) = grammar::schemas_by_label("backend") else { continue };
-        let Some((schema, body)) = backends.block_body(&backend.text) else { continue };
+        let Some(schema) = BackendSchema::named(&backend.text) else { continue };
 
+        let warns_of = |deprecation: &ToolDeprecation| {
+            deprecating_release(deprecation, context.toolchain()).is_some()
+        };
         for (key, _) in config.entries().unwrap_or_default() {
-            if let Some(deprecation) = schema.body(body).tool_deprecation(&key.text)
-                && deprecating_release(deprecation, context.toolchain()).is_some()
-            {
-                let diagnostic =
-                    deprecated_attribute::attribute(key.span, &key.text, &deprecation.text);
-                context.report(config.file, diagnostic.quoting_no_secret());
+            if let Some(diagnostic) = schema.check_deprecation(&key, &warns_of) {
+                context.report(config.file, diagnostic);
             }
         }
     }
@@ -99,7 +98,7 @@ pub(crate) fn check_remote_states(context: &ModuleContext<'_>) {
 
 /// Returns the first release with a deprecation, unless the module only runs with older releases, or with a tool that
 /// does not have the deprecation.
-fn deprecating_release<'d>(
+pub(crate) fn deprecating_release<'d>(
     deprecation: &'d ToolDeprecation,
     toolchain: &Toolchain<'_>,
 ) -> Option<&'d ToolRelease> {

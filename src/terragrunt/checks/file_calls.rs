@@ -1,7 +1,7 @@
 //! Reports calls that fail because a file does not exist, such as `find_in_parent_folders("root.hcl")`.
 
-use super::checked_unit;
 use super::paths::{has_certain_root, is_missing};
+use super::{checked_unit, missing_part};
 use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_source, missing_file};
@@ -97,7 +97,13 @@ fn check_read_text(
     if !is_missing(unit_directory, &required_path.text, files) {
         return None;
     }
-    Some(missing_file::missing(call.span, required_path.last_name()).warning())
+    Some(
+        missing_file::missing(
+            call.span,
+            &missing_part(unit_directory, required_path.display_text(), files),
+        )
+        .warning(),
+    )
 }
 
 /// Checks that the configuration exists that `read_terragrunt_config` reads.
@@ -112,7 +118,13 @@ fn check_read_config(
     }
 
     let severity = Severity::error_if(has_certain_root(call.attribute.path(), files));
-    Some(invalid_source::not_found(call.span, required_path.last_name()).at_most(severity))
+    Some(
+        invalid_source::not_found(
+            call.span,
+            &missing_part(unit_directory, required_path.display_text(), files),
+        )
+        .at_most(severity),
+    )
 }
 
 /// Checks that the file for `find_in_parent_folders` is in a directory above the unit.

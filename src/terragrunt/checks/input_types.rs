@@ -35,7 +35,7 @@ pub(super) fn check<'a>(
     for field in inputs_type.fields().unwrap_or_default() {
         let name = &*field.name;
         let Some(variable_type) = interface.variable_type(name) else { continue };
-        let Some(value) = received_value(&field.value, variable_type) else { continue };
+        let Some(value) = received_value(name, &field.value, &interface) else { continue };
         let value = if interface.is_secret_variable(name) { value.hidden() } else { value };
 
         // An input without a literal key, such as one from `merge(…)`, is reported at the whole expression.
@@ -62,11 +62,13 @@ fn may_be_replaced(
     files: Files<'_>,
 ) -> bool {
     // A file that is copied from the unit can replace the declaration.
-    if module_directory != unit.home() && !module_paths(unit.home(), files).is_empty() {
-        return true;
-    }
+    let copies_files =
+        module_directory != unit.home() && !module_paths(unit.home(), files).is_empty();
+    copies_files || may_be_overridden(name, unit, files)
+}
 
-    // A variable file or `extra_arguments` can replace the value.
+/// Checks whether a variable file or `extra_arguments` may take precedence over the input `name`.
+pub(super) fn may_be_overridden(name: &str, unit: &TerragruntUnit, files: Files<'_>) -> bool {
     files.get::<UnitModule>(&unit.directory).variables_in_tfvars.contains(name)
         || may_pass_variable(unit, name, files)
 }

@@ -1,7 +1,6 @@
 //! The mistakes that only show in an instance of a stack, and what the run says about blocks without an instance.
 
 use super::inputs::reason_for_unknown_module;
-use super::unit_module::UnitModule;
 use crate::analysis::UnitReport;
 use crate::db::{Derived, Files, parent};
 use crate::diagnostic::Diagnostic;
@@ -9,30 +8,20 @@ use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
 use crate::messages::{limit_exceeded, reference_cycle};
 use crate::path::{relative_path, with_slashes};
 use crate::table_checker::TableAnalyzer;
-use crate::terraform::deployment::InputsObject;
-use crate::terraform::model::ModuleSources;
 use crate::terraform::stack_instance::StackInstance;
-use crate::terraform::typing::ModuleInterface;
-use crate::terraform::unit_inputs::check_input;
 use crate::terragrunt::TerragruntUnit;
-use crate::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
-use crate::terragrunt::known_inputs::{UnitInputs, read_inputs};
+use crate::terragrunt::evaluation::ConfigFailure;
 use crate::terragrunt::stacks::{
     ExpansionFault, MAX_INSTANCES, StackExpansion, StackIndex, doubt_about_stack,
 };
-use crate::terragrunt::unit_values::replaces_code;
-use crate::types::StepBudget;
-use foldhash::HashSet;
+
 use std::path::Path;
-use std::rc::Rc;
 
 /// The mistakes of the instance in a directory that the check of its configuration alone does not find.
 #[derive(Default)]
 pub(super) struct InstanceMistakes {
     /// What the checks of the configuration find in the generated directory.
     pub(super) in_config: Vec<ConfigFailure>,
-    /// The inputs that the variables of the module reject.
-    pub(super) rejected_inputs: Vec<ConfigFailure>,
 }
 
 impl Derived for InstanceMistakes {
@@ -45,53 +34,8 @@ impl Derived for InstanceMistakes {
             .into_iter()
             .map(|diagnostic| ConfigFailure::new(&instance.config, diagnostic));
 
-        // Only a message needs the secrets to be marked, which takes a search of the repository.
-        let mut rejected_inputs =
-            find_rejected_inputs(&unit, &files.get::<UnitInputs>(directory).objects, files);
-        if !rejected_inputs.is_empty() {
-            let inputs = read_inputs(&unit, &UnitEvaluator::for_messages(files));
-            rejected_inputs = find_rejected_inputs(&unit, &inputs, files);
-        }
-        Self { in_config: in_config.collect(), rejected_inputs }
+        Self { in_config: in_config.collect() }
     }
-}
-
-/// Checks the inputs of a unit against the types and the validations of its variables.
-fn find_rejected_inputs(
-    unit: &TerragruntUnit,
-    objects: &[InputsObject],
-    files: Files<'_>,
-) -> Vec<ConfigFailure> {
-    let Ok(location) = unit.locate_module(files) else { return Vec::new() };
-    if unit.may_generate_more || replaces_code(unit, files) {
-        return Vec::new();
-    }
-
-    let interface = ModuleInterface::of(&location.directory, files);
-    let sources = ModuleSources::new(&interface.module, files);
-    let budget = Rc::new(StepBudget::for_size(0));
-
-    // Only the last value of each input counts.
-    let mut seen_names = HashSet::default();
-    let mut failures = Vec::new();
-    for object in objects.iter().rev().take_while(|object| object.is_complete) {
-        for input in object.values.iter().filter(|input| seen_names.insert(&input.name)) {
-            let Some((_, checked)) =
-                check_input(input, object, &interface, &sources, &budget, files)
-            else {
-                continue;
-            };
-            if let Some(problem) =
-                checked.problems.into_iter().find(|problem| !problem.is_reported_in_try)
-            {
-                let diagnostic = files
-                    .get::<UnitModule>(&unit.directory)
-                    .qualify(problem.diagnostic.into_public());
-                failures.push(ConfigFailure::new(&object.path, diagnostic));
-            }
-        }
-    }
-    failures
 }
 
 /// Adds to the `report` of a stack file why it has no end, and which of its units are not checked.

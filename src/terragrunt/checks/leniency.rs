@@ -45,7 +45,7 @@ pub(super) fn adjust_diagnostic(
     match exception {
         SchemaException::Tolerated => Some(diagnostic.warning()),
         SchemaException::UnlabeledInclude => {
-            Some(diagnostic.warning().fix_if_any(include_label::fix(item)))
+            Some(invalid_label::bare_include(diagnostic.span).fix_if_any(include_label::fix(item)))
         }
         SchemaException::MergeSwitch => Some(diagnostic.fix_if_any(merge_switch::fix(item, files))),
         SchemaException::RemovedAttribute => {

@@ -3,6 +3,7 @@
 //! [`crate::table_checker`] checks them against the schemas and the table of functions in this directory.
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
+mod copied_paths;
 mod cycles;
 mod decoding;
 mod dependencies;
@@ -11,6 +12,8 @@ mod deprecations;
 mod exported_locals;
 mod file_calls;
 mod generate_labels;
+mod generated_files;
+mod handover;
 mod imported_files;
 mod imports;
 mod include_label;
@@ -25,6 +28,7 @@ mod passed_outputs;
 mod paths;
 mod read_inputs;
 mod references;
+mod remote_state;
 mod stack;
 mod stack_values;
 mod top_level;
@@ -36,7 +40,7 @@ pub(super) use dependencies::{UnitDependencies, dependency_module};
 pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
 pub(super) use instances::report_expansion;
-pub(super) use paths::{has_certain_root, is_missing};
+pub(super) use paths::{has_certain_root, is_missing, missing_part};
 pub(super) use unit_failures::report_unit_failures;
 
 use super::evaluation::native_tree;
@@ -53,7 +57,7 @@ use crate::table_checker::{
     ToolNameKind, ToolRules, failure, functions,
 };
 use crate::terragrunt::unit::unit_evaluating;
-use crate::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
+use crate::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
 use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
@@ -69,6 +73,16 @@ pub(crate) static TERRAGRUNT: ToolLanguage = tool(
 /// The tables and rules for `terragrunt.stack.hcl`.
 pub(crate) static STACK: ToolLanguage =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
+
+/// The functions in a template, which are only those that Terragrunt takes from Terraform.
+pub(super) static TEMPLATE_FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
+    let lines = include_str!("functions.txt").lines();
+    functions(
+        &lines
+            .filter(|line| line.starts_with("use ") || line.starts_with("defaults("))
+            .collect::<Vec<_>>(),
+    )
+});
 
 /// The release that the tables describe.
 const NEWEST_RELEASE: MinorRelease = MinorRelease::new(1, 2);

@@ -97,7 +97,7 @@ fn check_mock(
     interface: &ModuleInterface,
     budget: &Rc<StepBudget>,
 ) -> Option<Diagnostic> {
-    let value = received_value(&mock.value, interface.variable_type(name)?)?;
+    let value = received_value(name, &mock.value, interface)?;
     if !value.is_present() {
         return None;
     }

@@ -4,6 +4,7 @@ use super::checked_unit;
 use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
 use crate::messages::invalid_source;
+use crate::path::with_slashes;
 use crate::source::absolute;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
@@ -37,7 +38,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
             };
 
             let severity = severity_of_missing_path(attribute, checker.files);
-            let diagnostic = invalid_source::not_found(tree.span_of(expression), path.last_name());
+            let diagnostic = invalid_source::not_found(tree.span_of(expression), &path);
             checker.report(attribute, diagnostic.at_most(severity));
         }
     }
@@ -59,13 +60,13 @@ fn severity_of_missing_path(attribute: TableItem<'_>, files: Files<'_>) -> Sever
     Severity::error_if(has_certain_root(file, files))
 }
 
-/// Returns the text of a path if it does not exist. In an included file, it has to be missing for all units.
+/// Returns the missing part of a path. In an included file, it has to be missing for all units.
 fn find_missing_path(
     checker: &TableChecker<'_>,
     attribute: TableItem<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
-) -> Option<CertainText> {
+) -> Option<String> {
     let files = checker.files;
     let file = attribute.path();
     let path_if_missing = |unit: &TerragruntUnit| {
@@ -98,19 +99,20 @@ fn is_placed(unit: &TerragruntUnit, files: Files<'_>) -> bool {
     unit.instance.is_some() || !unit.configs.iter().any(|config| may_run_in_copy(config, files))
 }
 
-/// Evaluates a path for one unit. Returns it only if it is certain, local and missing.
+/// Evaluates a path for one unit. Returns its missing part, if it is certain and local.
 fn evaluate_missing_path(
     attribute: TableItem<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
     place: UnitPlace<'_>,
     files: Files<'_>,
-) -> Option<CertainText> {
+) -> Option<String> {
     let path = CertainText::evaluate(tree, expression, attribute.path(), place, files)?;
     if attribute.name() == "source" && !is_plain_path(&path.text) {
         return None;
     }
-    if is_missing(place.directory, &path.text, files) { Some(path) } else { None }
+    is_missing(place.directory, &path.text, files)
+        .then(|| missing_part(place.directory, path.display_text(), files))
 }
 
 /// Checks whether a `source` is neither a remote address nor a path with a query, such as `../m?ref=v1`.
@@ -133,6 +135,16 @@ pub(crate) fn is_missing(directory: &Path, path: &str, files: Files<'_>) -> bool
         || may_create(&absolute_path, files)
         || files.is_in_missing_submodule(directory, &absolute_path);
     !may_exist_later
+}
+
+/// Returns a missing `path` from its first name that does not exist: `vendored/vpc` for `../vendored/vpc`.
+pub(crate) fn missing_part(directory: &Path, path: &str, files: Files<'_>) -> String {
+    let path = absolute(directory, path.as_ref());
+    let existing_part = path
+        .ancestors()
+        .skip(1)
+        .find(|part| !is_missing(directory, &part.to_string_lossy(), files));
+    with_slashes(existing_part.and_then(|part| path.strip_prefix(part).ok()).unwrap_or(&path))
 }
 
 /// Checks whether the file at `path` is in a Git repository. Outside Git, the project root is guessed, so a

@@ -1,7 +1,7 @@
 //! Checks the `source`, `path` and `values` of the `unit` and `stack` blocks of a stack.
 
 use super::paths::{has_certain_root, is_missing};
-use super::stack_values;
+use super::{missing_part, stack_values};
 use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
 use crate::messages::{duplicate_definition, invalid_source, invalid_value};
@@ -9,7 +9,6 @@ use crate::source::absolute;
 use crate::span::Span;
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::TerragruntUnit;
-use crate::terragrunt::evaluation::last_name;
 use crate::terragrunt::placement::may_run_in_copy;
 use crate::terragrunt::settings::may_be_true;
 use crate::terragrunt::stacks::StackComponent;
@@ -114,7 +113,7 @@ fn check_source<'a>(
     let stack_directory = place.directory;
     let name = component.file_name();
     let diagnostic = if is_missing(stack_directory, &source, files) {
-        invalid_source::not_found(attribute.span(), last_name(&source))
+        invalid_source::not_found(attribute.span(), &missing_part(stack_directory, &source, files))
     } else if lacks_configuration(component, place, &source, files) && !may_skip_validation(block) {
         invalid_value::expected(attribute.span(), "source", &format!("a directory with `{name}`"))
     } else {

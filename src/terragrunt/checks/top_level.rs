@@ -1,6 +1,7 @@
 //! Checks the items at the top level of a configuration, as far as the schema cannot describe them.
 
-use super::{CHECKED_FILE, deprecations};
+use super::{CHECKED_FILE, deprecations, remote_state};
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::unknown_block;
 use crate::table_checker::TableChecker;
 use crate::terragrunt::{ConfigReaders, TerragruntUnit};
@@ -16,8 +17,13 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit
         match item.name() {
             "remote_state" if item.node.is_block() => {
                 deprecations::check_remote_state(checker, item);
+                remote_state::check_settings(checker, item);
             }
-            "inputs" | "generate" | "remote_state" => {
+            "remote_state" => {
+                checker.expect_kind(item, Type::is_keyed, "an object");
+                checker.omissions.add(OmissionKind::Values, UncheckedValues::RemoteState, None);
+            }
+            "inputs" | "generate" => {
                 checker.expect_kind(item, Type::is_keyed, "an object");
             }
             "terraform_version_constraint" | "terragrunt_version_constraint" => {

@@ -1,11 +1,12 @@
 //! Reports the expressions of a configuration that fail for some units, each once and with these units.
 
+use super::handover::HandoverMistakes;
 use super::instances::{InstanceMistakes, has_reported_values};
 use super::unit_module::UnitModule;
 use crate::analysis::UnitReport;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::messages::{invalid_call, unknown_argument};
@@ -36,6 +37,9 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
         if is_entry_file {
             for reason in &result.omissions {
                 report.omissions.add(OmissionKind::Values, *reason, None);
+            }
+            if files.get::<HandoverMistakes>(&unit.directory).depends_on_hook {
+                report.omissions.add(OmissionKind::Values, UncheckedValues::FilesAfterHook, None);
             }
         }
 
@@ -87,7 +91,8 @@ fn failures_of(
         instance.map(|_| files.get::<InstanceMistakes>(&unit.directory)).unwrap_or_default();
     let mut failures = mistakes.in_config.clone();
 
-    for failure in result.failures.iter().chain(&mistakes.rejected_inputs) {
+    let handover = files.get::<HandoverMistakes>(&unit.directory);
+    for failure in result.failures.iter().chain(&handover.failures) {
         let span = failure.diagnostic.span;
 
         // An expression can fail several times in one unit, as in a loop.
@@ -242,7 +247,7 @@ fn diagnostic_at_unit(
 }
 
 /// Returns the place of the first block of a type in the file at `path`, or else of its first item.
-fn place_in(path: &Path, block_type: &str, files: Files<'_>) -> Location {
+pub(super) fn place_in(path: &Path, block_type: &str, files: Files<'_>) -> Location {
     let parsed = files.get::<ParsedFile>(path);
     let item = parsed.document().and_then(|document| {
         let items = document.top_level();

@@ -10,6 +10,7 @@ use crate::terraform::deployment::{GeneratedSource, UNKNOWN_NAME};
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{FileDefinitions, Module, ModuleFile, SymbolKind};
 use crate::terraform::typing::ModuleInterface;
+use crate::terraform::unit_files::UnitFiles;
 use crate::terragrunt::TerragruntUnit;
 use crate::text::find_word;
 use crate::types::{ObjectField, Type, UNKNOWN_GAP};
@@ -56,7 +57,8 @@ impl Derived for UnitModule {
         }
 
         let source = files.get::<Module>(&source_directory);
-        let extended_module = extend_module(&source, &unit, files);
+        let extended_module =
+            module_in_copy(&source, UnitFiles { unit: &unit, module: &source_directory, files });
         let module = extended_module.as_ref().unwrap_or(&source);
 
         let has_unknown_names =
@@ -86,23 +88,19 @@ impl Derived for UnitModule {
     }
 }
 
-/// Returns the module with the files that a unit generates or copies into it, or `None` if there are none.
-/// Generated files only count if they affect its variables or outputs.
-fn extend_module(source: &Module, unit: &TerragruntUnit, files: Files<'_>) -> Option<Module> {
-    let candidates = unit.generated.iter().filter(|file| may_affect_interface(file));
+/// Returns the module with the files in its `copy`, or `None` if these have the same variables and outputs.
+fn module_in_copy(source: &Module, copy: UnitFiles<'_>) -> Option<Module> {
+    let candidates = copy.generated_files().filter(|file| may_affect_interface(file));
     let mut added_files: Vec<_> =
-        candidates.map(|file| ModuleFile::generated(file, files)).collect();
+        candidates.map(|file| ModuleFile::generated(file, copy.files)).collect();
     added_files.retain(|file| affects_interface(file));
+    added_files.extend(copy.copied_files());
 
-    if source.directory != unit.home() {
-        let copied_module = files.get::<Module>(unit.home());
-        added_files.extend(copied_module.files.iter().map(ModuleFile::copied));
-    }
-
-    if added_files.is_empty() {
+    let is_replaced = |file: &ModuleFile| affects_interface(file) && copy.lacks(&file.path);
+    if added_files.is_empty() && !source.files.iter().any(is_replaced) {
         return None;
     }
-    Some(source.with_files(source.files.iter().cloned().chain(added_files).collect()))
+    Some(source.with_files(copy.kept_files(source).cloned().chain(added_files).collect()))
 }
 
 /// Checks whether a file may define or set a variable, or define an output.

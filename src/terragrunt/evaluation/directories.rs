@@ -18,8 +18,8 @@ impl ConfigScope<'_, '_> {
 
         Some(match function {
             "get_terragrunt_dir" => unit_directory.to_owned(),
-            "get_original_terragrunt_dir" if !self.state.is_in_read_config => {
-                unit_directory.to_owned()
+            "get_original_terragrunt_dir" => {
+                self.state.reading_unit.as_deref().unwrap_or(unit_directory).to_owned()
             }
             "get_parent_terragrunt_dir" => included_directory(),
             "get_repo_root" => files.repository(unit_directory),

@@ -167,7 +167,8 @@ impl ConfigScope<'_, '_> {
     pub(super) fn record_failures(&mut self, problems: Vec<TypeProblem>) {
         // A user who asks for a value also needs the failures of a file that is read, since `try` can catch them.
         let evaluator = self.config.evaluator;
-        let is_answer_from_read_file = evaluator.causes().is_some() && self.state.is_in_read_config;
+        let is_answer_from_read_file =
+            evaluator.causes().is_some() && self.state.reading_unit.is_some();
         if !evaluator.collects_failures() && !is_answer_from_read_file {
             return;
         }

@@ -53,7 +53,11 @@ impl ConfigScope<'_, '_> {
     /// Like [`Self::call_function`], without the marks of the arguments.
     fn evaluate_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         Some(match (builtin_name(call)?, arguments) {
-            (READ_CONFIG, [path, default]) if self.is_missing(path) => default.clone(),
+            (READ_CONFIG, [path, default])
+                if self.is_missing(self.config.place.directory, path) =>
+            {
+                default.clone()
+            }
             (READ_CONFIG, [path, ..]) => self.read_terragrunt_config(call, path)?,
             ("get_env", [_, default]) if self.has_empty_environment() => default.clone(),
             ("find_in_parent_folders", []) => Type::string(self.find_in_parents(UNIT_FILE)?),
@@ -84,7 +88,10 @@ impl ConfigScope<'_, '_> {
             ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
             ("abspath", [path]) => {
                 let path = Path::new(path.as_str()?);
-                path_value(&absolute(self.config.place.directory, path))
+                let value = path_value(&absolute(self.config.place.directory, path));
+
+                // A relative path starts where Terragrunt is started, so the unit is only a guess.
+                if path.has_root() { value } else { value.marked(Marks::GUARD) }
             }
             // Any other function may name a directory, as `get_repo_root()` and
             // `path_relative_to_include("root")` do. `named_directory` returns `None` if it does not.
@@ -137,7 +144,7 @@ impl ConfigScope<'_, '_> {
 
     /// Returns the result of `read_tfvars_file`, which is JSON.
     fn read_tfvars_file(&self, path: &str) -> Option<Type> {
-        let path = self.find_file(path)?;
+        let path = self.config.place.file(path, self.config.files)?;
         let file = self.config.files.get::<ParsedFile>(&path);
         let document = file.valid_document()?;
         self.config.evaluator.text_files.borrow_mut().push(path);
@@ -150,10 +157,10 @@ impl ConfigScope<'_, '_> {
         Some(Type::string(json).marked(Marks::ORIGIN))
     }
 
-    /// Resolves a path from the configuration that contains the call, or else from the unit.
+    /// Resolves a path from the configuration that contains the call, as the functions of Terraform do.
     pub(super) fn find_file(&self, path: &str) -> Option<PathBuf> {
         let UnitConfig { files, place, file, .. } = self.config;
-        place.file(place.directory_of(file).join(path), files).or_else(|| place.file(path, files))
+        place.file(place.directory_of(file).join(path), files)
     }
 
     /// Returns the cached result of `yamldecode(file(…))`, or `None` if `text` is not the content of the file

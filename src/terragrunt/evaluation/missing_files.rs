@@ -1,7 +1,6 @@
 //! Decides which calls fail because of a file, so that `try` can catch them and lints can report them.
 
 use super::UnitConfig;
-use super::last_name;
 use super::scope::ConfigScope;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
@@ -10,11 +9,12 @@ use crate::span::Span;
 use crate::syntax::parse::builtin_name;
 use crate::table_checker::has_placeholder;
 use crate::terraform::deployment::orchestrator;
-use crate::terragrunt::checks::{has_certain_root, is_missing};
+use crate::terragrunt::checks::{has_certain_root, is_missing, missing_part};
 use crate::terragrunt::placement::may_run_in_copy;
 use crate::terragrunt::reads::READ_CONFIG;
 use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, Type};
 use hcl_edit::expr::FuncCall;
+use std::path::Path;
 
 impl ConfigScope<'_, '_> {
     /// Returns the failure of a function of Terragrunt that needs a file and has no fallback.
@@ -31,14 +31,18 @@ impl ConfigScope<'_, '_> {
         let path = arguments.first()?;
         let text = path.as_str()?;
         let shown_text = if path.marks().has(Marks::SECRET) { "…" } else { text };
+        let unit_directory = self.config.place.directory;
         let has_fallback = arguments.len() > 1;
 
         match builtin_name(call)? {
             "find_in_parent_folders" if !has_fallback && self.is_missing_in_parents(text) => {
                 Some(invalid_source::not_above(span, shown_text))
             }
-            READ_CONFIG if !has_fallback && self.is_missing(path) => {
-                Some(invalid_source::not_found(span, last_name(shown_text)))
+            READ_CONFIG if !has_fallback && self.is_missing(unit_directory, path) => {
+                Some(invalid_source::not_found(
+                    span,
+                    &missing_part(unit_directory, shown_text, self.config.files),
+                ))
             }
             READ_CONFIG => {
                 let UnitConfig { files, place, .. } = self.config;
@@ -57,7 +61,8 @@ impl ConfigScope<'_, '_> {
         }
 
         let Some(file) = self.find_file(path.as_str()?) else {
-            return self.is_missing(path).then_some(FileLookup::Missing);
+            let start = self.config.place.directory_of(self.config.file);
+            return self.is_missing(&start, path).then_some(FileLookup::Missing);
         };
         if request == FileRequest::Existence {
             return None;
@@ -74,18 +79,19 @@ impl ConfigScope<'_, '_> {
         None
     }
 
-    /// Checks whether nothing is at a path, whether it starts at the current file or at the unit.
-    pub(super) fn is_missing(&self, path: &Type) -> bool {
-        let UnitConfig { evaluator, files, place, file } = self.config;
+    /// Checks whether nothing is at a path that begins in the directory `start`.
+    pub(super) fn is_missing(&self, start: &Path, path: &Type) -> bool {
+        let UnitConfig { evaluator, files, .. } = self.config;
+        if path.marks().has(Marks::GUARD) {
+            return false;
+        }
         let Some(path) = path.as_str() else { return false };
 
         // Another program replaces a placeholder such as `{{ stage }}` before Terragrunt runs.
         if !evaluator.knows_missing_files() || path.starts_with('~') || has_placeholder(path) {
             return false;
         }
-        [&place.directory_of(file), place.directory]
-            .iter()
-            .all(|start| is_missing(start, path, files))
+        is_missing(start, path, files)
     }
 
     /// Checks whether `find_in_parent_folders` fails for a name.
@@ -101,7 +107,7 @@ impl ConfigScope<'_, '_> {
         }
 
         // The search may succeed in a copy of the unit. A file that is read stays where it is.
-        let is_in_place = self.state.is_in_read_config
+        let is_in_place = self.state.reading_unit.is_some()
             || place.instance.is_some()
             || (orchestrator(files).is_planned_in_place(place.directory, files)
                 && !may_run_in_copy(file, files));

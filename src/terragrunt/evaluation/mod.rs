@@ -15,7 +15,7 @@ mod values;
 
 pub(super) use directories::takes_include_label;
 pub(super) use failures::{ConfigFailure, UnitFailures};
-pub(super) use other_files::through_json;
+
 pub(super) use texts::{
     CertainText, PossibleTexts, UNKNOWN, last_name, texts_of_values, unknown_texts,
 };

@@ -7,6 +7,7 @@ use super::{EnvVariables, UnitConfig, native_tree};
 use crate::db::ParsedFile;
 use crate::syntax::document::Document;
 use crate::syntax::document::Node;
+use crate::terraform::unit_inputs::through_json;
 use crate::terragrunt::unit::UnitPlace;
 use crate::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::types::{ObjectField, ResolvedSymbol, Type, ValueReference};
@@ -111,7 +112,8 @@ impl ConfigScope<'_, '_> {
         let unknown = ReadConfig { value: Type::UNKNOWN, failures: Vec::new() };
         evaluator.config_cache.borrow_mut().insert(file.to_owned(), unknown);
 
-        let mut state = EvaluationState { is_in_read_config: true, ..self.nested_state() };
+        let mut state = self.nested_state();
+        state.reading_unit.get_or_insert_with(|| self.config.place.directory.to_owned());
         let place =
             UnitPlace { directory: &self.config.place.directory_of(file), ..self.config.place };
         let mut scope = ConfigScope::new(evaluator.config(file, place), &mut state);
@@ -156,22 +158,4 @@ impl ConfigScope<'_, '_> {
         }
         Some(through_json(&self.evaluate_attribute(file, items.attribute("inputs")?)))
     }
-}
-
-/// Returns a value as another file sees it. Terragrunt passes it through JSON, so a set becomes a tuple, which can be
-/// indexed, and a map becomes an object.
-pub(crate) fn through_json(value: &Type) -> Type {
-    if !value.is_keyed() && !value.is_sequence() {
-        return value.clone();
-    }
-
-    let converted = match value.fields() {
-        Some(fields) if value.is_present() => {
-            Type::object(fields.iter().map(|field| field.with_value(through_json(&field.value))))
-        }
-        None if value.is_present() => Type::tuple(value.parts().map(through_json)),
-        _ if value.is_null() => Type::NULL,
-        _ => Type::UNKNOWN.due_to(value.first_cause()),
-    };
-    converted.marked(value.marks())
 }

@@ -13,6 +13,7 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::table_checker::named_step;
 use crate::terragrunt::TERRAGRUNT;
+use crate::terragrunt::checks::TEMPLATE_FUNCTIONS;
 use crate::terragrunt::secrets::secret_spans;
 use crate::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, InferredValue,
@@ -34,8 +35,8 @@ pub(super) struct EvaluationState {
     /// such a condition is unknown.
     pub(super) choices: Option<BranchChoices>,
     pub(super) env_variables: EnvVariables,
-    /// Whether the file is evaluated for `read_terragrunt_config`, and not for the unit that is run.
-    pub(super) is_in_read_config: bool,
+    /// The directory of the unit that is run, if the file is evaluated for `read_terragrunt_config`.
+    pub(super) reading_unit: Option<PathBuf>,
     /// The local values that are evaluated already.
     pub(super) locals: HashMap<LocalKey, Type>,
     /// The number of expressions that are waiting for the current expression. See [`MAX_DEPTH`].
@@ -103,7 +104,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     pub(super) fn nested_state(&self) -> EvaluationState {
         EvaluationState {
             depth: self.state.depth,
-            is_in_read_config: self.state.is_in_read_config,
+            reading_unit: self.state.reading_unit.clone(),
             ..EvaluationState::default()
         }
     }
@@ -236,7 +237,15 @@ impl InferenceScope for ConfigScope<'_, '_> {
     }
 
     fn functions(&self) -> Option<&'static FunctionTable> {
-        Some(&TERRAGRUNT.functions)
+        if self.template_variables.is_some() {
+            self.template_functions()
+        } else {
+            Some(&TERRAGRUNT.functions)
+        }
+    }
+
+    fn template_functions(&self) -> Option<&'static FunctionTable> {
+        Some(&TEMPLATE_FUNCTIONS)
     }
 
     fn check_call(

@@ -72,11 +72,6 @@ impl CertainText {
     pub(crate) fn display_text(&self) -> &str {
         if self.is_secret { "…" } else { &self.text }
     }
-
-    /// Returns the last name of a path for a message.
-    pub(crate) fn last_name(&self) -> &str {
-        last_name(self.display_text())
-    }
 }
 
 /// Returns the last name of a path, such as `vpc` for `../modules/vpc/`.

@@ -1,6 +1,5 @@
 //! The object `values`, which a stack gives to the configurations that it copies.
 
-use super::other_files::through_json;
 use super::scope::ConfigScope;
 use super::{UnitConfig, native_tree};
 use crate::db::{Files, ParsedFile, parent};
@@ -8,6 +7,7 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::keys;
 use crate::terraform::stack_instance::StackInstance;
+use crate::terraform::unit_inputs::through_json;
 use crate::terragrunt::objects::{has_only_literal_keys, merged_parts};
 use crate::terragrunt::secrets::secret_spans;
 use crate::terragrunt::unit::UnitPlace;
@@ -20,7 +20,7 @@ impl ConfigScope<'_, '_> {
     /// Returns `values`, if the current file has any. Included and read files do not see the values of their unit.
     pub(super) fn values(&self) -> Option<Type> {
         let UnitConfig { evaluator, files, place, file } = self.config;
-        if self.state.is_in_read_config {
+        if self.state.reading_unit.is_some() {
             return None;
         }
         let Some(instance) = place.instance else {

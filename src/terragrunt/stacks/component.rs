@@ -3,7 +3,7 @@
 use crate::db::Files;
 use crate::syntax::document::{Document, Node};
 use crate::terragrunt::evaluation::{CertainText, native_tree};
-use crate::terragrunt::unit::{SourcePath, UnitPlace};
+use crate::terragrunt::unit::{UnitPlace, is_local_source};
 use crate::terragrunt::{STACK_FILE, UNIT_FILE};
 use std::path::{Path, PathBuf};
 
@@ -49,9 +49,4 @@ impl<'a> StackComponent<'a> {
         let source = self.local_source(place, files)?;
         place.file(Path::new(&source).join(self.file_name()), files)
     }
-}
-
-/// Checks whether the `source` of a block is a path without a query such as `?ref=v1`. It needs no `./`.
-pub(super) fn is_local_source(source: &str) -> bool {
-    matches!(SourcePath::parse(source), Some(SourcePath::Local(path)) if path == source)
 }

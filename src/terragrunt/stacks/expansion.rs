@@ -1,6 +1,5 @@
 //! Turns the blocks of a stack into instances, as `terragrunt stack generate` would.
 
-use super::component::is_local_source;
 use super::written_values::written_values;
 use super::{GENERATED_DIRECTORY, StackComponent, is_generated};
 use crate::db::{Derived, EntryKind, Files, ParsedFile, parent};
@@ -9,11 +8,12 @@ use crate::source::absolute;
 use crate::span::Span;
 use crate::terraform::copies::find_mapped_directory;
 use crate::terraform::stack_instance::StackInstance;
+use crate::terraform::unit_inputs::through_json;
 use crate::terragrunt::evaluation::{
-    AttributeEvaluator, CertainText, PossibleTexts, UnitEvaluator, through_json, values_in_file,
+    AttributeEvaluator, CertainText, PossibleTexts, UnitEvaluator, values_in_file,
 };
 use crate::terragrunt::settings::may_be_true;
-use crate::terragrunt::unit::{UnitPlace, is_remote_source};
+use crate::terragrunt::unit::{UnitPlace, is_local_source, is_remote_source};
 use crate::terragrunt::{STACK_FILE, VALUES_FILE};
 use crate::types::Type;
 use foldhash::HashSet;

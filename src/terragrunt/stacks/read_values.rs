@@ -108,9 +108,7 @@ impl ReadValues {
             && let Some(first_step) = traversal.operators.first()
             && let Some(name) = step_name(first_step)
         {
-            let is_always_evaluated =
-                !reach.is_caught && !reach.is_in_loop && reach.conditions().next().is_none();
-            if is_always_evaluated {
+            if reach.is_always_evaluated() {
                 self.required.insert(name.to_owned());
             }
             self.names.insert(name.to_owned());

@@ -32,3 +32,21 @@ fn has_copying_program(command: &Type) -> bool {
         .flat_map(|argument| argument.split(is_separator))
         .any(|word| COPYING_PROGRAMS.contains(&word))
 }
+
+/// Checks whether a `terraform` block has a hook that runs before Terraform, and whose program may change files.
+pub(super) fn runs_script_first(block: Node<'_>, config: UnitConfig<'_>) -> bool {
+    const HARMLESS_PROGRAMS: [&str; 5] = ["echo", "terraform", "terragrunt", "tflint", "tofu"];
+
+    block.items().iter().filter(|item| item.name().ends_with("_hook")).any(|hook| {
+        let setting = |name| {
+            hook.attribute(name).map_or(Type::UNKNOWN, |list| config.evaluate_attribute(list))
+        };
+        let follows_copy = |command: &Type| {
+            matches!(command.as_str(), Some("init-from-module" | "terragrunt-read-config"))
+        };
+        let is_harmless = |program: &str| HARMLESS_PROGRAMS.contains(&program);
+
+        (hook.is("before_hook") || setting("commands").parts().any(follows_copy))
+            && !setting("execute").parts().next().and_then(Type::as_str).is_some_and(is_harmless)
+    })
+}

@@ -1,6 +1,7 @@
 //! Units, which are directories with a `terragrunt.hcl`: the files that each unit includes and generates,
 //! and the Terraform module that it runs.
 
+mod generators;
 mod hooks;
 mod index;
 mod module_pattern;
@@ -10,13 +11,14 @@ mod source;
 
 pub(super) use index::UnitIndex;
 pub(super) use place::UnitPlace;
-pub(super) use source::{SourcePath, evaluate_source, is_remote_source};
+pub(super) use source::{SourcePath, evaluate_source, is_local_source, is_remote_source};
 
 use super::UNIT_FILE;
 use super::stacks::instance_at;
 use crate::db::{Derived, Files, Listing, parent};
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall, UnknownTarget};
 use crate::source::absolute;
+use crate::span::Span;
 use crate::terraform::copies::{ModuleLocation, RemoteUser, find_copy};
 use crate::terraform::deployment::Deployment;
 use crate::terragrunt::stacks::is_generated;
@@ -29,7 +31,7 @@ use std::sync::Arc;
 
 /// A directory with a `terragrunt.hcl`, or one in which a stack generates a unit. For any other directory, it has no
 /// configurations and no modules.
-#[derive(PartialEq)]
+#[derive(Default, PartialEq)]
 pub(crate) struct TerragruntUnit {
     /// The files and modules of the unit, in the form that the code for Terraform can read.
     pub(super) deployment: Arc<Deployment>,
@@ -40,6 +42,12 @@ pub(crate) struct TerragruntUnit {
     possible_modules: Vec<ModulePattern>,
     /// Whether the file of one of its `include` blocks was not found.
     pub(super) has_unknown_include: bool,
+    /// The file and the span of the `source` that applies.
+    pub(super) source_location: Option<(PathBuf, Span)>,
+    /// The file with the `remote_state` that applies.
+    pub(super) remote_state_file: Option<PathBuf>,
+    /// Whether a hook runs a script before Terraform, which may do anything to the copy.
+    pub(super) runs_script: bool,
     /// Whether its source depends on a condition.
     has_several_sources: bool,
     /// Its source, if Terragrunt downloads it. With a condition, the only other source is a local module.

@@ -1,52 +1,41 @@
-//! Reads the includes, the source and the generated files of a unit from its configurations.
+//! Reads the includes, the source and the settings for the copy of a unit from its configurations.
 //!
 //! ```hcl
 //! include "root" { path = find_in_parent_folders("root.hcl") }
 //!
 //! terraform { source = "../modules/vpc" }
-//!
-//! generate "provider" {
-//!   path     = "provider.tf"
-//!   contents = "provider \"aws\" {}"
-//! }
 //! ```
 
-use super::hooks::may_copy_files;
+use super::generators::GeneratorReader;
+use super::hooks::{may_copy_files, runs_script_first};
 use super::module_pattern::ModulePattern;
-use super::source::{SourcePath, evaluate_source, is_remote_source};
+use super::source::{SourcePath, evaluate_source, is_local_source, is_remote_source};
 use super::{TerragruntUnit, find_unit_file};
-use crate::db::{Files, ParsedFile, parent};
-use crate::span::Span;
-use crate::syntax::document::{BodyItems, Document, Node};
-use crate::syntax::parse::{keys, unwrapped};
-use crate::terraform::deployment::{Deployment, GeneratedSource, UNKNOWN_NAME};
+use crate::db::{Files, ParsedFile};
+use crate::syntax::document::{Document, Node};
+use crate::terraform::deployment::{CopyGlob, Deployment};
 use crate::terragrunt::STACK_FILE;
-use crate::terragrunt::evaluation::{
-    PossibleTexts, UNKNOWN, UnitConfig, UnitEvaluator, native_tree, texts_of_values,
-};
-use crate::terragrunt::objects::has_only_literal_keys;
+use crate::terragrunt::evaluation::{UnitConfig, UnitEvaluator};
+use crate::terragrunt::merge_strategy::{MergeStrategy, merge_strategies};
+use crate::terragrunt::settings::is_at_least;
 use crate::terragrunt::stacks::{find_stack_file, instance_at};
 use crate::terragrunt::unit::UnitPlace;
 use crate::types::Type;
-use std::path::Path;
+use crate::version::MinorRelease;
+use foldhash::HashSet;
+use std::iter::once;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// A [`TerragruntUnit`] whose configurations are being read. See that type for the fields.
-pub(super) struct UnitReader<'a> {
-    deployment: Deployment,
-    possible_modules: Vec<ModulePattern>,
-    has_unknown_include: bool,
-    has_several_sources: bool,
-    remote_source: Option<String>,
-    files: Files<'a>,
-}
+/// The first release that also copies a unit without a `source`.
+const COPY_OF_EVERY_UNIT: MinorRelease = MinorRelease::new(1, 0);
 
-/// A `generate` block, or an entry of the attribute `generate`.
-struct FileGenerator {
-    /// The header of the block, or the key of the entry.
-    header: Span,
-    paths: PossibleTexts,
-    contents: PossibleTexts,
+/// A [`TerragruntUnit`] whose configurations are being read.
+pub(super) struct UnitReader<'a> {
+    unit: TerragruntUnit,
+    /// What becomes the `deployment` of the unit.
+    deployment: Deployment,
+    files: Files<'a>,
 }
 
 impl UnitReader<'_> {
@@ -67,10 +56,7 @@ impl UnitReader<'_> {
                 instance: instance.clone(),
                 ..Deployment::default()
             },
-            possible_modules: Vec::new(),
-            has_unknown_include: false,
-            has_several_sources: false,
-            remote_source: None,
+            unit: TerragruntUnit { stack_file, ..TerragruntUnit::default() },
             files,
         };
 
@@ -80,14 +66,7 @@ impl UnitReader<'_> {
         }
         reader.deployment.templates = evaluator.text_files();
 
-        TerragruntUnit {
-            deployment: Arc::new(reader.deployment),
-            stack_file,
-            possible_modules: reader.possible_modules,
-            has_unknown_include: reader.has_unknown_include,
-            has_several_sources: reader.has_several_sources,
-            remote_source: reader.remote_source,
-        }
+        TerragruntUnit { deployment: Arc::new(reader.deployment), ..reader.unit }
     }
 
     /// Reads the unit file and the files that it includes.
@@ -95,31 +74,73 @@ impl UnitReader<'_> {
         self.deployment.configs.push(unit_config.file.to_owned());
         self.add_includes(unit_config);
 
-        let own_sources = self.read_config(unit_config);
-        let included_files = self.deployment.configs[1..].to_vec();
-        let mut included_sources = None;
-        for file in &included_files {
-            if let Some(sources) = self.read_config(UnitConfig { file, ..unit_config }) {
-                included_sources = Some(sources);
-            }
+        let merged_files = merged_files(&self.deployment, self.files);
+        let parsed_files: Vec<Arc<ParsedFile>> =
+            merged_files.iter().map(|file| self.files.get(file)).collect();
+        let mut configs = Vec::new();
+        for (file, parsed) in merged_files.iter().zip(&parsed_files) {
+            // A file in JSON or with syntax errors may generate files that are not seen here.
+            self.deployment.may_generate_more |=
+                parsed.valid_document().is_none_or(Document::is_json);
+            configs.extend(
+                parsed
+                    .document()
+                    .map(|document| (document.top_level(), UnitConfig { file, ..unit_config })),
+            );
         }
 
-        // The unit overrides what it includes, and a later include overrides an earlier include.
-        let Some(sources) = own_sources.or(included_sources) else {
-            // Without a `source`, the unit runs the Terraform files in its own directory.
-            self.deployment.modules.push(parent(unit_config.file).to_owned());
+        let mut generators =
+            GeneratorReader { unit: &mut self.deployment, labels: HashSet::default() };
+        for &(items, config) in &configs {
+            generators.add_blocks(items, config);
+        }
+        if let Some((block, config)) =
+            configs.iter().find_map(|(items, config)| Some((items.find("remote_state")?, config)))
+        {
+            generators.add_backend(block, *config);
+            self.unit.remote_state_file = Some(config.file.to_owned());
+        }
+
+        let blocks: Vec<_> = configs
+            .iter()
+            .filter_map(|(items, config)| Some((items.blocks("terraform", 0).next()?, *config)))
+            .collect();
+        for &(block, config) in &blocks {
+            self.add_copy_settings(block, config, blocks.len() == 1);
+        }
+        self.add_modules(
+            blocks.iter().find_map(|(block, config)| Some((block.attribute("source")?, *config))),
+        );
+    }
+
+    /// Adds the modules that the `source` of the unit names.
+    fn add_modules(&mut self, source: Option<(Node<'_>, UnitConfig<'_>)>) {
+        let Some((source, config)) = source else {
+            // Without a `source`, the unit runs the Terraform files in its own directory. Since 1.0, it copies them too.
+            let home = self.deployment.home().to_owned();
+            if is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files) {
+                self.deployment.copy.root = Some(home.clone());
+            }
+            self.deployment.modules.push(home);
             return;
         };
 
-        self.has_several_sources = sources.len() > 1;
+        let sources = evaluate_source(source, config);
+        self.unit.source_location = Some((config.file.to_owned(), source.value_span()));
+
+        self.unit.has_several_sources = sources.len() > 1;
         for source in &sources {
             self.add_source(source);
+        }
+
+        if let [source] = &sources[..] {
+            self.deployment.copy.root = self.copied_root(source, config);
         }
 
         // The version may be unknown, as in `?ref=${get_env("VERSION")}`. The source map ignores it anyway.
         let local_count = self.deployment.modules.len();
         if local_count <= 1 && sources.len() == local_count + 1 {
-            self.remote_source = sources.into_iter().find(|source| is_remote_source(source));
+            self.unit.remote_source = sources.into_iter().find(|source| is_remote_source(source));
         }
     }
 
@@ -134,36 +155,50 @@ impl UnitReader<'_> {
             {
                 self.deployment.configs.push(included);
             } else {
-                self.has_unknown_include = true;
+                self.unit.has_unknown_include = true;
                 self.deployment.may_generate_more = true;
             }
         }
     }
 
-    /// Adds the files that a configuration generates. Returns the possible values of its `source`, if it
-    /// has one.
-    fn read_config(&mut self, config: UnitConfig<'_>) -> Option<PossibleTexts> {
-        let parsed = self.files.get::<ParsedFile>(config.file);
+    /// Adds the hooks and the globs in a `terraform` block. How the globs of several blocks are merged depends on the
+    /// release, so they are only certain if this `is_only_block`.
+    fn add_copy_settings(&mut self, block: Node<'_>, config: UnitConfig<'_>, is_only_block: bool) {
+        self.deployment.may_generate_more |= may_copy_files(block, config);
+        self.unit.runs_script |= runs_script_first(block, config);
 
-        // A file in JSON or with syntax errors may generate files that are not seen here.
-        self.deployment.may_generate_more |= parsed.valid_document().is_none_or(Document::is_json);
-        let items = parsed.document()?.top_level();
+        let globs = |name| {
+            let Some(attribute) = block.attribute(name) else { return Vec::new() };
+            let list = config.evaluate_attribute(attribute);
+            if !list.is_constant() {
+                return vec![CopyGlob { text: "**".to_owned(), is_certain: false }];
+            }
 
-        let source = items.blocks("terraform", 0).find_map(|block| block.attribute("source"));
-        let sources = source.map(|source| evaluate_source(source, config));
+            let texts = list
+                .parts()
+                .filter_map(Type::as_str)
+                .map(|text| text.trim_start_matches("./").trim_matches('/'));
+            texts
+                .map(|text| CopyGlob { text: text.to_owned(), is_certain: is_only_block })
+                .collect()
+        };
+        self.deployment.copy.included.extend(globs("include_in_copy"));
+        self.deployment.copy.excluded.extend(globs("exclude_from_copy"));
+    }
 
-        self.add_generate_blocks(items, config);
-        self.add_generate_attribute(items, config);
-        self.deployment.may_generate_more |=
-            items.blocks("terraform", 0).any(|block| may_copy_files(block, config));
+    /// Returns the directory that Terragrunt copies for a local `source`, which is its part before `//`.
+    fn copied_root(&self, source: &str, config: UnitConfig<'_>) -> Option<PathBuf> {
+        let module = self.deployment.modules.first().filter(|_| is_local_source(source))?;
 
-        for block in items.blocks("terraform", 0) {
-            let rules = &mut self.deployment.copy_rules;
-            rules.may_add_hidden_files |= block.attribute("include_in_copy").is_some();
-            rules.may_skip_files |= block.attribute("exclude_from_copy").is_some();
+        // In older releases, the result of this function ends with a `/`, which can make a `//`.
+        if self.files.may_contain(config.file, "get_path_to_repo_root")
+            && !is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files)
+        {
+            return None;
         }
 
-        sources
+        let root = config.place.directory_at(source.split("//").next()?, self.files)?;
+        module.starts_with(&root).then_some(root)
     }
 
     /// Adds the module that one value of `source` names or may name.
@@ -178,7 +213,7 @@ impl UnitReader<'_> {
         };
 
         if let Some(pattern) = ModulePattern::partly_unknown(&base, path) {
-            self.possible_modules.push(pattern);
+            self.unit.possible_modules.push(pattern);
             return;
         }
 
@@ -188,82 +223,23 @@ impl UnitReader<'_> {
             return;
         };
         if matches!(source_path, SourcePath::Remote(_)) {
-            self.possible_modules.push(ModulePattern::exact(module));
+            self.unit.possible_modules.push(ModulePattern::exact(module));
         } else if !self.deployment.modules.contains(&module) {
             self.deployment.modules.push(module);
         }
     }
-
-    fn add_generate_blocks(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
-        for block in items.blocks("generate", 1) {
-            if is_disabled(block, config) {
-                continue;
-            }
-
-            let generator = FileGenerator {
-                header: block.header(),
-                paths: config.required_texts(block, "path"),
-                contents: config.required_texts(block, "contents"),
-            };
-            self.add_generated_files(config.file, &generator);
-        }
-    }
-
-    /// Adds the files of `generate = { provider = { path = …, contents = … } }`.
-    fn add_generate_attribute(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
-        let Some(tree) = items.attribute("generate").and_then(native_tree) else { return };
-        let object = unwrapped(tree.expression());
-
-        // An entry with a computed key is not read, and may generate any file.
-        self.deployment.may_generate_more |= !has_only_literal_keys(object);
-
-        for key in keys(object) {
-            let alternatives = config.alternatives(&tree, key.value);
-            let generator = FileGenerator {
-                header: tree.span_in_file(key.span),
-                paths: texts_of_field(&alternatives, "path"),
-                contents: texts_of_field(&alternatives, "contents"),
-            };
-            self.add_generated_files(config.file, &generator);
-        }
-    }
-
-    /// Adds a file for each combination of a path and its contents. Only Terraform files keep their contents.
-    fn add_generated_files(&mut self, origin: &Path, generator: &FileGenerator) {
-        for path in &generator.paths {
-            // With an unknown extension, it may be a Terraform file.
-            self.deployment.may_generate_more |= path.ends_with(UNKNOWN);
-            if !is_terraform_file(path) {
-                self.deployment.generated_data.push(path.trim_start_matches("./").into());
-                continue;
-            }
-
-            for text in &generator.contents {
-                self.deployment.generated.push(GeneratedSource {
-                    origin: origin.to_owned(),
-                    header: generator.header,
-                    name: path.into(),
-                    text: text.replace(UNKNOWN, UNKNOWN_NAME).into(),
-                });
-            }
-        }
-    }
 }
 
-/// Checks whether a `generate` block certainly has `disable = true`.
-fn is_disabled(block: Node<'_>, config: UnitConfig<'_>) -> bool {
-    let Some(disable) = block.attribute("disable") else { return false };
-    config.evaluate_attribute(disable).as_bool() == Some(true)
-}
+/// Returns the configurations that apply to a unit, starting with the one that takes precedence. The unit overrides what
+/// it includes, and a later include overrides an earlier include.
+fn merged_files(unit: &Deployment, files: Files<'_>) -> Vec<PathBuf> {
+    let (unit_file, included_files) = (&unit.configs[0], &unit.configs[1..]);
+    let strategies = merge_strategies(unit_file, files);
+    let is_merged = |position: usize| {
+        strategies.len() != included_files.len() || strategies[position] != MergeStrategy::NoMerge
+    };
 
-/// Returns the texts that the attribute `name` has in the alternatives of an object.
-fn texts_of_field(objects: &[Type], name: &str) -> PossibleTexts {
-    texts_of_values(
-        objects.iter().map(|object| object.field(name).cloned().unwrap_or(Type::UNKNOWN)),
-    )
-}
-
-fn is_terraform_file(name: &str) -> bool {
-    let native_name = name.trim_end_matches(".json");
-    [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
+    let merged =
+        included_files.iter().enumerate().rev().filter(|(position, _)| is_merged(*position));
+    once(unit_file).chain(merged.map(|(_, file)| file)).cloned().collect()
 }

@@ -62,3 +62,8 @@ pub(crate) fn is_remote_source(source: &str) -> bool {
         && !location.starts_with("git::");
     !is_path && !location.contains(UNKNOWN)
 }
+
+/// Checks whether a `source` is a path without a query such as `?ref=v1`. It needs no `./`.
+pub(crate) fn is_local_source(source: &str) -> bool {
+    matches!(SourcePath::parse(source), Some(SourcePath::Local(path)) if path == source)
+}

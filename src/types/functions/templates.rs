@@ -4,7 +4,7 @@
 
 use super::FunctionTable;
 use super::files::{display_name, file_name};
-use crate::messages::invalid_template;
+use crate::messages::{invalid_template, unknown_function};
 use crate::span::Span;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
@@ -71,6 +71,7 @@ impl Inference<'_> {
         let mut scope = self.scope_for_template(variables);
         let inferred = template.render(tree, &mut scope);
         self.report_missing_variables(&call, &scope.missing);
+        self.report_functions_of_caller(&call, &inferred.problems);
         self.report_template_failures(&call, &inferred.problems);
 
         // The result of a single interpolation is its value, which need not be a string.
@@ -90,7 +91,7 @@ impl Inference<'_> {
 
         TemplateScope {
             variables,
-            functions: self.scope.functions(),
+            functions: self.scope.template_functions(),
             budget: self.work.budget.clone(),
             is_planning: self.is_planning,
             answering,
@@ -104,6 +105,26 @@ impl Inference<'_> {
             let diagnostic =
                 invalid_template::missing_variable(call.spans.variables, name, &position);
             self.fail(call.certainty, diagnostic);
+        }
+    }
+
+    /// Reports the calls of functions that only exist outside of a template, such as `get_env` of Terragrunt.
+    fn report_functions_of_caller(&mut self, call: &TemplateCall<'_>, problems: &[TypeProblem]) {
+        let Some(functions) = self.scope.functions() else { return };
+        let unknown_names = problems.iter().filter(|problem| {
+            problem.diagnostic.lint == unknown_function::NAME
+                && problem.certainty == Certainty::Possible
+        });
+
+        for span in unknown_names.map(|problem| problem.diagnostic.span).take(MAX_PROBLEMS) {
+            if let Some(function) = functions.get(call.template.text_at(span)) {
+                let diagnostic = invalid_template::foreign_function(
+                    call.spans.path,
+                    function.name,
+                    &call.position(span),
+                );
+                self.fail(call.certainty, diagnostic);
+            }
         }
     }
 

@@ -31,5 +31,5 @@ pub(super) fn variables_set_after(
 /// `terraform.tfvars` is first, and the other files follow by name.
 pub(crate) fn load_order(path: &Path) -> (bool, &OsStr) {
     let (_, stem) = Role::of(path);
-    (stem != "terraform", path.as_os_str())
+    (stem != "terraform", path.file_name().unwrap_or_default())
 }

@@ -1,0 +1,164 @@
+//! Reads the files that a unit generates.
+//!
+//! ```hcl
+//! generate "provider" {
+//!   path      = "provider.tf"
+//!   if_exists = "overwrite_terragrunt"
+//!   contents  = "provider \"aws\" {}"
+//! }
+//! ```
+
+use crate::span::Span;
+use crate::syntax::document::{BodyItems, Node};
+use crate::syntax::parse::{keys, unwrapped};
+use crate::terraform::deployment::{
+    Deployment, FileGenerator, GeneratedSource, GeneratorAction, UNKNOWN_NAME,
+};
+use crate::terragrunt::evaluation::{
+    PossibleTexts, UNKNOWN, UnitConfig, native_tree, texts_of_values, unknown_texts,
+};
+use crate::terragrunt::objects::has_only_literal_keys;
+use crate::types::Type;
+use foldhash::HashSet;
+use std::path::{Path, PathBuf};
+
+/// Adds the generators of the configurations of one unit, starting with the one that takes precedence.
+pub(super) struct GeneratorReader<'d> {
+    pub(super) unit: &'d mut Deployment,
+    /// The labels of the blocks so far. A block replaces an included block with the same label.
+    pub(super) labels: HashSet<String>,
+}
+
+/// Returns the possible values of a setting of a generator. There are none if it is not set.
+type Settings<'a> = &'a dyn Fn(&str) -> Vec<Type>;
+
+impl GeneratorReader<'_> {
+    /// Adds the `generate` blocks among the top-level `items` of a configuration.
+    pub(super) fn add_blocks(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
+        for block in items.blocks("generate", 1) {
+            let settings = |name: &str| match block.attribute(name).map(native_tree) {
+                Some(Some(tree)) => config.alternatives(&tree, tree.expression()),
+                Some(None) => vec![Type::UNKNOWN],
+                None => Vec::new(),
+            };
+            if block.label().is_none_or(|label| self.labels.insert(label.text.into_owned())) {
+                self.add(config.file, block.header(), &settings);
+            }
+        }
+
+        // generate = { provider = { path = …, contents = … } }
+        let Some(tree) = items.attribute("generate").and_then(native_tree) else { return };
+        let object = unwrapped(tree.expression());
+
+        // An entry with a computed key is not read, and may generate any file.
+        self.unit.may_generate_more |= !has_only_literal_keys(object);
+        for key in keys(object) {
+            if self.labels.insert(key.name.to_owned()) {
+                let objects = config.alternatives(&tree, key.value);
+                self.add(config.file, tree.span_in_file(key.span), &|name| {
+                    fields_of(&objects, name)
+                });
+            }
+        }
+    }
+
+    /// Adds the file that a `remote_state` block generates.
+    pub(super) fn add_backend(&mut self, remote_state: Node<'_>, config: UnitConfig<'_>) {
+        let Some(attribute) = remote_state.attribute("generate") else { return };
+        let object = [config.evaluate_attribute(attribute)];
+        let Some(path) = object[0].field("path").and_then(Type::as_str) else { return };
+
+        self.unit.generators.push(FileGenerator {
+            origin: config.file.to_owned(),
+            header: attribute.name_span(),
+            path: path_in_module(path),
+            action: action(&|name| fields_of(&object, name)).unwrap_or(GeneratorAction::Unknown),
+            writes_backend: true,
+        });
+    }
+
+    /// Adds a file for each combination of a path and its contents. Only Terraform files keep their contents.
+    fn add(&mut self, origin: &Path, header: Span, settings: Settings<'_>) {
+        let Some(action) = action(settings) else { return };
+        let paths = required_texts(settings("path"));
+        let contents =
+            if action.removes() { Vec::new() } else { required_texts(settings("contents")) };
+
+        for text in &paths {
+            // With an unknown extension, it may be a Terraform file.
+            self.unit.may_generate_more |= text.ends_with(UNKNOWN);
+
+            // Two blocks with one path run in no fixed order.
+            let path = path_in_module(text);
+            let mut is_certain = paths.len() == 1 && !text.contains(UNKNOWN);
+            for rival in self.unit.generators.iter_mut().filter(|rival| rival.path == path) {
+                rival.action = GeneratorAction::Unknown;
+                is_certain = false;
+            }
+
+            if is_terraform_file(text) {
+                self.unit.generated.extend(contents.iter().map(|text| GeneratedSource {
+                    origin: origin.to_owned(),
+                    header,
+                    name: path.clone(),
+                    text: text.replace(UNKNOWN, UNKNOWN_NAME).into(),
+                }));
+            }
+
+            let action = if is_certain { action } else { GeneratorAction::Unknown };
+            self.unit.generators.push(FileGenerator {
+                origin: origin.to_owned(),
+                header,
+                path,
+                action,
+                writes_backend: false,
+            });
+        }
+    }
+}
+
+/// Returns what a generator does, or `None` if it certainly does nothing.
+fn action(settings: Settings<'_>) -> Option<GeneratorAction> {
+    let only_value = |name, default: Type| match &settings(name)[..] {
+        [] => default,
+        [value] => value.clone(),
+        _ => Type::UNKNOWN,
+    };
+
+    Some(match only_value("disable", Type::bool(false)).as_bool() {
+        Some(false) => match only_value("if_exists", Type::UNKNOWN).as_str() {
+            Some("overwrite") => GeneratorAction::Overwrite,
+            Some("overwrite_terragrunt") => GeneratorAction::OverwriteSigned,
+            Some("skip") => GeneratorAction::Skip,
+            Some("error") => GeneratorAction::Stop,
+            _ => GeneratorAction::Unknown,
+        },
+        Some(true) => match only_value("if_disabled", Type::UNKNOWN).as_str()? {
+            "remove" => GeneratorAction::Remove,
+            "remove_terragrunt" => GeneratorAction::RemoveSigned,
+            _ => return None,
+        },
+        None => GeneratorAction::Unknown,
+    })
+}
+
+/// Returns the values that the attribute `name` has in the alternatives of an object.
+fn fields_of(objects: &[Type], name: &str) -> Vec<Type> {
+    let field = |object: &Type| {
+        if object.fields().is_some() { object.field(name).cloned() } else { Some(Type::UNKNOWN) }
+    };
+    objects.iter().filter_map(field).collect()
+}
+
+fn required_texts(values: Vec<Type>) -> PossibleTexts {
+    if values.is_empty() { unknown_texts() } else { texts_of_values(values) }
+}
+
+fn path_in_module(path: &str) -> PathBuf {
+    path.trim_start_matches("./").into()
+}
+
+fn is_terraform_file(name: &str) -> bool {
+    let native_name = name.trim_end_matches(".json");
+    [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
+}

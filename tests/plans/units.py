@@ -1,164 +1,133 @@
-#!/usr/bin/env python3
-"""Plants one mistake in generated Terragrunt repositories, and compares `rf lint` with the real `terragrunt render`."""
+#!/usr/bin/env -S python3 -B
+"""Plants one mistake in generated Terragrunt repositories, and compares `rf` with the plans of the real `terragrunt`."""
 
 import argparse
 import json
+import os
 import random
-import subprocess
 import sys
 import tempfile
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
+from typing import Any
 
-from compare import run
+from compare import WORKERS, run
+from unit_families import Repository, handover, reads, stacks
 
 # The share of the rejected repositories that `rf` has to report.
 LEAST_SHARE = 0.9
 
-STAGES = ["dev", "prod"]
-
-# The ways to read a value. Each gives a string for the files of `base_files`.
-READS = [
-    "local.env.locals.tier",
-    'local.env.locals["tier"]',
-    "local.env.locals.zones[1]",
-    "local.env.locals.tags.team",
-    "local.settings.network.cidr",
-    'local.settings["replicas"][local.env.locals.tier]',
-    "local.settings.subnets[1].name",
-    "local.accounts[local.env.locals.stage].id",
-    'cidrsubnet(local.settings.network.cidr, 8, 1)',
-    'join(",", [for subnet in local.settings.subnets : subnet.name])',
-    'try(local.env.locals.owner, "none")',
-    'lookup(local.env.locals.tags, "team", "none")',
-    'regex("^[a-z]+-([0-9])$", local.env.locals.region)[0]',
-    'templatefile("${get_repo_root()}/name.tftpl", local.env.locals.tags)',
-    'fileexists("extra.yaml") ? yamldecode(file("extra.yaml")).name : "none"',
-]
-
-# Each mistake is the end of a path, a text in that file, and its replacement. `None` removes the file.
-MISTAKES: list[tuple[str, str, str | None]] = [
-    ("env.hcl", "tier ", "size "),
-    ("env.hcl", '["a", "b"]', '["a"]'),
-    ("env.hcl", "team", "squad"),
-    ("env.hcl", '"small"', '"tiny"'),
-    ("env.hcl", 'stage  = "', 'stage  = "old-'),
-    ("env.hcl", '"west-1"', '"west"'),
-    ("env.hcl", "", None),
-    ("settings.yaml", "cidr:", "range:"),
-    ("settings.yaml", "/16", ""),
-    ("settings.yaml", "  - name: b\n", ""),
-    ("settings.yaml", "  - name: b", "  - title: b"),
-    ("settings.yaml", "  cidr", "\tcidr"),
-    ("settings.yaml", "network:", "network"),
-    ("settings.yaml", "", None),
-    ("accounts.json", '"prod"', '"production"'),
-    ("accounts.json", '"id"', '"number"'),
-    ("accounts.json", "}}", "},}"),
-    ("name.tftpl", "team", "owner"),
-    ("root.hcl", "local.settings", "local.setting"),
-    ("root.hcl", "env.hcl", "stage.hcl"),
-]
-
-ENV = """locals {{
-  stage  = "{stage}"
-  tier   = "small"
-  region = "west-1"
-  zones  = ["a", "b"]
-  tags   = {{ team = "shop" }}
-}}
-"""
-
-SETTINGS = "network:\n  cidr: 10.0.0.0/16\nreplicas:\n  small: 1\nsubnets:\n  - name: a\n  - name: b\n"
-
-LOCALS = """locals {{
-  env      = read_terragrunt_config(find_in_parent_folders("env.hcl"))
-  settings = yamldecode(file(find_in_parent_folders("settings.yaml")))
-  accounts = jsondecode(file("${{get_repo_root()}}/accounts.json"))
-{values}}}
-"""
-
-INCLUDE = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}\n'
+FAMILIES = {"reads": reads.generate, "handover": handover.generate, "stacks": stacks.generate}
 
 
-def reading_config(generator: random.Random) -> str:
-    """Returns a configuration that reads some values, in its local values or in a block."""
-    reads = generator.sample(READS, 5)
-    values = "".join(f"  value_{index} = {read}\n" for index, read in enumerate(reads[1:]))
-    block = f'generate "note" {{\n  path = "note.txt"\n  if_exists = "overwrite"\n  contents = "-${{{reads[0]}}}"\n}}\n'
-    return LOCALS.format(values=values) + block
+@dataclass
+class Verdict:
+    # The messages of the first plan that fails.
+    rejection: str | None
+    reports: list[str]
+    # The variables to which `rf eval` and the plan give different values.
+    wrong_values: list[str]
 
 
-def base_files(generator: random.Random) -> dict[str, str]:
-    """Returns the files of a valid repository. The values are read in the shared file, or in a unit."""
-    is_shared = generator.random() < 0.7
-    files = {
-        "accounts.json": json.dumps({stage: {"id": "1"} for stage in STAGES}),
-        "name.tftpl": "team-${team}",
-        "live/root.hcl": reading_config(generator) if is_shared else "inputs = {}\n",
-    }
-    for stage in STAGES:
-        files[f"live/{stage}/env.hcl"] = ENV.format(stage=stage)
-        files[f"live/{stage}/settings.yaml"] = SETTINGS
-        files[f"live/{stage}/app/terragrunt.hcl"] = INCLUDE + ("" if is_shared else reading_config(generator))
-    return files
-
-
-def with_mistake(files: dict[str, str], generator: random.Random) -> tuple[dict[str, str], str]:
-    """Returns a copy of a repository with one change, and the description of that change."""
-    while True:
-        name, old, new = generator.choice(MISTAKES)
-        paths = [path for path, text in files.items() if path.endswith(name) and old in text]
-        if paths:
-            break
-
-    path = generator.choice(paths)
-    changed = dict(files)
-    if new is None:
-        del changed[path]
-    else:
-        changed[path] = files[path].replace(old, new, 1)
-    return changed, f"{path}: {old!r} -> {new!r}"
-
-
-def judge(program: Path, files: dict[str, str]) -> tuple[bool, bool]:
-    """Returns whether Terragrunt rejects any unit of a repository, and whether `rf` reports anything."""
+def judge(program: Path, repository: Repository) -> Verdict:
     with tempfile.TemporaryDirectory() as name:
         root = Path(name)
-        subprocess.run(["git", "init", "--quiet", name], check=True)
-        for path, text in files.items():
+        run(["git", "init", "--quiet"], root, statuses=(0,))
+        for path, text in repository.files.items():
             (root / path).parent.mkdir(parents=True, exist_ok=True)
             (root / path).write_text(text)
 
+        # `rf` runs first, so that it sees nothing that Terragrunt has generated.
         lint = run([str(program), "lint", "--format", "json", "-A", "unused-definition", "-A", "style"], root)
-        renders = (run(["terragrunt", "render"], root / "live" / stage / "app") for stage in STAGES)
-        return any(render.returncode != 0 for render in renders), bool(json.loads(lint.stdout)["diagnostics"])
+        verdict = Verdict(None, [report["message"] for report in json.loads(lint.stdout)["diagnostics"]], [])
+
+        for target in (root / target for target in repository.targets):
+            values = {name: evaluate(program, name, target) for name in repository.variables}
+            if values:
+                add_output(target, repository.variables)
+
+            stack_command = ["stack", "run", "--"] if (target / "terragrunt.stack.hcl").exists() else []
+            plan = run(["terragrunt", *stack_command, "plan", "-input=false", "-out=plan"], target)
+            if plan.returncode != 0:
+                verdict.rejection = plan.stderr
+                break
+
+            planned = planned_values(target) if values else {}
+            verdict.wrong_values += [
+                f"{name} is {planned[name]!r}, not {value!r}" for name, value in values.items() if value != planned[name]
+            ]
+        return verdict
+
+
+def evaluate(program: Path, variable: str, unit: Path) -> Any:
+    """Returns the value of a variable according to `rf eval`, or else all that it says."""
+    output = run([str(program), "eval", "--format", "json", "--show-files", f"var.{variable}"], unit).stdout
+    result = json.loads(output)["results"][0]
+    return result if result["unknown"] or result["hidden"] or result["errors"] else result["value"]
+
+
+def add_output(unit: Path, variables: tuple[str, ...]) -> None:
+    """Adds an output with the converted values. Under `variables`, a plan only has them before the conversion."""
+    values = ", ".join(f"{name} = var.{name}" for name in variables)
+    (unit / "compared.tf").write_text(f'output "compared" {{\n  value = {{ {values} }}\n}}\n')
+
+
+def planned_values(unit: Path) -> Any:
+    [plan] = unit.glob(".terragrunt-cache/**/plan")
+    shown = run(["terraform", "show", "-json", "plan"], plan.parent, statuses=(0,))
+    return json.loads(shown.stdout)["planned_values"]["outputs"]["compared"]["value"]
+
+
+def compare_family(program: Path, family: str, count: int, seed: int) -> bool:
+    """Prints how `rf` does on the repositories of one family, and returns whether that is good enough."""
+    generator = random.Random(seed)
+    samples: list[tuple[Repository, str]] = []
+    for _ in range(count):
+        repository = FAMILIES[family](generator)
+        samples += [(repository, "unchanged"), repository.with_mistake(generator)]
+
+    with ThreadPoolExecutor(WORKERS) as pool:
+        verdicts = list(pool.map(partial(judge, program), [repository for repository, _ in samples]))
+
+    counts: Counter[str] = Counter()
+    for (repository, change), verdict in zip(samples, verdicts, strict=True):
+        if verdict.rejection is None:
+            counts["values"] += len(repository.variables)
+            for claim in verdict.reports + verdict.wrong_values:
+                counts["false"] += 1
+                print(f"false: {change}: {claim}")
+        elif change == "unchanged":
+            raise RuntimeError(f"Terragrunt rejects an unchanged repository: {verdict.rejection}")
+        else:
+            counts["rejected"] += 1
+            counts["found"] += bool(verdict.reports)
+            if not verdict.reports:
+                print(f"missed: {change}")
+
+    print(
+        f"{family}: found {counts['found']} of {counts['rejected']} rejected repositories;",
+        f"compared values: {counts['values']}; false reports or values: {counts['false']}",
+    )
+    return counts["false"] == 0 and counts["rejected"] > 0 and counts["found"] >= LEAST_SHARE * counts["rejected"]
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("rf", type=Path, help="path of the program")
-    parser.add_argument("--count", type=int, default=20, help="number of repositories")
+    parser.add_argument("--count", type=int, default=10, help="number of repositories of each family")
+    parser.add_argument("--family", choices=FAMILIES, action="append", help="only this family; can be repeated")
     parser.add_argument("--seed", type=int, default=0)
     options = parser.parse_args()
 
-    generator = random.Random(options.seed)
-    counts: Counter[str] = Counter()
-    for _ in range(options.count):
-        files = base_files(generator)
-        changed_files, change = with_mistake(files, generator)
-
-        for description, repository in [("unchanged", files), (change, changed_files)]:
-            is_rejected, is_reported = judge(options.rf.resolve(), repository)
-            counts["rejected"] += is_rejected
-            counts["found"] += is_rejected and is_reported
-            counts["false"] += is_reported and not is_rejected
-            if is_rejected != is_reported:
-                print("missed" if is_rejected else "false", description, sep=": ")
-
-    print(f"found {counts['found']} of {counts['rejected']} rejected repositories; false reports: {counts['false']}")
-    has_enough = counts["rejected"] > 0 and counts["found"] >= LEAST_SHARE * counts["rejected"]
-    return int(counts["false"] > 0 or not has_enough)
+    os.environ.update(TG_TF_PATH="terraform", TG_NON_INTERACTIVE="true", TF_CLI_CONFIG_FILE=os.devnull)
+    results = [
+        compare_family(options.rf.resolve(), family, options.count, options.seed)
+        for family in options.family or FAMILIES
+    ]
+    return int(not all(results))
 
 
 if __name__ == "__main__":

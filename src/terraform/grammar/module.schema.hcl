@@ -9,8 +9,8 @@ body {
         description = "Versions that can run the module."
         type        = string
       }
-      attribute "experiments" {}
-      attribute "language" {}
+      attribute "experiments" { description = "Names of the experimental features to turn on." }
+      attribute "language" { description = "Edition of the language." }
       block_header "required_providers" { description = "Sources and versions of providers." }
       block_header "backend" {
         description = "Where the state is stored."
@@ -19,34 +19,60 @@ body {
       block_header "cloud" {
         description = "Connection to HCP Terraform."
         body {
-          attribute "organization" { type = string }
-          attribute "hostname" { type = string }
-          attribute "token" { type = string }
+          attribute "organization" {
+            description = "Organization that has the workspaces."
+            type        = string
+          }
+          attribute "hostname" {
+            description = "Host of the service, if it is not HCP Terraform."
+            type        = string
+          }
+          attribute "token" {
+            description = "Credential for the service."
+            type        = string
+          }
           block_header "workspaces" {
-            max_items = 1
+            description = "Workspaces that run the module."
+            max_items   = 1
             body {
-              attribute "name" { type = string }
-              attribute "project" { type = string }
-              attribute "tags" {}
+              attribute "name" {
+                description = "Name of the only workspace."
+                type        = string
+              }
+              attribute "project" {
+                description = "Project of the workspaces."
+                type        = string
+              }
+              attribute "tags" { description = "Tags that select the workspaces." }
             }
           }
         }
       }
-      block_header "provider_meta" { label_names = ["provider"] }
-      block_header "encryption" {}
-      block_header "state_store" { label_names = ["type"] }
+      block_header "provider_meta" {
+        description = "Data about the module for a provider."
+        label_names = ["provider"]
+      }
+      block_header "encryption" { description = "How state and plans are encrypted (OpenTofu)." }
+      block_header "state_store" {
+        description = "Provider that stores the state."
+        label_names = ["type"]
+      }
     }
   }
 
   block_header "language" {
     description = "Settings of the language (OpenTofu)."
     body {
-      attribute "edition" {}
-      attribute "experiments" {}
+      attribute "edition" { description = "Edition of the language." }
+      attribute "experiments" { description = "Names of the experimental features to turn on." }
       block_header "compatible_with" {
+        description = "Versions of each tool that can run the module."
         body {
           open = true
-          attribute "opentofu" { type = string }
+          attribute "opentofu" {
+            description = "Versions of OpenTofu that can run the module."
+            type        = string
+          }
         }
       }
     }
@@ -56,8 +82,11 @@ body {
     description = "Library of types, values and functions (experiment of OpenTofu)."
     label_names = ["name"]
     body {
-      attribute "source" { required = true }
-      attribute "version" {}
+      attribute "source" {
+        description = "Path or address of the library."
+        required    = true
+      }
+      attribute "version" { description = "Allowed versions of the library." }
     }
   }
 
@@ -70,8 +99,14 @@ body {
         description = "Name of an additional configuration."
         type        = string
       }
-      attribute "version" { type = string }
-      attribute "for_each" { required_with = ["alias"] }
+      attribute "version" {
+        description = "Allowed versions, which now belong in `required_providers`."
+        type        = string
+      }
+      attribute "for_each" {
+        description   = "Creates one configuration for each element (OpenTofu)."
+        required_with = ["alias"]
+      }
     }
   }
 
@@ -132,7 +167,7 @@ body {
         description = "The result."
         required    = true
       }
-      attribute "type" {}
+      attribute "type" { description = "Type that the value is converted to." }
       attribute "description" {
         description = "Text for users of the module."
         type        = string
@@ -149,8 +184,11 @@ body {
         description = "Warning for modules that use it."
         type        = string
       }
-      attribute "depends_on" { description = "Resources and modules to apply first." }
-      block_header "precondition" { ref = block_header.condition }
+      attribute "depends_on" { description = "Waits for resources and modules that no expression refers to." }
+      block_header "precondition" {
+        description = "Stops the run unless a condition holds before the block is evaluated."
+        ref         = block_header.condition
+      }
     }
   }
 
@@ -169,17 +207,20 @@ body {
         type        = string
       }
       attribute "count" {
-        description    = "Number of instances."
+        description    = "Creates this many instances, which `count.index` tells apart."
         conflicts_with = ["for_each"]
       }
-      attribute "for_each" { description = "Map or set with one element for each instance." }
-      attribute "providers" { description = "Provider configurations to pass." }
-      attribute "depends_on" { description = "Resources and modules to apply first." }
-      attribute "ignore_nested_deprecations" {}
+      attribute "for_each" { description = "Creates one instance for each key of a map or a set of strings." }
+      attribute "providers" { description = "Passes provider configurations, as in `{ aws = aws.west }`." }
+      attribute "depends_on" { description = "Waits for resources and modules that no expression refers to." }
+      attribute "ignore_nested_deprecations" {
+        description = "Hides the warnings about deprecations inside of the module."
+      }
       block_header "lifecycle" {
-        max_items = 1
+        description = "Controls whether the module is called (OpenTofu)."
+        max_items   = 1
         body {
-          attribute "enabled" { description = "Whether it exists (OpenTofu)." }
+          attribute "enabled" { description = "With `false`, leaves the block out of the plan (OpenTofu)." }
         }
       }
     }
@@ -191,14 +232,14 @@ body {
     body {
       open = true
       attribute "count" {
-        description    = "Number of instances."
+        description    = "Creates this many instances, which `count.index` tells apart."
         conflicts_with = ["for_each"]
       }
-      attribute "for_each" { description = "Map or set with one element for each instance." }
-      attribute "provider" { description = "Provider configuration to use." }
-      attribute "depends_on" { description = "Resources and modules to apply first." }
+      attribute "for_each" { description = "Creates one instance for each key of a map or a set of strings." }
+      attribute "provider" { description = "Selects a provider configuration, such as `aws.west`." }
+      attribute "depends_on" { description = "Waits for resources and modules that no expression refers to." }
       block_header "lifecycle" {
-        description = "How the resource is changed."
+        description = "Controls how the resource is created, updated and destroyed."
         max_items   = 1
         body {
           attribute "create_before_destroy" {
@@ -209,14 +250,23 @@ body {
             description = "Rejects plans that destroy the resource."
             type        = bool
           }
-          attribute "ignore_changes" { description = "Attributes that are not updated, or `all`." }
+          attribute "ignore_changes" { description = "Leaves these attributes, or `all`, alone after creation." }
           attribute "replace_triggered_by" {
-            description = "Resources whose changes replace this one."
+            description = "Replaces the resource when one of these changes."
           }
-          attribute "enabled" { description = "Whether it exists (OpenTofu)." }
-          attribute "destroy" { type = bool }
-          block_header "precondition" { ref = block_header.condition }
-          block_header "postcondition" { ref = block_header.condition }
+          attribute "enabled" { description = "With `false`, leaves the block out of the plan (OpenTofu)." }
+          attribute "destroy" {
+            description = "With `false`, forgets the object instead of destroying it."
+            type        = bool
+          }
+          block_header "precondition" {
+            description = "Stops the run unless a condition holds before the block is evaluated."
+            ref         = block_header.condition
+          }
+          block_header "postcondition" {
+            description = "Stops the run unless a condition holds for the result, which is `self`."
+            ref         = block_header.condition
+          }
           block_header "action_trigger" {
             description = "Actions that run when the resource changes."
             body {
@@ -276,28 +326,38 @@ body {
         label_names = ["type"]
         body {
           open = true
-          attribute "when" {}
-          attribute "on_failure" {}
+          attribute "when" {
+            description = "With `destroy`, runs before destruction instead of after creation."
+          }
+          attribute "on_failure" { description = "With `continue`, ignores a failure of the step." }
           block_header "connection" {
-            max_items = 1
-            ref       = block_header.connection
+            description = "How provisioners reach the resource."
+            max_items   = 1
+            ref         = block_header.connection
           }
         }
       }
       block_header "dynamic" {
-        description = "One nested block for each element."
+        description = "Creates one nested block for each element of a collection."
         id          = "dynamic"
         label_names = ["type"]
         body {
-          attribute "for_each" { required = true }
-          attribute "iterator" {}
-          attribute "labels" {}
+          attribute "for_each" {
+            description = "Creates one block for each element of a collection."
+            required    = true
+          }
+          attribute "iterator" {
+            description = "Names the current element, in place of the label of the block."
+          }
+          attribute "labels" { description = "Sets the labels of each created block." }
           block_header "content" {
-            max_items = 1
-            required  = true
+            description = "Holds the body of each created block."
+            max_items   = 1
+            required    = true
             body {
               open = true
               block_header "dynamic" {
+                description = "Creates one nested block for each element of a collection."
                 label_names = ["type"]
                 ref         = block_header.dynamic
               }
@@ -315,21 +375,29 @@ body {
     body {
       open = true
       attribute "count" {
-        description    = "Number of instances."
+        description    = "Creates this many instances, which `count.index` tells apart."
         conflicts_with = ["for_each"]
       }
-      attribute "for_each" { description = "Map or set with one element for each instance." }
-      attribute "provider" { description = "Provider configuration to use." }
-      attribute "depends_on" { description = "Resources and modules to apply first." }
+      attribute "for_each" { description = "Creates one instance for each key of a map or a set of strings." }
+      attribute "provider" { description = "Selects a provider configuration, such as `aws.west`." }
+      attribute "depends_on" { description = "Waits for resources and modules that no expression refers to." }
       block_header "lifecycle" {
-        max_items = 1
+        description = "Sets the conditions for reading the object."
+        max_items   = 1
         body {
-          attribute "enabled" { description = "Whether it exists (OpenTofu)." }
-          block_header "precondition" { ref = block_header.condition }
-          block_header "postcondition" { ref = block_header.condition }
+          attribute "enabled" { description = "With `false`, leaves the block out of the plan (OpenTofu)." }
+          block_header "precondition" {
+            description = "Stops the run unless a condition holds before the block is evaluated."
+            ref         = block_header.condition
+          }
+          block_header "postcondition" {
+            description = "Stops the run unless a condition holds for the result, which is `self`."
+            ref         = block_header.condition
+          }
         }
       }
       block_header "dynamic" {
+        description = "Creates one nested block for each element of a collection."
         label_names = ["type"]
         ref         = block_header.dynamic
       }
@@ -348,12 +416,15 @@ body {
     body {
       open = true
       attribute "count" {
-        description    = "Number of instances."
+        description    = "Creates this many instances, which `count.index` tells apart."
         conflicts_with = ["for_each"]
       }
-      attribute "for_each" { description = "Map or set with one element for each instance." }
-      attribute "provider" { description = "Provider configuration to use." }
-      block_header "config" { max_items = 1 }
+      attribute "for_each" { description = "Creates one instance for each key of a map or a set of strings." }
+      attribute "provider" { description = "Selects a provider configuration, such as `aws.west`." }
+      block_header "config" {
+        description = "Arguments for the provider."
+        max_items   = 1
+      }
     }
   }
 
@@ -363,13 +434,15 @@ body {
     unique_labels = true
     body {
       block_header "data" {
+        description = "Object that only this check reads."
         label_names = ["type", "name"]
         max_items   = 1
         ref         = block_header.data
       }
       block_header "assert" {
-        ref      = block_header.condition
-        required = true
+        description = "Condition that causes a warning if it is false."
+        ref         = block_header.condition
+        required    = true
       }
     }
   }
@@ -377,17 +450,27 @@ body {
   block_header "moved" {
     description = "New address of an existing object."
     body {
-      attribute "from" { required = true }
-      attribute "to" { required = true }
+      attribute "from" {
+        description = "Address that the object has in the state."
+        required    = true
+      }
+      attribute "to" {
+        description = "Address that the object has in the code."
+        required    = true
+      }
     }
   }
 
   block_header "removed" {
     description = "Object that the module no longer manages."
     body {
-      attribute "from" { required = true }
+      attribute "from" {
+        description = "Address of the resource or module."
+        required    = true
+      }
       block_header "lifecycle" {
-        max_items = 1
+        description = "Controls what happens to the object."
+        max_items   = 1
         body {
           attribute "destroy" {
             description = "Whether the object is destroyed."
@@ -396,10 +479,12 @@ body {
         }
       }
       block_header "connection" {
-        max_items = 1
-        ref       = block_header.connection
+        description = "How provisioners reach the resource."
+        max_items   = 1
+        ref         = block_header.connection
       }
       block_header "provisioner" {
+        description = "Step before destruction."
         label_names = ["type"]
         ref         = block_header.provisioner
       }
@@ -409,11 +494,17 @@ body {
   block_header "import" {
     description = "Existing object to manage."
     body {
-      attribute "to" { required = true }
-      attribute "id" { exactly_one_of = ["identity"] }
-      attribute "identity" {}
-      attribute "for_each" {}
-      attribute "provider" { description = "Provider configuration to use." }
+      attribute "to" {
+        description = "Address that the object gets."
+        required    = true
+      }
+      attribute "id" {
+        description    = "ID by which the provider finds the object."
+        exactly_one_of = ["identity"]
+      }
+      attribute "identity" { description = "Attributes by which the provider finds the object." }
+      attribute "for_each" { description = "Imports one object for each element of a collection." }
+      attribute "provider" { description = "Selects a provider configuration, such as `aws.west`." }
     }
   }
 }

@@ -26,6 +26,8 @@ use crate::terraform::model::{
     CallSelector, FileDefinitions, FileReferences, Module, ModuleReferences, Role, SymbolKind,
     callers, has_callers, module_directory, module_paths,
 };
+use crate::terraform::purpose::{is_initialized_root, may_be_root, may_be_run_by_unit};
+use crate::terraform::scripts::find_passing_script;
 use crate::text::find_word;
 use std::path::{Path, PathBuf};
 
@@ -138,6 +140,7 @@ impl UseSearch<'_> {
                 self.refuse_if_name_is_in(&path, "a hidden file may set it")?;
             }
             self.check_declared_environments()?;
+            self.check_scripts()?;
         }
         Ok(())
     }
@@ -176,6 +179,27 @@ impl UseSearch<'_> {
                     self.refuse_if_name_is_in(path, "an environment may set it")?;
                 }
                 _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// Refuses to rename a variable that a script may set. The plan would silently use the default instead. With the new
+    /// name, the value of the script would replace that default.
+    fn check_scripts(&self) -> RenameVerdict {
+        let Self { home, files, .. } = *self;
+        let module = files.get::<Module>(home);
+        if !may_be_root(&module, files)
+            && !is_initialized_root(&module, files)
+            && !may_be_run_by_unit(home, files)
+        {
+            return Ok(());
+        }
+
+        for name in [self.name_before_rename(), self.rename.name] {
+            let Some(script) = find_passing_script(name, home, files) else { continue };
+            for word in [&format!("TF_VAR_{name}"), name] {
+                self.refuse_if_mentioned(&format!("a script sets `{word}`"), &script, word)?;
             }
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! Searches the scripts and workflows of a repository for variables that they set and files that they copy.
 //!
 //! Scripts are searched as plain text, and it is not known which module a script is for. So a match may only
-//! withhold a diagnostic or a fix.
+//! withhold a diagnostic, a fix or a rename.
 
 mod command;
 mod copies;
@@ -18,6 +18,17 @@ use crate::version::MinorRelease;
 use script::{ScriptFacts, ScriptNames, ScriptTests};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+/// Returns the first script in the repository of `directory` that has `TF_VAR_name` or `-var name=…`.
+pub(crate) fn find_passing_script(
+    variable: &str,
+    directory: &Path,
+    files: Files<'_>,
+) -> Option<PathBuf> {
+    let passes =
+        |path: &PathBuf| files.get::<ScriptFacts>(path).names.passed_variables.contains(variable);
+    files.scripts(directory).into_iter().find(passes)
+}
 
 /// The names and paths in all scripts of a repository.
 #[derive(Default, PartialEq, Eq)]

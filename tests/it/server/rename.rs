@@ -469,3 +469,29 @@ fn unsafe_renames_are_refused_with_the_place() {
     }
     assert!(rename(&[VARIABLE], "count", |_| ()).err().unwrap().contains("reserved"));
 }
+
+#[test]
+fn a_variable_that_a_script_sets_is_not_renamed() {
+    let call = ("main.tf", "module \"m\" { source = \"./m\" }\n");
+    let unit = ("live/m/terragrunt.hcl", SOURCE);
+    let script = ("deploy.sh", "echo old\nexport TF_VAR_old=1\n");
+    let workflow = (".github/workflows/plan.yml", "env:\n  TF_VAR_old: 1\n");
+
+    let cases: [(Files<'_>, &str); 4] = [
+        (&[VARIABLE, script], "a script sets `TF_VAR_old` at `deploy.sh:2`"),
+        (&[VARIABLE, call, unit, workflow], "plan.yml:2`"),
+        (
+            &[VARIABLE, ("Makefile", "plan:\n\ttofu plan -var old=1\n")],
+            "a script sets `old` at `Makefile:2`",
+        ),
+        (&[VARIABLE, (".envrc", "export TF_VAR_new=1\n")], "a script sets `TF_VAR_new`"),
+    ];
+    for (files, expected) in cases {
+        let error = rename(files, "new", |_| ()).err().unwrap_or_default();
+        assert!(error.contains(expected), "{expected}: {error}");
+    }
+
+    // The environment does not reach a child module.
+    assert_renamed("", &[VARIABLE, call, script], |_| ());
+    assert_renamed("", &[VARIABLE, ("deploy.sh", "export TF_VAR_older=1\n")], |_| ());
+}

@@ -1,9 +1,13 @@
 //! The interface through which a language provides hover, completion and signature help.
 
-use crate::db::{EntryKind, Files, Listing, parent};
+use crate::db::{EntryKind, Files, Listing, ParsedFile, parent};
 use crate::schema::Item;
 use crate::span::Span;
+use crate::syntax::document::ValueTree;
+use crate::syntax::parse::is_call_of;
+use crate::syntax::reach::visit_parts;
 use crate::types::{FunctionTable, Type};
+use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
 /// A position in a file, which can have syntax errors.
@@ -80,6 +84,31 @@ impl EditorCursor<'_> {
         let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
         let names = directories.filter_map(|entry| entry.path.file_name()?.to_str());
         Some(names.map(|name| format!("\"{name}\"")).collect())
+    }
+
+    /// Returns the file that `resolve` finds for the innermost call of one of the `functions`. The cursor has to be in
+    /// the name or in the first argument of that call.
+    pub(crate) fn file_of_call(
+        &self,
+        functions: &[&str],
+        resolve: &mut dyn FnMut(&ValueTree<'_>, &Expression) -> Option<PathBuf>,
+    ) -> Option<PathBuf> {
+        let parsed = self.files.get::<ParsedFile>(&self.path);
+
+        let mut file = None;
+        parsed.document()?.visit_trees_with(functions, |tree| {
+            visit_parts(tree.expression(), &mut |part, _| {
+                let Some(call) = part.as_func_call().filter(|call| is_call_of(call, functions))
+                else {
+                    return;
+                };
+                let end = tree.span_of(call.args.get(0).unwrap_or(part)).end;
+                if (Span { end, ..tree.span_of(part) }).reaches(self.offset) {
+                    file = resolve(tree, part);
+                }
+            });
+        });
+        file
     }
 
     /// Returns the types of the enclosing blocks, from the outside to the inside.
@@ -193,6 +222,11 @@ pub(crate) trait LanguageEditor {
     /// Returns the definition of the name at the cursor, if that name is not a symbol of the repository. For example,
     /// an output of a downloaded module has a definition, but cannot be renamed.
     fn definition(&self, _cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
+        None
+    }
+
+    /// Returns the file that the path at the cursor names, as in `file("motd.txt")`.
+    fn file_at(&self, _cursor: &EditorCursor<'_>) -> Option<PathBuf> {
         None
     }
 

@@ -83,6 +83,34 @@ impl<'a> CursorContext<'a> {
         })?
     }
 
+    /// Returns the names of the iterators of the `dynamic` blocks whose `content` is around the cursor, from the outside
+    /// to the inside.
+    ///
+    /// ```hcl
+    /// dynamic "ingress" {
+    ///   iterator = rule # without this, the iterator is `ingress`
+    ///   content { … }
+    /// }
+    /// ```
+    pub(super) fn iterators(&self) -> Vec<Token> {
+        let Self { syntax, cursor, .. } = self;
+
+        let mut names = Vec::new();
+        for (index, headers) in
+            syntax.blocks_around(cursor.offset).into_iter().zip(cursor.blocks.windows(2))
+        {
+            if headers[0].block_type == "dynamic" && headers[1].block_type == "content" {
+                let tokens = syntax
+                    .value(index, "iterator")
+                    .unwrap_or(&syntax.tokens()[syntax.item(index).labels()]);
+                names.extend(tokens.iter().find(|token| {
+                    matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText)
+                }));
+            }
+        }
+        names
+    }
+
     /// Returns the function that is called, if the token with the index `parenthesis` starts its arguments.
     pub(super) fn called_function(&self, parenthesis: usize) -> Option<&'static FunctionSignature> {
         let [before @ .., name, opening] = self.syntax.tokens().get(..=parenthesis)? else {

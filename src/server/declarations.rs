@@ -1,6 +1,8 @@
 //! The quick fix that declares a missing name, such as a variable or a concept. The name may also be a typo, so this is
 //! not a fix of the diagnostic, which `rf lint --fix` would apply.
 
+use super::cursor_context::CursorContext;
+use super::expected_type::type_of_variable;
 use super::required::{append_items, body_span};
 use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
@@ -8,7 +10,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::unknown_symbol;
 use crate::project::FileEdits;
-use crate::symbol::Symbol;
+use crate::symbol::{Occurrence, Symbol};
 
 /// The kinds of symbols that a block declares, such as `variable "zone" {}`. The type of the block is the kind.
 const BLOCK_KINDS: [&str; 4] = ["concept", "context", "relation", "variable"];
@@ -19,6 +21,8 @@ const LOCAL_VALUE: &str = "local value";
 /// A symbol that a document uses, but that is not declared.
 pub(super) struct MissingDeclaration {
     symbol: Symbol,
+    /// The offset of the end of its name in the document.
+    end: usize,
 }
 
 impl MissingDeclaration {
@@ -30,7 +34,8 @@ impl MissingDeclaration {
         DocumentSyntax::if_native(document)?;
 
         let DocumentContext { project, path, text, .. } = document;
-        let symbol = project.symbol_at(path, text, diagnostic.span.end as usize)?.symbol;
+        let Occurrence { symbol, name, .. } =
+            project.symbol_at(path, text, diagnostic.span.end as usize)?;
         let can_be_declared = BLOCK_KINDS.contains(&symbol.kind) || symbol.kind == LOCAL_VALUE;
         if !can_be_declared || symbol.owner.is_some() {
             return None;
@@ -38,7 +43,7 @@ impl MissingDeclaration {
 
         // `var.count` cannot be declared.
         project.check_new_name(path, &symbol, &symbol.name).ok()?;
-        Some(Self { symbol })
+        Some(Self { symbol, end: name.end as usize })
     }
 
     pub(super) fn title(&self) -> String {
@@ -61,7 +66,12 @@ impl MissingDeclaration {
             .file_with_most_definitions(&document.path, &self.symbol)
             .unwrap_or_else(|| (document.path.clone(), document.text.into()));
 
-        let block = format!("{} \"{}\" {{\n}}\n", self.symbol.kind, self.symbol.name);
+        let syntax = DocumentSyntax::new(document.text);
+        let value_type = type_of_variable(&CursorContext::new(document, &syntax, self.end));
+        let body =
+            value_type.map(|value_type| format!("  type = {value_type}\n")).unwrap_or_default();
+
+        let block = format!("{} \"{}\" {{\n{body}}}\n", self.symbol.kind, self.symbol.name);
         let edits = vec![append_block(&text, &block)];
         FileEdits { path, text, edits }
     }

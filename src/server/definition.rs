@@ -1,12 +1,14 @@
-//! Go to definition, from any part of a reference or from a link.
+//! Go to definition, from any part of a reference, from a link or from a path.
 
 use super::cursor_context::CursorContext;
 use super::links;
+use super::loops::LoopScopes;
 use super::navigation::{SymbolAtCursor, SymbolSearch};
 use super::session::{DocumentContext, Session};
 use super::syntax::DocumentSyntax;
+use crate::analysis::editor::EditorTarget;
 use crate::syntax::token::{Token, TokenKind};
-use gen_lsp_types::{Definition, DefinitionParams, DefinitionResponse, Location};
+use gen_lsp_types::{Definition, DefinitionParams, DefinitionResponse, Location, Range};
 use std::iter;
 
 /// Returns the definitions of the reference at a position, or the file that a link refers to.
@@ -22,7 +24,7 @@ pub(super) fn definition(
     let locations = iter::once(cursor)
         .chain(other_names_of_reference(&syntax, cursor))
         .find_map(|offset| definitions_at(&document, &syntax, offset))
-        .or_else(|| Some(vec![links::target_at(&document, cursor)?]));
+        .or_else(|| Some(vec![file_at(&document, &syntax, cursor)?]));
 
     // A built-in symbol has an empty list of definitions. Other code has no answer at all.
     if locations.is_none() {
@@ -44,13 +46,35 @@ fn definitions_at(
         return Some(definitions);
     }
 
-    let CursorContext { editor, cursor, .. } = CursorContext::new(document, syntax, offset);
-    let target = editor.definition(&cursor)?;
-    let text = cursor.files.text(&target.path)?;
+    let context = CursorContext::new(document, syntax, offset);
+    let target = iterator_at(&context).or_else(|| context.editor.definition(&context.cursor))?;
+    let text = context.cursor.files.text(&target.path)?;
     Some(vec![Location {
         uri: document.view.uri(&document.project.display_path(&target.path))?,
         range: document.view.positions(&text).range(target.span),
     }])
+}
+
+/// Returns the place at which a `dynamic` block names the iterator at the cursor.
+fn iterator_at(context: &CursorContext<'_>) -> Option<EditorTarget> {
+    let CursorContext { syntax, cursor, .. } = context;
+    let name = LoopScopes::at(syntax, cursor.offset).free_name_at(cursor.offset)?;
+    let iterator =
+        context.iterators().into_iter().rfind(|iterator| iterator.text(syntax.text) == name)?;
+    Some(EditorTarget { path: cursor.path.clone(), span: iterator.span })
+}
+
+/// Returns the start of the file that the link or the path at `offset` names.
+fn file_at(
+    document: &DocumentContext<'_>,
+    syntax: &DocumentSyntax<'_>,
+    offset: usize,
+) -> Option<Location> {
+    let path = links::target_at(document, offset).or_else(|| {
+        let CursorContext { editor, cursor, .. } = CursorContext::new(document, syntax, offset);
+        Some(document.project.display_path(&editor.file_at(&cursor)?))
+    })?;
+    Some(Location { uri: document.view.uri(&path)?, range: Range::default() })
 }
 
 /// Returns the offsets of the other names in the reference at `offset`, in the order in which they are tried.

@@ -1,6 +1,7 @@
 //! Hover: types, definitions of symbols, what a schema says about an item, and pages of lints.
 
 mod definition;
+mod type_layout;
 
 use super::cursor_context::CursorContext;
 use super::session::Session;
@@ -12,6 +13,7 @@ use crate::span::Span;
 use crate::types::{Marks, Type};
 use definition::describe_symbol;
 use gen_lsp_types::{Contents, Hover, HoverParams};
+use type_layout::lay_out_type;
 
 /// Maximum number of characters of a type or a default that are shown.
 const MAX_LENGTH: usize = 1000;
@@ -134,7 +136,7 @@ pub(super) fn attribute_docs(attribute: &Attribute) -> String {
     let name = &attribute.name;
     let mut signature = match (&attribute.value, &attribute.rules) {
         (Value::Enum(values), _) => format!("{name}: {}", values.join(" | ")),
-        (Value::Any, Some(rules)) => format!("{name}: {}", rules.of),
+        (Value::Any, Some(rules)) => format!("{name}: {}", lay_out_type(&rules.of.to_string())),
         _ => name.to_string(),
     };
     if attribute.required {
@@ -159,7 +161,7 @@ fn type_name(value: &Type) -> String {
     } else if is_secret && value.is_sequence() {
         "list".to_owned()
     } else {
-        abridged(&value.to_string())
+        lay_out_type(&value.to_string())
     }
 }
 

@@ -4,7 +4,7 @@ use super::session::{DocumentContext, Session};
 use super::syntax::DocumentSyntax;
 use crate::source::absolute;
 use crate::span::Span;
-use gen_lsp_types::{DocumentLink, DocumentLinkParams, Location, Range};
+use gen_lsp_types::{DocumentLink, DocumentLinkParams};
 use std::path::{Path, PathBuf};
 
 /// Returns the links of a document.
@@ -22,10 +22,10 @@ pub(super) fn links(
     Some(links.collect())
 }
 
-/// Returns the start of the file that the link at `offset` refers to.
-pub(super) fn target_at(document: &DocumentContext<'_>, offset: usize) -> Option<Location> {
+/// Returns the file that the link at `offset` refers to.
+pub(super) fn target_at(document: &DocumentContext<'_>, offset: usize) -> Option<PathBuf> {
     let link = find_links(document).into_iter().find(|link| link.span.reaches(offset))?;
-    Some(Location { uri: document.view.uri(&link.target)?, range: Range::default() })
+    Some(link.target)
 }
 
 /// A text in a document that refers to an existing file.

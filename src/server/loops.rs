@@ -60,6 +60,12 @@ impl<'t> LoopScopes<'t> {
         self.variables_at(offset).map(|variable| self.name(variable))
     }
 
+    /// Returns the name at `offset` if it starts a reference, and is not the variable of a loop.
+    pub(super) fn free_name_at(&self, offset: usize) -> Option<&'t str> {
+        let root = *self.roots.iter().find(|root| root.reaches(offset))?;
+        self.resolve(root).is_none().then(|| self.name(root))
+    }
+
     /// Returns the definition of the variable whose name is at `offset`, followed by its uses.
     pub(super) fn occurrences(&self, offset: usize) -> Option<Vec<Occurrence>> {
         let variable = self.variable_named_at(offset)?;

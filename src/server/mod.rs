@@ -15,6 +15,7 @@ mod definition;
 mod diagnostic_conversion;
 mod diagnostics;
 mod dispatch;
+mod expected_type;
 mod formatting;
 mod hover;
 mod inlay_hints;

@@ -4,6 +4,7 @@
 use super::cursor_context::CursorContext;
 use super::session::DocumentContext;
 use super::syntax::DocumentSyntax;
+use crate::analysis::editor::CursorBlock;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::{
@@ -13,6 +14,9 @@ use crate::schema::types::Type;
 use crate::schema::{Item, Labels};
 use crate::sort;
 use crate::span::Span;
+
+/// The depth up to which new blocks are filled. A schema can require a block inside of itself.
+const MAX_DEPTH: usize = 10;
 
 /// Returns the fix for a diagnostic about something that is missing in a block.
 pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
@@ -33,14 +37,8 @@ pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Op
     let block = syntax.item_at(diagnostic.span.start as usize)?;
     let body = body_span(&syntax, block)?;
 
-    let context = CursorContext::new(document, &syntax, body.start as usize);
-    let mut declared = context.declared_items();
-    declared.retain(|item| !has_item(&syntax, block, item.name()));
-    // Attributes come before blocks.
-    sort::by_key(&mut declared, |item| matches!(item, Item::Block(_)));
-
-    let new_items: Vec<String> =
-        declared.iter().filter_map(|item| placeholder(item, &context)).collect();
+    let mut context = CursorContext::new(document, &syntax, body.start as usize);
+    let new_items = required_items(&mut context, &|name| has_item(&syntax, block, name));
     let repeats_own_fix = diagnostic.fix.is_some()
         && new_items.iter().all(|item| item.starts_with("on_null") || item.starts_with("on_empty"));
     if new_items.is_empty() || repeats_own_fix {
@@ -86,8 +84,8 @@ pub(super) fn append_items(
     }
 
     let mut new_text = String::new();
-    for item in new_items {
-        new_text.extend([&new_line, "  ", item]);
+    for line in new_items.iter().flat_map(|item| item.lines()) {
+        new_text.extend([&new_line, "  ", line]);
     }
     new_text.push_str(&new_line);
 
@@ -104,8 +102,21 @@ fn new_line_at(text: &str, offset: usize) -> String {
     format!("{line_break}{indentation}")
 }
 
-/// Returns the code of a required item with an empty value or body, such as `name = ""`.
-fn placeholder(item: &Item, context: &CursorContext<'_>) -> Option<String> {
+/// Returns the code of each item that the body at the cursor requires, unless it `is_written`.
+fn required_items(
+    context: &mut CursorContext<'_>,
+    is_written: &dyn Fn(&str) -> bool,
+) -> Vec<String> {
+    let mut declared = context.declared_items();
+    declared.retain(|item| !is_written(item.name()));
+
+    // Attributes come before blocks.
+    sort::by_key(&mut declared, |item| matches!(item, Item::Block(_)));
+    declared.iter().filter_map(|item| placeholder(item, context)).collect()
+}
+
+/// Returns the code of a required item with empty values, such as `name = ""`.
+fn placeholder(item: &Item, context: &mut CursorContext<'_>) -> Option<String> {
     if let Some(value) = context.editor.placeholder(&context.cursor, item.name()) {
         return Some(format!("{} = {value}", item.name()));
     }
@@ -115,10 +126,28 @@ fn placeholder(item: &Item, context: &CursorContext<'_>) -> Option<String> {
             Some(format!("{} = {}", attribute.name, empty_value(&attribute.rules.as_ref()?.of)))
         }
         Item::Block(block) if block.min > 0 && block.labels == Labels::Exactly(0) => {
-            Some(format!("{} {{}}", block.block_type))
+            Some(filled_block(&block.block_type, context))
         }
         _ => None,
     }
+}
+
+/// Returns the code of a new block at the cursor, with the items that it requires in turn.
+fn filled_block(block_type: &str, context: &mut CursorContext<'_>) -> String {
+    let mut items = Vec::new();
+    if context.cursor.blocks.len() < MAX_DEPTH {
+        context
+            .cursor
+            .blocks
+            .push(CursorBlock { block_type: block_type.to_owned(), labels: Vec::new() });
+        items = required_items(context, &|_| false);
+        context.cursor.blocks.pop();
+    }
+
+    if items.is_empty() {
+        return format!("{block_type} {{}}");
+    }
+    format!("{block_type} {{\n  {}\n}}", items.join("\n").replace('\n', "\n  "))
 }
 
 /// Returns the code of the emptiest value that has a type.

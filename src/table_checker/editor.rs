@@ -4,12 +4,15 @@ use super::checker::UnitAnalysis;
 use super::units::tool_of;
 use super::{NameMention, NameTable, ReferenceForm, TableAnalyzer, named_step};
 use crate::analysis::editor::{EditorCursor, LanguageEditor};
+use crate::db::parent;
 use crate::schema::Item;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::types::{
-    FunctionTable, InferenceScope, ResolvedSymbol, Type, TypeProblem, ValueReference, infer_tree,
+    FunctionTable, InferenceScope, READING_FUNCTIONS, ResolvedSymbol, Type, TypeProblem,
+    ValueReference, infer_tree,
 };
+use std::path::PathBuf;
 
 impl LanguageEditor for TableAnalyzer {
     /// Returns the items that depend on a label, and those in the `content` of a `dynamic` block. The grammar
@@ -36,6 +39,17 @@ impl LanguageEditor for TableAnalyzer {
             Some(block) => schema.body(block.body).items.clone(),
             None => Vec::new(),
         }
+    }
+
+    fn file_at(&self, cursor: &EditorCursor<'_>) -> Option<PathBuf> {
+        cursor.file_of_call(&READING_FUNCTIONS, &mut |tree, call| {
+            let text = cursor.files.text(&cursor.path)?;
+            let argument = &text[tree.span_of(call.as_func_call()?.args.get(0)?).range()];
+
+            // In Packer, this is the directory of the file.
+            let path = self.type_of(cursor, &argument.replace("${path.root}", "."))?;
+            cursor.files.file(parent(&cursor.path), path.as_str()?)
+        })
     }
 
     fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {

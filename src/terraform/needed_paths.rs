@@ -12,22 +12,9 @@ use crate::span::Span;
 use crate::syntax::parse::is_call_of;
 use crate::syntax::reach::visit_parts;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP};
-use crate::types::{infer, is_gap};
+use crate::types::{READING_FUNCTIONS, infer, is_gap};
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
-
-/// The functions that fail without the file in their first argument.
-const READING_FUNCTIONS: [&str; 9] = [
-    "file",
-    "filebase64",
-    "filebase64sha256",
-    "filebase64sha512",
-    "filemd5",
-    "filesha1",
-    "filesha256",
-    "filesha512",
-    "templatefile",
-];
 
 /// The paths that the module in a directory needs, whatever its inputs are.
 #[derive(PartialEq, Eq)]
@@ -109,7 +96,7 @@ impl Derived for NeededPaths {
 }
 
 /// Returns the path of the file that an expression reads, if it is a call with a known, relative path.
-fn read_path(
+pub(super) fn read_path(
     expression: &Expression,
     source: &str,
     scope: &mut ConstantScope<'_>,

@@ -50,9 +50,9 @@ pub(crate) use constraint::{TypeConstructor, declared_type};
 pub(crate) use convert::{PathKey, TypeMismatch, convert, is_known_to_fit};
 pub(crate) use failures::{FailureSearch, UnknownTypes};
 pub(crate) use functions::{
-    FunctionProperty, FunctionSignature, FunctionTable, IpNetwork, STANDARD_FUNCTIONS,
-    STANDARD_TABLE, TemplateSpans, check_template_file, decode_yaml, encode_json, is_data_file,
-    lines_of_plain_scalars,
+    FunctionProperty, FunctionSignature, FunctionTable, IpNetwork, READING_FUNCTIONS,
+    STANDARD_FUNCTIONS, STANDARD_TABLE, TemplateSpans, check_template_file, decode_yaml,
+    encode_json, is_data_file, lines_of_plain_scalars,
 };
 pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;

@@ -3,7 +3,8 @@
 use super::{Completion, Completions, is_word_char};
 use crate::schema::Attribute;
 use crate::schema::types::Type as SchemaType;
-use crate::server::cursor_context::{CursorContext, GroupKind, OpenGroup};
+use crate::server::cursor_context::{CursorContext, GroupKind};
+use crate::server::expected_type::type_of_current_element;
 use crate::server::hover::abridged;
 use crate::server::loops::LoopScopes;
 use crate::server::syntax::DocumentSyntax;
@@ -41,23 +42,6 @@ pub(super) fn object_keys(
         ..Completion::plain(&field.name, CompletionItemKind::Field)
     });
     Some(completions.collect())
-}
-
-/// Returns the type of the element that is being written in a tuple or an object of the type `collection`.
-fn type_of_current_element<'t>(
-    group: &OpenGroup<'_>,
-    collection: &'t SchemaType,
-) -> Option<&'t SchemaType> {
-    match (group.kind, collection) {
-        (GroupKind::Brackets, SchemaType::List(element) | SchemaType::Set(element))
-        | (GroupKind::Braces, SchemaType::Map(element)) => Some(element),
-        (GroupKind::Brackets, SchemaType::Tuple(elements)) => elements.get(group.commas),
-        (GroupKind::Braces, SchemaType::Object(fields)) => {
-            let field = fields.iter().find(|field| group.current_key == Some(&field.name))?;
-            Some(&field.of)
-        }
-        _ => None,
-    }
 }
 
 /// Returns the attributes of the value before a dot: `var.settings.|`. The dot ends at `word_start`.

@@ -112,7 +112,8 @@ fn complete_expression(
 
     let is_first_name = start == word_start;
     if is_first_name {
-        let variables = loops.names_at(cursor.offset).chain(iterator_names(context));
+        let iterators = context.iterators().into_iter().map(|name| name.text(document.text));
+        let variables = loops.names_at(cursor.offset).chain(iterators);
         candidates.extend(plain(variables, CompletionItemKind::Variable));
     }
 
@@ -138,34 +139,6 @@ fn plain(
     kind: CompletionItemKind,
 ) -> impl Iterator<Item = Completion> {
     names.into_iter().map(move |name| Completion::plain(name, kind))
-}
-
-/// Returns the iterators of the `dynamic` blocks whose `content` is around the cursor.
-///
-/// ```hcl
-/// dynamic "ingress" {
-///   iterator = rule # without this, the iterator is `ingress`
-///   content { … }
-/// }
-/// ```
-fn iterator_names<'a>(context: &'a CursorContext<'_>) -> Vec<&'a str> {
-    let CursorContext { syntax, cursor, .. } = context;
-    let block_indexes = syntax.blocks_around(cursor.offset);
-
-    let mut names = Vec::new();
-    for (index, headers) in block_indexes.into_iter().zip(cursor.blocks.windows(2)) {
-        let [outer, inner] = headers else { continue };
-        if outer.block_type != "dynamic" || inner.block_type != "content" {
-            continue;
-        }
-
-        if let Some([name, ..]) = syntax.value(index, "iterator") {
-            names.push(name.text(syntax.text));
-        } else if let Some(label) = outer.labels.first() {
-            names.push(label);
-        }
-    }
-    names
 }
 
 /// Adds what can start an expression, if the language allows expressions at the cursor.

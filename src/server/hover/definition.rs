@@ -85,9 +85,10 @@ impl SymbolDefinition<'_> {
     fn to_markdown(&self, inferred_type: Option<&Type>) -> String {
         let mut lines = vec![self.headline()];
 
-        let inferred_type = inferred_type.map(type_name);
-        if let Some(shown_type) = inferred_type.as_deref().or_else(|| self.metadata("type")) {
-            lines.push(format!("type: {}", abridged(shown_type)));
+        if let Some(shown_type) =
+            inferred_type.map(type_name).or_else(|| self.metadata("type").map(abridged))
+        {
+            lines.push(format!("type: {shown_type}"));
         }
         if let Some(default) = self.metadata("default") {
             let shown_default = if self.has_secret_default() { HIDDEN } else { default };

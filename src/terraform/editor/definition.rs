@@ -1,5 +1,5 @@
 //! "Go to definition" for the names that are not symbols of the repository: provider configurations, `each` and
-//! `count`, and the interface of a remote module.
+//! `count`, the interface of a remote module, and the paths of files.
 
 use super::module_of;
 use super::occurrences::occurrences;
@@ -8,10 +8,13 @@ use crate::analysis::editor::{EditorCursor, EditorTarget};
 use crate::db::Files;
 use crate::span::Span;
 use crate::symbol::Symbol;
+use crate::terraform::analyzer::RootModules;
 use crate::terraform::model::{
-    Declaration, FileDefinitions, FileReferences, Module, ModuleSources, Role, SymbolKind,
-    module_paths,
+    ConstantScope, Declaration, FileDefinitions, FileReferences, Module, ModuleSources, Role,
+    SymbolKind, module_paths,
 };
+use crate::terraform::needed_paths::{PathUsage, read_path};
+use crate::types::READING_FUNCTIONS;
 use std::path::{Path, PathBuf};
 
 pub(super) fn find_definition(cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
@@ -20,6 +23,24 @@ pub(super) fn find_definition(cursor: &EditorCursor<'_>) -> Option<EditorTarget>
         .or_else(|| source_of_call(cursor, &module))
         .or_else(|| name_in_called_module(cursor, &module))
         .or_else(|| repetition_argument(cursor, &module))
+}
+
+/// Returns the file that the call at the cursor reads.
+pub(super) fn find_read_file(cursor: &EditorCursor<'_>) -> Option<PathBuf> {
+    let (module, files) = (module_of(cursor), cursor.files);
+    let sources = ModuleSources::new(&module, files);
+
+    cursor.file_of_call(&READING_FUNCTIONS, &mut |tree, call| {
+        let (path, usage) = read_path(call, tree.source(), &mut ConstantScope::new(&sources))?;
+        if usage == PathUsage::FileOfRoot
+            && let Some(file) = RootModules::of(&module, files)
+                .iter()
+                .find_map(|root| files.file(&root.directory, &path))
+        {
+            return Some(file);
+        }
+        files.file(&module.directory, &path)
+    })
 }
 
 /// Returns the start of the file that readers of the module in `directory` start with.

@@ -199,6 +199,10 @@ impl LanguageEditor for Terraform {
         definition::find_definition(cursor)
     }
 
+    fn file_at(&self, cursor: &EditorCursor<'_>) -> Option<PathBuf> {
+        definition::find_read_file(cursor)
+    }
+
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
         definition::main_file(directory, files)
     }

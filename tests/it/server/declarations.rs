@@ -108,3 +108,52 @@ fn a_reserved_name_is_not_declared() {
     let actions = client.actions("main.tf", None);
     assert!(!actions.is_empty() && !format!("{actions:?}").contains("Declare"), "{actions:?}");
 }
+
+#[test]
+fn a_variable_gets_the_type_that_its_use_shows() {
+    let mut client = Client::new(&[]);
+    for (attribute, expected) in [
+        ("count = var.new", Some("number")),
+        ("count = var.new ? 1 : 0", Some("bool")),
+        ("count = 1 < var.new ? 1 : 0", Some("number")),
+        ("count = \"a\" == var.new ? 1 : 0", None),
+        ("count = length(var.new)", None),
+        ("ami = \"a-${var.new}\"", Some("string")),
+        ("ami = join(\"-\", var.new)", Some("list(string)")),
+        ("ami = var.new.id", None),
+        ("tags = \"${var.new}\"", Some("map(string)")),
+        ("tags = { team = var.new }", Some("string")),
+        ("security_groups = [var.new]", Some("string")),
+        ("security_groups = [[\"a\"]][var.new]", None),
+        ("security_groups = [for name in var.new : name]", None),
+        ("user_data = \"%{ for name in var.new }a%{ endfor }\"", None),
+    ] {
+        client.open("main.tf", &format!("resource \"aws_instance\" \"a\" {{\n  {attribute}\n}}\n"));
+        client.act("main.tf", "Declare the variable `new`");
+
+        let written =
+            client.texts["main.tf"].lines().find_map(|line| line.strip_prefix("  type = "));
+        assert_eq!(written, expected, "{attribute}");
+    }
+}
+
+#[test]
+fn required_blocks_get_their_own_required_items() {
+    let mut client = Client::new(&[]);
+    client.open("main.tf", "resource \"aws_s3_bucket_replication_configuration\" \"a\" {\r\n}\r\n");
+    client.act("main.tf", "Add the required arguments");
+
+    let expected = indoc! {r#"
+        resource "aws_s3_bucket_replication_configuration" "a" {
+          bucket = ""
+          role   = ""
+          rule {
+            status = ""
+            destination {
+              bucket = ""
+            }
+          }
+        }
+    "#};
+    assert_eq!(client.texts["main.tf"], expected.replace('\n', "\r\n"));
+}

@@ -174,3 +174,63 @@ fn an_open_copy_has_definitions_but_no_diagnostics_and_no_edits() {
     let id = client.send("textDocument/rename", params);
     assert!(client.response(id).is_err());
 }
+
+#[test]
+fn an_iterator_leads_to_its_dynamic_block() {
+    let mut client = client();
+    for (value, expected) in [
+        ("ru|le.value", "a.tf:2"),
+        ("rule.value.po|rt", "a.tf:2"),
+        ("\"${inner.k|ey}\"", "a.tf:5"),
+        ("mat|ch.value", ""),
+        ("[for rule in [] : ru|le]", "a.tf:7"),
+        ("var.settings.ru|le", "main.tf:4"),
+    ] {
+        let blocks = "resource \"a_b\" \"c\" {;dynamic \"rule\" {;content {;dynamic \"match\" {;iterator = inner;content {";
+        let text = format!("{blocks};a = {value};}};}};}};}};}}");
+        assert_eq!(targets(&mut client, "a.tf", &text), expected, "{value}");
+    }
+}
+
+#[test]
+fn a_path_leads_to_its_file() {
+    let mut client = Client::new(&[
+        ("rf-lint.toml", ""),
+        ("main.tf", "module \"app\" { source = \"./app\" }\n"),
+        ("motd.txt", ""),
+        ("app/motd.txt", ""),
+        ("live/env.hcl", ""),
+        ("live/db/terragrunt.hcl", "include \"root\" { path = \"../../root.hcl\" }\n"),
+        ("root.hcl", ""),
+    ]);
+
+    let unit = "live/web/terragrunt.hcl";
+    for (name, text, expected) in [
+        ("app/main.tf", "locals {;a = file(\"${path.module}/mo|td.txt\");}", "app/motd.txt:1"),
+        ("app/main.tf", "locals {;a = templatefile(\"mo|td.txt\", {});}", "motd.txt:1"),
+        ("app/main.tf", "locals {;a = templatefile(\"motd.txt\", { b = \"|\" });}", ""),
+        ("app/main.tf", "locals {;a = file(\"abs|ent.txt\");}", ""),
+        (
+            "app/main.tf",
+            "locals {;b = path.module;a = file(\"${local.b}/mo|td.txt\");}",
+            "app/motd.txt:1",
+        ),
+        (
+            "app/main.tf",
+            "locals {;b = path.module;a = file(\"${lo|cal.b}/motd.txt\");}",
+            "app/main.tf:2",
+        ),
+        ("a.pkr.hcl", "locals {;a = file(\"${path.root}/mo|td.txt\");}", "motd.txt:1"),
+        (unit, "dependency \"db\" {;config_path = \"../d|b\";}", "live/db/terragrunt.hcl:1"),
+        (unit, "dependencies {;paths = [\"../a\", \"../d|b\"];}", "live/db/terragrunt.hcl:1"),
+        (unit, "inputs = { a = file(\"${get_repo_root()}/mo|td.txt\") }", "motd.txt:1"),
+        (unit, "include \"root\" {;path = find_in_parent_folders(\"ro|ot.hcl\");}", "root.hcl:1"),
+        (
+            "root.hcl",
+            "locals {;a = read_terragrunt_config(find_in_parent_folders(\"e|nv.hcl\"));}",
+            "live/env.hcl:1",
+        ),
+    ] {
+        assert_eq!(targets(&mut client, name, text), expected, "{text}");
+    }
+}

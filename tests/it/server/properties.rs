@@ -316,9 +316,9 @@ fn quick_fixes_give_what_the_command_line_gives() {
         };
         project.fix(Safety::Unsafe);
         client.open_file(name);
-        apply_all(&mut client, name, |title| {
-            !title.starts_with("Allow `") && !title.starts_with("Fix all `")
-        });
+        // The last two write placeholders, which only an editor offers.
+        let others = ["Allow `", "Fix all `", "Add the required arguments", "Declare the "];
+        apply_all(&mut client, name, |title| !others.iter().any(|start| title.starts_with(start)));
         let fixed = project.text(&client.dir.path(name)).map(|text| text.to_string());
         let expected = fixed.unwrap_or_else(|| client.dir.read(name));
         if client.texts[name] != expected {

@@ -80,22 +80,26 @@ fn a_quick_fix_adds_the_required_arguments() {
             indoc! {r#"
                 {
                   bucket = ""
-                  rule {}
+                  rule {
+                    object_ownership = ""
+                  }
                 }
             "#},
         ),
         (
             "{ bucket = 1 }\n",
-            indoc! {"
+            indoc! {r#"
                 {
                   bucket = 1
-                  rule {}
+                  rule {
+                    object_ownership = ""
+                  }
                 }
-            "},
+            "#},
         ),
         (
             "{\r\n  count = 1 # one\r\n}\r\n",
-            "{\r\n  count  = 1 # one\r\n  bucket = \"\"\r\n  rule {}\r\n}\r\n",
+            "{\r\n  count  = 1 # one\r\n  bucket = \"\"\r\n  rule {\r\n    object_ownership = \"\"\r\n  }\r\n}\r\n",
         ),
     ] {
         client.open("a.tf", &[header, body].concat());

@@ -167,3 +167,38 @@ fn every_prefix_of_a_text_gets_an_answer() {
         assert_eq!(ask(&mut client, "signatureHelp", "a.tf", &typed), Value::Null, "{typed}");
     }
 }
+
+#[test]
+fn hover_on_a_resource_has_short_lines() {
+    let found = ask(
+        &mut client(),
+        "hover",
+        "a.tf",
+        "resource \"aws_instance\" \"web\" {;count = 2;};locals {;a = aws_instance.w|eb[0].id;}",
+    );
+    let shown = found["contents"]["value"].as_str().unwrap();
+    assert!(shown.contains("object({\n  ami ") && shown.contains(" more\n})"), "{shown}");
+    assert!(shown.lines().all(|line| line.len() <= 120 || line.contains("https://")), "{shown}");
+}
+
+#[test]
+fn every_function_has_a_description() {
+    let mut client = client();
+    for (name, text) in [
+        ("a.tf", "locals {;a = |;}"),
+        ("unit/terragrunt.hcl", "locals {;a = |;}"),
+        ("a.nomad.hcl", "locals {;a = |;}"),
+        ("a.pkr.hcl", "locals {;a = |;}"),
+        ("docker-bake.hcl", "target \"a\" {;tags = |;}"),
+    ] {
+        const FUNCTION: u8 = 3;
+        let found = ask(&mut client, "completion", name, text);
+        let items = found.get("items").unwrap_or(&found).as_array().unwrap();
+        let functions: Vec<&Value> = items.iter().filter(|item| item["kind"] == FUNCTION).collect();
+
+        assert!(functions.len() > 50, "{name}");
+        for function in functions {
+            assert!(!function["documentation"].is_null(), "{name}: {function}");
+        }
+    }
+}

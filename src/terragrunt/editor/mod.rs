@@ -1,6 +1,8 @@
 //! Editor support for Terragrunt. [`TableAnalyzer`] answers most requests. This file adds the names that
 //! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
+mod paths;
+
 use super::checks::{ImportKind, dependency_module, resolve_import};
 use super::stacks::{ReadValues, StackComponent};
 use super::symbols::{find_interface_uses, find_uses_with_copies};
@@ -91,6 +93,10 @@ impl LanguageEditor for Terragrunt {
     fn definition(&self, cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
         let unit = unit_at(cursor)?;
         module_of_source(cursor, &unit).or_else(|| definition_in_copy(cursor, &unit))
+    }
+
+    fn file_at(&self, cursor: &EditorCursor<'_>) -> Option<PathBuf> {
+        paths::find_file(cursor)
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {

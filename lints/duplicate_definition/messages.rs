@@ -48,3 +48,10 @@ pub(crate) fn generated_block(span: Span, block_type: &str, other: Location) -> 
     .related_at(other, "the other block")
     .help("remove one of them, or end the name of the generated file with `_override.tf`")
 }
+
+/// Reports a Terragrunt unit that adds a `name`, such as `provider.aws`, which its module already has.
+pub(crate) fn added_by_unit(span: Span, name: &str, first: Location) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("the unit adds `{name}`, which the module already has"))
+        .related_at(first, "first defined here")
+        .help("remove one of them, or end the name of the added file with `_override.tf`")
+}

@@ -31,3 +31,8 @@ pub(crate) fn foreign_function(span: Span, name: &str, position: &str) -> Diagno
         .help("call it here, and pass the result as a variable")
         .warning()
 }
+
+/// Reports a `generate` block of Terragrunt whose code Terraform cannot parse.
+pub(crate) fn generated_syntax(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "syntax error in the generated file")
+}

@@ -4,8 +4,8 @@ use std::path::Path;
 
 /// The extensions of scripts, of workflows and their settings, and of templates.
 #[rustfmt::skip]
-const EXTENSIONS: [&str; 25] = [
-    "bash", "bat", "cmd", "env", "fish", "go", "gradle", "groovy", "j2", "js", "mjs", "mk", "ps1", "psm1",
+const EXTENSIONS: [&str; 26] = [
+    "bash", "bat", "cmd", "env", "fish", "go", "gradle", "groovy", "j2", "js", "just", "mjs", "mk", "ps1", "psm1",
     "py", "rake", "rb", "sh", "tmpl", "toml", "tpl", "ts", "yaml", "yml", "zsh",
 ];
 

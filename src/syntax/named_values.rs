@@ -33,9 +33,14 @@ pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<
         position += tokens[position..].iter().take_while(|token| is_trivia(token.kind)).count();
         let value = value_at_start(&tokens[position..]);
         position += value.len();
-        if !value.is_empty() {
-            values.push(NamedValue { span: span_of(value), has_literal: has_literal(value) });
-        }
+        let Some(last) = value.last() else { continue };
+
+        // In a URL without quotes, the `//` starts a comment.
+        let rest_of_url = tokens
+            .get(position)
+            .filter(|next| last.kind == TokenKind::Colon && next.kind.is_comment());
+        let span = span_of(value).to(rest_of_url.unwrap_or(last).span);
+        values.push(NamedValue { span, has_literal: has_literal(value) || rest_of_url.is_some() });
     }
     values
 }

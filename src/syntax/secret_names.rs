@@ -1,5 +1,7 @@
 //! Recognizes the names of arguments whose values are secret, where no schema says so.
 
+use crate::suggest::similar_name;
+
 /// The suffixes of the names of arguments that providers mark as sensitive.
 const SECRET_SUFFIXES: [&str; 9] = [
     "access_key",
@@ -42,4 +44,12 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
         .map(|suffix| suffix.as_bytes())
         .filter(|suffix| suffix.last() == Some(&last_letter))
         .any(|suffix| name[name.len().saturating_sub(suffix.len())..].eq_ignore_ascii_case(suffix))
+}
+
+/// Like [`is_named_like_secret`], but also for a typo such as `acces_key`, whose diagnostic would quote the value.
+pub(crate) fn resembles_secret_name(name: &str) -> bool {
+    let is_similar = |secret: &&str| {
+        secret.len().abs_diff(name.len()) <= 2 && similar_name(name, &[secret]).is_some()
+    };
+    is_named_like_secret(name) || SECRET_SUFFIXES.iter().chain(&SECRET_NAMES).any(is_similar)
 }

@@ -251,6 +251,11 @@ impl ExtraArguments<'_> {
         {
             return Some(ValueSource::File(file));
         }
+
+        // From the copy, such a path does not lead to the directories around the unit.
+        if path.starts_with("..") && self.copy.unit.copy.root.is_some() {
+            return None;
+        }
         self.config.place.file(path, self.config.files).map(ValueSource::File)
     }
 }

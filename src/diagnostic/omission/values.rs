@@ -43,6 +43,8 @@ pub(crate) enum UncheckedValues {
     RemoteState,
     #[error("the name of the file does not show its backend; name it like `prod.s3.tfbackend`")]
     UnnamedBackend,
+    #[error("a setting of the backend is not a constant, which only OpenTofu can accept")]
+    ComputedBackendSetting,
     #[error("a hook of the unit may change the files that Terraform gets")]
     FilesAfterHook,
     #[error("a template is too large, or cannot be read")]

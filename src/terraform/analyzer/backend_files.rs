@@ -12,7 +12,7 @@ use crate::syntax::document::{Document, Node};
 use crate::table_checker::has_placeholder;
 use crate::terraform::backend_settings::BackendSchema;
 use crate::terraform::editor::nearest_module;
-use crate::terraform::grammar::is_backend_setting;
+use crate::terraform::grammar::{find_non_constant, is_backend_setting};
 use crate::terraform::model::Module;
 use crate::terraform::tool::Toolchain;
 use crate::terraform::tool::deprecations::deprecating_release;
@@ -73,6 +73,21 @@ impl Analyzer for BackendFiles {
             files.get::<Module>(nearest_module(path, files).as_deref().unwrap_or(parent(path)));
         let toolchain = Toolchain::of(&module, files);
         for item in document.top_level().iter().filter(|item| !item.is_block()) {
+            // OpenTofu evaluates `var.stage` here, and a script may fill in `${STAGE}`. A lone word only lacks its quotes.
+            if let Some(diagnostic) =
+                item.value().and_then(|value| find_non_constant(document, &item.name(), value))
+            {
+                if item.text(item.value_span()).contains(['.', '(', '$']) {
+                    report.omissions.add(
+                        OmissionKind::Values,
+                        UncheckedValues::ComputedBackendSetting,
+                        None,
+                    );
+                } else {
+                    report.add(path, diagnostic.warning());
+                }
+            }
+
             // Another program replaces a placeholder, whatever the type of its setting is.
             let value = infer_constant(item).value;
             let value =

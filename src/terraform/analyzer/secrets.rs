@@ -6,7 +6,7 @@
 use super::CheckedModule;
 use super::secret_names::{SecretNames, TargetModule, secret_variables};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::languages::FileType;
+use crate::languages::{FileType, is_backend_file};
 use crate::path::is_same_path;
 use crate::providers::DefinitionKind;
 use crate::schema::recover;
@@ -130,7 +130,10 @@ fn find_backend_credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
         return Vec::new();
     }
 
-    let is_credential = |name: &str| is_backend_setting(name) && is_named_like_secret(name);
+    // An unknown name in a `*.tfbackend` file may be a misspelled credential.
+    let is_credential = |name: &str| {
+        if is_backend_setting(name) { is_named_like_secret(name) } else { is_backend_file(path) }
+    };
     named_values(&file.text, is_credential).into_iter().map(|value| value.span).collect()
 }
 

@@ -53,7 +53,8 @@ fn value_in_unit(
     match symbol.kind {
         // `values.size` is written like the address of a resource.
         SymbolKind::Resource if symbol.type_name() == Some("values") => {
-            run.unit.as_ref()?.stack_values.as_ref()?.field(symbol.name()).cloned()
+            let values = unit.stack_values.as_ref()?;
+            Some(values.field(symbol.name())?.clone().marked(values.marks()))
         }
         SymbolKind::Local => {
             let local = unit.locals.iter().find(|local| local.name == symbol.name())?;

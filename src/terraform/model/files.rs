@@ -125,7 +125,7 @@ impl ModuleFile {
         }
     }
 
-    pub(super) fn parsed(&self, files: Files<'_>) -> Arc<ParsedFile> {
+    pub(crate) fn parsed(&self, files: Files<'_>) -> Arc<ParsedFile> {
         match &self.origin {
             FileOrigin::Generated(file) => Arc::clone(&file.parsed),
             FileOrigin::Own | FileOrigin::Copied => files.get(&self.path),

@@ -7,7 +7,7 @@
 use crate::providers::{SchemaMember, flag, is_misspelled};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
-use crate::syntax::secret_names::is_named_like_secret;
+use crate::syntax::secret_names::{is_named_like_secret, resembles_secret_name};
 use crate::types::CollectionKind;
 use std::sync::Arc;
 
@@ -42,6 +42,9 @@ pub(crate) fn find_secret_arguments<'m>(
             } else if item.is_block() {
                 let member = child_member(parent, &item.name());
                 pending.extend(item.blocks(0).into_iter().map(|nested| (nested, member)));
+            } else if body.is("backend") && parent.is_none() && resembles_secret_name(&item.name())
+            {
+                secrets.push(SecretArgument { attribute: item, block, parts: SecretParts::All });
             }
         }
     }

@@ -13,6 +13,7 @@ use crate::messages::{invalid_source, missing_file};
 use crate::path::{relative_path, with_slashes};
 use crate::source::absolute;
 use crate::terraform::copies::is_downloaded_module;
+use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::needed_paths::{NeededPath, NeededPaths, PathUsage};
 use crate::terraform::unit_files::{CopiedEntry, LeftOut, UnitFiles};
 use crate::terragrunt::TerragruntUnit;
@@ -34,6 +35,18 @@ pub(super) fn check(unit: &TerragruntUnit, copy: UnitFiles<'_>) -> Option<Config
     let root = unit.copy.root.as_ref()?;
     let lacking_paths = find_lacking_paths(copy, root);
     let LackingPath { needed, target, reason } = lacking_paths.first()?;
+
+    // An override file of the unit may replace the path. Most generated ones are only about providers or the backend.
+    let mut added_files = copy
+        .copied_files()
+        .into_iter()
+        .chain(copy.generated_files().map(|source| ModuleFile::generated(source, files)));
+    if added_files.any(|file| {
+        file.role == Role::Override
+            && file.definitions.iter().any(|definition| definition.provider().is_none())
+    }) {
+        return None;
+    }
 
     let repository = files.repository(root);
     let shown = |path: &Path| with_slashes(&relative_path(&repository, path));

@@ -22,9 +22,17 @@ impl Derived for ExportedLocals {
 
         let mut names = HashSet::default();
         for reader in readers.readers_of(path) {
-            match &files.get::<ImportedLocals>(reader).names {
-                PossibleNames::Any => return Self::All,
-                PossibleNames::Only(imported_names) => names.extend(imported_names.iter().cloned()),
+            // `read_terragrunt_config` has the local values of a stack under `local`.
+            let from_stack =
+                path.ends_with(STACK_FILE).then(|| names_read_from("local", reader, files));
+
+            for imported in from_stack.iter().chain([&files.get::<ImportedLocals>(reader).names]) {
+                match imported {
+                    PossibleNames::Any => return Self::All,
+                    PossibleNames::Only(imported_names) => {
+                        names.extend(imported_names.iter().cloned());
+                    }
+                }
             }
         }
         Self::Named(names)

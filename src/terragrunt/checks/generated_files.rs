@@ -1,5 +1,6 @@
 //! Reports a generated file that stops the run, or that repeats a block of which a module can only have one.
 
+use super::added_code;
 use crate::db::EntryKind;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::messages::{duplicate_definition, missing_file};
@@ -14,7 +15,7 @@ use std::path::Path;
 /// The type of a block that a module can only have once, and a function that finds it in a file.
 type UniqueBlock = (&'static str, fn(&FileDefinitions) -> Option<Span>);
 
-const UNIQUE_BLOCKS: [UniqueBlock; 2] = [
+pub(super) const UNIQUE_BLOCKS: [UniqueBlock; 2] = [
     ("backend", |file| file.backend),
     ("required_providers", |file| Some(file.required_providers.first()?.name.span)),
 ];
@@ -53,7 +54,22 @@ pub(super) fn check(copy: UnitFiles<'_>) -> Vec<ConfigFailure> {
             .into_iter()
             .filter_map(|block| find_repetition(block, &code_generators, copy)),
     );
+
+    for generator in code_generators {
+        let diagnostic = added_code::check_generated(generator, copy);
+        failures
+            .extend(diagnostic.map(|diagnostic| ConfigFailure::new(&generator.origin, diagnostic)));
+    }
     failures
+}
+
+/// Checks whether a file of the module or of the unit is a primary file in the `copy`, on every machine.
+pub(super) fn is_certainly_loaded(file: &ModuleFile, copy: UnitFiles<'_>) -> bool {
+    file.role == Role::Terraform
+        && !file.is_replaced
+        && copy.entry(file.path.file_name().unwrap_or_default().as_ref()) != CopiedEntry::Unknown
+        && !copy.lacks(&file.path)
+        && !copy.files.is_ignored(&file.path, EntryKind::File)
 }
 
 /// Checks for a name such as `main.tf`. An override file may repeat any block, and a subdirectory is another module.
@@ -124,10 +140,8 @@ fn find_repetition(
     let generator = writers.next()?;
 
     let in_copied_file = |file: &ModuleFile| {
-        let span = find(file).filter(|_| file.role == Role::Terraform && !file.is_replaced)?;
-        let is_certain = copy.entry(file.path.file_name()?.as_ref()) != CopiedEntry::Unknown;
-        (is_certain && !copy.lacks(&file.path) && !files.is_ignored(&file.path, EntryKind::File))
-            .then(|| (file.path.clone(), span))
+        let span = find(file)?;
+        is_certainly_loaded(file, copy).then(|| (file.path.clone(), span))
     };
     let (other_file, span) = match writers.next() {
         Some(other) => (other.origin.clone(), other.header),

@@ -2,11 +2,14 @@
 
 use super::input_types::may_be_overridden;
 use super::unit_module::UnitModule;
-use super::{copied_paths, generated_files, remote_state};
+use super::{added_code, copied_paths, generated_files, remote_state};
 use crate::db::{Derived, Files};
-use crate::messages::wrong_type;
+use crate::diagnostic::Diagnostic;
+use crate::messages::{unknown_argument, wrong_type};
+use crate::suggest::similar_name;
 use crate::terraform::copies::is_downloaded_module;
-use crate::terraform::deployment::InputsObject;
+use crate::terraform::deployment::{InputEntry, InputsObject};
+use crate::terraform::model::module_paths;
 use crate::terraform::typing::ModuleInterface;
 use crate::terraform::unit_files::UnitFiles;
 use crate::terraform::unit_inputs::{check_input, is_unparsable};
@@ -14,15 +17,19 @@ use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::terragrunt::known_inputs::{UnitInputs, read_inputs};
 use crate::terragrunt::placement::is_run;
+use crate::text::find_word;
 use crate::types::StepBudget;
 use foldhash::HashSet;
-use std::path::Path;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 /// The mistakes in the handover of the unit in a directory.
 #[derive(Default)]
 pub(super) struct HandoverMistakes {
     pub(super) failures: Vec<ConfigFailure>,
+    /// The files of the module. A change in them can cause the failures too.
+    pub(super) module_files: BTreeSet<PathBuf>,
     /// Whether the copy has a mistake that is not reported, since a hook may repair it.
     pub(super) depends_on_hook: bool,
 }
@@ -43,6 +50,7 @@ impl Derived for HandoverMistakes {
         if !is_downloaded_module(copy.module) {
             failures.extend(copied_paths::check(&unit, copy));
             failures.extend(generated_files::check(copy));
+            failures.extend(added_code::check_copied(&unit, copy));
             failures.extend(remote_state::check_backend_block(&unit, copy));
         }
 
@@ -67,7 +75,8 @@ impl Derived for HandoverMistakes {
             failure.diagnostic =
                 files.get::<UnitModule>(directory).qualify(failure.diagnostic.clone());
         }
-        Self { failures, depends_on_hook }
+        let module_files = module_paths(copy.module, files).into_iter().collect();
+        Self { failures, module_files, depends_on_hook }
     }
 }
 
@@ -103,11 +112,39 @@ fn find_rejected_inputs(
                     checked.problems.into_iter().find(|problem| !problem.is_reported_in_try);
                 failure.map(|problem| problem.diagnostic.into_public())
             } else {
-                None
+                find_misspelled_value(input, unit, objects, files)
             };
             failures
                 .extend(diagnostic.map(|diagnostic| ConfigFailure::new(&object.path, diagnostic)));
         }
     }
     failures
+}
+
+/// Returns the diagnostic for a typo in the `values` of an instance that passes all of them on, as with `inputs = values`.
+fn find_misspelled_value(
+    input: &InputEntry,
+    unit: &TerragruntUnit,
+    objects: &[InputsObject],
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    let instance = unit.instance.as_ref()?;
+    instance.values.field(&input.name)?;
+
+    // The unit may use the value itself, and its own keys are compared with the module anyway.
+    let module = files.get::<UnitModule>(&unit.directory);
+    if !module.is_known()
+        || module.variables.contains(&*input.name)
+        || find_word(&files.text(&instance.config)?, &input.name).is_some()
+    {
+        return None;
+    }
+
+    let is_set = |name: &str| {
+        objects.iter().flat_map(|object| &object.values).any(|input| input.name == name)
+    };
+    let unset_variables: Vec<&str> =
+        module.variables.iter().map(String::as_str).filter(|name| !is_set(name)).collect();
+    let suggestion = similar_name(&input.name, &unset_variables)?;
+    Some(unknown_argument::ignored(input.name_span, &input.name, Some(suggestion)))
 }

@@ -32,13 +32,14 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
 
     for unit in units_evaluating(path, files).values() {
         let result = files.get::<UnitFailures>(&unit.directory);
+        let handover = files.get::<HandoverMistakes>(&unit.directory);
         let entry_file = unit.stack_files().last().or(unit.evaluated_files().next());
         let is_entry_file = entry_file.is_some_and(|file| file == path);
         if is_entry_file {
             for reason in &result.omissions {
                 report.omissions.add(OmissionKind::Values, *reason, None);
             }
-            if files.get::<HandoverMistakes>(&unit.directory).depends_on_hook {
+            if handover.depends_on_hook {
                 report.omissions.add(OmissionKind::Values, UncheckedValues::FilesAfterHook, None);
             }
         }
@@ -46,7 +47,15 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
         for failure in failures_of(unit, &result, files) {
             let span = failure.diagnostic.span;
             if failure.file == path {
-                let in_unit = diagnostic_in_unit(&failure, unit, &result, files);
+                let mut in_unit = diagnostic_in_unit(&failure, unit, &result, files);
+                if handover
+                    .failures
+                    .iter()
+                    .any(|known| known.file == path && known.diagnostic.span == span)
+                {
+                    in_unit.add_inputs(&[], &handover.module_files);
+                }
+
                 match diagnostics.entry(MistakeKey::of(&failure.diagnostic)) {
                     Entry::Vacant(entry) => {
                         entry.insert((in_unit, 1));

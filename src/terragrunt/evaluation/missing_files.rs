@@ -4,7 +4,7 @@ use super::UnitConfig;
 use super::scope::ConfigScope;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
-use crate::messages::invalid_source;
+use crate::messages::{invalid_source, missing_file};
 use crate::span::Span;
 use crate::syntax::parse::builtin_name;
 use crate::table_checker::has_placeholder;
@@ -12,7 +12,7 @@ use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::checks::{has_certain_root, is_missing, missing_part};
 use crate::terragrunt::placement::may_run_in_copy;
 use crate::terragrunt::reads::READ_CONFIG;
-use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, Type};
+use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, READING_FUNCTIONS, Type};
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
 
@@ -48,6 +48,20 @@ impl ConfigScope<'_, '_> {
                 let UnitConfig { files, place, .. } = self.config;
                 let config = self.evaluate_config(&place.config_at(text, files)?)?;
                 self.trace.pass_on(config.failures, span)
+            }
+            "read_tfvars_file" if self.is_missing(unit_directory, path) => {
+                Some(missing_file::missing(
+                    span,
+                    &missing_part(unit_directory, shown_text, self.config.files),
+                ))
+            }
+            function if READING_FUNCTIONS.contains(&function) => {
+                // A build may create a missing file, but not if it is already there, beside the unit.
+                let UnitConfig { files, place, file, .. } = self.config;
+                let is_misplaced = self.find_file(text).is_none()
+                    && place.file(text, files).is_some()
+                    && self.is_missing(&place.directory_of(file), path);
+                is_misplaced.then(|| missing_file::missing(span, shown_text).help("the path starts at this file; for a file of the unit, begin it with `${get_terragrunt_dir()}/`"))
             }
             _ => None,
         }

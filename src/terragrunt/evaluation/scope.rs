@@ -182,7 +182,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
     fn resolve(
         &mut self,
         reference: &ValueReference<'_>,
-        _: &mut Vec<TypeProblem>,
+        problems: &mut Vec<TypeProblem>,
     ) -> ResolvedSymbol {
         if let Some(variables) = self.template_variables {
             return ResolvedSymbol::root(
@@ -195,7 +195,10 @@ impl InferenceScope for ConfigScope<'_, '_> {
             ("local", Some(name)) => {
                 self.evaluate_local(file, name).map(|value| ResolvedSymbol::new(value, 1))
             }
-            ("values", _) => self.values().map(ResolvedSymbol::root),
+            ("values", _) => {
+                problems.extend(self.reject_values_in_include(reference.span));
+                self.values().map(ResolvedSymbol::root)
+            }
             ("include", _) => self.resolve_include(reference),
             _ => None,
         };

@@ -3,6 +3,7 @@
 use super::scope::ConfigScope;
 use super::{UnitConfig, native_tree};
 use crate::db::{Files, ParsedFile, parent};
+use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::keys;
@@ -12,7 +13,7 @@ use crate::terragrunt::objects::{has_only_literal_keys, merged_parts};
 use crate::terragrunt::secrets::secret_spans;
 use crate::terragrunt::unit::UnitPlace;
 use crate::terragrunt::{STACK_FILE, VALUES_FILE};
-use crate::types::{Marks, ObjectField, Type, infer_constant};
+use crate::types::{Marks, ObjectField, Type, TypeProblem, infer_constant};
 use hcl_edit::expr::Expression;
 use std::path::Path;
 
@@ -43,6 +44,24 @@ impl ConfigScope<'_, '_> {
         let values = self.evaluate_values(instance).unwrap_or_else(|| instance.values.clone());
         evaluator.values_cache.borrow_mut().insert(instance.directory.clone(), values.clone());
         Some(values)
+    }
+
+    /// Returns the failure of `values` in a file that an instance includes.
+    pub(super) fn reject_values_in_include(&self, span: Span) -> Option<TypeProblem> {
+        let UnitConfig { evaluator, place, file, .. } = self.config;
+        if !evaluator.collects_failures()
+            || self.state.reading_unit.is_some()
+            || place.instance?.config == file
+        {
+            return None;
+        }
+
+        let diagnostic = unknown_symbol::unavailable(
+            span,
+            "values",
+            "only the file of the unit itself can read them",
+        );
+        Some(TypeProblem { is_reported_in_try: false, ..TypeProblem::mistake(diagnostic) })
     }
 
     /// Evaluates the `values` in the block of an instance again. The secrets are only known once all instances are.

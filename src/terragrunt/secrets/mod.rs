@@ -20,7 +20,7 @@ use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
 use crate::syntax::parse::{expression, step_name, unwrapped};
-use crate::syntax::secret_names::is_named_like_secret;
+use crate::syntax::secret_names::{is_named_like_secret, resembles_secret_name};
 use crate::terraform::analyzer::SecretNames;
 use crate::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::types::passed_references;
@@ -124,7 +124,7 @@ impl SecretFinder {
 
         let Some(document) = file.document() else { return finder };
         for part in parts_with_credentials(document) {
-            finder.add_secret_values(&file.text, part, is_named_like_secret);
+            finder.add_secret_values(&file.text, part, resembles_secret_name);
             finder.spans.extend(credentials_in_flags(&file.text, part));
         }
 

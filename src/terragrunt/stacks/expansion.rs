@@ -7,6 +7,7 @@ use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
 use crate::source::absolute;
 use crate::span::Span;
 use crate::terraform::copies::find_mapped_directory;
+use crate::terraform::model::module_paths;
 use crate::terraform::stack_instance::StackInstance;
 use crate::terraform::unit_inputs::through_json;
 use crate::terragrunt::evaluation::{
@@ -238,12 +239,18 @@ pub(crate) fn doubt_about_stack(file: &ParsedFile) -> Option<UncheckedCall> {
     document.top_level().find("include").map(|_| UncheckedCall::StackSetting { name: "include" })
 }
 
-/// Checks whether the repository has the generated configuration of a block. That file is checked in its place.
+/// Checks whether the repository has code where a block is generated. A configuration there is checked in its place,
+/// and Terraform files there would join those of the copy.
 fn has_committed_copy(directory: &Path, component: StackComponent<'_>, files: Files<'_>) -> bool {
-    !is_generated(directory)
-        && files
-            .file(directory, component.file_name())
-            .is_some_and(|copy| !files.is_ignored(&copy, EntryKind::File))
+    if is_generated(directory) {
+        return false;
+    }
+
+    let mut paths = files
+        .file(directory, component.file_name())
+        .into_iter()
+        .chain(module_paths(directory, files));
+    paths.any(|path| !files.is_ignored(&path, EntryKind::File))
 }
 
 /// Returns the stack files that copy each other, if the instance of a stack is nested in itself without an end.

@@ -44,10 +44,10 @@ pub(crate) struct UnitGraph {
 
 impl UnitGraph {
     pub(crate) fn new(changed: &[&Path], files: Files<'_>) -> Self {
-        let units = files.in_parallel(&find_units(changed, files), |(analyzer, path)| UnitNode {
-            path: path.clone(),
-            members: analyzer.members(path, files),
-            edges: analyzer.edges(path, files),
+        let units = files.in_parallel(&find_units(changed, files), |(analyzer, path)| {
+            let mut edges = analyzer.edges(path, files);
+            edges.extend(analyzer.former_edges(path, changed, files));
+            UnitNode { path: path.clone(), members: analyzer.members(path, files), edges }
         });
 
         let mut users: HashMap<OsString, Vec<usize>> = HashMap::default();

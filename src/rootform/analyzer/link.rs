@@ -3,13 +3,13 @@
 use super::dialects::DialectSet;
 use super::lock_file::RootformLock;
 use super::qualify::report_unqualified_references;
-use super::roots::SourceRoot;
+use super::roots::{EnclosingRoot, SourceRoot, file_index, is_rootform_path};
 use crate::analysis::UnitReport;
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UnknownDialect};
 use crate::diagnostic::{Assumptions, FileDiagnostic};
 use crate::rootform::built_in_dialects::{BuiltInDialect, RELEASE};
-use crate::rootform::root::{Linked, Root};
+use crate::rootform::root::{Linked, Root, RootKind};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -78,6 +78,30 @@ pub(super) fn link_pack(
     // These diagnostics replace the diagnostics of the single files, which assume that the owner is not known.
     report_unqualified_references(pack, files, diagnostics);
     linked.refuted.and(Assumptions::UNKNOWN_OWNER)
+}
+
+/// Returns those of the `changed` files that may have declared a dialect which the pack in `unit` names.
+pub(super) fn possible_former_manifests<'p>(
+    unit: &Path,
+    changed: &[&'p Path],
+    files: Files<'_>,
+) -> Vec<&'p Path> {
+    let pack = files.get::<SourceRoot>(unit);
+    let (RootKind::Pack, Some(first_file)) = (pack.root.kind, pack.paths.first()) else {
+        return Vec::new();
+    };
+
+    let mut names = pack.root.used_dialects();
+    names.retain(|name| BuiltInDialect::named(name).is_none());
+    let lacks_dialect = names.iter().any(|name| !DialectSet::defines(first_file, name, files));
+
+    let may_have_declared = |path: &Path| match EnclosingRoot::of_file(path, files) {
+        // The dialect may have been renamed.
+        Some(_) => lacks_dialect && file_index(path, files).has_manifest(),
+        // The manifest may have been removed, and another dialect with its name may have taken its place.
+        None => !names.is_empty(),
+    };
+    changed.iter().copied().filter(|path| is_rootform_path(path) && may_have_declared(path)).collect()
 }
 
 /// Records the references and the queries that the tables of the built-in dialects cannot answer.

@@ -104,6 +104,10 @@ impl Analyzer for Rootform {
         edges
     }
 
+        fn former_edges(&self, unit: &Path, changed: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
+        UnitEdge::all(EdgeReason::Uses, link::possible_former_manifests(unit, changed, files))
+    }
+
     fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         Some((&STRUCTURE.schema, STRUCTURE.file))
     }

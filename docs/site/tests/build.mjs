@@ -23,7 +23,7 @@ function buildWith(context, page, text) {
 }
 
 test("without the WebAssembly target, the site is built without the playground and says so", (context) => {
-  const { copy, status, stderr } = buildWith(context, "files.md", "");
+  const { copy, status, stderr } = buildWith(context, "questions.md", "");
   assert.match(stderr, /without the playground, which needs the Rust target wasm32-unknown-unknown/);
   assert.equal(status, 0);
   const read = (path) => readFileSync(join(copy, "target/site", path), "utf8");
@@ -38,19 +38,19 @@ test("a page that is not listed fails the build", (context) => {
 });
 
 test("only broken links and foreign resources fail the build", (context) => {
-  const good = "[a](../README.md) [a](#files) [a](../lints/wrong_type/page.md#why) [a](../deny.toml) [a](../src/)";
-  const bad = "[a](gone.md) [a](types.md#gone) [a](#gone) [a](../..) ![a](https://example.com/a.png)";
-  const { copy, status, stderr } = buildWith(context, "files.md", `\n${good} ${bad}\n\n~~~rust\nfn main() {}\n~~~\n`);
-  assert.deepEqual([...new Set(stderr.match(/(?<=^docs\/files.html: ).*/gm))], [
+  const good = "[a](../README.md) [a](#questions) [a](../lints/wrong_type/page.md#why) [a](../deny.toml) [a](../src/)";
+  const bad = "[a](gone.md) [a](terraform-checks.md#gone) [a](#gone) [a](../..) ![a](https://example.com/a.png)";
+  const { copy, status, stderr } = buildWith(context, "questions.md", `\n${good} ${bad}\n\n~~~rust\nfn main() {}\n~~~\n`);
+  assert.deepEqual([...new Set(stderr.match(/(?<=^docs\/questions.html: ).*/gm))], [
     "broken link: gone.html",
-    "broken link: types.html#gone",
+    "broken link: terraform-checks.html#gone",
     "broken link: #gone",
     "broken link: ../..",
     "resource on another host: https://example.com/a.png",
   ]);
   assert.equal(status, 1);
   const read = (path) => readFileSync(join(copy, path), "utf8");
-  assert.match(read("target/site/docs/files.html"), /href="..\/deny.toml.txt"/);
-  assert.doesNotMatch(read("target/site/docs/files.html"), /class="playground"/);
+  assert.match(read("target/site/docs/questions.html"), /href="..\/deny.toml.txt"/);
+  assert.doesNotMatch(read("target/site/docs/questions.html"), /class="playground"/);
   assert.equal(read("target/site/deny.toml.txt"), read("deny.toml"));
 });

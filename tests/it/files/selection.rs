@@ -27,7 +27,7 @@ fn named(dir: &TestDir, args: &[&str]) -> Vec<String> {
 
 #[test]
 fn the_documentation_lists_the_files_of_all_languages() {
-    let page = include_str!("../../../docs/files.md");
+    let page = include_str!("../../../docs/configuration.md");
     for language in rf_lint::languages::ALL {
         for name in language.files {
             assert!(page.contains(&format!("`{name}`")), "{name}");

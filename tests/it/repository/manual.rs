@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 
 const PAGES: [&str; 7] =
-    ["environments", "linting", "migrating", "modules", "providers", "tools", "types"];
+    ["environments", "linting", "migrating", "modules", "providers", "terraform-checks", "terragrunt-nomad-packer-bake"];
 
 #[test]
 fn examples_have_the_reports_in_their_comments() {

@@ -1,8 +1,11 @@
-"""Counts instructions with Valgrind. Run by instructions.sh, which says how.
+#!/usr/bin/env python3
+"""Counts the instructions that the release build takes for fixed inputs, and compares them with instructions.toml.
 
-usage: instructions.py PROGRAM BASELINE [--update]
+They do not depend on how busy the machine is, but on the compiler: with another one nothing is compared. Run it in the
+root of the repository. Needs valgrind.
 """
 
+import argparse
 import os
 import pathlib
 import re
@@ -14,6 +17,7 @@ import tomllib
 import repository
 import server
 
+BASELINE = pathlib.Path("benches/instructions.toml")
 # More than so much of a count is a regression, or worth a new baseline. Hash tables have other
 # seeds in every run, and so other counts by a little.
 TOLERANCE_PERCENT = 3
@@ -115,7 +119,7 @@ def compiler():
 
 
 def update(path, counts):
-    lines = ["# What instructions.sh compares with; `benches/instructions.sh --update` makes it anew.",
+    lines = ["# The counts that instructions.py compares with. Its flag `--update` writes this file.",
              f'compiler = "{compiler()}"', "", "[counts]", *(f"{name} = {n}" for name, n in counts.items())]
     pathlib.Path(path).write_text("\n".join(lines) + "\n")
 
@@ -136,22 +140,35 @@ def compare(known, counts):
     return good
 
 
-def main():
-    program, path, *options = sys.argv[1:]
-    program = os.path.abspath(program)
-    baseline = tomllib.loads(pathlib.Path(path).read_text()) if os.path.exists(path) else {}
-    if options != ["--update"] and baseline.get("compiler") != compiler():
-        print(f"instructions: not compared; {path} is of {baseline.get('compiler')}, and this is {compiler()}")
-        return
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", metavar="RF", type=os.path.abspath)
+    parser.add_argument("--update", action="store_true", help="write the counts to instructions.toml")
+    parser.add_argument("--only", metavar="INPUT", help="print the count of one input, and compare nothing")
+    args = parser.parse_args()
+
     with tempfile.TemporaryDirectory() as folder:
         work = inputs(pathlib.Path(folder))
-        counts = {name: min(count(program, *of) for _ in range(RUNS)) for name, of in work.items()}
-        counts["editor-key"] = count_key(program, pathlib.Path(folder))
-    if options == ["--update"]:
-        update(path, counts)
+        if args.only:
+            if args.only not in work:
+                parser.error(f"unknown input `{args.only}`: expected one of {', '.join(work)}")
+            print(f"{count(args.program, *work[args.only]):,} instructions")
+            return
+
+        baseline = tomllib.loads(BASELINE.read_text())
+        if not args.update and baseline["compiler"] != compiler():
+            print(f"instructions: not compared; {BASELINE} is of {baseline['compiler']}, and this is {compiler()}")
+            return
+
+        counts = {name: min(count(args.program, *of) for _ in range(RUNS)) for name, of in work.items()}
+        counts["editor-key"] = count_key(args.program, pathlib.Path(folder))
+
+    if args.update:
+        update(BASELINE, counts)
     elif not compare(baseline["counts"], counts):
         sys.exit(f"instructions: more than {TOLERANCE_PERCENT} % above the baseline; find out why, or, if it is "
-                 "worth it, run `benches/instructions.sh --update`")
+                 "worth it, pass `--update`")
 
 
-main()
+if __name__ == "__main__":
+    main()

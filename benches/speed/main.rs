@@ -1,7 +1,7 @@
 //! Throughput of each part of the program in bytes of source per second. Run them with `cargo
 //! bench`.
 //!
-//! `compare.sh` and `growth.py` measure the whole program. `instructions.sh` detects regressions.
+//! `compare.sh` and `growth.py` measure the whole program. `instructions.py` detects regressions.
 
 #![expect(deprecated, reason = "measures the released functions for single texts")]
 

@@ -225,9 +225,10 @@ pub(crate) trait LanguageEditor {
         None
     }
 
-    /// Returns the file that the path at the cursor names, as in `file("motd.txt")`.
-    fn file_at(&self, _cursor: &EditorCursor<'_>) -> Option<PathBuf> {
-        None
+    /// Returns the file that the path at the cursor names, as in `file("motd.txt")`. In code that several units
+    /// share, it can name several files.
+    fn files_at(&self, _cursor: &EditorCursor<'_>) -> Vec<PathBuf> {
+        Vec::new()
     }
 
     /// Returns the file that readers of the unit in `directory` start with.

@@ -24,7 +24,7 @@ pub(super) fn definition(
     let locations = iter::once(cursor)
         .chain(other_names_of_reference(&syntax, cursor))
         .find_map(|offset| definitions_at(&document, &syntax, offset))
-        .or_else(|| Some(vec![file_at(&document, &syntax, cursor)?]));
+        .or_else(|| files_at(&document, &syntax, cursor));
 
     // A built-in symbol has an empty list of definitions. Other code has no answer at all.
     if locations.is_none() {
@@ -64,17 +64,23 @@ fn iterator_at(context: &CursorContext<'_>) -> Option<EditorTarget> {
     Some(EditorTarget { path: cursor.path.clone(), span: iterator.span })
 }
 
-/// Returns the start of the file that the link or the path at `offset` names.
-fn file_at(
+/// Returns the starts of the files that the link or the path at `offset` names.
+fn files_at(
     document: &DocumentContext<'_>,
     syntax: &DocumentSyntax<'_>,
     offset: usize,
-) -> Option<Location> {
-    let path = links::target_at(document, offset).or_else(|| {
+) -> Option<Vec<Location>> {
+    let mut paths = Vec::from_iter(links::target_at(document, offset));
+    if paths.is_empty() {
         let CursorContext { editor, cursor, .. } = CursorContext::new(document, syntax, offset);
-        Some(document.project.display_path(&editor.file_at(&cursor)?))
-    })?;
-    Some(Location { uri: document.view.uri(&path)?, range: Range::default() })
+        paths.extend(
+            editor.files_at(&cursor).iter().map(|path| document.project.display_path(path)),
+        );
+    }
+
+    let uris = paths.iter().filter_map(|path| document.view.uri(path));
+    let locations: Vec<_> = uris.map(|uri| Location { uri, range: Range::default() }).collect();
+    (!locations.is_empty()).then_some(locations)
 }
 
 /// Returns the offsets of the other names in the reference at `offset`, in the order in which they are tried.

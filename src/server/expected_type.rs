@@ -50,7 +50,12 @@ pub(super) fn type_of_variable(context: &CursorContext<'_>) -> Option<Type> {
     {
         Some(Type::Bool)
     } else {
-        type_in_groups(context, &context.groups).filter(|expected| *expected != Type::Any)
+        match type_in_groups(context, &context.groups)? {
+            Type::Any => None,
+            // A list is converted to a set here, and another use may need an index.
+            Type::Set(element) => Some(Type::List(element)),
+            expected => Some(expected),
+        }
     }
 }
 

@@ -41,15 +41,16 @@ impl LanguageEditor for TableAnalyzer {
         }
     }
 
-    fn file_at(&self, cursor: &EditorCursor<'_>) -> Option<PathBuf> {
-        cursor.file_of_call(&READING_FUNCTIONS, &mut |tree, call| {
+    fn files_at(&self, cursor: &EditorCursor<'_>) -> Vec<PathBuf> {
+        let file = cursor.file_of_call(&READING_FUNCTIONS, &mut |tree, call| {
             let text = cursor.files.text(&cursor.path)?;
             let argument = &text[tree.span_of(call.as_func_call()?.args.get(0)?).range()];
 
             // In Packer, this is the directory of the file.
             let path = self.type_of(cursor, &argument.replace("${path.root}", "."))?;
             cursor.files.file(parent(&cursor.path), path.as_str()?)
-        })
+        });
+        Vec::from_iter(file)
     }
 
     fn functions(&self, cursor: &EditorCursor<'_>) -> Option<&'static FunctionTable> {

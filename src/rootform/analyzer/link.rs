@@ -101,7 +101,11 @@ pub(super) fn possible_former_manifests<'p>(
         // The manifest may have been removed, and another dialect with its name may have taken its place.
         None => !names.is_empty(),
     };
-    changed.iter().copied().filter(|path| is_rootform_path(path) && may_have_declared(path)).collect()
+    changed
+        .iter()
+        .copied()
+        .filter(|path| is_rootform_path(path) && may_have_declared(path))
+        .collect()
 }
 
 /// Records the references and the queries that the tables of the built-in dialects cannot answer.

@@ -104,7 +104,7 @@ impl Analyzer for Rootform {
         edges
     }
 
-        fn former_edges(&self, unit: &Path, changed: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
+    fn former_edges(&self, unit: &Path, changed: &[&Path], files: Files<'_>) -> Vec<UnitEdge> {
         UnitEdge::all(EdgeReason::Uses, link::possible_former_manifests(unit, changed, files))
     }
 

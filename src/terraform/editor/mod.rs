@@ -199,8 +199,8 @@ impl LanguageEditor for Terraform {
         definition::find_definition(cursor)
     }
 
-    fn file_at(&self, cursor: &EditorCursor<'_>) -> Option<PathBuf> {
-        definition::find_read_file(cursor)
+    fn files_at(&self, cursor: &EditorCursor<'_>) -> Vec<PathBuf> {
+        Vec::from_iter(definition::find_read_file(cursor))
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {

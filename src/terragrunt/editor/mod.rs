@@ -95,8 +95,8 @@ impl LanguageEditor for Terragrunt {
         module_of_source(cursor, &unit).or_else(|| definition_in_copy(cursor, &unit))
     }
 
-    fn file_at(&self, cursor: &EditorCursor<'_>) -> Option<PathBuf> {
-        paths::find_file(cursor)
+    fn files_at(&self, cursor: &EditorCursor<'_>) -> Vec<PathBuf> {
+        paths::find_files(cursor)
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {

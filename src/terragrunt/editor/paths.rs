@@ -10,6 +10,7 @@ use crate::terragrunt::unit::UnitPlace;
 use crate::terragrunt::{ConfigReaders, TerragruntUnit};
 use crate::types::READING_FUNCTIONS;
 use hcl_edit::expr::Expression;
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 const FIND_IN_PARENTS: &str = "find_in_parent_folders";
@@ -18,18 +19,22 @@ const FIND_IN_PARENTS: &str = "find_in_parent_folders";
 const PATH_FUNCTIONS: [&str; 4] =
     [FIND_IN_PARENTS, READ_CONFIG, "read_tfvars_file", "sops_decrypt_file"];
 
-/// Returns the file that the path at the cursor names. In a shared file, the first unit that finds one stands for all.
-pub(super) fn find_file(cursor: &EditorCursor<'_>) -> Option<PathBuf> {
+/// Returns the files that the path at the cursor names. In a shared file, each unit can find another one.
+pub(super) fn find_files(cursor: &EditorCursor<'_>) -> Vec<PathBuf> {
     let EditorCursor { ref path, files, .. } = *cursor;
-    let units = ConfigReaders::around(path, files).units_using(path, files);
-
-    let mut places =
-        units.iter().map(|unit| UnitPlace::of(unit)).chain([UnitPlace::at(parent(path))]);
-    places.find_map(|place| {
+    let find_from = |place: UnitPlace<'_>| {
         let evaluator = UnitEvaluator::new(files);
         let config = evaluator.config(path, place);
         file_of_call(cursor, config).or_else(|| file_of_attribute(cursor, config))
-    })
+    };
+
+    let units = ConfigReaders::around(path, files).units_using(path, files);
+    let mut found: BTreeSet<_> =
+        units.iter().filter_map(|unit| find_from(UnitPlace::of(unit))).collect();
+    if found.is_empty() {
+        found.extend(find_from(UnitPlace::at(parent(path))));
+    }
+    found.into_iter().collect()
 }
 
 fn file_of_call(cursor: &EditorCursor<'_>, config: UnitConfig<'_>) -> Option<PathBuf> {

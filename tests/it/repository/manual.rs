@@ -8,8 +8,15 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-const PAGES: [&str; 7] =
-    ["environments", "linting", "migrating", "modules", "providers", "terraform-checks", "terragrunt-nomad-packer-bake"];
+const PAGES: [&str; 7] = [
+    "environments",
+    "linting",
+    "migrating",
+    "modules",
+    "providers",
+    "terraform-checks",
+    "terragrunt-nomad-packer-bake",
+];
 
 #[test]
 fn examples_have_the_reports_in_their_comments() {

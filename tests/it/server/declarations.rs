@@ -123,6 +123,8 @@ fn a_variable_gets_the_type_that_its_use_shows() {
         ("ami = var.new.id", None),
         ("tags = \"${var.new}\"", Some("map(string)")),
         ("tags = { team = var.new }", Some("string")),
+        ("security_groups = var.new", Some("list(string)")),
+        ("for_each = var.new", None),
         ("security_groups = [var.new]", Some("string")),
         ("security_groups = [[\"a\"]][var.new]", None),
         ("security_groups = [for name in var.new : name]", None),

@@ -200,6 +200,8 @@ fn a_path_leads_to_its_file() {
         ("motd.txt", ""),
         ("app/motd.txt", ""),
         ("live/env.hcl", ""),
+        ("test/env.hcl", ""),
+        ("test/db/terragrunt.hcl", "include \"root\" { path = \"../../root.hcl\" }\n"),
         ("live/db/terragrunt.hcl", "include \"root\" { path = \"../../root.hcl\" }\n"),
         ("root.hcl", ""),
     ]);
@@ -228,7 +230,7 @@ fn a_path_leads_to_its_file() {
         (
             "root.hcl",
             "locals {;a = read_terragrunt_config(find_in_parent_folders(\"e|nv.hcl\"));}",
-            "live/env.hcl:1",
+            "live/env.hcl:1 test/env.hcl:1",
         ),
     ] {
         assert_eq!(targets(&mut client, name, text), expected, "{text}");

@@ -86,6 +86,12 @@ impl Files<'_> {
             || target.is_some_and(|target| self.is_confidential_path(target))
     }
 
+    /// Like [`Self::is_confidential`], but keeps the answer. That pays for a Terragrunt configuration, which is asked
+    /// about for each of its values in each unit.
+    pub(crate) fn is_confidential_config(self, path: &Path) -> bool {
+        self.get::<Confidentiality>(path).is_confidential
+    }
+
     /// Like [`Self::is_confidential`], but does not follow a symlink.
     fn is_confidential_path(self, path: &Path) -> bool {
         self.is_ignored(path, EntryKind::File)
@@ -94,6 +100,16 @@ impl Files<'_> {
                 .finder
                 .excludes_below(path, &self.workspace.given_paths.named_exclusions)
             || is_in_git_directory(path)
+    }
+}
+
+struct Confidentiality {
+    is_confidential: bool,
+}
+
+impl Derived for Confidentiality {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self { is_confidential: files.is_confidential(path) }
     }
 }
 

@@ -172,5 +172,9 @@ fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
 
 /// Checks whether one part of a pattern, such as `aws_*`, matches a block type or a label.
 pub(super) fn part_matches(part: &str, name: &str) -> bool {
-    if part.contains(WILDCARD) { may_equal(part, name) } else { part == name }
+    // Most parts differ from the name before they have a wildcard.
+    let common_length = iter::zip(part.bytes(), name.bytes()).take_while(|(a, b)| a == b).count();
+    let rest = &part.as_bytes()[common_length..];
+
+    if rest.starts_with(WILDCARD.as_bytes()) { may_equal(part, name) } else { part == name }
 }

@@ -46,7 +46,7 @@ impl ParsedGeneratedFile {
     }
 
     fn is_parsed_from(&self, source: &GeneratedSource) -> bool {
-        self.name == source.name && self.parsed.text == source.text
+        self.parsed.text == source.text && self.name == source.name
     }
 }
 

@@ -2,6 +2,10 @@
 //!
 //! The language of the script is not known, so a command is only split into words.
 
+use super::script::ascii_regex;
+use regex::Regex;
+use std::sync::LazyLock;
+
 /// Commands that put a file into another directory, and the variables with which Makefiles name them.
 const COPY_COMMANDS: [&str; 13] = [
     "COPY",
@@ -27,6 +31,15 @@ const COMMAND_PREFIXES: [&str; 7] = ["-", "2", "RUN", "do", "run:", "sudo", "the
 
 /// The ends of the paths of files that can define or use names.
 const MODULE_FILE_SUFFIXES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".tofu.json"];
+
+/// Checks quickly whether a command may be a [`CopyCommand`] or name a Terraform file. Few lines of a script do.
+pub(super) fn may_concern_module(command: &str) -> bool {
+    static MARKER: LazyLock<Regex> = LazyLock::new(|| {
+        let names = [&COPY_COMMANDS[..], &COPY_FUNCTIONS, &["cat"]].concat().join("|");
+        ascii_regex(&format!(r"\.tf|\.tofu|\b(?:{names})\b"))
+    });
+    MARKER.is_match(command)
+}
 
 /// A command that may put a file into a module.
 pub(super) struct CopyCommand<'a> {

@@ -1,7 +1,7 @@
 //! Finds the paths of the Terraform files that a script may copy, such as `../shared/*.tf` in
 //! `cp ../shared/*.tf .`.
 
-use super::command::{CopyCommand, is_module_file, program_name, split_words};
+use super::command::{CopyCommand, is_module_file, may_concern_module, program_name, split_words};
 use super::script::join_continued_lines;
 use std::cell::LazyCell;
 
@@ -25,7 +25,7 @@ pub(super) fn find_copy_sources(text: &str) -> Vec<String> {
     let mut other_paths = Vec::new();
     let mut has_indirect_source = false;
     for command in lines_of_code(&text).flat_map(|line| line.split([';', '|', '&'])) {
-        if is_message(command) {
+        if !may_concern_module(command) || is_message(command) {
             continue;
         }
 

@@ -5,6 +5,7 @@ use super::test_inputs::{find_variable_files, runs_tests};
 use crate::db::{Derived, Files};
 use crate::version::MinorRelease;
 use foldhash::HashSet;
+use memchr::memchr2_iter;
 use regex::Regex;
 use std::path::Path;
 use std::sync::LazyLock;
@@ -34,9 +35,6 @@ static ENVIRONMENT_VARIABLE: LazyLock<Regex> =
 static VAR_FLAG: LazyLock<Regex> = LazyLock::new(|| {
     ascii_regex(r#"\B-var[\s=,\\"']+(?:f["'])?(?:(?<name>[\w-]+)\\?["']?=|[\w-]*[${%])"#)
 });
-
-/// The name in `name = …`, `name: …` or `["name"] = …`.
-static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r#"([\w-]+)[\\"'\] \t]*[=:]"#));
 
 /// `var.name`, `local.name` or `data.type.name`.
 static ADDRESS: LazyLock<Regex> =
@@ -101,14 +99,24 @@ impl ScriptNames {
             }
         }
 
-        for assignment in ASSIGNMENT.find_iter(text) {
-            let name =
-                assignment.as_str().trim_end_matches(|c: char| !c.is_alphanumeric() && c != '_');
+        for name in assigned_names(text) {
             if !self.assigned_names.contains(name) {
                 self.assigned_names.insert(name.into());
             }
         }
     }
+}
+
+/// Returns the name in each `name = …`, `name: …` or `["name"] = …`.
+fn assigned_names(text: &str) -> impl Iterator<Item = &str> {
+    let is_in_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+
+    // A regular expression takes several times as long, since every word could start a match.
+    memchr2_iter(b'=', b':', text.as_bytes()).filter_map(move |operator| {
+        let before = text[..operator].trim_end_matches(['\\', '"', '\'', ']', ' ', '\t']);
+        let length = before.bytes().rev().take_while(is_in_name).count();
+        (length > 0).then(|| before[before.len() - length..].trim_end_matches('-'))
+    })
 }
 
 /// The names and paths in one script.
@@ -205,6 +213,12 @@ mod tests {
             let names = ScriptFacts::search(text).names;
             assert!(names.passed_variables.is_empty() && !names.computes_flag_names, "{text}");
         }
+    }
+
+    #[test]
+    fn assigned_names_are_found_in_all_spellings() {
+        let text = "size = 1, \"disk-type\": 2; vars['zone_a']\t= é= := 3";
+        assert_eq!(Vec::from_iter(assigned_names(text)), ["size", "disk-type", "zone_a"]);
     }
 
     #[test]

@@ -170,7 +170,7 @@ fn must_hide(attribute: Node<'_>, config: UnitConfig<'_>) -> bool {
             return true;
         }
     }
-    config.files.is_confidential(config.file)
+    config.files.is_confidential_config(config.file)
 }
 
 /// Returns the name in a step such as `.name` or `["name"]`.
@@ -211,7 +211,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
             causes: Arc::clone(evaluator.causes()?),
             place: format!("`{}`", files.shown_name(file)),
             is_secret: self.template_variables.is_some()
-                || files.is_confidential(file)
+                || files.is_confidential_config(file)
                 || !secret_spans(file, files).is_empty(),
         })
     }

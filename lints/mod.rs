@@ -1,4 +1,4 @@
-//! Catalogue of lints: each lint has a folder with its name next to this file.
+//! Catalog of lints: each lint has a folder with its name next to this file.
 //!
 //! A folder contains the lint's declaration and passes (`mod.rs`), its page (`page.md`) and its fixtures
 //! (`bad*`, `good*` and `fixed*`). A new lint needs only its folder, and a line in each list below.
@@ -163,7 +163,7 @@ use crate::lint::{Lint, LintDeclaration};
 
 /// Defines the lists of all lints. For a lint with `+ messages`, it also exports the `messages.rs` of the lint as
 /// `crate::messages::NAME`.
-macro_rules! catalogue {
+macro_rules! catalog {
     ($($name:ident $(+ $messages:ident)?)*) => {
         pub(crate) mod messages {
             $($(pub(crate) use super::$name::$messages as $name;)?)*
@@ -173,14 +173,14 @@ macro_rules! catalogue {
         pub(crate) const COUNT: usize = [$(stringify!($name)),*].len();
 
         /// The declarations of all lints, sorted by group.
-        pub(crate) static CATALOGUE: &[&LintDeclaration] = &[$(&$name::DECLARATION),*];
+        pub(crate) static CATALOG: &[&LintDeclaration] = &[$(&$name::DECLARATION),*];
 
         /// All lints, sorted by group.
         pub static ALL: &[&Lint] = &[$(&$name::LINT),*];
     };
 }
 
-catalogue! {
+catalog! {
     // correctness
     syntax_error + messages
     nesting_too_deep + messages

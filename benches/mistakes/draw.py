@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Draws small commits that say that they repair something, and prints their changes for labelling."""
+"""Draws small commits that say that they repair something, and prints their changes for labeling."""
 
 import argparse
 import random

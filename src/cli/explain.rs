@@ -4,7 +4,7 @@ use super::args::{Color, ExplainArgs};
 use super::files;
 use super::output::CommandOutput;
 use super::status::Status;
-use crate::project::catalogue::CustomLint;
+use crate::project::catalog::CustomLint;
 use crate::project::{RunOptions, manual};
 use crate::suggest::{did_you_mean, similar_name};
 use std::sync::Arc;

@@ -7,7 +7,7 @@ use super::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, FILE_NAME, Globs};
 use crate::languages::FileType;
-use crate::project::catalogue::CustomLint;
+use crate::project::catalog::CustomLint;
 use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
 use std::path::Path;
 use std::sync::Arc;

@@ -15,7 +15,7 @@ use std::path::PathBuf;
 pub(super) const EXAMPLES: &str = "\
 Examples:
   rf graph dialects/aws | dot -Tsvg > aws.svg    draw a dialect with Graphviz
-  rf graph --rule subnet dialects/aws            draw a rule and its neighbours
+  rf graph --rule subnet dialects/aws            draw a rule and its neighbors
   rf graph --format mermaid dialects/aws         print a diagram for Markdown";
 
 #[derive(Args, Debug)]
@@ -28,7 +28,7 @@ pub(super) struct GraphArgs {
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
 
-    /// Only draw this rule and its neighbours
+    /// Only draw this rule and its neighbors
     #[arg(long, value_name = "NAME")]
     pub(super) rule: Option<String>,
 

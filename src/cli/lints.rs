@@ -6,7 +6,7 @@ use super::output::CommandOutput;
 use super::status::Status;
 use super::table::{self, Align};
 use crate::project::RunOptions;
-use crate::project::catalogue::{LintRow, lint_rows};
+use crate::project::catalog::{LintRow, lint_rows};
 
 /// Runs the command.
 pub(super) fn run(args: &LintsArgs) -> Status {

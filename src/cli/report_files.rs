@@ -5,7 +5,7 @@
 
 use super::output::CommandOutput;
 use super::status::Status;
-use crate::project::catalogue::CustomLint;
+use crate::project::catalog::CustomLint;
 use crate::report::order;
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style, UncheckedParts};
 use crate::source::describe_io_error;

@@ -16,7 +16,7 @@ pub struct ConfigError {
     pub text: Arc<str>,
     /// The span of the error; `None` if it concerns the whole file.
     pub span: Option<Span>,
-    /// The message: one sentence in lower case without a full stop, with source in backticks.
+    /// The message: one sentence in lower case without a period, with source in backticks.
     pub message: String,
     /// The help, in the same form.
     pub help: Option<String>,

@@ -38,7 +38,7 @@ pub struct Diagnostic {
     pub lint: &'static str,
     /// Rootform's diagnostic code, if the compiler reports this problem too.
     pub code: Option<&'static str>,
-    /// The message: one sentence in lower case without a full stop, with source in backticks.
+    /// The message: one sentence in lower case without a period, with source in backticks.
     pub message: String,
     /// The underlined span.
     pub span: Span,

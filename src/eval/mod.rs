@@ -61,7 +61,7 @@ pub struct NotConstant {
 /// Evaluation error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EvalError {
-    /// Description of the error: a clause in lower case without a full stop, with source in
+    /// Description of the error: a clause in lower case without a period, with source in
     /// backticks.
     pub reason: String,
     /// Span of the error in the parsed text.

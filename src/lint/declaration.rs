@@ -7,7 +7,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::Family;
-use crate::lints::{CATALOGUE, renamed, unpinned_module, unused_definition};
+use crate::lints::{CATALOG, renamed, unpinned_module, unused_definition};
 use foldhash::HashMap;
 use std::sync::LazyLock;
 
@@ -148,13 +148,13 @@ impl LintDeclaration {
 
     /// Returns the lint with this current or former name.
     pub(crate) fn named(name: &str) -> Option<&'static Self> {
-        Some(CATALOGUE[Self::position(name)?])
+        Some(CATALOG[Self::position(name)?])
     }
 
-    /// Returns the index in [`CATALOGUE`] of the lint with this current or former name.
+    /// Returns the index in [`CATALOG`] of the lint with this current or former name.
     pub(crate) fn position(name: &str) -> Option<usize> {
         static BY_NAME: LazyLock<HashMap<&str, usize>> = LazyLock::new(|| {
-            CATALOGUE.iter().enumerate().map(|(position, lint)| (lint.name, position)).collect()
+            CATALOG.iter().enumerate().map(|(position, lint)| (lint.name, position)).collect()
         });
 
         BY_NAME.get(renamed::current_lint_name(name)).copied()
@@ -162,7 +162,7 @@ impl LintDeclaration {
 
     /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.
     pub(crate) fn with_code(code: &str) -> impl Iterator<Item = &'static Self> {
-        CATALOGUE.iter().copied().filter(move |lint| lint.codes.contains(&code))
+        CATALOG.iter().copied().filter(move |lint| lint.codes.contains(&code))
     }
 
     /// Checks whether some of its diagnostics are only found in the check of a whole unit.

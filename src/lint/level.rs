@@ -20,7 +20,7 @@ const SPECIAL_GROUPS: [&str; 2] = [WARNINGS, ALL_LINTS];
 
 /// Returns every name that can be given a level: lints, groups, `warnings` and `all`.
 pub fn known_names() -> impl Iterator<Item = &'static str> {
-    let lints = lints::CATALOGUE.iter().map(|lint| lint.name);
+    let lints = lints::CATALOG.iter().map(|lint| lint.name);
     lints.chain(Group::ALL.map(Group::name)).chain(SPECIAL_GROUPS)
 }
 
@@ -93,7 +93,7 @@ struct CustomLevel {
 
 impl Default for Levels {
     fn default() -> Self {
-        let built_in = lints::CATALOGUE.iter().map(|lint| BuiltInLevels::default_for(lint));
+        let built_in = lints::CATALOG.iter().map(|lint| BuiltInLevels::default_for(lint));
         Self { built_in: built_in.collect(), custom: Vec::new() }
     }
 }
@@ -148,7 +148,7 @@ impl Levels {
     /// Sets the level of the built-in lints that `name` refers to.
     fn set_built_in(&mut self, name: &str, level: Level) {
         let group = Group::from_name(name);
-        for (lint, levels) in lints::CATALOGUE.iter().zip(&mut self.built_in) {
+        for (lint, levels) in lints::CATALOG.iter().zip(&mut self.built_in) {
             for current in [&mut levels.errors, &mut levels.warnings] {
                 let is_named = match name {
                     ALL_LINTS => true,
@@ -194,7 +194,7 @@ impl Levels {
     /// Returns the level of a diagnostic, which is usually the level of its lint. For a
     /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint was set.
     pub fn of(&self, diagnostic: &Diagnostic) -> Level {
-        let Some(position) = lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint)
+        let Some(position) = lints::CATALOG.iter().position(|lint| lint.name == diagnostic.lint)
         else {
             return self.level(diagnostic.lint);
         };

@@ -3,7 +3,7 @@
 //!
 //! The lints themselves are in the directory `lints/` ([`crate::lints`]).
 
-mod cancelled;
+mod canceled;
 pub(crate) mod custom;
 mod declaration;
 mod expressions;
@@ -19,7 +19,7 @@ mod set;
 pub(crate) mod settings;
 mod suppression;
 
-pub(crate) use cancelled::{CancelledEntry, cancelled_entries};
+pub(crate) use canceled::{CanceledEntry, canceled_entries};
 pub use declaration::FixKind;
 pub(crate) use declaration::{
     LintDeclaration, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,

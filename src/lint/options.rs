@@ -21,7 +21,7 @@ impl Options {
             return options;
         }
 
-        for lint in lints::CATALOGUE.iter().filter(|lint| !lint.options.is_empty()) {
+        for lint in lints::CATALOG.iter().filter(|lint| !lint.options.is_empty()) {
             let settings = config.lints_for(path).filter(|setting| is_for_lint(setting, lint));
             for option in settings.flat_map(|setting| &setting.options) {
                 if let Some(entry) = find_entry(lint, &option.name.value) {
@@ -42,7 +42,7 @@ pub fn check_options(config: &Config) -> Vec<ConfigError> {
         errors.extend(config.check_options(name, &declared));
     }
 
-    errors.extend(lints::CATALOGUE.iter().flat_map(|lint| check_values(config, lint)));
+    errors.extend(lints::CATALOG.iter().flat_map(|lint| check_values(config, lint)));
     errors
 }
 

@@ -83,7 +83,7 @@ impl Selection {
 
     /// Returns every name that can be selected or ignored.
     pub fn known_names() -> impl Iterator<Item = &'static str> {
-        let lints = lints::CATALOGUE.iter().map(|lint| lint.name);
+        let lints = lints::CATALOG.iter().map(|lint| lint.name);
         lints.chain(Group::ALL.map(Group::name)).chain([ALL_LINTS])
     }
 
@@ -109,7 +109,7 @@ impl Selection {
             return;
         }
 
-        for lint in lints::CATALOGUE {
+        for lint in lints::CATALOG {
             if self.lints.has(lint.name) && !levels.is_enabled(lint.name) {
                 // This cannot fail: the lint exists, and lints with a fixed level are never at
                 // allow.

@@ -3,7 +3,7 @@
 use super::LintDeclaration;
 use crate::analysis::{EnabledPass, EnabledPasses, Options};
 use crate::languages::Family;
-use crate::lints::{self, CATALOGUE};
+use crate::lints::{self, CATALOG};
 use std::any::Any;
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].
@@ -29,7 +29,7 @@ impl LintSet {
     /// Returns the set of lints for which `is_wanted` returns `true`.
     pub(crate) fn matching(is_wanted: impl Fn(&LintDeclaration) -> bool) -> Self {
         let mut set = Self::NONE;
-        for (position, lint) in CATALOGUE.iter().enumerate() {
+        for (position, lint) in CATALOG.iter().enumerate() {
             if is_wanted(lint) {
                 set.0[position / WORD_BITS] |= 1 << (position % WORD_BITS);
             }
@@ -57,11 +57,11 @@ impl LintSet {
         self
     }
 
-    /// Returns the lints of the set, in the order of the catalogue.
+    /// Returns the lints of the set, in the order of the catalog.
     pub(crate) fn iter(self) -> impl Iterator<Item = &'static LintDeclaration> {
-        (0..CATALOGUE.len())
+        (0..CATALOG.len())
             .filter(move |position| self.has_position(*position))
-            .map(|position| CATALOGUE[position])
+            .map(|position| CATALOG[position])
     }
 
     /// Checks whether the lint with this name is in the set.

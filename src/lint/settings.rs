@@ -153,7 +153,7 @@ pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
     let valid_names: Vec<&str> =
         known_names().chain(lints::renamed::accepted_aliases()).chain(custom_names()).collect();
     let with_fixed_level: Vec<&str> =
-        lints::CATALOGUE.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
+        lints::CATALOG.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
 
     let mut errors = config.check_names(&valid_names);
     errors.extend(config.check_levels(&with_fixed_level));

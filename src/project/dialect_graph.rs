@@ -22,7 +22,7 @@ pub(crate) enum DialectGraphError {
 
 impl Project {
     /// Returns the graph of the only dialect that the last check has found. With the name of a `rule`, the graph only
-    /// has that rule and its neighbours.
+    /// has that rule and its neighbors.
     pub(crate) fn dialect_graph(
         &self,
         rule: Option<&str>,

@@ -2,7 +2,7 @@
 
 use super::discovery_error::CODE_PAGES;
 use crate::lint::{Group, LintDeclaration};
-use crate::lints::{CATALOGUE, renamed};
+use crate::lints::{CATALOG, renamed};
 use crate::report::page_of;
 use crate::rootform::run_time_codes;
 
@@ -14,7 +14,7 @@ pub(crate) fn built_in_page(name: &str) -> Option<String> {
 
     let code = name.to_ascii_uppercase();
     let lint_pages: Vec<String> = if LintDeclaration::named(name).is_some() {
-        let lints = CATALOGUE.iter().filter(|lint| renamed::refers_to(name, lint));
+        let lints = CATALOG.iter().filter(|lint| renamed::refers_to(name, lint));
         lints.map(|lint| lint_page(lint)).collect()
     } else {
         LintDeclaration::with_code(&code).map(lint_page).collect()
@@ -32,7 +32,7 @@ pub(crate) fn built_in_page(name: &str) -> Option<String> {
 /// Returns the names of all built-in lints, and all codes. A code can occur several times.
 pub(crate) fn names_and_codes() -> Vec<&'static str> {
     let mut names = Vec::new();
-    for lint in CATALOGUE {
+    for lint in CATALOG {
         names.push(lint.name);
         names.extend(lint.codes);
     }
@@ -58,7 +58,7 @@ fn group_page(group: Group) -> String {
         group.about(),
         group.default_level().name(),
     );
-    let members = CATALOGUE.iter().filter(|lint| lint.group == group);
+    let members = CATALOG.iter().filter(|lint| lint.group == group);
     page.extend(members.map(|lint| format!("- `{}`: {}\n", lint.name, lint.summary)));
     page
 }

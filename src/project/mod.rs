@@ -6,7 +6,7 @@
 //! A unit is a set of files that are checked together, such as a Terraform module or a Rootform source root.
 
 mod analyzers;
-pub(crate) mod catalogue;
+pub(crate) mod catalog;
 mod check;
 mod diagnostics;
 pub(crate) mod dialect_graph;

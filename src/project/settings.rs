@@ -13,7 +13,7 @@ use crate::diagnostic::omission::SkipCause;
 use crate::languages::{Family, FileType, is_template};
 use crate::lint::Level;
 use crate::lint::settings::FileLintSettings;
-use crate::lints::CATALOGUE;
+use crate::lints::CATALOG;
 use std::path::{Path, PathBuf};
 use thiserror::Error;
 
@@ -85,7 +85,7 @@ impl Project {
             family.name().eq_ignore_ascii_case(language)
                 || matches!(family, Family::All | Family::WithSchema)
         };
-        let built_in_names = CATALOGUE
+        let built_in_names = CATALOG
             .iter()
             .filter(|lint| lint.languages.iter().any(includes_language))
             .map(|lint| lint.name);

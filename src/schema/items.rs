@@ -243,7 +243,7 @@ impl<'t> JsonBlockReader<'_, 't> {
     /// Checks whether the names in `value` are labels, and not the items of a body, for a block
     /// type with an optional label.
     fn has_optional_labels(&self, value: &Value) -> bool {
-        let mut has_labelled_body = false;
+        let mut has_labeled_body = false;
         let mut has_invalid_body = false;
         let mut has_declared_name = false;
 
@@ -253,7 +253,7 @@ impl<'t> JsonBlockReader<'_, 't> {
 
             if is_bodies(&property.value) {
                 // { "http": { "port": 80 } }, where the label can also be a declared name.
-                has_labelled_body |= !is_declared || self.sets_declared_attribute(&property.value);
+                has_labeled_body |= !is_declared || self.sets_declared_attribute(&property.value);
             } else if self.is_declared_attribute(property) {
                 // { "port": 80 }
                 return false;
@@ -263,7 +263,7 @@ impl<'t> JsonBlockReader<'_, 't> {
             }
         }
 
-        has_labelled_body || (has_invalid_body && !has_declared_name)
+        has_labeled_body || (has_invalid_body && !has_declared_name)
     }
 
     /// Checks whether `value` is a body although a label is expected: it sets an attribute of the

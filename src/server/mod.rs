@@ -168,8 +168,8 @@ impl Server<'_> {
             let error = RequestError::new(ErrorCode::InvalidRequest, "the server is shut down");
             return error.into_response(request.id);
         }
-        if self.is_cancelled(&request) {
-            let error = RequestError::new(ErrorCode::RequestCanceled, "cancelled");
+        if self.is_canceled(&request) {
+            let error = RequestError::new(ErrorCode::RequestCanceled, "canceled");
             return error.into_response(request.id);
         }
         if request.method == "shutdown" {
@@ -181,7 +181,7 @@ impl Server<'_> {
     }
 
     /// Checks whether a cancellation of `request` is waiting.
-    fn is_cancelled(&self, request: &Request) -> bool {
+    fn is_canceled(&self, request: &Request) -> bool {
         let Ok(id) = serde_json::to_value(&request.id) else { return false };
 
         self.queue.iter().any(|message| {

@@ -1,4 +1,4 @@
-//! Semantic tokens: the meaning of names, for colours.
+//! Semantic tokens: the meaning of names, for colors.
 
 use super::positions::PositionIndex;
 use super::session::Session;

@@ -21,7 +21,7 @@ pub(crate) use inputs::{
 pub(crate) use reason::{OmissionReason, UnknownDialect};
 pub(crate) use schema_label::{CORE, SchemaLabel, SchemaSource};
 pub(crate) use schemas::{NoSchema, SchemaLimit};
-pub(crate) use settings::{CancelledPart, PatternOwner, UnusedSetting, VariableSetting};
+pub(crate) use settings::{CanceledPart, PatternOwner, UnusedSetting, VariableSetting};
 pub(crate) use skipped::SkipCause;
 pub(crate) use upgrade::UncheckedUpgradeStep;
 pub(crate) use values::UncheckedValues;

@@ -172,7 +172,7 @@ impl UnknownDialect {
 mod tests {
     use super::*;
     use crate::diagnostic::omission::{
-        CancelledPart, GapReason, NoSchema, SchemaLabel, SchemaSource,
+        CanceledPart, GapReason, NoSchema, SchemaLabel, SchemaSource,
     };
 
     #[test]
@@ -183,9 +183,9 @@ mod tests {
             source: SchemaSource::Export { path: "a.json".into() },
         };
         let gaps = |reasons: &[GapReason]| GapReasons(reasons.iter().cloned().collect());
-        let cancelled = UnusedSetting::CancelledEntry {
+        let canceled = UnusedSetting::CanceledEntry {
             name: "a".to_owned(),
-            part: CancelledPart::Level,
+            part: CanceledPart::Level,
             group: "all".to_owned(),
         };
         let absent = UnusedSetting::AbsentEnvironment {
@@ -201,7 +201,7 @@ mod tests {
             OmissionReason::IncompleteModule {
                 gaps: gaps(&[GapReason::Fragment, GapReason::CopiedByUnit]),
             },
-            OmissionReason::Setting { setting: cancelled, suggestion: None },
+            OmissionReason::Setting { setting: canceled, suggestion: None },
             OmissionReason::Setting { setting: absent, suggestion: Some("prod.tfvars".to_owned()) },
             UnknownDialect::Deselected.into(),
             UnknownDialect::NotInRelease { release: "Rootform 0.2.0" }.into(),

@@ -20,13 +20,13 @@ pub(crate) enum UnusedSetting {
     #[error(
         "{part} for `{name}` has no effect, since the last entry for a lint wins; move it below `{group}`"
     )]
-    CancelledEntry { name: String, part: CancelledPart, group: String },
+    CanceledEntry { name: String, part: CanceledPart, group: String },
 }
 
 impl UnusedSetting {
     pub(super) fn short_cause(&self) -> String {
         match self {
-            Self::CancelledEntry { name, part, .. } => {
+            Self::CanceledEntry { name, part, .. } => {
                 format!("{part} for `{name}` has no effect, since the last entry for a lint wins")
             }
             _ => self.to_string(),
@@ -68,13 +68,13 @@ impl fmt::Display for PatternOwner {
 
 /// The part of the entry for a lint that a later entry replaces.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum CancelledPart {
+pub(crate) enum CanceledPart {
     Everything,
     Level,
     Fix,
 }
 
-impl fmt::Display for CancelledPart {
+impl fmt::Display for CanceledPart {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Everything => "the entry",

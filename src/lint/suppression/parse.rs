@@ -282,7 +282,7 @@ fn missing_arguments(word: &str, span: Span) -> Diagnostic {
 
 /// Returns the names of all lints and groups that can be allowed.
 fn allowable_names(custom_names: &[&'static str]) -> Vec<&'static str> {
-    let lints = lints::CATALOGUE.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
+    let lints = lints::CATALOG.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
     lints.chain(Group::ALL.map(Group::name)).chain(custom_names.iter().copied()).collect()
 }
 

@@ -29,7 +29,7 @@ impl AllowTarget {
 
     /// Returns the names of the lints that it refers to, except for lints that cannot be allowed.
     pub(super) fn lints(self) -> impl Iterator<Item = &'static str> {
-        let built_in = lints::CATALOGUE.iter().filter(move |lint| self.includes_built_in(lint));
+        let built_in = lints::CATALOG.iter().filter(move |lint| self.includes_built_in(lint));
         let custom = if let Self::Custom(name) = self { Some(name) } else { None };
         built_in.map(|lint| lint.name).chain(custom)
     }

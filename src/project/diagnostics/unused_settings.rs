@@ -5,7 +5,7 @@ use super::unmatched_patterns::UnmatchedPatterns;
 use crate::config::LoadedConfig;
 use crate::db::EntryKind;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UnusedSetting};
-use crate::lint::{CancelledEntry, cancelled_entries};
+use crate::lint::{CanceledEntry, canceled_entries};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::sort;
@@ -24,7 +24,7 @@ pub(super) fn find_unused_settings(project: &Project) -> Vec<(PathBuf, Omission)
         reasons.extend(unmatched_globs(config, project));
     }
     for config in &configs {
-        reasons.extend(cancelled_lints(config));
+        reasons.extend(canceled_lints(config));
     }
 
     let unmatched = UnmatchedPatterns::find(&configs, project);
@@ -50,11 +50,11 @@ pub(super) fn find_unused_settings(project: &Project) -> Vec<(PathBuf, Omission)
 }
 
 /// Returns a reason for each entry of a lint that a later entry in the same table replaces.
-fn cancelled_lints(config: &LoadedConfig) -> Vec<(PathBuf, OmissionReason)> {
+fn canceled_lints(config: &LoadedConfig) -> Vec<(PathBuf, OmissionReason)> {
     let mut reasons = Vec::new();
     for table in &config.more.lint_tables {
-        for CancelledEntry { name, part, group } in cancelled_entries(&table.entries) {
-            let setting = UnusedSetting::CancelledEntry {
+        for CanceledEntry { name, part, group } in canceled_entries(&table.entries) {
+            let setting = UnusedSetting::CanceledEntry {
                 name: name.to_owned(),
                 part,
                 group: group.to_owned(),

@@ -85,7 +85,7 @@ impl ResultBuilder<'_> {
 
         SarifResult {
             rule_id: diagnostic.lint,
-            rule_index: lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint),
+            rule_index: lints::CATALOG.iter().position(|lint| lint.name == diagnostic.lint),
             level: level.word(),
             message,
             locations: [self.file.location_of(diagnostic.span, &diagnostic.label)],

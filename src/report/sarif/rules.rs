@@ -14,7 +14,7 @@ use std::sync::Arc;
 /// Returns the JSON of each rule. The built-in lints come first, since results refer to them by their index.
 pub(super) fn serialize_all(custom: &[Arc<CustomLint>]) -> Vec<String> {
     let mut rules: Vec<String> =
-        lints::CATALOGUE.iter().map(|lint| to_json(&built_in_rule(lint))).collect();
+        lints::CATALOG.iter().map(|lint| to_json(&built_in_rule(lint))).collect();
 
     for (name, summary, page) in [
         (unchecked::NAME, "file that cannot be read", unchecked::PAGE),

@@ -17,7 +17,7 @@ use crate::rootform::root::{Emitted, Key, Link, LinkTarget, Root, RuleIndex};
 use crate::rootform::typing::SymbolKind;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Builds the graph of a dialect, or of the rule named `center` and its neighbours.
+/// Builds the graph of a dialect, or of the rule named `center` and its neighbors.
 pub(super) fn build(root: &Root, center: Option<&str>) -> Option<Graph> {
     if let Some(name) = center
         && find_rule(root, name).is_none()
@@ -35,7 +35,7 @@ pub(super) fn build(root: &Root, center: Option<&str>) -> Option<Graph> {
 
 struct GraphBuilder<'a> {
     root: &'a Root,
-    /// The rule whose neighbours are shown, unless the graph has the whole dialect.
+    /// The rule whose neighbors are shown, unless the graph has the whole dialect.
     center: Option<&'a str>,
     /// The names of the rules in each node. For a member, its type.
     nodes: BTreeMap<NodeKey<'a>, BTreeSet<&'a str>>,

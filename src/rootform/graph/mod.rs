@@ -22,7 +22,7 @@ pub struct Graph {
 
 impl Graph {
     /// Creates the graph of a dialect. With the name of a rule, it only contains this rule and its
-    /// neighbours. Returns `None` if there is no such rule.
+    /// neighbors. Returns `None` if there is no such rule.
     pub fn new(root: &Root, rule: Option<&str>) -> Option<Self> {
         builder::build(root, rule)
     }

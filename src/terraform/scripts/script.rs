@@ -218,7 +218,7 @@ mod tests {
     #[test]
     fn assigned_names_are_found_in_all_spellings() {
         let text = "size = 1, \"disk-type\": 2; vars['zone_a']\t= é= := 3";
-        assert_eq!(Vec::from_iter(assigned_names(text)), ["size", "disk-type", "zone_a"]);
+        assert_eq!(assigned_names(text).collect::<Vec<_>>(), ["size", "disk-type", "zone_a"]);
     }
 
     #[test]

@@ -31,7 +31,7 @@ pub(super) fn diagnostics_are_sound(text: &str, diagnostics: &[Diagnostic]) {
     }
 }
 
-/// Checks whether a message is a single line without a full stop.
+/// Checks whether a message is a single line without a period.
 fn is_clause(message: &str) -> bool {
     !message.is_empty() && on_one_line(message) && !message.ends_with('.')
 }

@@ -37,14 +37,14 @@ fn body(document: Document, of: BodyRef, id: Option<BodyId>) -> String {
             }
             Item::Block(block) => {
                 let inner = id.and(declared.block(&block.block_type.text)).map(|d| d.body);
-                parts.push(labelled(document, &block, inner));
+                parts.push(labeled(document, &block, inner));
             }
         }
     }
     format!("{{\n{}\n}}", parts.join(",\n"))
 }
 
-fn labelled(document: Document, block: &Block, inner: Option<BodyId>) -> String {
+fn labeled(document: Document, block: &Block, inner: Option<BodyId>) -> String {
     let mut out = string(&block.block_type.text) + ": ";
     for label in &block.labels {
         out += "{";

@@ -43,7 +43,7 @@ fn the_tests_do_not_compile_the_library_again() {
     assert_eq!(read_toml("Cargo.toml")["profile"].get("test"), None);
 }
 
-/// Returns the dependencies for all platforms, with their licences.
+/// Returns the dependencies for all platforms, with their licenses.
 fn packages() -> Vec<Value> {
     let metadata = cargo(&["metadata", "--format-version", "1"]);
     let metadata: Value = serde_json::from_str(&metadata).expect("it is JSON");
@@ -60,14 +60,14 @@ fn strings(value: &toml::Value) -> Vec<&str> {
     value.as_array().expect("a list").iter().map(|v| v.as_str().expect("a string")).collect()
 }
 
-/// Checks whether the `allowed` licences satisfy a licence expression. Old expressions use `/`
+/// Checks whether the `allowed` licenses satisfy a license expression. Old expressions use `/`
 /// instead of `OR`.
 fn is_met(expression: &str, allowed: &[&str]) -> bool {
     let spaced = expression.replace('(', " ( ").replace(')', " ) ").replace('/', " OR ");
     let words: Vec<&str> = spaced.split_whitespace().collect();
     let mut at = 0;
     let met = any(&words, &mut at, allowed);
-    assert_eq!(at, words.len(), "{expression} is not a licence expression");
+    assert_eq!(at, words.len(), "{expression} is not a license expression");
     met
 }
 
@@ -99,7 +99,7 @@ fn one(words: &[&str], at: &mut usize, allowed: &[&str]) -> bool {
         return met;
     }
     if words.get(*at) == Some(&"WITH") {
-        // A licence with an exception is a different licence.
+        // A license with an exception is a different license.
         *at += 2;
         return false;
     }

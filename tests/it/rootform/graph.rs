@@ -56,7 +56,7 @@ rule "worker" {
 "#;
 
 #[test]
-fn a_rule_is_drawn_with_its_neighbours() {
+fn a_rule_is_drawn_with_its_neighbors() {
     let dir = TestDir::new(&[("acme/dialect.rf.hcl", DIALECT)]);
     let run = dir.rf(&["graph", "--rule", "queue", "acme"]).status(0).err("");
     let nodes = run.out.lines().filter(|line| line.contains("label = <"));

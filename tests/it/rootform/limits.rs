@@ -128,9 +128,9 @@ fn labels() {
     at_and_over(64, over, |n| MANIFEST.replace("acme", &"a".repeat(n)));
     at_and_over(64, over, |n| PACK.replace("large", &"a".repeat(n)));
     at_and_over(64, over, |n| rule("true", "").replace("\"r\"", &format!("\"{}\"", "a".repeat(n))));
-    let labelled =
+    let labeled =
         |n| rule("true", &emission(&format!("context \"{}\"", "a".repeat(n)), "source.a"));
-    at_and_over(64, over, labelled);
+    at_and_over(64, over, labeled);
     at_and_over(64, over, |n| {
         let whole = policy(0, "rules = [aws.rule.r]", "true");
         PACK.to_owned() + &whole.replace("p-0", &"a".repeat(n))

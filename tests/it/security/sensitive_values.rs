@@ -140,7 +140,7 @@ const NATIVE: [(&str, &str); 42] = [
     ("mismatch", "token = \"SECRET\"\n"),
     ("conflict", "keys = { SECRET = 1 }\npin = 1\n"),
     (
-        "neighbour",
+        "neighbor",
         indoc! {r#"
             password = "first-SECRET"
             name = "A B"

@@ -85,11 +85,11 @@ fn a_waiting_cancellation_refuses_a_request_and_a_waiting_change_does_not() {
     client.edit("a.hcl", 0..6, &text);
     let params = json!({"textDocument": client.document("a.hcl"), "options": {"tabSize": 2, "insertSpaces": true}});
     client.send("textDocument/formatting", params.clone());
-    let cancelled = client.send("textDocument/formatting", params.clone());
-    client.notify("$/cancelRequest", json!({"id": cancelled}));
+    let canceled = client.send("textDocument/formatting", params.clone());
+    client.notify("$/cancelRequest", json!({"id": canceled}));
     let outdated = client.send("textDocument/formatting", params);
     client.edit("a.hcl", 0..text.len(), "");
-    assert_eq!(client.response(cancelled).unwrap_err()["code"], -32800);
+    assert_eq!(client.response(canceled).unwrap_err()["code"], -32800);
     assert_eq!(client.response(outdated), Ok(Value::Null));
 }
 

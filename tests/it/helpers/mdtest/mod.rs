@@ -1,4 +1,4 @@
-//! Cases of behaviour in Markdown. `tests/cases/README.md` describes their format.
+//! Cases of behavior in Markdown. `tests/cases/README.md` describes their format.
 
 mod check;
 mod marker;

@@ -1,7 +1,7 @@
 //! Limits of time and memory for large, deeply nested and malicious input: every command must end
 //! with a regular exit status.
 //!
-//! The limits are generous, since machines can be slow and builds unoptimised. The inputs are so
+//! The limits are generous, since machines can be slow and builds unoptimized. The inputs are so
 //! large that quadratic algorithms exceed the limits by far.
 
 mod large_files;

@@ -7,7 +7,7 @@ use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
 use crate::languages::Family;
 use crate::lint::custom::CustomLints;
 use crate::lint::{LintDeclaration, Scope};
-use crate::lints::{ALL, CATALOGUE};
+use crate::lints::{ALL, CATALOG};
 use crate::text::on_one_line;
 use serde::Serialize;
 use std::path::Path;
@@ -57,7 +57,7 @@ pub(crate) struct LintRow<'a> {
 /// Returns the rows of all built-in lints, followed by the rows of the `custom` lints.
 pub(crate) fn lint_rows(custom: &[Arc<CustomLint>]) -> Vec<LintRow<'_>> {
     let built_in =
-        CATALOGUE.iter().zip(ALL).map(|(lint, public)| LintRow::built_in(lint, public.scope));
+        CATALOG.iter().zip(ALL).map(|(lint, public)| LintRow::built_in(lint, public.scope));
     built_in.chain(custom.iter().map(|lint| LintRow::custom(lint))).collect()
 }
 

@@ -8,30 +8,30 @@
 
 use super::level::refers_to;
 use crate::config::LintSetting;
-use crate::diagnostic::omission::CancelledPart;
+use crate::diagnostic::omission::CanceledPart;
 
 /// An entry with a setting that has no effect.
-pub(crate) struct CancelledEntry<'a> {
+pub(crate) struct CanceledEntry<'a> {
     pub(crate) name: &'a str,
     /// Whether the level, the `fix` or the whole entry has no effect.
-    pub(crate) part: CancelledPart,
+    pub(crate) part: CanceledPart,
     /// The name of the later entry, which is a group.
     pub(crate) group: &'a str,
 }
 
 /// Returns the entries of one table whose level or `fix` a later entry replaces with a different one.
-pub(crate) fn cancelled_entries(table: &[LintSetting]) -> Vec<CancelledEntry<'_>> {
-    let mut cancelled = Vec::new();
+pub(crate) fn canceled_entries(table: &[LintSetting]) -> Vec<CanceledEntry<'_>> {
+    let mut canceled = Vec::new();
     for (index, entry) in table.iter().enumerate() {
-        cancelled.extend(check_entry(entry, &table[index + 1..]));
+        canceled.extend(check_entry(entry, &table[index + 1..]));
     }
-    cancelled
+    canceled
 }
 
 fn check_entry<'a>(
     entry: &'a LintSetting,
     later_entries: &'a [LintSetting],
-) -> Option<CancelledEntry<'a>> {
+) -> Option<CanceledEntry<'a>> {
     let level_override = find_override(entry, later_entries, |entry| entry.level);
     let fix_override = find_override(entry, later_entries, LintSetting::fix);
     let group = level_override.or(fix_override)?;
@@ -39,14 +39,14 @@ fn check_entry<'a>(
     let keeps_level = entry.level.is_some() && level_override.is_none();
     let keeps_fix = entry.fix().is_some() && fix_override.is_none();
     let part = if keeps_fix {
-        CancelledPart::Level
+        CanceledPart::Level
     } else if keeps_level {
-        CancelledPart::Fix
+        CanceledPart::Fix
     } else {
-        CancelledPart::Everything
+        CanceledPart::Everything
     };
 
-    Some(CancelledEntry { name: &entry.name.value, part, group: &group.name.value })
+    Some(CanceledEntry { name: &entry.name.value, part, group: &group.name.value })
 }
 
 /// Returns the last entry that also decides one setting of `entry`, if it changes the value.

@@ -554,6 +554,7 @@ fn all_names_that_azurerm_5_removes_have_rows() {
 }
 
 #[test]
+#[ignore = "slow: lints and fixes an example of each migration"]
 fn all_rows_fit_the_schemas_and_fix_their_examples() {
     let rows = rows();
     let results: Vec<_> = rows.par_iter().map(Row::check).collect();

@@ -9,14 +9,15 @@ use foldhash::HashSet;
 /// Returns the declaration that a text such as `aws_vpc.main.id` would refer to if it were not in quotes.
 pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration> {
     // The root is the part before the first dot, such as `var`.
-    let root_length =
-        text.bytes().position(|byte| !matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))?;
-    let (root, rest) = text.split_at(root_length);
+    let root = &text[..memchr::memchr(b'.', text.as_bytes())?];
+    if !root.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_')) {
+        return None;
+    }
 
     // Unlike the first word of a host name, the type of a resource contains a `_`.
     let is_plain_word =
         ReferenceRoot::of(root).form == AddressForm::Resource && !root.contains('_');
-    if !rest.starts_with('.') || is_plain_word {
+    if is_plain_word {
         return None;
     }
 

@@ -128,7 +128,10 @@ fn structure() -> Structure {
 
 /// Adds the description that an item has in a `section` of `descriptions.txt`.
 fn described(section: &str, mut item: Item) -> Item {
-    let lines = include_str!("descriptions.txt").lines().skip_while(|line| *line != section);
+    static LINES: LazyLock<Vec<&str>> =
+        LazyLock::new(|| include_str!("descriptions.txt").lines().collect());
+
+    let lines = LINES.iter().skip_while(|line| **line != section);
     let description = lines
         .take_while(|line| !line.is_empty())
         .find_map(|line| line.trim_start().strip_prefix(&**item.name())?.strip_prefix(": "))

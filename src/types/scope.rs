@@ -160,6 +160,11 @@ pub(crate) trait InferenceScope {
         true
     }
 
+    /// Checks whether `jsondecode` rejects every key that is repeated with a value of another type.
+    fn rejects_conflicting_keys(&self) -> bool {
+        true
+    }
+
     /// Checks whether the scope asks for the final values after an apply. Inference can then compute results
     /// that the tool leaves unknown during a plan.
     fn is_after_apply(&self) -> bool {

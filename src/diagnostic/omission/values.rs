@@ -51,6 +51,8 @@ pub(crate) enum UncheckedValues {
     UnreadableTemplate,
     #[error("a data file is not valid JSON")]
     InvalidJson,
+    #[error("JSON repeats a key with a value of another type, which newer releases reject")]
+    ConflictingJsonKey,
     #[error("a CSV file has syntax that `rf` cannot decode")]
     UnsupportedCsv,
     #[error(

@@ -34,6 +34,8 @@ pub(crate) const SHORT_CIRCUIT: FirstReleases =
 pub(crate) const MARKED_CONDITIONALS: MinorRelease = MinorRelease::new(1, 7);
 /// A conditional has the marks of its condition and of both branches even if its condition is known.
 pub(crate) const MARKED_KNOWN_CONDITIONALS: MinorRelease = MinorRelease::new(1, 10);
+/// `jsondecode` rejects a key that is repeated with another type. Release 1.11 still tries to convert the values.
+pub(crate) const STRICT_JSON_KEYS: MinorRelease = MinorRelease::new(1, 13);
 
 /// The rows of `features.txt`.
 pub(crate) static FEATURE_TABLE: LazyLock<Vec<FeatureRow>> =

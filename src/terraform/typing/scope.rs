@@ -19,7 +19,9 @@ use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::builtin_name;
 use crate::terraform::providers::ModuleProviders;
 use crate::terraform::tool::Toolchain;
-use crate::terraform::tool::features::{MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS};
+use crate::terraform::tool::features::{
+    MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS, STRICT_JSON_KEYS,
+};
 use crate::terraform::{identifiers, providers};
 use crate::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, ResolvedSymbol,
@@ -110,6 +112,10 @@ impl InferenceScope for BlockEvaluator<'_> {
         let first_release =
             if is_condition_known { MARKED_KNOWN_CONDITIONALS } else { MARKED_CONDITIONALS };
         !Toolchain::of(self.facts.module, self.facts.files).is_before(first_release)
+    }
+
+    fn rejects_conflicting_keys(&self) -> bool {
+        !Toolchain::of(self.facts.module, self.facts.files).is_before(STRICT_JSON_KEYS)
     }
 
     fn is_planning(&self) -> bool {

@@ -54,6 +54,12 @@ impl Inference<'_> {
                 self.read_file(signature, call, arguments)
                     .unwrap_or_else(|| signature.result.clone())
             }
+            Err(CallFailure { kind: CallFailureKind::ConflictingKey, .. })
+                if !self.scope.rejects_conflicting_keys() =>
+            {
+                self.scope.record_omission(UncheckedValues::ConflictingJsonKey);
+                Type::UNKNOWN
+            }
             Err(failure) => return self.fail_call(signature, call, arguments, &failure),
         };
         mark_result(with_guarantee(result, signature), signature, arguments)
@@ -106,7 +112,9 @@ impl Inference<'_> {
             CallFailureKind::WrongType => {
                 wrong_type::mismatch_in_expression(span, &subject, &failure.reason)
             }
-            CallFailureKind::InvalidArgument | CallFailureKind::InvalidValue => {
+            CallFailureKind::InvalidArgument
+            | CallFailureKind::InvalidValue
+            | CallFailureKind::ConflictingKey => {
                 invalid_call::argument(span, &subject, &failure.reason)
             }
         };

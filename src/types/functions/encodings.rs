@@ -1,6 +1,6 @@
 //! Rules of the functions that encode and decode JSON, YAML, CSV, Base64 and URLs.
 
-use super::rule::{CallFailure, RuleResult, invalid_value};
+use super::rule::{CallFailure, CallFailureKind, RuleResult, invalid_value};
 use super::yaml::YamlRefusal;
 use super::{csv, encode_json, yaml, yaml_writer};
 use crate::syntax::json;
@@ -73,12 +73,10 @@ fn decode_json(text: &str) -> RuleResult {
         Ok(value) => Ok(Some(value)),
         Err(ConflictingKey(key)) => {
             let line = line_of(key.start);
-            invalid_value(
-                0,
-                &format!(
-                    "the key in line {line} repeats an earlier key whose value has another type"
-                ),
-            )
+            let reason = format!(
+                "the key in line {line} repeats an earlier key whose value has another type"
+            );
+            Err(CallFailure { kind: CallFailureKind::ConflictingKey, argument: 0, reason })
         }
     }
 }

@@ -94,6 +94,8 @@ pub(super) enum CallFailureKind {
     InvalidArgument,
     /// The tool rejects the argument when it knows all arguments.
     InvalidValue,
+    /// A JSON object repeats a key with a value of another type, which older releases may accept.
+    ConflictingKey,
 }
 
 impl CallFailure {

@@ -88,6 +88,11 @@ impl Globs {
             || self.groups.iter().any(|group| group.matches(path))
     }
 
+    /// Checks whether any glob ends in `*`.
+    pub(crate) fn has_final_wildcard(&self) -> bool {
+        self.groups.iter().any(|group| group.ends_in_wildcard.contains(&true))
+    }
+
     /// Like [`Globs::matches`], without the globs that end in `*`. Those say nothing about the format of a file.
     pub(crate) fn matches_by_name(&self, path: &Path) -> bool {
         (self.has_markdown && is_markdown(path))

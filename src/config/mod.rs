@@ -218,9 +218,11 @@ impl Config {
         include.matches(below) || schemas.iter().any(|schema| schema.files.matches(below))
     }
 
-    /// Checks whether [`Config::takes`] can be true for any file.
-    pub(crate) fn may_take_files(&self) -> bool {
-        !self.settings.include.is_empty() || !self.settings.schemas.is_empty()
+    /// Checks whether [`Config::takes`] can be true for a file for which [`Config::takes_by_name`] is not.
+    pub(crate) fn may_take_any_format(&self) -> bool {
+        let Settings { include, schemas, .. } = &self.settings;
+        include.has_final_wildcard()
+            || schemas.iter().any(|schema| schema.files.has_final_wildcard())
     }
 
     /// Like [`Config::takes`], but only for a glob such as `etc/*.ini`, which says that files with this name are HCL.

@@ -152,9 +152,11 @@ impl RunScope {
         let SearchOutcome { mut discovered, mut duplicates, hidden } =
             discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
 
-        // Only a glob can have matched a file of another format.
+        // Only a glob that ends in `*` can have matched a file of another format.
         let is_wanted = |entry: &FileEntry| {
-            entry.named || !entry.config.may_take_files() || !has_other_format(entry, workspace)
+            entry.named
+                || !entry.config.may_take_any_format()
+                || !has_other_format(entry, workspace)
         };
         discovered.files.retain(is_wanted);
         duplicates.retain(is_wanted);

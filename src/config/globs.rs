@@ -93,7 +93,7 @@ impl Globs {
         self.groups.iter().any(|group| group.ends_in_wildcard.contains(&true))
     }
 
-    /// Like [`Globs::matches`], without the globs that end in `*`. Those say nothing about the format of a file.
+    /// Like [`Globs::matches`], without the globs that end in `*`. Those match files of any format.
     pub(crate) fn matches_by_name(&self, path: &Path) -> bool {
         (self.has_markdown && is_markdown(path))
             || self.groups.iter().any(|group| group.matches_by_name(path))

@@ -86,8 +86,8 @@ impl Files<'_> {
             || target.is_some_and(|target| self.is_confidential_path(target))
     }
 
-    /// Like [`Self::is_confidential`], but keeps the answer. That pays for a Terragrunt configuration, which is asked
-    /// about for each of its values in each unit.
+    /// Like [`Self::is_confidential`], but caches the answer. A shared Terragrunt configuration would otherwise be
+    /// matched against the ignore rules for each value in each unit.
     pub(crate) fn is_confidential_config(self, path: &Path) -> bool {
         self.get::<Confidentiality>(path).is_confidential
     }

@@ -241,7 +241,7 @@ fn may_be_title(doc: &TokenDocument, comment: usize, item: usize) -> bool {
         return true;
     }
 
-    // `# Network` says nothing about `variable "cidr"` in particular.
+    // `# Network` shares no word with `variable "cidr"`, so it may be a heading for several blocks.
     let header = &doc.text[doc.outline.item(item).header(doc.tokens).range()];
     doc.is_block(item)
         && words.len() <= 2

@@ -127,3 +127,14 @@ pub(crate) fn provider_of_test(span: Span, name: &str) -> Diagnostic {
         .help("add a `provider` or `mock_provider` block to this file")
         .warning()
 }
+
+/// Reports a `generate` block of Terragrunt whose code uses a name that the module does not define.
+pub(crate) fn in_generated_file(span: Span, noun: &str, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unknown {noun} `{}` in the generated file", spelled(name)))
+}
+
+/// Reports a Terragrunt unit whose module still uses a definition from a `file` that Terraform does not get.
+pub(crate) fn lost_in_unit(span: Span, address: &str, file: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{address}` is not defined for this unit"))
+        .label(format!("the unit replaces or leaves out `{file}` of the module, which defines it"))
+}

@@ -55,7 +55,7 @@ pub(crate) fn unparsable_input(span: Span, name: &str, is_string: bool) -> Diagn
     let help = if is_string {
         "write `jsonencode(…)` around it, or give the variable `type = string`"
     } else {
-        "`%{` starts a template directive there; pass it as `%%{`"
+        "`%{` starts a template directive there; the value needs `%%{`, which is written `%%%{` in quotes"
     };
     mismatch(
         span,

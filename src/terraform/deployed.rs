@@ -3,12 +3,15 @@
 //! A unit copies its own `*.tf` files into the module that it runs, and writes the files of its `generate` blocks
 //! there. If some of these files cannot be known, the module gets a [`ModuleGap`].
 
+use super::model::local_calls;
 use super::unit_files::UnitFiles;
 use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
+use crate::terraform::model::Symbol;
 use crate::terraform::model::{Module, ModuleFile, ModuleGap};
 use foldhash::HashSet;
+use std::slice;
 use std::sync::Arc;
 
 /// Returns a module with the files of all units that run it, or `None` if Terragrunt does not affect
@@ -43,10 +46,35 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
     let mut extended = module.with_files(module.files.iter().cloned().chain(added_files).collect());
     extended.is_deployed =
         deployments.iter().any(|deployment| deployment.modules.contains(directory));
+    extended.changed_children = local_calls(directory, files).to_vec();
+    extended.changed_children.retain(|child| {
+        deployments
+            .iter()
+            .any(|unit| UnitFiles { unit, module: directory, files }.adds_code_to(child))
+    });
     for gap in gaps {
         extended.add_gap(gap);
     }
     Some(extended)
+}
+
+/// Checks whether one unit of a module adds one of the `symbols`, and another unit does not. The module is checked with
+/// the files of all units together, which hides that. Searches the repository.
+pub(crate) fn is_any_added_by_only_some(
+    symbols: &HashSet<&Symbol>,
+    module: &Module,
+    files: Files<'_>,
+) -> bool {
+    let added_symbols = |unit: &Arc<Deployment>| {
+        let added_files = UnitAdditions::of(module, slice::from_ref(unit), files).added_files;
+        let definitions = added_files.iter().flat_map(|file| &file.definitions);
+        definitions.filter_map(|definition| symbols.get(&definition.symbol)).collect::<HashSet<_>>()
+    };
+
+    let units = orchestrator(files).deployments_of(&module.directory, files);
+    let mut by_unit =
+        units.iter().filter(|unit| unit.modules.contains(&module.directory)).map(added_symbols);
+    by_unit.next().is_some_and(|first| by_unit.any(|other| other != first))
 }
 
 /// The parts that Terragrunt units add to a module.

@@ -64,10 +64,14 @@ impl Deployment {
 }
 
 /// What a unit says about the files that are copied.
-#[derive(Default, PartialEq)]
+#[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct CopySettings {
-    /// The directory that the first step copies, if it is certain and local.
+    /// The directory that the first step copies, if it is known and local.
     pub(crate) root: Option<PathBuf>,
+    /// Whether some releases of Terragrunt copy the whole repository instead.
+    pub(crate) may_copy_repository: bool,
+    /// Whether a hook runs a script before Terraform, which may do anything to the copy.
+    pub(crate) runs_script: bool,
     /// The globs in `include_in_copy`, which add hidden files.
     pub(crate) included: Vec<CopyGlob>,
     /// The globs in `exclude_from_copy`, which take precedence.
@@ -75,7 +79,7 @@ pub(crate) struct CopySettings {
 }
 
 /// A glob that starts at the root of a copied directory.
-#[derive(PartialEq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(crate) struct CopyGlob {
     pub(crate) text: String,
     /// Whether it certainly applies. The glob `**` stands for a list that is not known.
@@ -91,6 +95,8 @@ pub(crate) struct FileGenerator {
     /// The path of the file, from the module.
     pub(crate) path: PathBuf,
     pub(crate) action: GeneratorAction,
+    /// Whether its path and its action are known, and no block with the same path may run after it.
+    pub(crate) is_certain: bool,
     /// Whether it writes the `backend` block for `remote_state`.
     pub(crate) writes_backend: bool,
 }
@@ -107,7 +113,7 @@ pub(crate) enum GeneratorAction {
     Remove,
     /// Like [`Self::Remove`], but it stops the run at a file without the signature.
     RemoveSigned,
-    /// It may or may not write the file.
+    /// Its `if_exists` is not known.
     Unknown,
 }
 

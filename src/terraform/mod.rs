@@ -26,7 +26,7 @@ pub(crate) mod model;
 pub(crate) mod needed_paths;
 pub(crate) mod nested_blocks;
 pub(crate) mod origins;
-mod overlay;
+pub(crate) mod overlay;
 pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod provider_functions;

@@ -6,14 +6,17 @@
 //! locals { key = file("${path.module}/.keys/deploy.pub") }
 //! ```
 
-use super::model::{ConstantScope, Module, ModuleSources, Role, SourceKind};
-use crate::db::{Derived, Files, ParsedFile};
+use super::model::{ConstantScope, Module, ModuleFile, ModuleSources, SourceKind, SymbolKind};
+use crate::db::{Derived, Files};
+use crate::id::FileId;
 use crate::span::Span;
+use crate::syntax::document::Node;
 use crate::syntax::parse::is_call_of;
 use crate::syntax::reach::visit_parts;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::types::{READING_FUNCTIONS, infer, is_gap};
 use hcl_edit::expr::Expression;
+use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 
 /// The paths that the module in a directory needs, whatever its inputs are.
@@ -27,6 +30,16 @@ pub(crate) struct NeededPath {
     pub(crate) usage: PathUsage,
     pub(crate) file: PathBuf,
     pub(crate) span: Span,
+    /// Whether it is in generated code. The place is then the header of the `generate` block.
+    pub(crate) is_generated: bool,
+}
+
+impl NeededPath {
+    /// Returns the path up to the first name that depends on an input, such as `../keys` for `../keys/${var.name}.pub`.
+    pub(crate) fn known_part(&self) -> &Path {
+        let is_known = |part: &&Path| !part.to_string_lossy().contains(is_gap);
+        self.path.ancestors().find(is_known).unwrap_or(Path::new(""))
+    }
 }
 
 /// What a [`NeededPath`] names, and where it starts.
@@ -44,49 +57,51 @@ impl Derived for NeededPaths {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let module = files.get::<Module>(directory);
-        let sources = ModuleSources::new(&module, files);
-        let mut scope = ConstantScope::new(&sources);
+        Self::of(&files.get(directory), files)
+    }
+}
 
-        // An override file may replace any of the paths.
+impl NeededPaths {
+    pub(crate) fn of(module: &Module, files: Files<'_>) -> Self {
         let mut paths = Vec::new();
-        if module.files.iter().any(|file| file.role == Role::Override) {
-            return Self(paths);
-        }
+        let mut add = |path, usage, file: &ModuleFile, span| {
+            paths.push(NeededPath {
+                path,
+                usage,
+                file: file.path.clone(),
+                span: file.written_span(span),
+                is_generated: file.is_generated(),
+            });
+        };
 
         for block in module.call_blocks() {
-            if let Some(source) = block.source().filter(|source| source.kind == SourceKind::Local) {
-                let file = module.files[block.file].path.clone();
-                paths.push(NeededPath {
-                    path: (*source.text).into(),
-                    usage: PathUsage::Module,
-                    file,
-                    span: source.span,
-                });
+            let source = block.source().or_else(|| module.computed_source_of(&block));
+            if let Some(source) = source.filter(|source| source.kind == SourceKind::Local) {
+                add(
+                    (*source.text).into(),
+                    PathUsage::Module,
+                    &module.files[block.file],
+                    source.span,
+                );
             }
         }
 
-        // The search of the text only saves the parsing of other files.
-        let may_read = |path| {
-            ["file(", "filebase64", "filemd5", "filesha"]
-                .iter()
-                .any(|word| files.may_contain(path, word))
-        };
-        for (_, file) in module.configuration_files().filter(|(_, file)| may_read(&file.path)) {
-            let parsed = files.get::<ParsedFile>(&file.path);
-            let Some(document) = parsed.valid_document() else { continue };
+        // Most modules read no files, and then need no parsing.
+        let sources = LazyCell::new(|| ModuleSources::new(module, files));
+        for (file_id, file) in
+            module.configuration_files().filter(|(_, file)| may_read_files(file, files))
+        {
+            let Some(document) = sources.valid_document(file_id) else { continue };
+            let overridden = overridden_spans(&sources, file_id);
+            let mut scope = ConstantScope::new(&sources);
 
             document.visit_trees_with(&READING_FUNCTIONS, |tree| {
                 visit_parts(tree.expression(), &mut |part, reach| {
                     if reach.is_always_evaluated()
                         && let Some((path, usage)) = read_path(part, tree.source(), &mut scope)
+                        && !overridden.iter().any(|item| item.covers(tree.span_of(part)))
                     {
-                        paths.push(NeededPath {
-                            path,
-                            usage,
-                            file: file.path.clone(),
-                            span: tree.span_of(part),
-                        });
+                        add(path, usage, file, tree.span_of(part));
                     }
                 });
             });
@@ -95,7 +110,37 @@ impl Derived for NeededPaths {
     }
 }
 
-/// Returns the path of the file that an expression reads, if it is a call with a known, relative path.
+/// Checks whether the text of a file has the name of a function that reads files.
+pub(crate) fn may_read_files(file: &ModuleFile, files: Files<'_>) -> bool {
+    let text = file.text(files);
+    ["file(", "filebase64", "filemd5", "filesha"].iter().any(|word| text.contains(word))
+}
+
+/// Returns the spans of the local values, arguments and nested blocks in a file that an override file replaces.
+fn overridden_spans(sources: &ModuleSources<'_>, file: FileId) -> Vec<Span> {
+    let mut overridden = Vec::new();
+    for declaration in
+        sources.module.declarations.iter().filter(|declaration| !declaration.overrides.is_empty())
+    {
+        let mut nodes: Vec<_> = sources.nodes(declaration).collect();
+        if declaration.symbol.kind == SymbolKind::Local {
+            nodes.pop();
+            overridden.extend(nodes);
+            continue;
+        }
+
+        let final_items = sources.items(declaration);
+        let is_final = |item: &Node<'_>| {
+            final_items.iter().any(|kept| kept.file == item.file && kept.extent() == item.extent())
+        };
+        overridden.extend(
+            nodes.iter().flat_map(|block| block.items().iter()).filter(|item| !is_final(item)),
+        );
+    }
+    overridden.into_iter().filter(|item| item.file == file).map(Node::extent).collect()
+}
+
+/// Returns the path of the file that an expression reads, if it is a call with a relative path. Later names can have gaps.
 pub(super) fn read_path(
     expression: &Expression,
     source: &str,
@@ -112,6 +157,6 @@ pub(super) fn read_path(
     } else {
         (text, PathUsage::FileOfRoot)
     };
-    let is_relative = !path.contains(is_gap) && !path.starts_with(['/', '~']);
+    let is_relative = !path.starts_with(is_gap) && !path.starts_with(['/', '~']);
     is_relative.then(|| (path.into(), usage))
 }

@@ -8,7 +8,7 @@
 //! live/prod/settings.yaml     read in `live/prod`
 //! ```
 
-use super::deployment::{Deployment, orchestrator};
+use super::deployment::{CopySettings, Deployment, orchestrator};
 use super::model::Role;
 use super::unit_files::{CopiedEntry, UnitFiles};
 use crate::db::{AllEntries, Derived, Files, parent};
@@ -21,8 +21,8 @@ pub(crate) enum FileOverlay {
     /// The run is not tied to a unit, so it may have the files of any unit.
     #[default]
     Unknown,
-    /// The unit adds no files.
-    Empty,
+    /// The unit adds no files, and copies those of the source with these settings.
+    Empty(Arc<CopySettings>),
     /// The files of the unit in this directory.
     Unit(Arc<Path>),
 }
@@ -30,16 +30,29 @@ pub(crate) enum FileOverlay {
 impl FileOverlay {
     /// Returns the overlay of a unit. Units without files of their own are equal, so that they can share an evaluation.
     pub(crate) fn of(unit: &Deployment, files: Files<'_>) -> Self {
-        let generates_data = unit
-            .generators
-            .iter()
-            .any(|generator| !Role::of_file(&generator.path).is_configuration());
-        if generates_data || has_own_files(unit, files) {
+        if adds_data(unit, files) {
             Self::Unit(unit.directory.as_path().into())
         } else {
-            Self::Empty
+            Self::Empty(Arc::new(unit.copy.clone()))
         }
     }
+
+    /// Returns the settings for the copy in which the run takes place, if it is the run of a unit.
+    pub(super) fn copy_settings(&self, files: Files<'_>) -> Option<Arc<CopySettings>> {
+        match self {
+            Self::Unknown => None,
+            Self::Empty(settings) => Some(Arc::clone(settings)),
+            Self::Unit(directory) => {
+                Some(Arc::new(orchestrator(files).deployment_in(directory, files).copy.clone()))
+            }
+        }
+    }
+}
+
+/// Checks whether a unit copies or generates a file that its module could read.
+fn adds_data(unit: &Deployment, files: Files<'_>) -> bool {
+    unit.generators.iter().any(|generator| !Role::of_file(&generator.path).is_configuration())
+        || has_own_files(unit, files)
 }
 
 /// Checks whether a unit copies anything into its module, besides the files of Terragrunt and Terraform themselves.
@@ -94,13 +107,13 @@ impl Derived for Replacements {
                     continue;
                 }
 
-                if FileOverlay::of(&unit, files) == FileOverlay::Empty {
+                if !adds_data(&unit, files) {
                     continue;
                 }
 
                 let replacement = match (UnitFiles { unit: &unit, module, files }).entry(relative) {
                     CopiedEntry::FromUnit(copied) => Replacement::Copy(copied),
-                    CopiedEntry::Unknown => Replacement::Unknown,
+                    CopiedEntry::Generated | CopiedEntry::Unknown => Replacement::Unknown,
                     CopiedEntry::FromSource(_) | CopiedEntry::LeftOut(_) | CopiedEntry::Absent => {
                         continue;
                     }
@@ -121,7 +134,7 @@ impl Replacements {
     pub(crate) fn in_run(&self, overlay: &FileOverlay) -> Option<Replacement> {
         match overlay {
             FileOverlay::Unknown if !self.is_empty() => Some(Replacement::Unknown),
-            FileOverlay::Unknown | FileOverlay::Empty => None,
+            FileOverlay::Unknown | FileOverlay::Empty(_) => None,
             FileOverlay::Unit(directory) => {
                 let (_, replacement) =
                     self.by_unit.iter().find(|(unit, _)| **unit == **directory)?;
@@ -129,4 +142,25 @@ impl Replacements {
             }
         }
     }
+}
+
+/// Checks whether a path that finds nothing from `directory` may find something in the copy of a unit. Searches the
+/// repository.
+///
+/// The directory can be the module of that unit, or the unit itself. In the copy, the paths of both start at the module.
+pub(super) fn may_exist_in_copy(directory: &Path, relative: &Path, files: Files<'_>) -> bool {
+    let may_exist = |copy: UnitFiles<'_>| copy.entry(relative) != CopiedEntry::Absent;
+
+    let own_unit = orchestrator(files).deployment_in(directory, files);
+    if own_unit.modules.iter().any(|module| may_exist(UnitFiles { unit: &own_unit, module, files }))
+    {
+        return true;
+    }
+
+    // `Replacements` has the paths inside of a module.
+    relative.starts_with("..")
+        && orchestrator(files)
+            .deployments_of(directory, files)
+            .iter()
+            .any(|unit| may_exist(UnitFiles { unit, module: directory, files }))
 }

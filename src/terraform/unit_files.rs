@@ -9,7 +9,7 @@
 use super::deployment::{
     CopyGlob, CopySettings, Deployment, FileGenerator, GeneratedSource, GeneratorAction,
 };
-use super::model::{Module, ModuleFile, Role};
+use super::model::{Module, ModuleFile, Role, module_paths};
 use super::providers::LOCK_FILE;
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::source::absolute;
@@ -30,7 +30,9 @@ pub(crate) enum CopiedEntry {
     /// Nothing, although the repository has something there.
     LeftOut(LeftOut),
     Absent,
-    /// A generated file, or a file that may or may not be copied.
+    /// A file that a generator may write, or the directory around it.
+    Generated,
+    /// Something that may or may not be copied.
     Unknown,
 }
 
@@ -67,10 +69,14 @@ impl<'a> UnitFiles<'a> {
         };
         let mut generators = self.unit.generators.iter().filter(is_there);
         match generators.rfind(|generator| self.has_effect(generator)) {
-            Some(generator) if generator.action.removes() && generator.path == relative => {
+            Some(generator)
+                if generator.is_certain
+                    && generator.action.removes()
+                    && generator.path == relative =>
+            {
                 CopiedEntry::Absent
             }
-            Some(_) => CopiedEntry::Unknown,
+            Some(_) => CopiedEntry::Generated,
             None => self.copied_entry(relative),
         }
     }
@@ -84,9 +90,9 @@ impl<'a> UnitFiles<'a> {
             && !relative.starts_with("..")
             && let Some((path, kind)) = files.locate(unit.home(), relative)
         {
-            match self.filter(relative) {
+            match unit.copy.filter(relative) {
                 // The globs may apply to the files in a directory.
-                None if kind == EntryKind::Directory && self.has_globs() => {
+                None if kind == EntryKind::Directory && unit.copy.has_globs() => {
                     return CopiedEntry::Unknown;
                 }
                 None => return CopiedEntry::FromUnit(path),
@@ -96,48 +102,50 @@ impl<'a> UnitFiles<'a> {
         }
 
         let Some((path, _)) = files.locate(module, relative) else { return in_unit };
-        let Some(root) = &unit.copy.root else { return CopiedEntry::FromSource(path) };
-        match absolute(module, relative).strip_prefix(root) {
-            Ok(in_root) => self.filter(in_root).unwrap_or(CopiedEntry::FromSource(path)),
-            Err(_) => CopiedEntry::LeftOut(LeftOut::Outside),
-        }
+        unit.copy
+            .filter_source(&absolute(module, relative))
+            .unwrap_or(CopiedEntry::FromSource(path))
     }
 
-    const fn has_globs(self) -> bool {
-        !self.unit.copy.included.is_empty() || !self.unit.copy.excluded.is_empty()
-    }
-
-    /// Returns what becomes of a `path` in a copied directory, unless it is copied.
-    fn filter(self, path: &Path) -> Option<CopiedEntry> {
-        let CopySettings { included, excluded, .. } = &self.unit.copy;
-        if let Some(glob) = excluded.iter().find(|glob| glob.may_match(path)) {
-            return Some(if glob.matches(path) {
-                CopiedEntry::LeftOut(LeftOut::Excluded)
-            } else {
-                CopiedEntry::Unknown
-            });
-        }
-
-        if !is_hidden(path) || included.iter().any(|glob| glob.matches(path)) {
-            return None;
-        }
-        let may_be_included = included
-            .iter()
-            .any(|glob| glob.may_match(path) || glob.may_match(&path.join("main.tf")));
-        Some(if may_be_included {
-            CopiedEntry::Unknown
-        } else {
-            CopiedEntry::LeftOut(LeftOut::Hidden)
-        })
-    }
-
-    /// Checks whether a generator may write or remove its file. With `if_exists = "skip"`, an earlier file stays.
+    /// Checks whether a generator may decide what Terraform finds at its path.
     pub(crate) fn has_effect(self, generator: &FileGenerator) -> bool {
-        generator.action != GeneratorAction::Skip
-            || !matches!(
-                self.copied_entry(&generator.path),
-                CopiedEntry::FromSource(_) | CopiedEntry::FromUnit(_)
-            )
+        // `remote_state` comes last, so its file replaces that of a `generate` block.
+        let is_replaced = !generator.writes_backend
+            && self
+                .unit
+                .generators
+                .iter()
+                .any(|last| last.writes_backend && last.replaces(&generator.path));
+        if is_replaced {
+            return false;
+        }
+        if generator.action != GeneratorAction::Skip {
+            return true;
+        }
+
+        let is_copied = matches!(
+            self.copied_entry(&generator.path),
+            CopiedEntry::FromSource(_) | CopiedEntry::FromUnit(_)
+        );
+        !is_copied && !self.earlier_writer(generator).is_some_and(|earlier| earlier.is_certain)
+    }
+
+    /// Checks whether a generator that [has an effect](Self::has_effect) has it in every run.
+    pub(crate) fn certainly_writes(self, generator: &FileGenerator) -> bool {
+        let may_be_skipped = generator.action == GeneratorAction::Skip
+            && (self.copied_entry(&generator.path) == CopiedEntry::Unknown
+                || self.earlier_writer(generator).is_some());
+        generator.is_certain && !may_be_skipped
+    }
+
+    /// Returns a `generate` block that may write the file of a generator before it.
+    pub(crate) fn earlier_writer(self, generator: &FileGenerator) -> Option<&'a FileGenerator> {
+        self.unit.generators.iter().find(|other| {
+            other.path == generator.path
+                && *other != generator
+                && !other.writes_backend
+                && !other.action.removes()
+        })
     }
 
     /// Checks whether a file of the module or of the unit is certainly replaced, removed or not copied.
@@ -148,11 +156,7 @@ impl<'a> UnitFiles<'a> {
         }
 
         let name = Path::new(file.file_name().unwrap_or_default());
-        let is_generated = self.unit.generators.iter().any(|generator| {
-            generator.path == name
-                && !matches!(generator.action, GeneratorAction::Skip | GeneratorAction::Unknown)
-        });
-        if is_generated {
+        if self.unit.generators.iter().any(|generator| generator.replaces(name)) {
             return true;
         }
 
@@ -168,7 +172,7 @@ impl<'a> UnitFiles<'a> {
             CopiedEntry::FromSource(_) => directory != self.module,
             CopiedEntry::FromUnit(_) => directory == self.module,
             CopiedEntry::LeftOut(_) => true,
-            CopiedEntry::Absent | CopiedEntry::Unknown => false,
+            CopiedEntry::Absent | CopiedEntry::Generated | CopiedEntry::Unknown => false,
         }
     }
 
@@ -195,6 +199,21 @@ impl<'a> UnitFiles<'a> {
         })
     }
 
+    /// Checks whether the unit copies or generates Terraform files into the directory of a `child` module.
+    pub(crate) fn adds_code_to(self, child: &Path) -> bool {
+        let Self { unit, module, files } = self;
+        if unit.generated.iter().any(|source| parent(&absolute(module, &source.name)) == child) {
+            return true;
+        }
+
+        let in_unit = child
+            .strip_prefix(module)
+            .ok()
+            .and_then(|relative| files.directory(unit.home(), relative));
+        unit.home() != module
+            && in_unit.is_some_and(|directory| !module_paths(&directory, files).is_empty())
+    }
+
     /// Checks whether the unit replaces or overrides any definitions of the module, other than those of providers.
     pub(crate) fn changes_definitions(self) -> bool {
         let has_definitions = |file: &ModuleFile| {
@@ -213,7 +232,55 @@ impl<'a> UnitFiles<'a> {
     }
 }
 
+impl CopySettings {
+    /// Returns what becomes of a `path` of the repository in the first step, unless it is copied.
+    pub(super) fn filter_source(&self, path: &Path) -> Option<CopiedEntry> {
+        match path.strip_prefix(self.root.as_ref()?) {
+            // The globs start at the root too.
+            Ok(in_root) if self.may_copy_repository && self.has_globs() => {
+                self.filter(in_root).map(|_| CopiedEntry::Unknown)
+            }
+            Ok(in_root) => self.filter(in_root),
+            Err(_) if self.may_copy_repository => Some(CopiedEntry::Unknown),
+            Err(_) => Some(CopiedEntry::LeftOut(LeftOut::Outside)),
+        }
+    }
+
+    const fn has_globs(&self) -> bool {
+        !self.included.is_empty() || !self.excluded.is_empty()
+    }
+
+    /// Returns what becomes of a `path` in a copied directory, unless it is copied.
+    fn filter(&self, path: &Path) -> Option<CopiedEntry> {
+        let CopySettings { included, excluded, .. } = self;
+        if let Some(glob) = excluded.iter().find(|glob| glob.may_match(path)) {
+            return Some(if glob.matches(path) {
+                CopiedEntry::LeftOut(LeftOut::Excluded)
+            } else {
+                CopiedEntry::Unknown
+            });
+        }
+
+        if !is_hidden(path) || included.iter().any(|glob| glob.matches(path)) {
+            return None;
+        }
+        let may_be_included = included
+            .iter()
+            .any(|glob| glob.may_match(path) || glob.may_match(&path.join("main.tf")));
+        Some(if may_be_included {
+            CopiedEntry::Unknown
+        } else {
+            CopiedEntry::LeftOut(LeftOut::Hidden)
+        })
+    }
+}
+
 impl FileGenerator {
+    /// Checks whether Terraform certainly does not get the file that was at `path` before.
+    fn replaces(&self, path: &Path) -> bool {
+        self.is_certain && self.action != GeneratorAction::Skip && self.path == path
+    }
+
     pub(crate) fn writes(&self, source: &GeneratedSource) -> bool {
         self.header == source.header && self.path == source.name && self.origin == source.origin
     }
@@ -238,7 +305,7 @@ fn selects(glob: &Glob, path: &Path) -> bool {
 }
 
 /// Checks whether Terragrunt leaves out a `relative` path by default, since one of its names starts with a dot.
-pub(super) fn is_hidden(relative: &Path) -> bool {
+pub(crate) fn is_hidden(relative: &Path) -> bool {
     let is_hidden_name =
         |name: &OsStr| name.as_encoded_bytes().starts_with(b".") && name != LOCK_FILE;
     relative

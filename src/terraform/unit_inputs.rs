@@ -19,6 +19,34 @@ use crate::types::{StepBudget, Type, TypeShape, convert, encode_json, may_equal}
 use std::borrow::Cow;
 use std::rc::Rc;
 
+/// The `type` of a variable. `any` differs from no type, since Terraform parses the text for it.
+pub(crate) enum DeclaredType {
+    Missing,
+    Written(Type),
+}
+
+impl DeclaredType {
+    /// Returns the type of the variable `name`, if the module has that variable.
+    pub(crate) fn of(name: &str, interface: &ModuleInterface) -> Option<Self> {
+        let constraint = interface.variable_type(name)?;
+        let variable = interface.module.find_by_names(SymbolKind::Variable, &[name])?.variable()?;
+        Some(if variable.has_type { Self::Written(constraint.clone()) } else { Self::Missing })
+    }
+
+    /// Returns the value that Terraform converts to this type if a unit has this `input`, if that is known.
+    pub(crate) fn receive(&self, input: &Type) -> Option<Type> {
+        match ReceivedValue::of(input, self) {
+            ReceivedValue::Value(value) => Some(value),
+            ReceivedValue::Unparsable | ReceivedValue::Unknown => None,
+        }
+    }
+
+    /// Checks whether Terraform fails to parse an `input` for this type.
+    pub(crate) fn cannot_parse(&self, input: &Type) -> bool {
+        matches!(ReceivedValue::of(input, self), ReceivedValue::Unparsable)
+    }
+}
+
 /// What a variable receives for an input, before Terraform converts it to the type of the variable.
 enum ReceivedValue {
     Value(Type),
@@ -28,13 +56,15 @@ enum ReceivedValue {
 }
 
 impl ReceivedValue {
-    fn of(name: &str, input: &Type, interface: &ModuleInterface) -> Self {
-        let Some(variable_type) = interface.variable_type(name) else { return Self::Unknown };
+    fn of(input: &Type, declared: &DeclaredType) -> Self {
         if input.is_null() {
             return Self::Value(input.clone());
         }
 
-        if keeps_text(name, variable_type, interface) {
+        let DeclaredType::Written(variable_type) = declared else {
+            return Self::Value(text_of(input));
+        };
+        if matches!(variable_type.shape(), TypeShape::String(_)) {
             Self::Value(text_of(input))
         } else if variable_type.is_primitive() {
             Self::Value(if input.is_primitive() { text_of(input) } else { input.clone() })
@@ -89,22 +119,7 @@ pub(crate) fn received_value(
     input: &Type,
     interface: &ModuleInterface,
 ) -> Option<Type> {
-    match ReceivedValue::of(name, input, interface) {
-        ReceivedValue::Value(value) => Some(value),
-        ReceivedValue::Unparsable | ReceivedValue::Unknown => None,
-    }
-}
-
-/// Checks whether Terraform fails to parse an `input` for the variable `name`.
-pub(crate) fn is_unparsable(name: &str, input: &Type, interface: &ModuleInterface) -> bool {
-    matches!(ReceivedValue::of(name, input, interface), ReceivedValue::Unparsable)
-}
-
-/// Checks for a variable with the type `string`, or without a type.
-fn keeps_text(name: &str, variable_type: &Type, interface: &ModuleInterface) -> bool {
-    let declaration = || interface.module.find_by_names(SymbolKind::Variable, &[name])?.variable();
-    matches!(variable_type.shape(), TypeShape::String(_))
-        || (variable_type.is_unknown() && declaration().is_some_and(|variable| !variable.has_type))
+    DeclaredType::of(name, interface)?.receive(input)
 }
 
 /// Returns the text of the environment variable for an input.

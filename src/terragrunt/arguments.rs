@@ -15,6 +15,7 @@ use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
 use super::merge_strategy::may_skip_merge;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::omission::FileUnavailability;
 use crate::source::absolute;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME};
@@ -245,18 +246,27 @@ impl ExtraArguments<'_> {
     }
 
     fn variable_file(&self, path: &str) -> Option<ValueSource> {
-        // Terraform reads a relative path in the copy, which also has the files of the module.
-        if Path::new(path).is_relative()
-            && let CopiedEntry::FromSource(file) = self.copy.entry(path.as_ref())
-        {
-            return Some(ValueSource::File(file));
+        let in_unit = self.config.place.file(path, self.config.files);
+        if Path::new(path).is_absolute() {
+            return in_unit.map(ValueSource::File);
         }
 
-        // From the copy, such a path does not lead to the directories around the unit.
-        if path.starts_with("..") && self.copy.unit.copy.root.is_some() {
-            return None;
+        // Terraform reads a relative path in the copy, which also has the files of the module.
+        let settings = &self.copy.unit.copy;
+        match self.copy.entry(path.as_ref()) {
+            CopiedEntry::FromSource(file) | CopiedEntry::FromUnit(file) => {
+                Some(ValueSource::File(file))
+            }
+            CopiedEntry::Generated => None,
+            _ if settings.root.is_none() => in_unit.map(ValueSource::File),
+            CopiedEntry::Unknown => None,
+            // The copy is three levels below the unit, so such a path can find another file.
+            _ if path.starts_with("../../..") => None,
+            CopiedEntry::LeftOut(_) | CopiedEntry::Absent => Some(ValueSource::Unavailable {
+                path: in_unit?,
+                cause: FileUnavailability::NotCopied,
+            }),
         }
-        self.config.place.file(path, self.config.files).map(ValueSource::File)
     }
 }
 

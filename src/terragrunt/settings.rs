@@ -44,6 +44,12 @@ pub(super) fn is_at_least(release: MinorRelease, unit: &Deployment, files: Files
         || files.get::<PinnedRelease>(&unit.directory).0.is_some_and(|pinned| pinned >= release)
 }
 
+/// Checks whether a unit certainly runs with an earlier release of Terragrunt than `release`.
+pub(super) fn is_before(release: MinorRelease, unit: &Deployment, files: Files<'_>) -> bool {
+    version_constraint(&unit.configs, files).is_before(release)
+        || files.get::<PinnedRelease>(&unit.directory).0.is_some_and(|pinned| pinned < release)
+}
+
 /// The release of Terragrunt that a version manager selects for a directory.
 #[derive(PartialEq, Eq)]
 struct PinnedRelease(Option<MinorRelease>);

@@ -206,6 +206,8 @@ pub(crate) enum FileLookup {
     /// The file was not read, or cannot be located.
     Unknown,
     Missing,
+    /// The file exists, but not in the copy in which Terragrunt runs the module.
+    NotCopied,
     /// The file has an encoding that no function for text accepts.
     NotUtf8(OtherEncoding),
     /// The content, with the marks that it gets.

@@ -27,6 +27,8 @@ pub(crate) enum UnknownTarget {
     NotCached,
     #[error("`.terragrunt-cache` has another version of the module; run `terragrunt init`")]
     OutdatedCache,
+    #[error("a Terragrunt unit adds code to the child module")]
+    ChangedByUnit,
 
     // The source map.
     #[error(

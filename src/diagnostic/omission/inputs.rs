@@ -68,6 +68,8 @@ pub(crate) enum FileUnavailability {
     Ignored,
     #[error("is not generated yet")]
     NotGenerated,
+    #[error("is not copied by Terragrunt")]
+    NotCopied,
     #[error("is not a file of the repository")]
     OutsideRepository,
     #[error("cannot be read as HCL")]

@@ -45,8 +45,6 @@ pub(crate) enum UncheckedValues {
     UnnamedBackend,
     #[error("a setting of the backend is not a constant, which only OpenTofu can accept")]
     ComputedBackendSetting,
-    #[error("a hook of the unit may change the files that Terraform gets")]
-    FilesAfterHook,
     #[error("a template is too large, or cannot be read")]
     UnreadableTemplate,
     #[error("a data file is not valid JSON")]
@@ -61,6 +59,38 @@ pub(crate) enum UncheckedValues {
     UnsupportedYaml,
     #[error("`fileset` meets a symlink, or too many files")]
     IncompleteFileset,
+    #[error("a file that the unit may read is not there, but a build may create it")]
+    MissingFileOfUnit,
+    #[error("a path depends on the environment, or on the directory in which Terragrunt starts")]
+    GuessedPath,
+
+    // What Terragrunt hands over to Terraform.
+    #[error("a hook of the unit may change the files that Terraform gets")]
+    FilesAfterHook,
+    #[error("the downloaded module may still have files from an earlier run of the unit")]
+    FilesOfEarlierRun,
+    #[error("it is not known whether Terraform accepts the code that the unit copies or generates")]
+    UncertainCodeOfUnit,
+    #[error("the copy that Terragrunt makes may lack a file or a directory that the module needs")]
+    UncertainFileInCopy,
+    #[error("Terragrunt has to copy a symlink that is broken or leaves the repository")]
+    UnreadableFileInCopy,
+    #[error("only the syntax and the names of generated code are checked")]
+    GeneratedCode,
+    #[error("inputs are not compared with the validations that the unit adds to its module")]
+    AddedValidation,
+    #[error("an argument of `plan` overrides an invalid input, which `init` may still reject")]
+    InputBeforePlan,
+    #[error(
+        "the unit only works with some releases of Terragrunt; set `terragrunt_version_constraint`"
+    )]
+    UnknownRelease,
+    #[error(
+        "`fileset` may also find the hidden manifest that Terragrunt adds to a copied directory"
+    )]
+    ManifestInFileset,
+    #[error("the module uses a name that only some of its Terragrunt units define")]
+    NameOfSomeUnits,
 
     #[error("the rules of the schema cannot be applied to a value with a variable or a function")]
     UnknownToSchema,

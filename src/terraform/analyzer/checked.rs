@@ -10,7 +10,7 @@ use crate::analysis::{EnabledPasses, MemberReport};
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::languages::Family;
 use crate::sort;
 use crate::span::Span;
@@ -78,10 +78,19 @@ impl CheckedModule {
             without_added_files = Some(checked);
         }
 
-        match deployed::with_added_files(module, files) {
-            Some(extended) => Self::check(&Arc::new(extended), passes, files),
-            None => without_added_files.unwrap_or_else(|| Self::check_analysis(&analysis, passes)),
+        let Some(extended) = deployed::with_added_files(module, files) else {
+            return without_added_files.unwrap_or_else(|| Self::check_analysis(&analysis, passes));
+        };
+
+        let mut checked = Self::check(&Arc::new(extended), passes, files);
+        if has_undefined_name {
+            let references = analysis.references().undefined_references(module);
+            let symbols = references.map(|(_, reference)| &reference.symbol).collect();
+            if deployed::is_any_added_by_only_some(&symbols, module, files) {
+                checked.omissions.add(OmissionKind::Values, UncheckedValues::NameOfSomeUnits, None);
+            }
         }
+        checked
     }
 
     /// Checks a module with exactly the files that it has.

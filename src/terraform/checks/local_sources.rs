@@ -9,6 +9,7 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::terraform::model::{ModuleSource, Place, Role, SourceKind, SymbolKind};
+use crate::terraform::overlay::{Replacements, may_exist_in_copy};
 use std::path::{Path, PathBuf};
 
 impl BuiltInChecks<'_> {
@@ -85,6 +86,13 @@ impl BuiltInChecks<'_> {
             None => files.is_build_product(&directory, path),
         };
         if is_created_later || files.is_in_missing_submodule(&directory, path) {
+            return None;
+        }
+
+        // The check of each Terragrunt unit reports the directory if its own copy lacks it.
+        let is_added_by_unit = module.is_deployed
+            && !files.get::<Replacements>(&absolute(&directory, path)).is_empty();
+        if is_added_by_unit || may_exist_in_copy(&directory, path, files) {
             return None;
         }
 

@@ -25,6 +25,12 @@ impl Module {
         })
     }
 
+    /// Returns the source of a call that has to be evaluated, if all of it is known. Its span is the header of `block`.
+    pub(crate) fn computed_source_of<'a>(&self, block: &CallBlock<'a>) -> Option<&'a ModuleSource> {
+        let is_computed = self.computed_sources.contains_key(&*block.merged.symbol.address);
+        block.merged.source().filter(|_| is_computed && block.file == block.merged.file)
+    }
+
     /// Returns the directory of the module that a call runs, or why it is not known. The source map only counts if the
     /// module [uses it](Self::uses_source_map).
     pub(crate) fn call_directory(
@@ -50,8 +56,12 @@ impl Module {
             if files.is_in_missing_submodule(&self.directory, Path::new(&*path)) {
                 return Err(UnknownTarget::MissingSubmodule);
             }
-            let directory = files.directory(&self.directory, &*path);
-            return directory.map(ModuleLocation::exact).ok_or(UnknownTarget::MissingDirectory);
+            let directory =
+                files.directory(&self.directory, &*path).ok_or(UnknownTarget::MissingDirectory)?;
+            if self.changed_children.contains(&directory) {
+                return Err(UnknownTarget::ChangedByUnit);
+            }
+            return Ok(ModuleLocation::exact(directory));
         }
 
         let user =
@@ -110,6 +120,11 @@ impl Module {
                 continue;
             }
             let Some(attribute) = parsed_files.argument(merged, "source") else { continue };
+
+            // A block in an override file need not repeat the source.
+            if attribute.literal().is_some() {
+                continue;
+            }
 
             // In a text that is only partly known, a character such as `UNKNOWN_GAP` stands for each unknown part.
             // `MODULE_GAP` stands for `path.module`, to which a local source is relative anyway.

@@ -4,6 +4,7 @@ use super::generated_files::ParsedGeneratedFile;
 use super::{FileDefinitions, FileReferences, ModuleGap, Role};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::GapReason;
+use crate::span::Span;
 use crate::terraform::deployment::GeneratedSource;
 use std::ops::Deref;
 use std::path::PathBuf;
@@ -27,8 +28,8 @@ pub(crate) enum FileOrigin {
     Own,
     /// Terragrunt copies it from the directory of a unit.
     Copied,
-    /// Terragrunt generates it from a text in its configuration.
-    Generated(Arc<ParsedGeneratedFile>),
+    /// Terragrunt generates it from a text in its configuration, in the block with this `header`.
+    Generated { file: Arc<ParsedGeneratedFile>, header: Span },
 }
 
 /// The runs of a module that certainly read one of its files.
@@ -75,7 +76,7 @@ impl ModuleFile {
         let file = ParsedGeneratedFile::load(generated, files);
         let contents = Arc::clone(&file.definitions);
         Self {
-            origin: FileOrigin::Generated(file),
+            origin: FileOrigin::Generated { file, header: generated.header },
             ..Self::own(generated.origin.clone(), contents)
         }
     }
@@ -87,6 +88,18 @@ impl ModuleFile {
 
     pub(crate) fn is_own(&self) -> bool {
         matches!(self.origin, FileOrigin::Own)
+    }
+
+    pub(crate) const fn is_generated(&self) -> bool {
+        matches!(self.origin, FileOrigin::Generated { .. })
+    }
+
+    /// Returns the span in the file at [`Self::path`] for a span in the code. Generated code has no position there.
+    pub(crate) const fn written_span(&self, span: Span) -> Span {
+        match self.origin {
+            FileOrigin::Generated { header, .. } => header,
+            FileOrigin::Own | FileOrigin::Copied => span,
+        }
     }
 
     /// Checks for a primary file: a `*.tf` or `*.tofu` file that is not an override file, and that no `*.tofu` file
@@ -120,21 +133,21 @@ impl ModuleFile {
 
     pub(crate) fn text(&self, files: Files<'_>) -> Arc<str> {
         match &self.origin {
-            FileOrigin::Generated(file) => Arc::clone(&file.parsed.text),
+            FileOrigin::Generated { file, .. } => Arc::clone(&file.parsed.text),
             FileOrigin::Own | FileOrigin::Copied => files.text(&self.path).unwrap_or_default(),
         }
     }
 
     pub(crate) fn parsed(&self, files: Files<'_>) -> Arc<ParsedFile> {
         match &self.origin {
-            FileOrigin::Generated(file) => Arc::clone(&file.parsed),
+            FileOrigin::Generated { file, .. } => Arc::clone(&file.parsed),
             FileOrigin::Own | FileOrigin::Copied => files.get(&self.path),
         }
     }
 
-    pub(super) fn references(&self, files: Files<'_>) -> Arc<FileReferences> {
+    pub(crate) fn references(&self, files: Files<'_>) -> Arc<FileReferences> {
         match &self.origin {
-            FileOrigin::Generated(file) => Arc::clone(&file.references),
+            FileOrigin::Generated { file, .. } => Arc::clone(&file.references),
             FileOrigin::Own | FileOrigin::Copied => files.get(&self.path),
         }
     }

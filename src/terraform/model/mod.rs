@@ -45,7 +45,7 @@ pub(crate) use directories::{
     has_configuration, is_hidden_code, is_lone_backend_file, module_directory, module_paths,
 };
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
-pub(crate) use files::{FileAudience, FileOrigin, ModuleFile};
+pub(crate) use files::{FileAudience, ModuleFile};
 pub(crate) use gaps::ModuleGap;
 pub(crate) use local_calls::{LocalCalls, local_calls};
 pub(crate) use missing_files::missing_generated_files;

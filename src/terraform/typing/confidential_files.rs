@@ -1,7 +1,7 @@
 //! Decides which files of a module are *confidential*, which means that all values in them are secret.
 
 use crate::db::{EntryKind, Files};
-use crate::terraform::model::{FileOrigin, Module, ModuleFile, Role};
+use crate::terraform::model::{Module, ModuleFile, Role};
 
 /// Returns for each file of a module whether it is confidential.
 pub(super) fn find_confidential_files(module: &Module, files: Files<'_>) -> Vec<bool> {
@@ -9,7 +9,7 @@ pub(super) fn find_confidential_files(module: &Module, files: Files<'_>) -> Vec<
 
     let is_confidential = |file: &ModuleFile| {
         // Terragrunt can put the text of any file, also a secret file, into a generated file.
-        if matches!(file.origin, FileOrigin::Generated(_)) {
+        if file.is_generated() {
             return true;
         }
 

@@ -1,6 +1,7 @@
 //! The result of `fileset`: the files in a directory that match a pattern.
 
 use super::context::BlockSection;
+use super::copied_files::{FilePresence, is_copied, presence_in_run};
 use super::directories::{AnchoredPath, resolve_gap, split_path};
 use super::evaluator::BlockEvaluator;
 use super::read_files::find_replacement;
@@ -59,7 +60,21 @@ pub(super) fn evaluate_fileset(
     names.retain(|name| !is_hidden(name.as_ref()));
 
     if let Some(directory) = own_directory {
-        names.extend(matching_files(evaluator, &directory, &pattern)?);
+        for name in matching_files(evaluator, &directory, &pattern)? {
+            match presence_in_run(evaluator, &start, &relative.join(&name)) {
+                FilePresence::Present => names.push(name),
+                FilePresence::NotCopied => {}
+                FilePresence::Unknown => return None,
+            }
+        }
+    }
+
+    let matches_any_name = matches!(pattern.text.rsplit('/').next(), Some("*" | "**"));
+    if matches_any_name
+        && !names.is_empty()
+        && is_copied(&evaluator.facts.module.directory, evaluator.facts.files)
+    {
+        evaluator.omit(UncheckedValues::ManifestInFileset);
     }
 
     // If no file matches, lints assume that a build creates the files.

@@ -16,6 +16,7 @@ mod built_in_names;
 pub(super) mod calls;
 mod confidential_files;
 pub(super) mod context;
+mod copied_files;
 pub(super) mod custom;
 pub(super) mod cycles;
 mod dependency_queries;
@@ -137,7 +138,9 @@ impl Typing {
     /// Returns the types of a module. They come from the cache, unless Terragrunt adds files to the module, or it
     /// uses the source map.
     pub(crate) fn of(module: &Arc<Module>, files: Files<'_>) -> Arc<Self> {
-        if module.files.iter().all(ModuleFile::is_own) && !module.uses_source_map {
+        let is_unchanged =
+            module.files.iter().all(ModuleFile::is_own) && module.changed_children.is_empty();
+        if is_unchanged && !module.uses_source_map {
             files.get(&module.directory)
         } else {
             Arc::new(inference::infer_module(module, files))

@@ -2,6 +2,7 @@
 //! does not exist is reported as missing.
 
 use super::context::BlockSection;
+use super::copied_files::{FilePresence, presence_in_run, runs_after_script};
 use super::directories::{AnchoredPath, resolve_gap, split_path};
 use super::evaluator::BlockEvaluator;
 use super::facts::ModuleFacts;
@@ -11,7 +12,7 @@ use crate::diagnostic::omission::UncheckedValues;
 use crate::path::absolute;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::model::{Module, ModuleSources, SymbolKind, callers, reachable_directories};
-use crate::terraform::overlay::{Replacement, Replacements};
+use crate::terraform::overlay::{FileOverlay, Replacement, Replacements, may_exist_in_copy};
 use crate::terraform::purpose::is_root;
 use crate::terraform::test_run::TestRun;
 use crate::types::partial::ROOT_GAP;
@@ -53,6 +54,14 @@ pub(super) fn find_file(
 
     let files = evaluator.facts.files;
     let entry = files.locate(&directory, relative);
+
+    if entry.is_some() {
+        match presence_in_run(evaluator, &directory, relative) {
+            FilePresence::Present => {}
+            FilePresence::NotCopied => return Some(FileLookup::NotCopied),
+            FilePresence::Unknown => return None,
+        }
+    }
 
     // The search for the files of units can be skipped if it cannot change the result.
     if request == FileRequest::Existence && entry.is_some() {
@@ -120,6 +129,11 @@ fn classify_absent_file(
 ) -> Option<FileLookup> {
     let files = evaluator.facts.files;
 
+    // The inputs of a unit often have a path that was meant to start at the unit. Not all of these are reported below.
+    if evaluator.values.overlay != FileOverlay::Unknown && relative.starts_with("..") {
+        evaluator.omit(UncheckedValues::UncertainFileInCopy);
+    }
+
     // With inputs, lints only report a missing file if its directory exists. Otherwise a build may create
     // the directory, or the module may be run from a different working directory.
     if evaluator.walk.has_inputs()
@@ -138,6 +152,15 @@ fn classify_absent_file(
         if request != FileRequest::Existence {
             evaluator.omit(UncheckedValues::MissingIgnoredFile);
         }
+        return None;
+    }
+
+    if !evaluator.values.is_for_question() && runs_after_script(evaluator) {
+        evaluator.omit(UncheckedValues::FilesAfterHook);
+        return None;
+    }
+    if may_exist_in_copy(directory, relative, files) {
+        evaluator.omit(UncheckedValues::ReplacedFile);
         return None;
     }
     Some(FileLookup::Missing)

@@ -87,7 +87,7 @@ pub(crate) enum WalkEvent<'a> {
     Secret,
     /// A declaration reads a data file or a template.
     ReadFile(DeclarationId, &'a Path),
-    /// A declaration reads a file that some Terragrunt units replace.
+    /// A declaration reads a file that some Terragrunt units replace or leave out.
     ReplacedFile(DeclarationId),
     /// Terraform may never look at the value of an item, such as an argument of an unused provider.
     OptionalValue(Node<'a>),

@@ -6,48 +6,157 @@
 //! }
 //! ```
 
-use super::unit_failures::place_in;
-use crate::db::EntryKind;
+use super::added_code::shown_part;
+use super::handover::{HandoverMistakes, place_of_source};
+use super::lacking_paths::{LackingPath, find_lacking_paths};
+use super::unit_code::{CodeFile, UnitCode};
+use crate::db::{AllEntries, EntryKind, Files};
 use crate::diagnostic::Location;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_source, missing_file};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{is_hidden, relative_path, with_slashes};
 use crate::source::absolute;
 use crate::terraform::copies::is_downloaded_module;
+use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::model::{ModuleFile, Role};
-use crate::terraform::needed_paths::{NeededPath, NeededPaths, PathUsage};
+use crate::terraform::needed_paths::{NeededPath, NeededPaths, PathUsage, may_read_files};
 use crate::terraform::unit_files::{CopiedEntry, LeftOut, UnitFiles};
 use crate::terragrunt::TerragruntUnit;
-use crate::terragrunt::evaluation::ConfigFailure;
-use indexmap::IndexSet;
-use std::path::{Path, PathBuf};
+use crate::terragrunt::arguments::ExtraValues;
+use crate::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
+use crate::terragrunt::settings::is_before;
+use crate::terragrunt::unit::COPY_OF_EVERY_UNIT;
+use std::path::Path;
+use std::sync::Arc;
 
-/// A path that the copy lacks.
-struct LackingPath {
-    needed: NeededPath,
-    /// What it names in the repository.
-    target: PathBuf,
-    reason: LeftOut,
-}
+/// Checks that the copy of a unit has all paths that its `code` needs.
+pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
+    let copy = code.copy;
 
-/// Returns the failure for the first path that the `copy` of a unit lacks.
-pub(super) fn check(unit: &TerragruntUnit, copy: UnitFiles<'_>) -> Option<ConfigFailure> {
-    let files = copy.files;
-    let root = unit.copy.root.as_ref()?;
-    let lacking_paths = find_lacking_paths(copy, root);
-    let LackingPath { needed, target, reason } = lacking_paths.first()?;
+    // Most units can share the paths of their module.
+    let changes: Vec<_> =
+        code.files.iter().filter(|file| may_change_paths(file, copy.files)).collect();
+    let needed_paths = if changes.is_empty() && !code.loses_definitions {
+        copy.files.get::<NeededPaths>(copy.module)
+    } else {
+        Arc::new(NeededPaths::of(code.module(), copy.files))
+    };
 
-    // An override file of the unit may replace the path. Most generated ones are only about providers or the backend.
-    let mut added_files = copy
-        .copied_files()
-        .into_iter()
-        .chain(copy.generated_files().map(|source| ModuleFile::generated(source, files)));
-    if added_files.any(|file| {
-        file.role == Role::Override
-            && file.definitions.iter().any(|definition| definition.provider().is_none())
-    }) {
-        return None;
+    if needs_to_run_in_place(unit, &needed_paths, copy.files) {
+        mistakes.omissions.push(UncheckedValues::UnknownRelease);
     }
 
+    // Generated code with an unknown condition may add a path, or override it.
+    let is_code_certain = changes.iter().all(|file| {
+        matches!(&file.versions[..], [only] if !only.is_broken()) && file.is_certainly_loaded(copy)
+    });
+
+    let lacking_paths = find_lacking_paths(needed_paths, copy);
+    for path in &lacking_paths {
+        let failure = match path.entry {
+            // If the inputs complete such a path, the evaluation of the module reports its file.
+            _ if path.needed.known_part() != path.needed.path => None,
+            CopiedEntry::LeftOut(reason) => {
+                diagnose_left_out(path, reason, &lacking_paths, unit, copy)
+            }
+            CopiedEntry::Absent => Some(diagnose_absent(&path.needed, unit, copy.files)),
+            _ => None,
+        };
+        match failure {
+            Some(failure) if is_code_certain => mistakes.failures.push(failure),
+            _ => mistakes.omissions.push(UncheckedValues::UncertainFileInCopy),
+        }
+    }
+
+    if unit.copy.root.is_some()
+        && [copy.module, unit.home()].iter().any(|directory| has_unreadable_entry(directory, copy))
+    {
+        mistakes.omissions.push(UncheckedValues::UnreadableFileInCopy);
+    }
+}
+
+/// Returns the failure for a variable file in `extra_arguments` that only exists from the directory of the unit.
+pub(super) fn check_variable_files(
+    unit: &TerragruntUnit,
+    files: Files<'_>,
+) -> Option<ConfigFailure> {
+    let values = ExtraValues::of(unit, &UnitEvaluator::new(files))?;
+    let path = values
+        .arguments
+        .iter()
+        .find(|source| matches!(source, ValueSource::Unavailable { .. }))?
+        .path()?;
+
+    let (file, span) = place_of_source(unit, files);
+    let shown_path = with_slashes(&relative_path(&files.repository(unit.home()), path));
+    Some(ConfigFailure::new(&file, missing_file::variable_file_not_copied(span, &shown_path)))
+}
+
+/// Checks whether a unit without a `source` would lack a path in a copy, although its release may make one.
+fn needs_to_run_in_place(
+    unit: &TerragruntUnit,
+    needed_paths: &NeededPaths,
+    files: Files<'_>,
+) -> bool {
+    let is_left_out = |needed: &NeededPath| {
+        let target = absolute(unit.home(), needed.known_part());
+        target.strip_prefix(unit.home()).map_or(true, is_hidden) && !is_downloaded_module(&target)
+    };
+
+    unit.source_location.is_none()
+        && unit.copy.root.is_none()
+        && needed_paths.0.iter().any(is_left_out)
+        && !is_before(COPY_OF_EVERY_UNIT, unit, files)
+}
+
+/// Checks whether a file that the unit adds may have a path, or override one. Most only configure providers.
+fn may_change_paths(file: &CodeFile<'_>, files: Files<'_>) -> bool {
+    let has_path = |version: &ModuleFile| {
+        version.definitions.iter().any(|definition| {
+            definition.call().is_some()
+                || (version.role == Role::Override && definition.provider().is_none())
+        }) || may_read_files(version, files)
+    };
+    file.is_added() && file.versions.iter().any(has_path)
+}
+
+/// Checks for a symlink in `directory` that is copied and cannot be followed. A broken one stops the run.
+fn has_unreadable_entry(directory: &Path, copy: UnitFiles<'_>) -> bool {
+    let AllEntries(entries) = &*copy.files.get::<AllEntries>(directory);
+    entries.iter().filter(|(_, kind)| **kind == EntryKind::Unreadable).any(|(name, _)| {
+        let target = copy.files.locate(directory, name.as_ref());
+        target.is_none_or(|(_, kind)| kind == EntryKind::Unreadable)
+            && !copy.lacks(&directory.join(name))
+    })
+}
+
+/// Returns the failure for a path that finds nothing from the module, not even in the repository.
+fn diagnose_absent(needed: &NeededPath, unit: &TerragruntUnit, files: Files<'_>) -> ConfigFailure {
+    let (file, span) = place_of_source(unit, files);
+    let path = with_slashes(&needed.path);
+    let path = if needed.is_generated {
+        shown_part(&path, &needed.file, needed.span, files)
+    } else {
+        &path
+    };
+    let diagnostic = match needed.usage {
+        PathUsage::Module => invalid_source::missing(span, path, None),
+        PathUsage::FileOfModule | PathUsage::FileOfRoot => missing_file::missing(span, path),
+    };
+    let diagnostic = diagnostic.label("the path starts in this module, with the files of the unit");
+    ConfigFailure::new(&file, diagnostic.related_at(place_of(needed, &file, files), "needed here"))
+}
+
+/// Returns the failure for a path that is not copied. The source that it suggests brings all `lacking_paths` along.
+fn diagnose_left_out(
+    LackingPath { needed, target, .. }: &LackingPath,
+    reason: LeftOut,
+    lacking_paths: &[LackingPath],
+    unit: &TerragruntUnit,
+    copy: UnitFiles<'_>,
+) -> Option<ConfigFailure> {
+    let files = copy.files;
+    let root = unit.copy.root.as_ref()?;
     let repository = files.repository(root);
     let shown = |path: &Path| with_slashes(&relative_path(&repository, path));
     let help = match reason {
@@ -78,60 +187,18 @@ pub(super) fn check(unit: &TerragruntUnit, copy: UnitFiles<'_>) -> Option<Config
         LeftOut::Excluded => "`exclude_from_copy` leaves it out".to_owned(),
     };
 
-    let (file, span) = unit.source_location.clone().unwrap_or_else(|| {
-        let unit_file = &unit.configs[0];
-        (unit_file.clone(), place_in(unit_file, "terraform", files).span)
-    });
+    let (file, span) = place_of_source(unit, files);
     let diagnostic = match needed.usage {
         PathUsage::Module => invalid_source::not_copied(span, &shown(target)),
         PathUsage::FileOfModule | PathUsage::FileOfRoot => {
             missing_file::not_copied(span, &shown(target))
         }
     };
-    let place = Location { file: Some(files.get(&needed.file)), span: needed.span };
+    let place = place_of(needed, &file, files);
     Some(ConfigFailure::new(&file, diagnostic.help(help).related_at(place, "needed here")))
 }
 
-/// Follows the calls of the module, and returns the paths that exist in the repository but not in the `copy`.
-fn find_lacking_paths(copy: UnitFiles<'_>, root: &Path) -> Vec<LackingPath> {
-    let files = copy.files;
-    let mut lacking_paths = Vec::new();
-
-    // The set grows during the loop, so it cannot be iterated.
-    let mut modules = IndexSet::from([copy.module.to_owned()]);
-    let mut position = 0;
-    while let Some(module) = modules.get_index(position).cloned() {
-        position += 1;
-        for needed in
-            files.get::<NeededPaths>(&module).0.iter().filter(|needed| !copy.lacks(&needed.file))
-        {
-            let start = if needed.usage == PathUsage::FileOfRoot { copy.module } else { &module };
-            let target = absolute(start, &needed.path);
-            if !matches!(
-                files.locate(root, &target),
-                Some((_, EntryKind::File | EntryKind::Directory))
-            ) {
-                continue;
-            }
-
-            // In the copy, a symlink is a directory, so the paths in its module start elsewhere.
-            if needed.usage == PathUsage::Module && files.real_path(&target) == target {
-                modules.insert(target.clone());
-            }
-
-            if let CopiedEntry::LeftOut(reason) = copy.entry(&relative_path(copy.module, &target))
-                && !is_provided_otherwise(&target, copy, root)
-            {
-                lacking_paths.push(LackingPath { needed: needed.clone(), target, reason });
-            }
-        }
-    }
-    lacking_paths
-}
-
-/// Checks for a path that `init` creates, or that leads so far out of the cache that it finds something again.
-fn is_provided_otherwise(target: &Path, copy: UnitFiles<'_>, root: &Path) -> bool {
-    let cache = copy.unit.directory.join(".terragrunt-cache/unit/source");
-    is_downloaded_module(target)
-        || copy.files.locate(root, &absolute(&cache, &relative_path(root, target))).is_some()
+/// Returns the place of a path, for a note on a diagnostic in `config`.
+fn place_of(needed: &NeededPath, config: &Path, files: Files<'_>) -> Location {
+    Location { file: (needed.file != config).then(|| files.get(&needed.file)), span: needed.span }
 }

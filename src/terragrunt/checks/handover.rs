@@ -1,28 +1,22 @@
 //! The mistakes that show when Terragrunt hands a unit over to Terraform, in its files or in its inputs.
 
-use super::input_types::may_be_overridden;
+use super::unit_code::UnitCode;
+use super::unit_failures::place_in;
 use super::unit_module::UnitModule;
-use super::{added_code, copied_paths, generated_files, remote_state};
+use super::{
+    added_code, copied_paths, generated_files, rejected_inputs, remote_state, repeated_blocks,
+};
 use crate::db::{Derived, Files};
-use crate::diagnostic::Diagnostic;
-use crate::messages::{unknown_argument, wrong_type};
-use crate::suggest::similar_name;
+use crate::diagnostic::omission::UncheckedValues;
+use crate::span::Span;
 use crate::terraform::copies::is_downloaded_module;
-use crate::terraform::deployment::{InputEntry, InputsObject};
 use crate::terraform::model::module_paths;
-use crate::terraform::typing::ModuleInterface;
 use crate::terraform::unit_files::UnitFiles;
-use crate::terraform::unit_inputs::{check_input, is_unparsable};
 use crate::terragrunt::TerragruntUnit;
-use crate::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
-use crate::terragrunt::known_inputs::{UnitInputs, read_inputs};
+use crate::terragrunt::evaluation::ConfigFailure;
 use crate::terragrunt::placement::is_run;
-use crate::text::find_word;
-use crate::types::StepBudget;
-use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::rc::Rc;
 
 /// The mistakes in the handover of the unit in a directory.
 #[derive(Default)]
@@ -30,8 +24,8 @@ pub(super) struct HandoverMistakes {
     pub(super) failures: Vec<ConfigFailure>,
     /// The files of the module. A change in them can cause the failures too.
     pub(super) module_files: BTreeSet<PathBuf>,
-    /// Whether the copy has a mistake that is not reported, since a hook may repair it.
-    pub(super) depends_on_hook: bool,
+    /// The reasons why there may be further failures.
+    pub(super) omissions: Vec<UncheckedValues>,
 }
 
 impl Derived for HandoverMistakes {
@@ -44,107 +38,69 @@ impl Derived for HandoverMistakes {
             return Self::default();
         }
 
-        // A module in `.terragrunt-cache` has the files of an earlier run.
         let copy = UnitFiles { unit: &unit, module: &location.directory, files };
-        let mut failures = Vec::new();
-        if !is_downloaded_module(copy.module) {
-            failures.extend(copied_paths::check(&unit, copy));
-            failures.extend(generated_files::check(copy));
-            failures.extend(added_code::check_copied(&unit, copy));
-            failures.extend(remote_state::check_backend_block(&unit, copy));
-        }
+        let mut mistakes = Self::in_files(&unit, copy);
+        rejected_inputs::check(&unit, copy, &mut mistakes);
 
-        let depends_on_hook = unit.runs_script && !failures.is_empty();
-        if depends_on_hook {
-            failures.clear();
-        }
-
-        // Only a message needs the secrets to be marked, which takes a search of the repository.
-        if !find_rejected_inputs(&unit, &files.get::<UnitInputs>(directory).objects, copy)
-            .is_empty()
-            && !copy.changes_definitions()
+        if (mistakes.failures.is_empty() && mistakes.omissions.is_empty()) || !is_run(&unit, files)
         {
-            let inputs = read_inputs(&unit, &UnitEvaluator::for_messages(files));
-            failures.extend(find_rejected_inputs(&unit, &inputs, copy));
-        }
-
-        if (failures.is_empty() && !depends_on_hook) || !is_run(&unit, files) {
             return Self::default();
         }
-        for failure in &mut failures {
+        for failure in &mut mistakes.failures {
             failure.diagnostic =
                 files.get::<UnitModule>(directory).qualify(failure.diagnostic.clone());
         }
-        let module_files = module_paths(copy.module, files).into_iter().collect();
-        Self { failures, module_files, depends_on_hook }
+        Self { module_files: module_paths(copy.module, files).into_iter().collect(), ..mistakes }
     }
 }
 
-/// Returns the inputs whose text Terraform cannot parse. For an instance, it also returns those that fail the type or a
-/// validation of their variable. The check of any other unit, or that of its module, reports these.
-fn find_rejected_inputs(
-    unit: &TerragruntUnit,
-    objects: &[InputsObject],
-    copy: UnitFiles<'_>,
-) -> Vec<ConfigFailure> {
-    let files = copy.files;
-    let interface = ModuleInterface::of(copy.module, files);
-    let budget = Rc::new(StepBudget::for_size(0));
-
-    // Only the last value of each input counts.
-    let mut seen_names = HashSet::default();
-    let mut failures = Vec::new();
-    for object in objects.iter().rev().take_while(|object| object.is_complete) {
-        for input in object.values.iter().filter(|input| seen_names.insert(&input.name)) {
-            let diagnostic = if is_unparsable(&input.name, &input.value, &interface) {
-                let is_used = !may_be_overridden(&input.name, unit, files);
-                is_used.then(|| {
-                    wrong_type::unparsable_input(
-                        input.value_span,
-                        &input.name,
-                        input.value.is_primitive(),
-                    )
-                })
-            } else if unit.instance.is_some()
-                && let Some((_, checked)) = check_input(input, object, &interface, &budget, files)
-            {
-                let failure =
-                    checked.problems.into_iter().find(|problem| !problem.is_reported_in_try);
-                failure.map(|problem| problem.diagnostic.into_public())
-            } else {
-                find_misspelled_value(input, unit, objects, files)
-            };
-            failures
-                .extend(diagnostic.map(|diagnostic| ConfigFailure::new(&object.path, diagnostic)));
+impl HandoverMistakes {
+    /// Adds a failure in the code of the copy. One that depends on something unknown is only listed as not checked.
+    pub(super) fn add(&mut self, failure: ConfigFailure, is_certain: bool) {
+        if is_certain {
+            self.failures.push(failure);
+        } else {
+            self.omissions.push(UncheckedValues::UncertainCodeOfUnit);
         }
     }
-    failures
+
+    /// Checks the files in the `copy` of a unit.
+    fn in_files(unit: &TerragruntUnit, copy: UnitFiles<'_>) -> Self {
+        let code = UnitCode::of(copy);
+        let mut mistakes = Self::default();
+
+        copied_paths::check(unit, &code, &mut mistakes);
+        mistakes.failures.extend(copied_paths::check_variable_files(unit, copy.files));
+        generated_files::check(copy, &mut mistakes);
+        repeated_blocks::check(unit, &code, &mut mistakes);
+        added_code::check_generated(&code, &mut mistakes);
+        if code.loses_definitions {
+            added_code::check_lost_names(unit, &code, &mut mistakes);
+        }
+        mistakes.failures.extend(remote_state::check_backend_block(unit, copy));
+
+        if !mistakes.failures.is_empty()
+            && let Some(reason) = reason_for_other_files(copy)
+        {
+            mistakes.failures.clear();
+            mistakes.omissions.push(reason);
+        }
+        mistakes
+    }
 }
 
-/// Returns the diagnostic for a typo in the `values` of an instance that passes all of them on, as with `inputs = values`.
-fn find_misspelled_value(
-    input: &InputEntry,
-    unit: &TerragruntUnit,
-    objects: &[InputsObject],
-    files: Files<'_>,
-) -> Option<Diagnostic> {
-    let instance = unit.instance.as_ref()?;
-    instance.values.field(&input.name)?;
-
-    // The unit may use the value itself, and its own keys are compared with the module anyway.
-    let module = files.get::<UnitModule>(&unit.directory);
-    if !module.is_known()
-        || module.variables.contains(&*input.name)
-        || find_word(&files.text(&instance.config)?, &input.name).is_some()
-    {
-        return None;
+/// Returns the reason why Terraform may get other files than those in `copy`.
+fn reason_for_other_files(copy: UnitFiles<'_>) -> Option<UncheckedValues> {
+    if is_downloaded_module(copy.module) {
+        return Some(UncheckedValues::FilesOfEarlierRun);
     }
+    copy.unit.copy.runs_script.then_some(UncheckedValues::FilesAfterHook)
+}
 
-    let is_set = |name: &str| {
-        objects.iter().flat_map(|object| &object.values).any(|input| input.name == name)
-    };
-    let unset_variables: Vec<&str> =
-        module.variables.iter().map(String::as_str).filter(|name| !is_set(name)).collect();
-    let suggestion = similar_name(&input.name, &unset_variables)?;
-    Some(unknown_argument::ignored(input.name_span, &input.name, Some(suggestion)))
+/// Returns the file and the span for a mistake in the copy as a whole: the `source`, if the unit has one.
+pub(super) fn place_of_source(unit: &TerragruntUnit, files: Files<'_>) -> (PathBuf, Span) {
+    unit.source_location.clone().unwrap_or_else(|| {
+        let unit_file = &unit.configs[0];
+        (unit_file.clone(), place_in(unit_file, "terraform", files).span)
+    })
 }

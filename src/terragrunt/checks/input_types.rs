@@ -2,12 +2,14 @@
 //!
 //! Inputs that come from an included file, or are merged deeply, are checked when the module is evaluated.
 
+use super::input_override::InputOverride;
 use super::unit_module::UnitModule;
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::model::module_paths;
 use crate::terraform::typing::{ModuleInterface, ValueSite};
+use crate::terraform::unit_files::UnitFiles;
 use crate::terraform::unit_inputs::received_value;
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::arguments::may_pass_variable;
@@ -24,6 +26,8 @@ pub(super) fn check<'a>(
 ) -> Vec<Diagnostic> {
     let files = checker.files;
     let interface = ModuleInterface::of(module_directory, files);
+    let module = files.get::<UnitModule>(&unit.directory);
+    let copy = UnitFiles { unit, module: module_directory, files };
     let inputs_type = checker.type_of(inputs);
 
     let Some(whole_value) = inputs.value() else { return Vec::new() };
@@ -32,7 +36,12 @@ pub(super) fn check<'a>(
         entries.into_iter().map(|(key, value)| (key.text, value)).collect();
 
     let mut diagnostics = Vec::new();
-    for field in inputs_type.fields().unwrap_or_default() {
+    for field in inputs_type
+        .fields()
+        .unwrap_or_default()
+        .iter()
+        .filter(|field| module.keeps_variable(&field.name))
+    {
         let name = &*field.name;
         let Some(variable_type) = interface.variable_type(name) else { continue };
         let Some(value) = received_value(name, &field.value, &interface) else { continue };
@@ -44,6 +53,13 @@ pub(super) fn check<'a>(
         let argument = ValueSite { name: Cow::Borrowed(name), span: node.span(), syntax };
 
         for problem in argument.convert(&value, variable_type).problems {
+            if matches!(
+                InputOverride::of(name, copy),
+                InputOverride::Always | InputOverride::ByArgument
+            ) {
+                break;
+            }
+
             // A wrong type is only a warning if Terraform may never convert this input for this variable.
             let severity =
                 Severity::warning_if(may_be_replaced(name, unit, module_directory, files));
@@ -64,11 +80,7 @@ fn may_be_replaced(
     // A file that is copied from the unit can replace the declaration.
     let copies_files =
         module_directory != unit.home() && !module_paths(unit.home(), files).is_empty();
-    copies_files || may_be_overridden(name, unit, files)
-}
-
-/// Checks whether a variable file or `extra_arguments` may take precedence over the input `name`.
-pub(super) fn may_be_overridden(name: &str, unit: &TerragruntUnit, files: Files<'_>) -> bool {
-    files.get::<UnitModule>(&unit.directory).variables_in_tfvars.contains(name)
+    copies_files
+        || files.get::<UnitModule>(&unit.directory).variables_in_tfvars.contains(name)
         || may_pass_variable(unit, name, files)
 }

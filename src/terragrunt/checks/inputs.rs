@@ -42,7 +42,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
         && !may_merge_deeply(path, files)
     {
         diagnostics.extend(input_types::check(checker, inputs, unit, module_directory));
-        diagnostics.extend(passed_outputs::check(checker, inputs, module_directory));
+        diagnostics.extend(passed_outputs::check(checker, inputs, &module, module_directory));
     }
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.

@@ -18,9 +18,11 @@ mod handover;
 mod imported_files;
 mod imports;
 mod include_label;
+mod input_override;
 mod input_types;
 mod inputs;
 mod instances;
+mod lacking_paths;
 mod leniency;
 mod merge_switch;
 mod merged_blocks;
@@ -29,10 +31,14 @@ mod passed_outputs;
 mod paths;
 mod read_inputs;
 mod references;
+mod rejected_inputs;
 mod remote_state;
+mod repeated_blocks;
 mod stack;
 mod stack_values;
+mod template_functions;
 mod top_level;
+mod unit_code;
 mod unit_failures;
 mod unit_module;
 mod unset_variables;
@@ -42,6 +48,7 @@ pub(super) use imported_files::{ImportKind, resolve_import};
 pub(super) use inputs::reason_for_unchecked_inputs;
 pub(super) use instances::report_expansion;
 pub(super) use paths::{has_certain_root, is_missing, missing_part};
+pub(super) use template_functions::{depends_on_release, template_functions};
 pub(super) use unit_failures::report_unit_failures;
 
 use super::evaluation::native_tree;
@@ -58,11 +65,12 @@ use crate::table_checker::{
     ToolNameKind, ToolRules, failure, functions,
 };
 use crate::terragrunt::unit::unit_evaluating;
-use crate::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
+use crate::types::{ResolvedSymbol, TypeProblem, ValueReference, is_assertion};
 use crate::version::{MinorRelease, VersionConstraint};
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
+use template_functions::{OF_OPENTOFU, OF_TERRAFORM};
 
 /// The tables and rules for all configurations except stacks.
 pub(crate) static TERRAGRUNT: ToolLanguage = tool(
@@ -74,16 +82,6 @@ pub(crate) static TERRAGRUNT: ToolLanguage = tool(
 /// The tables and rules for `terragrunt.stack.hcl`.
 pub(crate) static STACK: ToolLanguage =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
-
-/// The functions in a template, which are only those that Terragrunt takes from Terraform.
-pub(super) static TEMPLATE_FUNCTIONS: LazyLock<FunctionTable> = LazyLock::new(|| {
-    let lines = include_str!("functions.txt").lines();
-    functions(
-        &lines
-            .filter(|line| line.starts_with("use ") || line.starts_with("defaults("))
-            .collect::<Vec<_>>(),
-    )
-});
 
 /// The release that the tables describe.
 const NEWEST_RELEASE: MinorRelease = MinorRelease::new(1, 2);
@@ -120,7 +118,9 @@ const fn tool(
         language,
         family: Family::Terragrunt,
         schema: BuiltIn::new(schema),
-        functions: LazyLock::new(|| functions(&[include_str!("functions.txt")])),
+        functions: LazyLock::new(|| {
+            functions(&[OF_TERRAFORM, OF_OPENTOFU, include_str!("functions.txt")])
+        }),
         kinds,
         durations: &[],
         reads_directory: false,

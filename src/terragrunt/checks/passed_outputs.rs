@@ -8,6 +8,7 @@
 
 use super::decoding::may_decode;
 use super::mocks::{MockPermission, mock_permission};
+use super::unit_module::UnitModule;
 use super::{CHECKED_FILE, DEPENDENCY};
 use crate::diagnostic::Diagnostic;
 use crate::messages::wrong_type;
@@ -26,6 +27,7 @@ use std::rc::Rc;
 pub(super) fn check<'a>(
     checker: &mut TableChecker<'a>,
     inputs: TableItem<'a>,
+    module: &UnitModule,
     module_directory: &Path,
 ) -> Vec<Diagnostic> {
     let Some(tree) = native_tree(inputs.node) else { return Vec::new() };
@@ -35,7 +37,7 @@ pub(super) fn check<'a>(
     let budget = Rc::new(StepBudget::for_size(0));
 
     let mut diagnostics = Vec::new();
-    for input in keys(tree.expression()) {
+    for input in keys(tree.expression()).filter(|input| module.keeps_variable(input.name)) {
         let names = plain_reference(input.value).unwrap_or_default();
         let ["dependency", label, "outputs", output] = names[..] else { continue };
         let Some(variable_type) = interface.variable_type(input.name) else { continue };

@@ -13,6 +13,7 @@
 use super::checked_unit;
 use crate::config::terraform::TerraformTool;
 use crate::db::{Files, ParsedFile};
+use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::missing_attribute;
 use crate::schema::tool_deprecation::ToolDeprecation;
@@ -20,7 +21,7 @@ use crate::span::Name;
 use crate::syntax::parse::keys;
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terraform::backend_settings::BackendSchema;
-use crate::terraform::deployment::UNKNOWN_NAME;
+use crate::terraform::deployment::{FileGenerator, UNKNOWN_NAME};
 use crate::terraform::model::{Module, Role, ToolPins};
 use crate::terraform::tool::Toolchain;
 use crate::terraform::unit_files::UnitFiles;
@@ -156,9 +157,20 @@ pub(super) fn check_settings<'a>(checker: &mut TableChecker<'a>, block: TableIte
     }
 
     for mut diagnostic in diagnostics.into_values().flatten() {
+        let is_unused =
+            !units.is_empty() && units.iter().all(|unit| ignores_settings(unit, path, files));
         diagnostic.fix_in_words();
-        checker.report(config, diagnostic);
+        checker.report(config, diagnostic.at_most(Severity::warning_if(is_unused)));
     }
+}
+
+/// Checks whether the settings in the file at `path` never reach the backend of a unit. Another `remote_state` can
+/// replace them, and `if_exists = "skip"` can keep an earlier file.
+fn ignores_settings(unit: &TerragruntUnit, path: &Path, files: Files<'_>) -> bool {
+    let is_skipped = |generator: &FileGenerator| {
+        generator.writes_backend && !UnitFiles::of(unit, files).has_effect(generator)
+    };
+    unit.remote_state_file.as_deref() != Some(path) || unit.generators.iter().any(is_skipped)
 }
 
 /// Checks whether the tool that a unit runs has a deprecation.
@@ -201,7 +213,7 @@ pub(super) fn check_backend_block(
     let file = unit.remote_state_file.as_ref()?;
     let parsed = files.get::<ParsedFile>(file);
     let block = parsed.valid_document()?.top_level().blocks("remote_state", 0).next()?;
-    if block.attribute("generate").is_some() {
+    if unit.generators.iter().any(|generator| generator.writes_backend) {
         return None;
     }
 

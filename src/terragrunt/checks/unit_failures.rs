@@ -6,7 +6,7 @@ use super::unit_module::UnitModule;
 use crate::analysis::UnitReport;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::full::{DiagnosticPrecedence, FullDiagnostic};
-use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
+use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::messages::{invalid_call, unknown_argument};
@@ -36,11 +36,8 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
         let entry_file = unit.stack_files().last().or(unit.evaluated_files().next());
         let is_entry_file = entry_file.is_some_and(|file| file == path);
         if is_entry_file {
-            for reason in &result.omissions {
+            for reason in result.omissions.iter().chain(&handover.omissions) {
                 report.omissions.add(OmissionKind::Values, *reason, None);
-            }
-            if handover.depends_on_hook {
-                report.omissions.add(OmissionKind::Values, UncheckedValues::FilesAfterHook, None);
             }
         }
 

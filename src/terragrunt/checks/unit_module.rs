@@ -8,13 +8,17 @@ use crate::syntax::comments::without_comments;
 use crate::terraform::copies::ModuleLocation;
 use crate::terraform::deployment::{GeneratedSource, UNKNOWN_NAME};
 use crate::terraform::environments::value_files::hidden_value_files;
-use crate::terraform::model::{FileDefinitions, Module, ModuleFile, SymbolKind};
+use crate::terraform::model::{
+    Declaration, FileDefinitions, Module, ModuleFile, ModuleSources, SymbolKind,
+};
 use crate::terraform::typing::ModuleInterface;
 use crate::terraform::unit_files::UnitFiles;
+use crate::terraform::unit_inputs::DeclaredType;
 use crate::terragrunt::TerragruntUnit;
 use crate::text::find_word;
-use crate::types::{ObjectField, Type, UNKNOWN_GAP};
-use foldhash::HashSet;
+use crate::types::{ObjectField, Type, UNKNOWN_GAP, declared_type};
+use foldhash::{HashMap, HashSet};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -30,12 +34,26 @@ pub(crate) struct UnitModule {
     pub(super) required_variables: BTreeSet<String>,
     /// The variables that `*.tfvars` files set.
     pub(super) variables_in_tfvars: HashSet<String>,
+    /// The variables that the files of the unit declare or override. The interface of the module does not describe them.
+    pub(super) added_variables: HashMap<String, AddedVariable>,
+}
+
+/// A variable that a copied or generated file declares or overrides.
+pub(super) struct AddedVariable {
+    /// `None` if the type is invalid, or if there are several possible declarations.
+    pub(super) declared_type: Option<DeclaredType>,
+    pub(super) has_validation: bool,
 }
 
 impl UnitModule {
     /// Checks whether the names of all variables and outputs are known.
     pub(super) const fn is_known(&self) -> bool {
         self.outputs.is_some()
+    }
+
+    /// Checks whether the variable `name` reaches Terraform as the module itself declares it.
+    pub(super) fn keeps_variable(&self, name: &str) -> bool {
+        self.variables.contains(name) && !self.added_variables.contains_key(name)
     }
 
     /// Returns a diagnostic that relies on this module, with the doubt that a mapped module needs.
@@ -84,8 +102,43 @@ impl Derived for UnitModule {
         }
 
         let variables_in_tfvars = find_tfvars_names(module, unit.home(), files);
-        Self { is_mapped, outputs, variables, required_variables, variables_in_tfvars }
+        let added_variables = find_added_variables(module, files);
+        Self {
+            is_mapped,
+            outputs,
+            variables,
+            required_variables,
+            variables_in_tfvars,
+            added_variables,
+        }
     }
+}
+
+fn find_added_variables(module: &Module, files: Files<'_>) -> HashMap<String, AddedVariable> {
+    let sources = LazyCell::new(|| ModuleSources::new(module, files));
+    let read_type = |variable: &Declaration| {
+        let Some(attribute) = sources.argument(variable, "type") else {
+            return Some(DeclaredType::Missing);
+        };
+        let mut errors = Vec::new();
+        let constraint = declared_type(&attribute.tree()?, &mut errors);
+        errors.is_empty().then_some(DeclaredType::Written(constraint))
+    };
+
+    let added_files = module.files.iter().filter(|file| !file.is_own());
+    let definitions = added_files
+        .flat_map(|file| &file.definitions)
+        .filter(|definition| definition.variable().is_some());
+
+    let mut variables = HashMap::default();
+    for variable in definitions.filter_map(|definition| module.symbol(&definition.symbol.address)) {
+        let added = AddedVariable {
+            declared_type: read_type(variable).filter(|_| variable.alternatives.is_empty()),
+            has_validation: sources.items(variable).iter().any(|item| item.is("validation")),
+        };
+        variables.insert(variable.symbol.name().to_owned(), added);
+    }
+    variables
 }
 
 /// Returns the module with the files in its `copy`, or `None` if these have the same variables and outputs.

@@ -13,12 +13,14 @@ use super::{EvaluationGoal, SecretValues, UnitEvaluator, local_attributes};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
+use crate::messages::missing_file;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::table_checker::TableAnalyzer;
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::placement::is_run;
 use crate::terragrunt::unit::UnitPlace;
-use crate::types::{Certainty, Type, TypeProblem};
+use crate::types::{Certainty, InferenceScope, Type, TypeProblem};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -174,12 +176,21 @@ impl ConfigScope<'_, '_> {
         }
 
         for problem in problems {
+            // Keys and archives are often created before the run.
+            let span = problem.diagnostic.span;
+            if problem.certainty == Certainty::Possible
+                && problem.diagnostic.lint == missing_file::NAME
+                && evaluator.collects_failures()
+                && !TableAnalyzer::has_mistake_at(self.config.file, span, self.config.files)
+            {
+                self.record_omission(UncheckedValues::MissingFileOfUnit);
+            }
+
             // The check of the file reports a mistake that needs no evaluation, such as an unknown function.
             if problem.certainty < Certainty::Evaluated || problem.is_reported_in_try {
                 continue;
             }
 
-            let span = problem.diagnostic.span;
             if let Some((_, failures)) =
                 self.trace.failed_reads.iter().find(|(call, _)| *call == span)
             {

@@ -9,7 +9,8 @@ use crate::span::Span;
 use crate::syntax::parse::builtin_name;
 use crate::table_checker::has_placeholder;
 use crate::terraform::deployment::orchestrator;
-use crate::terragrunt::checks::{has_certain_root, is_missing, missing_part};
+use crate::terragrunt::TerragruntUnit;
+use crate::terragrunt::checks::{depends_on_release, has_certain_root, is_missing, missing_part};
 use crate::terragrunt::placement::may_run_in_copy;
 use crate::terragrunt::reads::READ_CONFIG;
 use crate::types::{FileLookup, FileRequest, InferenceScope, Marks, READING_FUNCTIONS, Type};
@@ -75,6 +76,9 @@ impl ConfigScope<'_, '_> {
         }
 
         let Some(file) = self.find_file(path.as_str()?) else {
+            if path.marks().has(Marks::GUARD) {
+                self.record_omission(UncheckedValues::GuessedPath);
+            }
             let start = self.config.place.directory_of(self.config.file);
             return self.is_missing(&start, path).then_some(FileLookup::Missing);
         };
@@ -86,6 +90,16 @@ impl ConfigScope<'_, '_> {
         }
 
         if request == FileRequest::Template {
+            if evaluator.collects_failures()
+                && let Some(text) = files.text_up_to(&file, FileLookup::MAX_TEXT_SIZE)
+                && depends_on_release(
+                    &text,
+                    &files.get::<TerragruntUnit>(self.config.place.directory),
+                    files,
+                )
+            {
+                self.record_omission(UncheckedValues::UnknownRelease);
+            }
             evaluator.text_files.borrow_mut().push(file.clone());
             return Some(FileLookup::Template(files.get(&file), Marks::ORIGIN));
         }

@@ -12,9 +12,9 @@ use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::table_checker::named_step;
-use crate::terragrunt::TERRAGRUNT;
-use crate::terragrunt::checks::TEMPLATE_FUNCTIONS;
+use crate::terragrunt::checks::template_functions;
 use crate::terragrunt::secrets::secret_spans;
+use crate::terragrunt::{TERRAGRUNT, TerragruntUnit};
 use crate::types::{
     AnswerSettings, FileLookup, FileRequest, FunctionTable, InferenceScope, InferredValue,
     ObjectField, ResolvedSymbol, StepBudget, Type, TypeProblem, ValueReference, infer,
@@ -248,7 +248,11 @@ impl InferenceScope for ConfigScope<'_, '_> {
     }
 
     fn template_functions(&self) -> Option<&'static FunctionTable> {
-        Some(&TEMPLATE_FUNCTIONS)
+        // Other evaluations can be a part of reading the unit, so they must not ask for it.
+        let UnitConfig { evaluator, files, place, .. } = self.config;
+        let unit =
+            evaluator.collects_failures().then(|| files.get::<TerragruntUnit>(place.directory));
+        Some(template_functions(unit.as_ref().map(|unit| &*unit.deployment), files))
     }
 
     fn check_call(

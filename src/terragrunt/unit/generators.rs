@@ -66,13 +66,19 @@ impl GeneratorReader<'_> {
     pub(super) fn add_backend(&mut self, remote_state: Node<'_>, config: UnitConfig<'_>) {
         let Some(attribute) = remote_state.attribute("generate") else { return };
         let object = [config.evaluate_attribute(attribute)];
-        let Some(path) = object[0].field("path").and_then(Type::as_str) else { return };
+        if object[0].is_null() {
+            return;
+        }
+
+        let path = object[0].field("path").and_then(Type::as_str);
+        let action = action(&|name| fields_of(&object, name)).unwrap_or(GeneratorAction::Unknown);
 
         self.unit.generators.push(FileGenerator {
             origin: config.file.to_owned(),
             header: attribute.name_span(),
-            path: path_in_module(path),
-            action: action(&|name| fields_of(&object, name)).unwrap_or(GeneratorAction::Unknown),
+            path: path.map_or_else(|| format!("{UNKNOWN_NAME}.tf").into(), path_in_module),
+            action,
+            is_certain: path.is_some() && action != GeneratorAction::Unknown,
             writes_backend: true,
         });
     }
@@ -80,6 +86,7 @@ impl GeneratorReader<'_> {
     /// Adds a file for each combination of a path and its contents. Only Terraform files keep their contents.
     fn add(&mut self, origin: &Path, header: Span, settings: Settings<'_>) {
         let Some(action) = action(settings) else { return };
+        let is_action_known = action != GeneratorAction::Unknown && is_disabled(settings).is_some();
         let paths = required_texts(settings("path"));
         let contents =
             if action.removes() { Vec::new() } else { required_texts(settings("contents")) };
@@ -90,9 +97,9 @@ impl GeneratorReader<'_> {
 
             // Two blocks with one path run in no fixed order.
             let path = path_in_module(text);
-            let mut is_certain = paths.len() == 1 && !text.contains(UNKNOWN);
+            let mut is_certain = is_action_known && paths.len() == 1 && !text.contains(UNKNOWN);
             for rival in self.unit.generators.iter_mut().filter(|rival| rival.path == path) {
-                rival.action = GeneratorAction::Unknown;
+                rival.is_certain = false;
                 is_certain = false;
             }
 
@@ -105,41 +112,45 @@ impl GeneratorReader<'_> {
                 }));
             }
 
-            let action = if is_certain { action } else { GeneratorAction::Unknown };
             self.unit.generators.push(FileGenerator {
                 origin: origin.to_owned(),
                 header,
                 path,
                 action,
+                is_certain,
                 writes_backend: false,
             });
         }
     }
 }
 
-/// Returns what a generator does, or `None` if it certainly does nothing.
+/// Returns what a generator does or may do, or `None` if it certainly does nothing.
 fn action(settings: Settings<'_>) -> Option<GeneratorAction> {
-    let only_value = |name, default: Type| match &settings(name)[..] {
-        [] => default,
-        [value] => value.clone(),
-        _ => Type::UNKNOWN,
-    };
+    if is_disabled(settings) == Some(true) {
+        return match only_value(&settings("if_disabled"))?.as_str()? {
+            "remove" => Some(GeneratorAction::Remove),
+            "remove_terragrunt" => Some(GeneratorAction::RemoveSigned),
+            _ => None,
+        };
+    }
 
-    Some(match only_value("disable", Type::bool(false)).as_bool() {
-        Some(false) => match only_value("if_exists", Type::UNKNOWN).as_str() {
-            Some("overwrite") => GeneratorAction::Overwrite,
-            Some("overwrite_terragrunt") => GeneratorAction::OverwriteSigned,
-            Some("skip") => GeneratorAction::Skip,
-            Some("error") => GeneratorAction::Stop,
-            _ => GeneratorAction::Unknown,
-        },
-        Some(true) => match only_value("if_disabled", Type::UNKNOWN).as_str()? {
-            "remove" => GeneratorAction::Remove,
-            "remove_terragrunt" => GeneratorAction::RemoveSigned,
-            _ => return None,
-        },
-        None => GeneratorAction::Unknown,
+    Some(match only_value(&settings("if_exists")).and_then(Type::as_str) {
+        Some("overwrite") => GeneratorAction::Overwrite,
+        Some("overwrite_terragrunt") => GeneratorAction::OverwriteSigned,
+        Some("skip") => GeneratorAction::Skip,
+        Some("error") => GeneratorAction::Stop,
+        _ => GeneratorAction::Unknown,
     })
+}
+
+/// Returns the value of `disable`, if it is known.
+fn is_disabled(settings: Settings<'_>) -> Option<bool> {
+    let values = settings("disable");
+    if values.is_empty() { Some(false) } else { only_value(&values)?.as_bool() }
+}
+
+const fn only_value(values: &[Type]) -> Option<&Type> {
+    if let [value] = values { Some(value) } else { None }
 }
 
 /// Returns the values that the attribute `name` has in the alternatives of an object.

@@ -33,7 +33,7 @@ fn has_copying_program(command: &Type) -> bool {
         .any(|word| COPYING_PROGRAMS.contains(&word))
 }
 
-/// Checks whether a `terraform` block has a hook that runs before Terraform, and whose program may change files.
+/// Checks whether a `terraform` block has a hook that runs before a plan, and whose program may change files.
 pub(super) fn runs_script_first(block: Node<'_>, config: UnitConfig<'_>) -> bool {
     const HARMLESS_PROGRAMS: [&str; 5] = ["echo", "terraform", "terragrunt", "tflint", "tofu"];
 
@@ -46,7 +46,12 @@ pub(super) fn runs_script_first(block: Node<'_>, config: UnitConfig<'_>) -> bool
         };
         let is_harmless = |program: &str| HARMLESS_PROGRAMS.contains(&program);
 
-        (hook.is("before_hook") || setting("commands").parts().any(follows_copy))
+        // A hook that only runs before `apply` comes too late.
+        let commands = setting("commands");
+        let may_precede_plan = !commands.is_constant()
+            || commands.parts().any(|command| matches!(command.as_str(), Some("init" | "plan")));
+
+        ((hook.is("before_hook") && may_precede_plan) || commands.parts().any(follows_copy))
             && !setting("execute").parts().next().and_then(Type::as_str).is_some_and(is_harmless)
     })
 }

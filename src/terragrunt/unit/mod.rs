@@ -11,6 +11,7 @@ mod source;
 
 pub(super) use index::UnitIndex;
 pub(super) use place::UnitPlace;
+pub(super) use reader::COPY_OF_EVERY_UNIT;
 pub(super) use source::{SourcePath, evaluate_source, is_local_source, is_remote_source};
 
 use super::UNIT_FILE;
@@ -46,8 +47,6 @@ pub(crate) struct TerragruntUnit {
     pub(super) source_location: Option<(PathBuf, Span)>,
     /// The file with the `remote_state` that applies.
     pub(super) remote_state_file: Option<PathBuf>,
-    /// Whether a hook runs a script before Terraform, which may do anything to the copy.
-    pub(super) runs_script: bool,
     /// Whether its source depends on a condition.
     has_several_sources: bool,
     /// Its source, if Terragrunt downloads it. With a condition, the only other source is a local module.

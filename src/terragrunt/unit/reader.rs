@@ -28,7 +28,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The first release that also copies a unit without a `source`.
-const COPY_OF_EVERY_UNIT: MinorRelease = MinorRelease::new(1, 0);
+pub(crate) const COPY_OF_EVERY_UNIT: MinorRelease = MinorRelease::new(1, 0);
 
 /// A [`TerragruntUnit`] whose configurations are being read.
 pub(super) struct UnitReader<'a> {
@@ -135,6 +135,11 @@ impl UnitReader<'_> {
 
         if let [source] = &sources[..] {
             self.deployment.copy.root = self.copied_root(source, config);
+
+            // In older releases, the result of this function ends with a `/`, which can make a `//`.
+            self.deployment.copy.may_copy_repository =
+                self.files.may_contain(config.file, "get_path_to_repo_root")
+                    && !is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files);
         }
 
         // The version may be unknown, as in `?ref=${get_env("VERSION")}`. The source map ignores it anyway.
@@ -165,7 +170,7 @@ impl UnitReader<'_> {
     /// release, so they are only certain if this `is_only_block`.
     fn add_copy_settings(&mut self, block: Node<'_>, config: UnitConfig<'_>, is_only_block: bool) {
         self.deployment.may_generate_more |= may_copy_files(block, config);
-        self.unit.runs_script |= runs_script_first(block, config);
+        self.deployment.copy.runs_script |= runs_script_first(block, config);
 
         let globs = |name| {
             let Some(attribute) = block.attribute(name) else { return Vec::new() };
@@ -189,13 +194,6 @@ impl UnitReader<'_> {
     /// Returns the directory that Terragrunt copies for a local `source`, which is its part before `//`.
     fn copied_root(&self, source: &str, config: UnitConfig<'_>) -> Option<PathBuf> {
         let module = self.deployment.modules.first().filter(|_| is_local_source(source))?;
-
-        // In older releases, the result of this function ends with a `/`, which can make a `//`.
-        if self.files.may_contain(config.file, "get_path_to_repo_root")
-            && !is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files)
-        {
-            return None;
-        }
 
         let root = config.place.directory_at(source.split("//").next()?, self.files)?;
         module.starts_with(&root).then_some(root)

@@ -96,7 +96,7 @@ impl Inference<'_> {
 
         match self.scope.file(path, FileRequest::Text) {
             FileLookup::Text(..) => Type::bool(true).marked(Marks::DEFERRED),
-            FileLookup::Missing if is_for_user => Type::bool(false),
+            FileLookup::Missing | FileLookup::NotCopied if is_for_user => Type::bool(false),
             _ => unknown,
         }
     }
@@ -117,6 +117,14 @@ impl Inference<'_> {
                 let certainty = self.certainty_of_missing_file(reader, name);
                 let span = self.argument_span(call, 0);
                 self.fail(certainty, missing_file::missing(span, display_name(path)));
+                None
+            }
+            FileLookup::NotCopied => {
+                let span = self.argument_span(call, 0);
+                self.fail(
+                    Certainty::Evaluated,
+                    missing_file::outside_of_copy(span, display_name(path)),
+                );
                 None
             }
             // A function such as `filemd5` takes any bytes.

@@ -3,7 +3,7 @@
 use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
 
 /// The kind of a variation, a lint, and the start of the names of the cases.
-const EXCEPTIONS: [(&str, &str, &str); 8] = [
+const EXCEPTIONS: [(&str, &str, &str); 9] = [
     // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
     (FROM_LOCAL, "lost-leading-zero", ""),
     (FROM_VALUES, "lost-leading-zero", ""),
@@ -16,6 +16,12 @@ const EXCEPTIONS: [(&str, &str, &str); 8] = [
     (IGNORED_VALUES, "skipped-file", ""),
     // A sample only counts where it repeats a default, and the values of an ignored file are not compared.
     (IGNORED_VALUES, "wrong-type", "terraform/value_files - Sample file hides value"),
+    // `rf eval` evaluates the module with the code of one unit. The lints do not, and list that gap.
+    (
+        "failed value",
+        "",
+        "terragrunt/added_code - An input for a variable with a generated validation",
+    ),
 ];
 
 pub(super) fn covers(kind: &str, lint: &str, case: &str) -> bool {

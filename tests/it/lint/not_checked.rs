@@ -162,7 +162,11 @@ fn parts_of_modules_are_listed() {
     let files = [("shared/a.tf", shared), ("u/terragrunt.hcl", &unit), ("u/main.tf", "")];
     assert_eq!(
         not_checked(&files),
-        [r#"names shared ["var.c"] Terragrunt copies its files into other modules"#]
+        [
+            r#"names shared ["var.c"] Terragrunt copies its files into other modules"#,
+            "values u/terragrunt.hcl [] it is not known whether Terraform accepts the code that the unit copies or generates",
+            "values u/terragrunt.hcl [] only the syntax and the names of generated code are checked"
+        ]
     );
 }
 

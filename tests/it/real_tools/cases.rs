@@ -126,6 +126,20 @@ fn terragrunt_agrees() {
 }
 
 #[test]
+#[ignore = "needs terragrunt, terraform and git"]
+fn terragrunt_agrees_on_plans() {
+    assert_agrees(Judge::TerragruntPlan, |variant| {
+        let dir = variant.write();
+        run(Tool("git"), &dir, "init --quiet").unwrap();
+        run(
+            Tool("terragrunt"),
+            &dir,
+            "plan --working-dir live --tf-path terraform --non-interactive",
+        )
+    });
+}
+
+#[test]
 #[ignore = "needs terragrunt and git"]
 fn terragrunt_agrees_on_stacks() {
     assert_agrees(Judge::TerragruntStack, |variant| {

@@ -18,6 +18,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::evaluation::layers::{InputLayer, ScenarioInput};
 use crate::terraform::model::{Declaration, Role, SymbolKind};
+use crate::terraform::overlay::FileOverlay;
 use crate::terraform::typing::inputs::GivenValue;
 use crate::types::Type;
 use std::path::Path;
@@ -156,13 +157,26 @@ impl CauseFinder<'_> {
             |path, span, message| self.note_with_environment(path, span, message, diagnostic_file);
 
         if let Some(input) = self.scenario.input(variable.id) {
+            let is_of_unit = self.scenario.overlay != FileOverlay::Unknown
+                && self.scenario.declared_environment.is_none();
             if input.layer.is_inline() {
-                let setting = if self.is_environment_configured() { "variables" } else { "--var" };
+                let setting = if is_of_unit {
+                    "extra_arguments"
+                } else if self.is_environment_configured() {
+                    "variables"
+                } else {
+                    "--var"
+                };
                 return note(declared_in, variable.name, format!("`{name}` is set by `{setting}`"));
             }
 
             let entry = self.span_in_input(input, steps);
-            return note(&input.layer.path, entry, format!("`{name}` is set here"));
+            let remark = if is_of_unit && arrives_as_json(input, variable) {
+                ", and arrives as a string of JSON since it has no `type`"
+            } else {
+                ""
+            };
+            return note(&input.layer.path, entry, format!("`{name}` is set here{remark}"));
         }
 
         if let Some(InputLayer { path, call: Some(call), .. }) = self.scenario.layers.last() {
@@ -255,4 +269,12 @@ impl CauseFinder<'_> {
 /// Returns the attribute of a file in which a given value is written.
 fn attribute_with_value<'f>(given: &GivenValue, file: &'f ParsedFile) -> Option<Node<'f>> {
     file.valid_document()?.attribute_at(given.value_span)
+}
+
+/// Checks for a collection in the `inputs` of a Terragrunt unit that its variable keeps as text.
+fn arrives_as_json(input: ScenarioInput<'_>, variable: &Declaration) -> bool {
+    let is_in_inputs = input.layer.path.extension().is_some_and(|extension| extension == "hcl");
+    is_in_inputs
+        && variable.variable().is_some_and(|variable| !variable.has_type)
+        && input.given.value.text().is_some_and(|text| text.starts_with(['[', '{']))
 }

@@ -36,6 +36,8 @@ pub(crate) struct FileDefinitions {
     /// The messages in `deprecated` of variables and outputs.
     pub(crate) deprecations: Vec<DeprecationNote>,
     pub(crate) required_providers: Vec<RequiredProvider>,
+    /// The header of the first `required_providers` block, which can be empty.
+    pub(crate) required_providers_header: Option<Span>,
     pub(crate) required_versions: Vec<VersionText>,
     /// The headers of the `terraform` blocks.
     pub(crate) terraform_headers: Vec<Span>,
@@ -207,6 +209,7 @@ impl FileDefinitions {
             match &*item.name() {
                 "required_version" => self.required_versions.push(read_version(item)),
                 "required_providers" => {
+                    self.required_providers_header.get_or_insert(item.name_span());
                     for entry in item.items().iter() {
                         self.add_required_provider(entry);
                     }

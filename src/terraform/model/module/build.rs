@@ -64,6 +64,7 @@ impl Module {
             is_complete: has_base_file,
             is_excerpt: false,
             is_deployed: false,
+            changed_children: Vec::new(),
             uses_source_map: false,
             has_broken_override,
             computed_sources: BTreeMap::new(),

@@ -37,6 +37,8 @@ pub(crate) struct Module {
     pub(crate) is_excerpt: bool,
     /// Whether Terragrunt is known to run it.
     pub(crate) is_deployed: bool,
+    /// The directories of the child modules in which a Terragrunt unit adds or replaces code.
+    pub(crate) changed_children: Vec<PathBuf>,
     /// Whether its calls lead into the directories of the source map. Only one further check of the module does that,
     /// so that no fix and no other module relies on a checkout that may differ from the pinned version.
     pub(crate) uses_source_map: bool,

@@ -83,6 +83,7 @@ pub(crate) enum Judge {
     Packer,
     Bake,
     Terragrunt,
+    TerragruntPlan,
     TerragruntStack,
     /// Asks this program for its deprecations instead; see `real_tools/deprecations.rs`.
     Warnings(&'static str),

@@ -6,13 +6,14 @@ use std::collections::BTreeMap;
 /// The line of a file that each variant replaces.
 const GAP: &str = "…";
 
-const JUDGES: [(&str, Judge); 12] = [
+const JUDGES: [(&str, Judge); 13] = [
     ("`terraform plan`", Judge::TerraformPlan),
     ("Terraform or OpenTofu", Judge::TerraformOrOpenTofu),
     ("Nomad", Judge::Nomad),
     ("Packer", Judge::Packer),
     ("Bake", Judge::Bake),
     ("Terragrunt", Judge::Terragrunt),
+    ("`terragrunt plan`", Judge::TerragruntPlan),
     ("`terragrunt stack generate`", Judge::TerragruntStack),
     ("the warnings of Terraform", Judge::Warnings("terraform")),
     ("the warnings of OpenTofu", Judge::Warnings("tofu")),

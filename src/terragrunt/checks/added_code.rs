@@ -124,6 +124,11 @@ pub(super) fn check_lost_names(
         mistakes.omissions.push(UncheckedValues::UncertainFileInCopy);
     }
 
+    // Fast path: most replaced files are the committed output of an earlier run, and are written again.
+    if module.declarations.iter().all(|declaration| defines(code, &declaration.symbol)) {
+        return;
+    }
+
     for file in code.files.iter().filter(|file| !file.is_added()) {
         let user = &file.versions[0];
         for Reference { symbol, span, .. } in undefined_references(user, code) {

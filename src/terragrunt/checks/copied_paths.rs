@@ -46,6 +46,11 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
         mistakes.omissions.push(UncheckedValues::UnknownRelease);
     }
 
+    // A module that runs in place has the paths that its own check sees.
+    if unit.runs_own_files() && unit.copy.root.is_none() && changes.is_empty() {
+        return;
+    }
+
     // Generated code with an unknown condition may add a path, or override it.
     let is_code_certain = changes.iter().all(|file| {
         matches!(&file.versions[..], [only] if !only.is_broken()) && file.is_certainly_loaded(copy)

@@ -9,7 +9,7 @@ use crate::terraform::copies::ModuleLocation;
 use crate::terraform::deployment::{GeneratedSource, UNKNOWN_NAME};
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{
-    Declaration, FileDefinitions, Module, ModuleFile, ModuleSources, SymbolKind,
+    Declaration, FileDefinitions, Module, ModuleFile, ModuleSources, Symbol, SymbolKind,
 };
 use crate::terraform::typing::ModuleInterface;
 use crate::terraform::unit_files::UnitFiles;
@@ -18,7 +18,6 @@ use crate::terragrunt::TerragruntUnit;
 use crate::text::find_word;
 use crate::types::{ObjectField, Type, UNKNOWN_GAP, declared_type};
 use foldhash::{HashMap, HashSet};
-use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -115,7 +114,23 @@ impl Derived for UnitModule {
 }
 
 fn find_added_variables(module: &Module, files: Files<'_>) -> HashMap<String, AddedVariable> {
-    let sources = LazyCell::new(|| ModuleSources::new(module, files));
+    let added_files = module.files.iter().filter(|file| !file.is_own());
+    let symbols: HashSet<&Symbol> = added_files
+        .flat_map(|file| &file.definitions)
+        .map(|definition| &definition.symbol)
+        .filter(|symbol| symbol.kind == SymbolKind::Variable)
+        .collect();
+    if symbols.is_empty() {
+        return HashMap::default();
+    }
+
+    // The other files of the module need not be parsed.
+    let declares_any = |file: &&ModuleFile| {
+        file.definitions.iter().any(|definition| symbols.contains(&definition.symbol))
+    };
+    let module = module.with_files(module.files.iter().filter(declares_any).cloned().collect());
+    let sources = ModuleSources::new(&module, files);
+
     let read_type = |variable: &Declaration| {
         let Some(attribute) = sources.argument(variable, "type") else {
             return Some(DeclaredType::Missing);
@@ -125,13 +140,8 @@ fn find_added_variables(module: &Module, files: Files<'_>) -> HashMap<String, Ad
         errors.is_empty().then_some(DeclaredType::Written(constraint))
     };
 
-    let added_files = module.files.iter().filter(|file| !file.is_own());
-    let definitions = added_files
-        .flat_map(|file| &file.definitions)
-        .filter(|definition| definition.variable().is_some());
-
     let mut variables = HashMap::default();
-    for variable in definitions.filter_map(|definition| module.symbol(&definition.symbol.address)) {
+    for variable in symbols.iter().filter_map(|symbol| module.symbol(&symbol.address)) {
         let added = AddedVariable {
             declared_type: read_type(variable).filter(|_| variable.alternatives.is_empty()),
             has_validation: sources.items(variable).iter().any(|item| item.is("validation")),

@@ -47,6 +47,10 @@ pub(crate) enum UncheckedValues {
     ComputedBackendSetting,
     #[error("a template is too large, or cannot be read")]
     UnreadableTemplate,
+    #[error("a template reads another file")]
+    FileInTemplate,
+    #[error("the path of a file is sensitive")]
+    SecretPath,
     #[error("a data file is not valid JSON")]
     InvalidJson,
     #[error("JSON repeats a key with a value of another type, which newer releases reject")]

@@ -8,6 +8,7 @@
 use super::FunctionSignature;
 use super::hashes::digest;
 use super::templates::TemplateSpans;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_call, missing_file};
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
@@ -108,6 +109,9 @@ impl Inference<'_> {
         call: &FuncCall,
         path: &Type,
     ) -> Option<Type> {
+        if path.marks().has(Marks::CONFIDENTIAL) && path.as_path().is_some() {
+            self.scope.record_omission(UncheckedValues::SecretPath);
+        }
         let name = file_name(path)?;
         let request = self.request_for(reader);
 

@@ -4,6 +4,7 @@
 
 use super::FunctionTable;
 use super::files::{display_name, file_name};
+use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_template, unknown_function};
 use crate::span::Span;
 use crate::types::infer::Inference;
@@ -73,6 +74,9 @@ impl Inference<'_> {
         self.report_missing_variables(&call, &scope.missing);
         self.report_functions_of_caller(&call, &inferred.problems);
         self.report_template_failures(&call, &inferred.problems);
+        if scope.reads_file {
+            self.scope.record_omission(UncheckedValues::FileInTemplate);
+        }
 
         // The result of a single interpolation is its value, which need not be a string.
         if template.is_one_interpolation && self.answering.is_none() {
@@ -96,6 +100,7 @@ impl Inference<'_> {
             is_planning: self.is_planning,
             answering,
             missing: Vec::new(),
+            reads_file: false,
         }
     }
 
@@ -173,6 +178,8 @@ struct TemplateScope<'a> {
     answering: Option<AnswerSettings>,
     /// First use of each name that is not defined.
     missing: Vec<(String, Span)>,
+    /// Whether the template reads another file, which is not looked for.
+    reads_file: bool,
 }
 
 impl TemplateScope<'_> {
@@ -210,6 +217,11 @@ impl InferenceScope for TemplateScope<'_> {
 
     fn functions(&self) -> Option<&'static FunctionTable> {
         self.functions
+    }
+
+    fn file(&mut self, _: &Type, _: FileRequest) -> FileLookup {
+        self.reads_file = true;
+        FileLookup::Unknown
     }
 
     fn is_planning(&self) -> bool {

@@ -83,7 +83,9 @@ pub(super) fn check_generated(code: &UnitCode<'_>, mistakes: &mut HandoverMistak
             }
 
             let is_setup = |kind| matches!(kind, SymbolKind::Provider | SymbolKind::Variable);
-            if !version.definitions.iter().all(|definition| is_setup(definition.symbol.kind)) {
+            if version.has_other_blocks
+                || !version.definitions.iter().all(|definition| is_setup(definition.symbol.kind))
+            {
                 mistakes.omissions.push(UncheckedValues::GeneratedCode);
             }
         }

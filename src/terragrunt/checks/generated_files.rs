@@ -1,5 +1,6 @@
 //! Reports a `generate` block that stops the run, since it cannot write or remove its file.
 
+use super::added_code::shown_part;
 use super::handover::HandoverMistakes;
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
@@ -49,7 +50,10 @@ fn find_missing_directory(generator: &FileGenerator, copy: UnitFiles<'_>) -> Opt
         matches!(entry_at(directory, copy), CopiedEntry::Absent | CopiedEntry::LeftOut(_))
             && !copy.files.is_build_product(copy.module, directory);
     let name = if directory.has_root() { shown(directory, copy) } else { name };
-    is_missing.then(|| missing_file::no_directory_to_generate_in(generator.header, &name))
+    is_missing.then(|| {
+        let name = shown_part(&name, &generator.origin, generator.header, copy.files);
+        missing_file::no_directory_to_generate_in(generator.header, name)
+    })
 }
 
 fn find_existing_file(generator: &FileGenerator, copy: UnitFiles<'_>) -> Option<Diagnostic> {

@@ -49,6 +49,11 @@ pub(crate) fn generated_block(span: Span, block_type: &str, other: Location) -> 
     .help("remove one of them, or end the name of the generated file with `_override.tf`")
 }
 
+/// Reports a `generate` block of Terragrunt whose code has a `name`, such as `provider.aws` or `backend`, twice.
+pub(crate) fn generated_twice(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("the generated file defines `{name}` twice"))
+}
+
 /// Reports a Terragrunt unit that adds a `name`, such as `provider.aws`, which its module already has.
 pub(crate) fn added_by_unit(span: Span, name: &str, first: Location) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the unit adds `{name}`, which the module already has"))

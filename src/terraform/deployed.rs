@@ -11,6 +11,7 @@ use crate::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use crate::terraform::model::Symbol;
 use crate::terraform::model::{Module, ModuleFile, ModuleGap};
 use foldhash::HashSet;
+use std::path::{Path, PathBuf};
 use std::slice;
 use std::sync::Arc;
 
@@ -46,16 +47,25 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
     let mut extended = module.with_files(module.files.iter().cloned().chain(added_files).collect());
     extended.is_deployed =
         deployments.iter().any(|deployment| deployment.modules.contains(directory));
-    extended.changed_children = local_calls(directory, files).to_vec();
-    extended.changed_children.retain(|child| {
-        deployments
-            .iter()
-            .any(|unit| UnitFiles { unit, module: directory, files }.adds_code_to(child))
-    });
+    let units: Vec<_> = deployments.iter().map(Arc::as_ref).collect();
+    extended.changed_children = changed_children(directory, &units, files);
     for gap in gaps {
         extended.add_gap(gap);
     }
     Some(extended)
+}
+
+/// Returns the children of a `module` in which one of the `units` adds or replaces code.
+pub(super) fn changed_children(
+    module: &Path,
+    units: &[&Deployment],
+    files: Files<'_>,
+) -> Vec<PathBuf> {
+    let mut children = local_calls(module, files).to_vec();
+    children.retain(|child| {
+        units.iter().any(|unit| UnitFiles { unit, module, files }.adds_code_to(child))
+    });
+    children
 }
 
 /// Checks whether one unit of a module adds one of the `symbols`, and another unit does not. The module is checked with

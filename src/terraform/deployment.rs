@@ -19,6 +19,11 @@ use std::sync::Arc;
 /// The identifier that replaces unknown parts of generated files.
 pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
 
+/// Returns the spans of the unknown parts in the text of a generated file.
+pub(super) fn unknown_parts(text: &str) -> impl Iterator<Item = Span> {
+    text.match_indices(UNKNOWN_NAME).map(|(start, name)| Span::new(start, start + name.len()))
+}
+
 /// A directory from which a module is run with further files: a unit of Terragrunt.
 #[derive(Default, PartialEq)]
 pub(crate) struct Deployment {

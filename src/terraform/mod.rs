@@ -18,6 +18,7 @@ pub(crate) mod environments;
 pub(crate) mod evaluation;
 pub(crate) mod example_calls;
 pub(crate) mod feature_uses;
+pub(crate) mod generated_code;
 pub(crate) mod grammar;
 pub(crate) mod guards;
 pub(crate) mod identifiers;

@@ -79,7 +79,7 @@ pub(crate) enum UncheckedValues {
     UncertainFileInCopy,
     #[error("Terragrunt has to copy a symlink that is broken or leaves the repository")]
     UnreadableFileInCopy,
-    #[error("only the syntax and the names of generated code are checked")]
+    #[error("generated code is not evaluated with the rest of the module and the inputs")]
     GeneratedCode,
     #[error("inputs are not compared with the validations that the unit adds to its module")]
     AddedValidation,

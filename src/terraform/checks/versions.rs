@@ -27,7 +27,7 @@ use crate::providers::CORE;
 use crate::terraform::model::{FileAudience, Module, VersionDemand};
 use crate::terraform::providers::LockedProviders;
 use crate::terraform::purpose::is_root_without_terragrunt;
-use crate::version::{VersionConstraint, VersionOperator};
+
 use foldhash::HashSet;
 
 /// A constraint with the place in the module that is responsible for it.
@@ -94,9 +94,8 @@ impl BuiltInChecks<'_> {
                 continue;
             }
 
-            let opposing_site = distinct_sites
-                .iter()
-                .find(|earlier| exclude_each_other(earlier.demand, site.demand));
+            let opposing_site =
+                distinct_sites.iter().find(|earlier| earlier.demand.excludes(site.demand));
             if let Some(&opposing_site) = opposing_site {
                 let is_first_conflict = conflicting_providers.insert(&site.demand.address);
                 // If both sides come from the same call, the child module or a module below it reports the conflict.
@@ -187,23 +186,4 @@ impl BuiltInChecks<'_> {
 fn allows_locked_version(demand: &VersionDemand, locks: &LockedProviders) -> bool {
     let mut entries = locks.providers.iter().filter(|lock| lock.address == demand.address);
     entries.any(|lock| demand.constraint.allows(&lock.version))
-}
-
-/// Checks whether two constraints are for the same provider, and no version satisfies both.
-fn exclude_each_other(a: &VersionDemand, b: &VersionDemand) -> bool {
-    if a.address != b.address || a.constraint == b.constraint {
-        return false;
-    }
-
-    let mut clauses = [&a.constraint.clauses[..], &b.constraint.clauses].concat();
-    // `is_contradictory` gives up on `~> 5`, because tools disagree about its meaning. For a provider, it
-    // certainly means `~> 5.0`.
-    if a.address != CORE {
-        for clause in &mut clauses {
-            if clause.operator == VersionOperator::Pessimistic {
-                clause.precision = clause.precision.max(2);
-            }
-        }
-    }
-    VersionConstraint { clauses }.is_contradictory()
 }

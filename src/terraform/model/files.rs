@@ -1,11 +1,12 @@
 //! The files of a module. They are in its directory, or Terragrunt copies or generates them.
 
 use super::generated_files::ParsedGeneratedFile;
-use super::{FileDefinitions, FileReferences, ModuleGap, Role};
+use super::{FileDefinitions, FileReferences, ModuleGap, Role, Symbol};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::omission::GapReason;
 use crate::span::Span;
 use crate::terraform::deployment::GeneratedSource;
+use foldhash::HashSet;
 use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -84,6 +85,36 @@ impl ModuleFile {
     /// Returns the file as a part of another module, into which it is copied.
     pub(crate) fn copied(&self) -> Self {
         Self { origin: FileOrigin::Copied, ..self.clone() }
+    }
+
+    /// Returns the file with only the definitions of `symbols`, or `None` if it has none of them.
+    pub(crate) fn part_with(&self, symbols: &HashSet<&Symbol>) -> Option<Self> {
+        let definitions: Vec<_> = self
+            .definitions
+            .iter()
+            .filter(|definition| symbols.contains(&definition.symbol))
+            .cloned()
+            .collect();
+        if definitions.is_empty() {
+            return None;
+        }
+
+        let contents = FileDefinitions {
+            role: self.role,
+            stem: self.stem.clone(),
+            definitions,
+            ..FileDefinitions::default()
+        };
+        Some(Self { contents: Arc::new(contents), ..self.clone() })
+    }
+
+    /// Returns the file in the form that inference needs. See [`ParsedGeneratedFile::with_unknown_strings`].
+    pub(crate) fn with_unknown_strings(&self) -> Self {
+        let mut result = self.clone();
+        if let FileOrigin::Generated { file, .. } = &mut result.origin {
+            *file = file.with_unknown_strings();
+        }
+        result
     }
 
     pub(crate) fn is_own(&self) -> bool {

@@ -4,7 +4,10 @@
 use super::{FileDefinitions, FileReferences};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::languages::FileType;
-use crate::terraform::deployment::GeneratedSource;
+use crate::span::Span;
+use crate::syntax::document::Document;
+use crate::syntax::token::TokenKind;
+use crate::terraform::deployment::{GeneratedSource, UNKNOWN_NAME, unknown_parts};
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,7 +15,13 @@ use std::sync::{Arc, Mutex, PoisonError};
 /// Maximum number of generated files that are kept for one configuration of Terragrunt.
 const MAX_GENERATED: usize = 32;
 
+/// A part of a string whose text inference does not know. It is as long as [`UNKNOWN_NAME`], so that all spans stay
+/// valid. One interpolation would not do, since `"${name}"` can have any type.
+const UNKNOWN_INTERPOLATIONS: &str = "${__}${___}";
+const _: () = assert!(UNKNOWN_INTERPOLATIONS.len() == UNKNOWN_NAME.len());
+
 /// A file that only exists as a text in a configuration of Terragrunt.
+#[derive(Clone)]
 pub(crate) struct ParsedGeneratedFile {
     name: PathBuf,
     pub(super) parsed: Arc<ParsedFile>,
@@ -45,9 +54,36 @@ impl ParsedGeneratedFile {
         }
     }
 
+    /// Returns the file with interpolations for the unknown parts in its strings. Otherwise `"__unknown__"` would be a
+    /// constant, and so an invalid region or number.
+    pub(super) fn with_unknown_strings(self: &Arc<Self>) -> Arc<Self> {
+        let original = &self.parsed.text;
+        let Some(document) = self.parsed.document().filter(|_| original.contains(UNKNOWN_NAME))
+        else {
+            return Arc::clone(self);
+        };
+
+        let mut text = original.to_string();
+        for part in unknown_parts(original).filter(|&part| is_in_string_value(part, document)) {
+            text.replace_range(part.range(), UNKNOWN_INTERPOLATIONS);
+        }
+
+        let parsed = Arc::new(ParsedFile::new(text.into(), FileType::of(&self.name)));
+        Arc::new(Self { parsed, ..Self::clone(self) })
+    }
+
     fn is_parsed_from(&self, source: &GeneratedSource) -> bool {
         self.parsed.text == source.text && self.name == source.name
     }
+}
+
+/// Checks whether a `part` of a document is in a string, and not in a name or a label.
+fn is_in_string_value(part: Span, document: Document<'_>) -> bool {
+    let Document::Native { tokens, .. } = document else { return true };
+
+    let position = tokens.partition_point(|token| token.span.end <= part.start);
+    document.attribute_at(part).is_some()
+        && tokens.get(position).is_some_and(|token| token.kind != TokenKind::Identifier)
 }
 
 /// The files that were last generated from one configuration of Terragrunt.

@@ -15,7 +15,7 @@ use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
 use crate::sort;
 use crate::span::Span;
-use crate::version::{Version, VersionConstraint};
+use crate::version::{Version, VersionConstraint, VersionOperator};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -49,6 +49,25 @@ pub(crate) struct VersionDemand {
 impl VersionDemand {
     pub(crate) fn is_for_known_provider(&self) -> bool {
         self.address != UNKNOWN_ADDRESS
+    }
+
+    /// Checks whether two constraints are for the same provider, and no version satisfies both.
+    pub(crate) fn excludes(&self, other: &Self) -> bool {
+        if self.address != other.address || self.constraint == other.constraint {
+            return false;
+        }
+
+        let mut clauses = [&self.constraint.clauses[..], &other.constraint.clauses].concat();
+        // `is_contradictory` gives up on `~> 5`, because tools disagree about its meaning. For a provider, it
+        // certainly means `~> 5.0`.
+        if self.address != CORE {
+            for clause in &mut clauses {
+                if clause.operator == VersionOperator::Pessimistic {
+                    clause.precision = clause.precision.max(2);
+                }
+            }
+        }
+        VersionConstraint { clauses }.is_contradictory()
     }
 }
 

@@ -21,6 +21,12 @@ impl ModuleProviders<'_> {
             return vec![VersionConstraint::default()];
         }
 
+        if let Some(run) = self.only_run {
+            let mut constraints = Vec::new();
+            run.add_versions(&address, &mut constraints);
+            return constraints;
+        }
+
         let standalone_run = RootRun::standalone(self.module, self.files);
         let mut module_constraints = Vec::new();
         standalone_run.add_versions(&address, &mut module_constraints);

@@ -34,9 +34,10 @@ pub(super) use functions::check_provider_call;
 pub(crate) use lock_file::{LOCK_FILE, LockedProviders, ProviderLock};
 pub(crate) use paths::PathEnd;
 pub(crate) use root_version::RootVersion;
+pub(crate) use runs::RootRun;
 pub(crate) use schema_fit::SchemaFit;
 pub(crate) use secret_arguments::{SecretArgument, SecretParts, find_secret_arguments};
-pub(super) use usage::is_provider_used;
+pub(crate) use usage::is_provider_used;
 pub(crate) use versions::provider_usage;
 pub(super) use versions::{ModuleProviders, SingleVersion};
 

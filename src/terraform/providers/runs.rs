@@ -4,7 +4,8 @@ use super::{LockedProviders, ProviderLock};
 use crate::db::{Derived, Files};
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{
-    Module, ModuleFile, ModuleRequirements, has_callers, local_calls, reachable_directories,
+    Module, ModuleFile, ModuleRequirements, VersionDemand, has_callers, local_calls,
+    reachable_directories,
 };
 use crate::terraform::unit_files::UnitFiles;
 use crate::version::VersionConstraint;
@@ -13,7 +14,7 @@ use std::sync::Arc;
 
 /// One way to run a root module: the module, all modules that it calls, and the lock file that applies.
 #[derive(PartialEq, Eq)]
-pub(super) struct RootRun {
+pub(crate) struct RootRun {
     /// The directory of the root module, or of the Terragrunt unit that runs it.
     pub(super) directory: PathBuf,
     /// The requirements of each module, starting with the root module.
@@ -29,6 +30,29 @@ impl RootRun {
             modules: vec![Arc::clone(&module.requirements)],
             locks: files.get(&module.directory),
         }
+    }
+
+    /// Returns the run of the module in `directory` without Terragrunt.
+    fn direct(directory: &Path, files: Files<'_>) -> Self {
+        let modules = reachable_directories(directory, |caller| local_calls(caller, files));
+        Self {
+            directory: directory.to_owned(),
+            modules: modules.map(|module| ModuleRequirements::of(&module, files)).collect(),
+            locks: files.get(directory),
+        }
+    }
+
+    pub(crate) fn of_unit(UnitFiles { unit, module, files }: UnitFiles<'_>) -> Self {
+        Self::direct(module, files).for_deployment(&files.get(module), unit, files)
+    }
+
+    pub(crate) fn requirements_of_root(&self) -> &Arc<ModuleRequirements> {
+        &self.modules[0]
+    }
+
+    /// Returns the version constraints in all modules of the run.
+    pub(crate) fn demands(&self) -> impl Iterator<Item = &VersionDemand> {
+        self.modules.iter().flat_map(|module| &module.demands)
     }
 
     /// Returns the versions of a provider that all modules of the run allow.
@@ -69,10 +93,11 @@ impl RootRun {
         let copy = UnitFiles { unit: deployment, module: &root.directory, files };
         let mut added_files = copy.copied_files();
 
-        // This search only skips work: only a `provider` or a `required_providers` block matters, and both
-        // contain this word.
-        let provider_files = copy.generated_files().filter(|file| file.text.contains("provider"));
-        added_files.extend(provider_files.map(|file| ModuleFile::generated(file, files)));
+        // This search only skips work: each block or setting with a requirement contains one of these words.
+        let requiring_files = copy.generated_files().filter(|file| {
+            file.text.contains("provider") || file.text.contains("required_version")
+        });
+        added_files.extend(requiring_files.map(|file| ModuleFile::generated(file, files)));
 
         // A unit whose source is not known may run another module, so it replaces nothing here.
         let is_certain = deployment.modules.contains(&root.directory);
@@ -107,12 +132,7 @@ impl Derived for RootRuns {
             return Self { runs: Vec::new() };
         }
 
-        let modules = reachable_directories(directory, |caller| local_calls(caller, files));
-        let direct_run = RootRun {
-            directory: directory.to_owned(),
-            modules: modules.map(|module| ModuleRequirements::of(&module, files)).collect(),
-            locks,
-        };
+        let direct_run = RootRun::direct(directory, files);
         if deployments.is_empty() {
             return Self { runs: vec![direct_run] };
         }

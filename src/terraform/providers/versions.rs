@@ -6,7 +6,7 @@
 //! The module is first checked against a schema that accepts whatever any run accepts. If some runs have a
 //! stricter schema, the module is checked again for each [`SingleVersion`].
 
-use super::SchemaFit;
+use super::{RootRun, SchemaFit};
 use crate::config::FILE_NAME;
 use crate::db::Files;
 use crate::providers::{DefinitionKind, NoSchema, ProviderCatalog, ProviderSchema, UsedProvider};
@@ -26,6 +26,8 @@ pub(crate) struct ModuleProviders<'m> {
     resolved: HashMap<String, ResolvedProvider>,
     /// The version that replaces all versions in use of its provider, in a repeated check.
     single_version: Option<&'m SingleVersion>,
+    /// The run that replaces all runs of the module, for code that only this run has.
+    pub(super) only_run: Option<&'m RootRun>,
     /// The versions whose schemas reject more than the schema for all runs does. The first lookup of a provider
     /// adds its versions, so the list is only complete once the module is checked.
     pub(crate) stricter_single_versions: Vec<SingleVersion>,
@@ -58,13 +60,19 @@ impl<'m> ModuleProviders<'m> {
             catalog,
             resolved: HashMap::default(),
             single_version: None,
+            only_run: None,
             stricter_single_versions: Vec::new(),
         }
     }
 
     /// Uses a single version for its provider, in place of all versions in use.
-    pub(crate) fn with_single_version(self, single_version: Option<&'m SingleVersion>) -> Self {
-        Self { single_version, ..self }
+    pub(crate) fn with_single_version(self, version: &'m SingleVersion) -> Self {
+        Self { single_version: Some(version), ..self }
+    }
+
+    /// Uses the versions of one run, in place of the versions of all runs.
+    pub(crate) fn with_only_run(self, run: &'m RootRun) -> Self {
+        Self { only_run: Some(run), ..self }
     }
 
     /// Returns the schema of the provider with a local name.

@@ -19,7 +19,7 @@ use crate::diagnostic::omission::{OmissionKind, SchemaLimit, UncheckedValues};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::span::{Areas, Span};
 use crate::terraform::model::{Module, ModuleSources};
-use crate::terraform::providers::{ModuleProviders, SchemaBinder, SingleVersion};
+use crate::terraform::providers::{ModuleProviders, RootRun, SchemaBinder, SingleVersion};
 use crate::terraform::reporter::ValueFinding;
 use foldhash::HashSet;
 use std::mem;
@@ -47,12 +47,19 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
     typing
 }
 
+/// Infers the types of code that only one `run` has.
+pub(crate) fn infer_for_run(module: &Arc<Module>, run: &RootRun, files: Files<'_>) -> Typing {
+    infer_for_versions(VersionScope::Run(run), module, files).typing
+}
+
 /// The provider versions that an inference is for.
 #[derive(Clone, Copy)]
 enum VersionScope<'a> {
     /// All versions that the module is run with.
     All,
     Single(&'a SingleVersion),
+    /// The versions that one root module or unit selects.
+    Run(&'a RootRun),
 }
 
 /// The result of [`infer_for_versions`].
@@ -68,14 +75,15 @@ fn infer_for_versions(
     module: &Arc<Module>,
     files: Files<'_>,
 ) -> InferenceResult {
-    let single_version = match versions {
-        VersionScope::All => None,
-        VersionScope::Single(version) => Some(version),
+    let providers = ModuleProviders::new(module, files);
+    let providers = match versions {
+        VersionScope::All => providers,
+        VersionScope::Single(version) => providers.with_single_version(version),
+        VersionScope::Run(run) => providers.with_only_run(run),
     };
 
     // Collect the facts that do not depend on any value.
     let sources = &ModuleSources::new(module, files);
-    let providers = ModuleProviders::new(module, files).with_single_version(single_version);
     let mut binder = SchemaBinder::new(sources, providers, files);
 
     let CalledModules { interfaces, mut omissions } = find_called_modules(module, files);

@@ -58,6 +58,7 @@ pub(super) mod variables;
 pub(super) mod walk;
 
 pub(crate) use functions::{FUNCTIONS, OLDER_FUNCTIONS};
+pub(super) use inference::infer_for_run;
 pub(crate) use inputs::ValueSite;
 pub(crate) use interface::{ModuleInterface, PassedResource};
 pub(crate) use query::{ModulePosition, type_at_position, type_of_source};
@@ -169,6 +170,14 @@ impl Typing {
         // Inference skips literals that are certainly valid.
         let inferred = self.types.get(attribute.file, attribute.value_span());
         inferred.unwrap_or_else(|| infer_constant(attribute).value)
+    }
+
+    /// Returns the spans of the names of the attributes with secret values in a file.
+    pub(crate) fn secret_names_in(&self, file: FileId) -> impl Iterator<Item = Span> {
+        self.secret_attributes
+            .iter()
+            .filter(move |(owner, _)| *owner == file)
+            .map(|(_, name)| *name)
     }
 
     /// Hides the `value` of an attribute if the attribute is secret.

@@ -6,7 +6,7 @@
 //! }
 //! ```
 
-use super::added_code::shown_part;
+use super::generated_secrets::shown_path;
 use super::handover::{HandoverMistakes, place_of_source};
 use super::lacking_paths::{LackingPath, find_lacking_paths};
 use super::unit_code::{CodeFile, UnitCode};
@@ -52,9 +52,8 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
     }
 
     // Generated code with an unknown condition may add a path, or override it.
-    let is_code_certain = changes.iter().all(|file| {
-        matches!(&file.versions[..], [only] if !only.is_broken()) && file.is_certainly_loaded(copy)
-    });
+    let is_code_certain =
+        changes.iter().all(|file| file.only_version().is_some() && file.is_certainly_loaded(copy));
 
     let lacking_paths = find_lacking_paths(needed_paths, copy);
     for path in &lacking_paths {
@@ -64,7 +63,7 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
             CopiedEntry::LeftOut(reason) => {
                 diagnose_left_out(path, reason, &lacking_paths, unit, copy)
             }
-            CopiedEntry::Absent => Some(diagnose_absent(&path.needed, unit, copy.files)),
+            CopiedEntry::Absent => Some(diagnose_absent(&path.needed, unit, copy)),
             _ => None,
         };
         match failure {
@@ -93,8 +92,8 @@ pub(super) fn check_variable_files(
         .path()?;
 
     let (file, span) = place_of_source(unit, files);
-    let shown_path = with_slashes(&relative_path(&files.repository(unit.home()), path));
-    Some(ConfigFailure::new(&file, missing_file::variable_file_not_copied(span, &shown_path)))
+    let name = with_slashes(&relative_path(&files.repository(unit.home()), path));
+    Some(ConfigFailure::new(&file, missing_file::variable_file_not_copied(span, &name)))
 }
 
 /// Checks whether a unit without a `source` would lack a path in a copy, although its release may make one.
@@ -136,17 +135,22 @@ fn has_unreadable_entry(directory: &Path, copy: UnitFiles<'_>) -> bool {
 }
 
 /// Returns the failure for a path that finds nothing from the module, not even in the repository.
-fn diagnose_absent(needed: &NeededPath, unit: &TerragruntUnit, files: Files<'_>) -> ConfigFailure {
+fn diagnose_absent(
+    needed: &NeededPath,
+    unit: &TerragruntUnit,
+    copy: UnitFiles<'_>,
+) -> ConfigFailure {
+    let files = copy.files;
     let (file, span) = place_of_source(unit, files);
-    let path = with_slashes(&needed.path);
     let path = if needed.is_generated {
-        shown_part(&path, &needed.file, needed.span, files)
+        shown_path(&needed.path, &needed.file, needed.span, copy)
     } else {
-        &path
+        with_slashes(&needed.path)
     };
+
     let diagnostic = match needed.usage {
-        PathUsage::Module => invalid_source::missing(span, path, None),
-        PathUsage::FileOfModule | PathUsage::FileOfRoot => missing_file::missing(span, path),
+        PathUsage::Module => invalid_source::missing(span, &path, None),
+        PathUsage::FileOfModule | PathUsage::FileOfRoot => missing_file::missing(span, &path),
     };
     let diagnostic = diagnostic.label("the path starts in this module, with the files of the unit");
     ConfigFailure::new(&file, diagnostic.related_at(place_of(needed, &file, files), "needed here"))

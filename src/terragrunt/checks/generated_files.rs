@@ -1,6 +1,6 @@
 //! Reports a `generate` block that stops the run, since it cannot write or remove its file.
 
-use super::added_code::shown_part;
+use super::generated_secrets::shown_path;
 use super::handover::HandoverMistakes;
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
@@ -9,7 +9,7 @@ use crate::path::{relative_path, with_slashes};
 use crate::terraform::deployment::{FileGenerator, GeneratorAction};
 use crate::terraform::unit_files::{CopiedEntry, UnitFiles, is_signed};
 use crate::terragrunt::evaluation::{ConfigFailure, UNKNOWN};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The setting with which a generator replaces any file.
 const OVERWRITE: &str = "if_exists = \"overwrite\"";
@@ -28,7 +28,7 @@ pub(super) fn check(copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
         } else if generator.action == GeneratorAction::Stop
             && let Some(earlier) = copy.earlier_writer(generator)
         {
-            let path = with_slashes(&generator.path);
+            let path = shown_path(&generator.path, &generator.origin, generator.header, copy);
             let diagnostic =
                 duplicate_definition::existing_file(generator.header, &path, OVERWRITE);
             add(diagnostic, generator.is_certain && earlier.is_certain);
@@ -38,22 +38,25 @@ pub(super) fn check(copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
 
 fn find_missing_directory(generator: &FileGenerator, copy: UnitFiles<'_>) -> Option<Diagnostic> {
     let directory = generator.path.parent().filter(|directory| directory.file_name().is_some())?;
-    let name = with_slashes(directory);
+    let is_unknown = directory.to_string_lossy().contains(UNKNOWN);
 
     // A stack creates the directories of its instances.
     let may_be_in_instance = directory.has_root() && copy.unit.instance.is_some();
-    if generator.action.removes() || name.contains(UNKNOWN) || may_be_in_instance {
+    if generator.action.removes() || is_unknown || may_be_in_instance {
         return None;
     }
 
     let is_missing =
         matches!(entry_at(directory, copy), CopiedEntry::Absent | CopiedEntry::LeftOut(_))
             && !copy.files.is_build_product(copy.module, directory);
-    let name = if directory.has_root() { shown(directory, copy) } else { name };
-    is_missing.then(|| {
-        let name = shown_part(&name, &generator.origin, generator.header, copy.files);
-        missing_file::no_directory_to_generate_in(generator.header, name)
-    })
+    if !is_missing {
+        return None;
+    }
+
+    let directory =
+        if directory.has_root() { &from_repository(directory, copy) } else { directory };
+    let name = shown_path(directory, &generator.origin, generator.header, copy);
+    Some(missing_file::no_directory_to_generate_in(generator.header, &name))
 }
 
 fn find_existing_file(generator: &FileGenerator, copy: UnitFiles<'_>) -> Option<Diagnostic> {
@@ -86,7 +89,9 @@ fn find_existing_file(generator: &FileGenerator, copy: UnitFiles<'_>) -> Option<
     if has_signature && *action != GeneratorAction::Stop {
         return None;
     }
-    Some(duplicate_definition::existing_file(*header, &shown(&existing, copy), setting))
+
+    let name = with_slashes(&from_repository(&existing, copy));
+    Some(duplicate_definition::existing_file(*header, &name, setting))
 }
 
 /// Returns what a generator finds at a path. An absolute path leads to the repository, and not into the copy.
@@ -101,6 +106,6 @@ fn entry_at(path: &Path, copy: UnitFiles<'_>) -> CopiedEntry {
     }
 }
 
-fn shown(path: &Path, copy: UnitFiles<'_>) -> String {
-    with_slashes(&relative_path(&copy.files.repository(copy.module), path))
+fn from_repository(path: &Path, copy: UnitFiles<'_>) -> PathBuf {
+    relative_path(&copy.files.repository(copy.module), path)
 }

@@ -4,7 +4,8 @@ use super::unit_code::UnitCode;
 use super::unit_failures::place_in;
 use super::unit_module::UnitModule;
 use super::{
-    added_code, copied_paths, generated_files, rejected_inputs, remote_state, repeated_blocks,
+    copied_paths, generated_code, generated_files, lost_names, rejected_inputs, remote_state,
+    repeated_blocks,
 };
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
@@ -73,9 +74,9 @@ impl HandoverMistakes {
         mistakes.failures.extend(copied_paths::check_variable_files(unit, copy.files));
         generated_files::check(copy, &mut mistakes);
         repeated_blocks::check(unit, &code, &mut mistakes);
-        added_code::check_generated(&code, &mut mistakes);
+        generated_code::check(&code, &mut mistakes);
         if code.loses_definitions {
-            added_code::check_lost_names(unit, &code, &mut mistakes);
+            lost_names::check(unit, &code, &mut mistakes);
         }
         mistakes.failures.extend(remote_state::check_backend_block(unit, copy));
 

@@ -3,7 +3,6 @@
 //! [`crate::table_checker`] checks them against the schemas and the table of functions in this directory.
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
-mod added_code;
 mod copied_paths;
 mod cycles;
 mod decoding;
@@ -13,7 +12,9 @@ mod deprecations;
 mod exported_locals;
 mod file_calls;
 mod generate_labels;
+mod generated_code;
 mod generated_files;
+mod generated_secrets;
 mod handover;
 mod imported_files;
 mod imports;
@@ -24,6 +25,7 @@ mod inputs;
 mod instances;
 mod lacking_paths;
 mod leniency;
+mod lost_names;
 mod merge_switch;
 mod merged_blocks;
 mod mocks;
@@ -38,6 +40,7 @@ mod stack;
 mod stack_values;
 mod template_functions;
 mod top_level;
+mod unevaluated_code;
 mod unit_code;
 mod unit_failures;
 mod unit_module;

@@ -11,11 +11,11 @@
 use super::handover::{HandoverMistakes, place_of_source};
 use super::unit_code::{CodeFile, UnitCode};
 use crate::db::Files;
-use crate::diagnostic::Location;
+use crate::diagnostic::{Diagnostic, Location};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
 use crate::terraform::deployment::UNKNOWN_NAME;
-use crate::terraform::model::ModuleFile;
+use crate::terraform::model::{ModuleFile, Role};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::ConfigFailure;
 use foldhash::HashSet;
@@ -60,6 +60,33 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
     }
 }
 
+/// Reports the unique blocks that one generated file has twice. The spans are in its text.
+pub(super) fn find_repeats_within(file: &ModuleFile, files: Files<'_>) -> Vec<Diagnostic> {
+    let parsed = file.parsed(files);
+    let Some(document) = parsed.document().filter(|_| file.role != Role::Override) else {
+        return Vec::new();
+    };
+
+    let items = document.top_level().blocks("terraform", 0).flat_map(|block| block.items().iter());
+    let settings = items.filter_map(|item| match &*item.name() {
+        "backend" | "cloud" => Some((UniqueBlock::Setting("backend"), item.name_span())),
+        "required_providers" => {
+            Some((UniqueBlock::Setting("required_providers"), item.name_span()))
+        }
+        _ => None,
+    });
+
+    let mut seen_blocks = HashSet::default();
+    let mut diagnostics = Vec::new();
+    for (block, span) in settings.chain(unique_definitions(file)) {
+        let (UniqueBlock::Setting(name) | UniqueBlock::Definition(name)) = block;
+        if !seen_blocks.insert(block) && !name.contains(UNKNOWN_NAME) {
+            diagnostics.push(duplicate_definition::generated_twice(span, name));
+        }
+    }
+    diagnostics
+}
+
 /// Returns the unique blocks in a file, with the spans at which they can be shown.
 fn unique_blocks(file: &ModuleFile) -> impl Iterator<Item = (UniqueBlock<'_>, Span)> {
     let settings =
@@ -67,23 +94,29 @@ fn unique_blocks(file: &ModuleFile) -> impl Iterator<Item = (UniqueBlock<'_>, Sp
             .into_iter()
             .filter_map(|(block_type, span)| Some((UniqueBlock::Setting(block_type), span?)));
 
+    settings.chain(unique_definitions(file)).map(|(block, span)| (block, file.written_span(span)))
+}
+
+fn unique_definitions(file: &ModuleFile) -> impl Iterator<Item = (UniqueBlock<'_>, Span)> {
     // An entry of `configuration_aliases` asks for a `provider` block, and so does not repeat it.
-    let definitions = file
-        .definitions
+    file.definitions
         .iter()
         .filter(|definition| {
             definition.provider().is_none_or(|provider| !provider.is_passed_by_caller)
         })
-        .map(|definition| (UniqueBlock::Definition(&definition.symbol.address), definition.name));
-
-    settings.chain(definitions).map(|(block, span)| (block, file.written_span(span)))
+        .map(|definition| (UniqueBlock::Definition(&definition.symbol.address), definition.name))
 }
 
 /// Checks whether all versions of a file certainly have a block.
 fn always_has(file: &CodeFile<'_>, block: UniqueBlock<'_>) -> bool {
     file.versions.iter().all(|version| {
         // An unknown part can be a name, or the `alias` of a provider.
-        let may_differ = matches!(block, UniqueBlock::Definition(address) if version.is_broken() || address.contains(UNKNOWN_NAME));
+        let may_differ = match block {
+            UniqueBlock::Definition(address) => {
+                version.is_broken() || address.contains(UNKNOWN_NAME)
+            }
+            UniqueBlock::Setting(_) => false,
+        };
         !may_differ && unique_blocks(version).any(|(other, _)| other == block)
     })
 }

@@ -1,8 +1,11 @@
 //! The code that Terraform loads for a unit: the files that remain of its module, and those that it copies or generates.
 
-use crate::db::EntryKind;
+use crate::db::{EntryKind, Files};
+use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::terraform::deployment::{FileGenerator, GeneratedSource, UNKNOWN_NAME};
-use crate::terraform::model::{Module, ModuleFile, Role};
+use crate::terraform::model::{Module, ModuleFile, Reference, Role, Symbol, SymbolKind, Usage};
+use crate::terraform::providers::{RootRun, is_provider_used};
 use crate::terraform::unit_files::{CopiedEntry, UnitFiles};
 use std::cell::OnceCell;
 use std::path::Path;
@@ -15,6 +18,7 @@ pub(super) struct UnitCode<'a> {
     /// Whether a file of the module with definitions, other than those of providers, is replaced or left out.
     pub(super) loses_definitions: bool,
     module: OnceCell<Module>,
+    run: OnceCell<RootRun>,
 }
 
 /// A configuration file in the copy.
@@ -51,6 +55,7 @@ impl<'a> UnitCode<'a> {
             files: written.chain(generated).filter(is_code).collect(),
             loses_definitions,
             module: OnceCell::new(),
+            run: OnceCell::new(),
         }
     }
 
@@ -59,6 +64,67 @@ impl<'a> UnitCode<'a> {
         self.module.get_or_init(|| {
             let versions = self.files.iter().flat_map(|file| &file.versions).cloned().collect();
             self.copy.files.get::<Module>(self.copy.module).with_files(versions)
+        })
+    }
+
+    /// Returns the run of the unit, which selects the versions of its providers.
+    pub(super) fn run(&self) -> &RootRun {
+        self.run.get_or_init(|| RootRun::of_unit(self.copy))
+    }
+
+    pub(super) fn defines(&self, symbol: &Symbol) -> bool {
+        let module = self.module();
+        module.symbol(&symbol.address).is_some_and(|declaration| !module.lacks_base(declaration))
+    }
+
+    /// Returns the references in a file to values that no file in the copy defines.
+    pub(super) fn undefined_references(&self, file: &ModuleFile) -> Vec<Reference> {
+        let is_undefined = |Reference { symbol, usage, .. }: &&Reference| {
+            *usage != Usage::Address
+                && symbol.kind != SymbolKind::Provider
+                && !symbol.address.contains(UNKNOWN_NAME)
+                && !self.defines(symbol)
+        };
+        file.references(self.copy.files).references.iter().filter(is_undefined).cloned().collect()
+    }
+
+    /// Checks that no unknown or missing part of the code can define a symbol.
+    pub(super) fn certainly_lacks(&self, symbol: &Symbol) -> bool {
+        let (module, copy) = (self.module(), self.copy);
+        let has_unknown_name = |symbol: &Symbol| symbol.address.contains(UNKNOWN_NAME);
+
+        module.gaps.is_empty()
+            && module.files.iter().any(|file| file.is_own() && file.is_primary())
+            && !module.symbols(symbol.kind).any(|declaration| has_unknown_name(&declaration.symbol))
+            && copy.files.get::<Module>(copy.unit.home()).missing_files().is_empty()
+            && !copy.generated_files().any(|source| source.name.has_root())
+    }
+
+    /// Checks whether Terraform certainly evaluates the code at `span`. It skips overridden code and unused providers.
+    pub(super) fn is_evaluated(&self, file: &ModuleFile, span: Span) -> bool {
+        let module = self.module();
+        let Some(owner) = file.definitions.iter().find(|definition| definition.span.covers(span))
+        else {
+            return false;
+        };
+        if module.symbol(&owner.symbol.address).is_some_and(|merged| !merged.overrides.is_empty()) {
+            return false;
+        }
+
+        owner.provider().is_none() || is_provider_used(owner, module, self.copy.files)
+    }
+
+    /// Checks that no unknown part or condition in generated code can select another provider or version.
+    pub(super) fn has_known_requirements(&self) -> bool {
+        self.files.iter().filter(|file| file.generator.is_some()).all(|file| {
+            let first = written_requirements(&file.versions[0], self.copy.files);
+            let is_same = |version: &ModuleFile| {
+                !version.is_broken() && written_requirements(version, self.copy.files) == first
+            };
+
+            file.versions.iter().all(is_same)
+                && !first.iter().any(|text| text.contains(UNKNOWN_NAME))
+                && (first.is_empty() || file.is_certainly_loaded(self.copy))
         })
     }
 }
@@ -83,6 +149,17 @@ impl<'a> CodeFile<'a> {
         match self.generator {
             Some(generator) => &generator.path,
             None => self.versions[0].path.file_name().unwrap_or_default().as_ref(),
+        }
+    }
+
+    /// Returns the contents, if they depend on no unknown condition and have no syntax error.
+    pub(super) fn only_version(&self) -> Option<&ModuleFile> {
+        if let [only] = &self.versions[..]
+            && !only.is_broken()
+        {
+            Some(only)
+        } else {
+            None
         }
     }
 
@@ -118,4 +195,19 @@ impl<'a> CodeFile<'a> {
         let is_variant_for_tofu = first.role != second.role && first.stem == second.stem;
         self.name() != other.name() && !is_variant_for_tofu
     }
+}
+
+/// Returns the code of the items in a file that select providers or versions.
+fn written_requirements(file: &ModuleFile, files: Files<'_>) -> Vec<String> {
+    let parsed = file.parsed(files);
+    let Some(items) = parsed.document().map(Document::top_level) else { return Vec::new() };
+
+    let blocks = items.blocks("terraform", 0).chain(items.blocks("provider", 1));
+    blocks
+        .flat_map(|block| block.items().iter())
+        .filter(|item| {
+            matches!(&*item.name(), "required_providers" | "required_version" | "version")
+        })
+        .map(|item| item.text(item.extent()).to_owned())
+        .collect()
 }

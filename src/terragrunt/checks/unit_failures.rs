@@ -53,7 +53,7 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
                     in_unit.add_inputs(&[], &handover.module_files);
                 }
 
-                match diagnostics.entry(MistakeKey::of(&failure.diagnostic)) {
+                match diagnostics.entry(MistakeKey::of(&failure)) {
                     Entry::Vacant(entry) => {
                         entry.insert((in_unit, 1));
                     }
@@ -65,7 +65,7 @@ pub(crate) fn report_unit_failures(path: &Path, report: &mut UnitReport, files: 
                 }
             } else if is_entry_file {
                 in_other_files
-                    .entry((failure.file.clone(), span))
+                    .entry((failure.file.clone(), MistakeKey::of(&failure)))
                     .or_insert_with(|| diagnostic_at_unit(&failure, unit, &result, files));
             }
         }
@@ -102,9 +102,7 @@ fn failures_of(
         let span = failure.diagnostic.span;
 
         // An expression can fail several times in one unit, as in a loop.
-        let is_known = failures
-            .iter()
-            .any(|known| known.file == failure.file && known.diagnostic.span.overlaps(span))
+        let is_known = failures.iter().any(|known| is_repeat(failure, known))
             || TableAnalyzer::has_mistake_at(&failure.file, span, files)
             || (failure.lacks_value
                 && instance.is_some_and(|instance| has_reported_values(instance, files)));
@@ -126,18 +124,29 @@ fn failures_of(
     failures
 }
 
+/// Checks whether a `failure` adds nothing to a `known` failure of the same unit.
+fn is_repeat(failure: &ConfigFailure, known: &ConfigFailure) -> bool {
+    let is_same_mistake = if failure.is_in_generated_code && known.is_in_generated_code {
+        MistakeKey::of(failure) == MistakeKey::of(known)
+    } else {
+        failure.diagnostic.span.overlaps(known.diagnostic.span)
+    };
+    failure.file == known.file && is_same_mistake
+}
+
 /// Failures with the same key are one mistake.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct MistakeKey {
     span: Span,
-    /// Why a function rejects its argument. Two data files that are broken in different ways need different repairs.
-    rejection: Option<String>,
+    /// The message, where one span can have several mistakes: in generated code, or in the data files that a function
+    /// rejects for different reasons.
+    message: Option<String>,
 }
 
 impl MistakeKey {
-    fn of(failure: &Diagnostic) -> Self {
-        let rejection = (failure.lint == invalid_call::NAME).then(|| failure.message.clone());
-        Self { span: failure.span, rejection }
+    fn of(ConfigFailure { diagnostic, is_in_generated_code, .. }: &ConfigFailure) -> Self {
+        let has_several = *is_in_generated_code || diagnostic.lint == invalid_call::NAME;
+        Self { span: diagnostic.span, message: has_several.then(|| diagnostic.message.clone()) }
     }
 }
 

@@ -34,11 +34,19 @@ pub(crate) struct ConfigFailure {
     pub(crate) lacking_file: Option<PathBuf>,
     /// Whether the cause is a name that `values` lacks.
     pub(crate) lacks_value: bool,
+    /// Whether it is in the code of a `generate` block. All mistakes in that code have the span of the header.
+    pub(crate) is_in_generated_code: bool,
 }
 
 impl ConfigFailure {
     pub(crate) fn new(file: &Path, diagnostic: Diagnostic) -> Self {
-        Self { file: file.to_owned(), diagnostic, lacking_file: None, lacks_value: false }
+        Self {
+            file: file.to_owned(),
+            diagnostic,
+            lacking_file: None,
+            lacks_value: false,
+            is_in_generated_code: false,
+        }
     }
 }
 
@@ -200,6 +208,7 @@ impl ConfigScope<'_, '_> {
 
             let object = self.trace.object_before(span);
             self.state.failures.push(ConfigFailure {
+                is_in_generated_code: false,
                 file: self.config.file.to_owned(),
                 diagnostic: problem.diagnostic.into_public(),
                 lacking_file: object.and_then(|object| evaluator.file_with_locals(object)),

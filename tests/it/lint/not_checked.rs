@@ -165,7 +165,7 @@ fn parts_of_modules_are_listed() {
         [
             r#"names shared ["var.c"] Terragrunt copies its files into other modules"#,
             "values u/terragrunt.hcl [] it is not known whether Terraform accepts the code that the unit copies or generates",
-            "values u/terragrunt.hcl [] only the syntax and the names of generated code are checked"
+            "values u/terragrunt.hcl [] generated code is not evaluated with the rest of the module and the inputs"
         ]
     );
 }

@@ -5,6 +5,7 @@ use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
+use crate::terraform::deployment::UNKNOWN_NAME;
 use crate::terraform::model::call_details::PassedProvider;
 use crate::terraform::model::{
     CallDetails, DefinitionDetails, ModuleSource, PassedProviders, Place, ProviderBlock,
@@ -120,7 +121,11 @@ fn read_providers_argument(attribute: Node<'_>) -> PassedProviders {
 /// Reads a `provider` block. Its name is `aws`, or `aws.west` if it has an alias.
 pub(super) fn read_provider_block(block: Node<'_>) -> Option<WrittenDefinition> {
     let label = block.label()?;
-    let alias = block.attribute("alias").and_then(Node::literal);
+    let alias = block.attribute("alias").and_then(|alias| {
+        // In generated code, the unknown part can include the quotes.
+        let unknown_alias = || Name { text: UNKNOWN_NAME.into(), span: alias.value_span() };
+        alias.literal().or_else(|| alias.has_name_in_code(UNKNOWN_NAME).then(unknown_alias))
+    });
     let symbol = match &alias {
         Some(alias) => Symbol::new(SymbolKind::Provider, &[&*label.text, &*alias.text]),
         None => Symbol::new(SymbolKind::Provider, &[&*label.text]),

@@ -1,0 +1,214 @@
+//! Reports the mistakes in generated code. Its text has no position, so they are at the header of the `generate` block.
+//!
+//! ```hcl
+//! generate "outputs" {
+//!   path      = "region.tf"
+//!   if_exists = "overwrite"
+//!   contents  = "output \"region\" { value = var.region }" # fails if the module has no such variable
+//! }
+//! ```
+
+use super::generated_secrets::{hide_value, uses_secret};
+use super::handover::HandoverMistakes;
+use super::repeated_blocks::find_repeats_within;
+use super::unevaluated_code::reasons_to_list;
+use super::unit_code::{CodeFile, UnitCode};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::UncheckedValues;
+use crate::messages::{invalid_template, invalid_version, unknown_symbol};
+use crate::path::{relative_path, with_slashes};
+use crate::providers::CORE;
+use crate::span::Span;
+use crate::terraform::deployment::{FileGenerator, UNKNOWN_NAME};
+use crate::terraform::generated_code::CodeContext;
+use crate::terraform::model::{ModuleFile, ModuleRequirements, Reference, Role, SymbolKind};
+use crate::terraform::tool::Toolchain;
+use crate::terragrunt::evaluation::ConfigFailure;
+use std::ptr;
+
+/// A mistake in one version of a generated file.
+struct CodeMistake {
+    diagnostic: Diagnostic,
+    /// Whether Terraform certainly fails if it gets this version.
+    is_certain: bool,
+}
+
+/// Checks the code of all `generate` blocks. The file that `remote_state` generates is checked in that block.
+pub(super) fn check(code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
+    for file in &code.files {
+        let Some(generator) = file.generator.filter(|generator| !generator.writes_backend) else {
+            continue;
+        };
+
+        let check = FileCheck { code, file, generator };
+        let by_version: Vec<_> = file
+            .versions
+            .iter()
+            .map(|version| check.check_version(version, &mut mistakes.omissions))
+            .collect();
+
+        for CodeMistake { diagnostic, .. } in by_version.iter().flatten() {
+            // An unknown condition does not matter if each branch has the mistake.
+            let is_in_every_version = by_version.iter().all(|others| {
+                others
+                    .iter()
+                    .any(|other| other.is_certain && other.diagnostic.message == diagnostic.message)
+            });
+
+            let failure = ConfigFailure {
+                is_in_generated_code: true,
+                ..ConfigFailure::new(&generator.origin, diagnostic.clone())
+            };
+            mistakes.add(failure, is_in_every_version && file.is_certainly_loaded(code.copy));
+        }
+    }
+}
+
+/// The check of one generated file.
+struct FileCheck<'a> {
+    code: &'a UnitCode<'a>,
+    file: &'a CodeFile<'a>,
+    generator: &'a FileGenerator,
+}
+
+impl FileCheck<'_> {
+    /// Returns the mistakes in one version of the file, at the header of its generator.
+    fn check_version(
+        &self,
+        version: &ModuleFile,
+        omissions: &mut Vec<UncheckedValues>,
+    ) -> Vec<CodeMistake> {
+        let code = self.code;
+        let files = code.copy.files;
+
+        // An unknown part can be what the syntax lacks.
+        if version.is_broken() {
+            let diagnostic = invalid_template::generated_syntax(self.generator.header);
+            return vec![CodeMistake {
+                diagnostic,
+                is_certain: !version.text(files).contains(UNKNOWN_NAME),
+            }];
+        }
+
+        let checked = self.context().check(version, &self.generator.path);
+        omissions.extend(checked.omissions);
+        omissions.extend(reasons_to_list(version, files));
+
+        let mut mistakes = self.find_unknown_names(version);
+        mistakes.extend(self.find_version_conflicts(version));
+
+        let is_tool_known = || !Toolchain::of(code.module(), files).is_newer_than_tables();
+        for diagnostic in checked.in_grammar.into_iter().chain(find_repeats_within(version, files))
+        {
+            mistakes.push(CodeMistake { diagnostic, is_certain: is_tool_known() });
+        }
+        for diagnostic in checked.in_values {
+            let are_rules_known = if diagnostic.provider().is_some() {
+                code.has_known_requirements()
+            } else {
+                is_tool_known()
+            };
+            let is_certain = are_rules_known && code.is_evaluated(version, diagnostic.span);
+            mistakes.push(CodeMistake { diagnostic: diagnostic.into_public(), is_certain });
+        }
+
+        for mistake in &mut mistakes {
+            mistake.diagnostic =
+                self.at_header(mistake.diagnostic.clone(), version, &checked.secrets);
+        }
+        mistakes
+    }
+
+    fn context(&self) -> CodeContext<'_> {
+        let others = self.code.files.iter().filter(|other| !ptr::eq(*other, self.file));
+        let other_files = others.filter_map(CodeFile::only_version).collect();
+        CodeContext { copy: self.code.copy, run: self.code.run(), other_files }
+    }
+
+    /// Finds the names that a file overrides or refers to, and that nothing defines.
+    fn find_unknown_names(&self, version: &ModuleFile) -> Vec<CodeMistake> {
+        let code = self.code;
+        let mut mistakes = Vec::new();
+
+        for definition in version.definitions.iter().filter(|_| version.role == Role::Override) {
+            // A provider needs no block to override.
+            let symbol = &definition.symbol;
+            if symbol.kind != SymbolKind::Provider && !code.defines(symbol) {
+                let diagnostic = unknown_symbol::nothing_to_override(
+                    definition.name,
+                    symbol.kind.noun(),
+                    symbol.full_name(),
+                );
+                mistakes.push(CodeMistake { diagnostic, is_certain: code.certainly_lacks(symbol) });
+            }
+        }
+
+        for Reference { symbol, span, .. } in code.undefined_references(version) {
+            let diagnostic =
+                unknown_symbol::in_generated_file(span, symbol.kind.noun(), symbol.full_name());
+
+            // A secret without its quotes looks like a resource, but not like a name after `var.` or `local.`.
+            let diagnostic = if symbol.kind.is_named_value() {
+                diagnostic.quoting_no_secret()
+            } else {
+                diagnostic
+            };
+            let is_certain = code.certainly_lacks(&symbol) && code.is_evaluated(version, span);
+            mistakes.push(CodeMistake { diagnostic, is_certain });
+        }
+        mistakes
+    }
+
+    /// Finds the version constraints of a file that contradict a constraint in the module or in a child module.
+    fn find_version_conflicts(&self, version: &ModuleFile) -> Vec<CodeMistake> {
+        let run = self.code.run();
+        let mut mistakes = Vec::new();
+
+        for demand in &ModuleRequirements::new([version]).demands {
+            // An override file can replace the constraint.
+            let is_in_force = run.requirements_of_root().demands.contains(demand);
+            if !is_in_force || !demand.is_for_known_provider() {
+                continue;
+            }
+            let Some(other) = run.demands().find(|other| demand.excludes(other)) else { continue };
+
+            let provider = (demand.address != CORE).then_some(&*demand.address);
+            let [own, opposing] = [demand, other].map(|demand| demand.constraint.to_string());
+            let repository = self.code.copy.files.repository(self.code.copy.module);
+            let other_file = with_slashes(&relative_path(&repository, &other.path));
+
+            let diagnostic = invalid_version::conflict(demand.span, provider, &own, &opposing)
+                .help(format!("`{other_file}` requires `{opposing}`"));
+            let is_certain =
+                self.code.has_known_requirements() && !self.code.module().has_tofu_files();
+            mistakes.push(CodeMistake { diagnostic, is_certain });
+        }
+        mistakes
+    }
+
+    /// Moves a diagnostic from the text of a `version` to the header of the generator. Its label names the line.
+    fn at_header(
+        &self,
+        mut diagnostic: Diagnostic,
+        version: &ModuleFile,
+        secrets: &[Span],
+    ) -> Diagnostic {
+        let FileGenerator { origin, header, .. } = self.generator;
+        let copy = self.code.copy;
+        let parsed = version.parsed(copy.files);
+
+        diagnostic.fix_in_words();
+        if let Some(attribute) =
+            parsed.document().and_then(|document| document.attribute_at(diagnostic.span))
+            && (secrets.iter().any(|secret| secret.overlaps(attribute.extent()))
+                || uses_secret(origin, *header, copy))
+        {
+            hide_value(&mut diagnostic, attribute);
+        }
+
+        let line = parsed.text[..diagnostic.span.start as usize].matches('\n').count() + 1;
+        let moved = Diagnostic::new(diagnostic.lint, *header, diagnostic.message)
+            .label(format!("in line {line} of its `contents`"));
+        Diagnostic { help: diagnostic.help, ..moved }
+    }
+}

@@ -36,3 +36,12 @@ pub(crate) fn foreign_function(span: Span, name: &str, position: &str) -> Diagno
 pub(crate) fn generated_syntax(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "syntax error in the generated file")
 }
+
+/// Reports a `generate` block whose file starts with a signature that is not a comment for Terraform.
+pub(crate) fn generated_signature(span: Span) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        "the signature of Terragrunt is a syntax error in the generated file",
+    )
+}

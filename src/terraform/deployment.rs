@@ -104,6 +104,18 @@ pub(crate) struct FileGenerator {
     pub(crate) is_certain: bool,
     /// Whether it writes the `backend` block for `remote_state`.
     pub(crate) writes_backend: bool,
+    pub(crate) flaw: Option<GeneratorFlaw>,
+}
+
+/// A reason why the settings of a [`FileGenerator`] do not work, whatever files are there.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum GeneratorFlaw {
+    /// Terragrunt starts the file with a comment, which JSON does not have.
+    SignedJson,
+    /// The `comment_prefix` does not start a comment in a Terraform file.
+    WrongCommentPrefix,
+    /// The `path` or the `contents` come from `sensitive`.
+    SensitiveSetting,
 }
 
 /// What a [`FileGenerator`] does if its file is already there.

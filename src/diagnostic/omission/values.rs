@@ -81,6 +81,8 @@ pub(crate) enum UncheckedValues {
     UnreadableFileInCopy,
     #[error("generated code is not evaluated with the rest of the module and the inputs")]
     GeneratedCode,
+    #[error("a `generate` block gets a value from `sensitive`, at which Terragrunt 1.0 crashes")]
+    SensitiveGenerator,
     #[error("inputs are not compared with the validations that the unit adds to its module")]
     AddedValidation,
     #[error("an argument of `plan` overrides an invalid input, which `init` may still reject")]

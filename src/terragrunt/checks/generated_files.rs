@@ -1,12 +1,15 @@
-//! Reports a `generate` block that stops the run, since it cannot write or remove its file.
+//! Reports a `generate` block that stops the run, since it cannot write, sign or remove its file.
 
 use super::generated_secrets::shown_path;
 use super::handover::HandoverMistakes;
 use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
-use crate::messages::{duplicate_definition, missing_file};
+use crate::diagnostic::omission::UncheckedValues;
+use crate::messages::{duplicate_definition, invalid_template, missing_file};
 use crate::path::{relative_path, with_slashes};
-use crate::terraform::deployment::{FileGenerator, GeneratorAction};
+use crate::terraform::deployment::{FileGenerator, GeneratorAction, GeneratorFlaw};
+use crate::terraform::environments::value_files::is_loaded_automatically;
+use crate::terraform::model::Role;
 use crate::terraform::unit_files::{CopiedEntry, UnitFiles, is_signed};
 use crate::terragrunt::evaluation::{ConfigFailure, UNKNOWN};
 use std::path::{Path, PathBuf};
@@ -17,6 +20,8 @@ const OVERWRITE: &str = "if_exists = \"overwrite\"";
 /// Checks the generators of a unit. Generated text has no position, so the failures are at their headers.
 pub(super) fn check(copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
     for generator in &copy.unit.generators {
+        check_flaw(generator, copy, mistakes);
+
         let mut add = |diagnostic, is_certain| {
             mistakes.add(ConfigFailure::new(&generator.origin, diagnostic), is_certain);
         };
@@ -34,6 +39,35 @@ pub(super) fn check(copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
             add(diagnostic, generator.is_certain && earlier.is_certain);
         }
     }
+}
+
+fn check_flaw(generator: &FileGenerator, copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
+    let help = match generator.flaw {
+        None => return,
+        // That is a bug in Terragrunt, which another release may not have.
+        Some(GeneratorFlaw::SensitiveSetting) => {
+            mistakes.omissions.push(UncheckedValues::SensitiveGenerator);
+            return;
+        }
+        Some(GeneratorFlaw::SignedJson) if generator.writes_backend => {
+            "`remote_state` does not write JSON; end the `path` with `.tf`"
+        }
+        Some(GeneratorFlaw::SignedJson) => "JSON has no comments; add `disable_signature = true`",
+        Some(GeneratorFlaw::WrongCommentPrefix) => "start the `comment_prefix` with `#`",
+    };
+    if generator.action.removes() || !copy.has_effect(generator) {
+        return;
+    }
+
+    let path = &generator.path;
+    let is_loaded = path.components().count() == 1
+        && (matches!(Role::of_file(path), Role::Terraform | Role::Override)
+            || is_loaded_automatically(path));
+    let diagnostic = invalid_template::generated_signature(generator.header).help(help);
+    mistakes.add(
+        ConfigFailure::new(&generator.origin, diagnostic),
+        is_loaded && copy.certainly_writes(generator),
+    );
 }
 
 fn find_missing_directory(generator: &FileGenerator, copy: UnitFiles<'_>) -> Option<Diagnostic> {

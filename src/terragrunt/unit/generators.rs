@@ -12,13 +12,13 @@ use crate::span::Span;
 use crate::syntax::document::{BodyItems, Node};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::deployment::{
-    Deployment, FileGenerator, GeneratedSource, GeneratorAction, UNKNOWN_NAME,
+    Deployment, FileGenerator, GeneratedSource, GeneratorAction, GeneratorFlaw, UNKNOWN_NAME,
 };
 use crate::terragrunt::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, native_tree, texts_of_values, unknown_texts,
 };
 use crate::terragrunt::objects::has_only_literal_keys;
-use crate::types::Type;
+use crate::types::{Marks, Type};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
@@ -80,16 +80,21 @@ impl GeneratorReader<'_> {
             action,
             is_certain: path.is_some() && action != GeneratorAction::Unknown,
             writes_backend: true,
+            flaw: path.and_then(|path| flaw_in_signature(path, &|_| Vec::new())),
         });
     }
 
     /// Adds a file for each combination of a path and its contents. Only Terraform files keep their contents.
     fn add(&mut self, origin: &Path, header: Span, settings: Settings<'_>) {
         let Some(action) = action(settings) else { return };
-        let is_action_known = action != GeneratorAction::Unknown && is_disabled(settings).is_some();
-        let paths = required_texts(settings("path"));
-        let contents =
-            if action.removes() { Vec::new() } else { required_texts(settings("contents")) };
+        let is_action_known =
+            action != GeneratorAction::Unknown && flag(settings, "disable").is_some();
+
+        let [paths, contents] = ["path", "contents"].map(settings);
+        let is_sensitive =
+            paths.iter().chain(&contents).any(|value| value.marks().has(Marks::SENSITIVE));
+        let paths = required_texts(paths);
+        let contents = if action.removes() { Vec::new() } else { required_texts(contents) };
 
         for text in &paths {
             // With an unknown extension, it may be a Terraform file.
@@ -119,6 +124,11 @@ impl GeneratorReader<'_> {
                 action,
                 is_certain,
                 writes_backend: false,
+                flaw: if is_sensitive {
+                    Some(GeneratorFlaw::SensitiveSetting)
+                } else {
+                    flaw_in_signature(text, settings)
+                },
             });
         }
     }
@@ -126,7 +136,7 @@ impl GeneratorReader<'_> {
 
 /// Returns what a generator does or may do, or `None` if it certainly does nothing.
 fn action(settings: Settings<'_>) -> Option<GeneratorAction> {
-    if is_disabled(settings) == Some(true) {
+    if flag(settings, "disable") == Some(true) {
         return match only_value(&settings("if_disabled"))?.as_str()? {
             "remove" => Some(GeneratorAction::Remove),
             "remove_terragrunt" => Some(GeneratorAction::RemoveSigned),
@@ -143,9 +153,24 @@ fn action(settings: Settings<'_>) -> Option<GeneratorAction> {
     })
 }
 
-/// Returns the value of `disable`, if it is known.
-fn is_disabled(settings: Settings<'_>) -> Option<bool> {
-    let values = settings("disable");
+/// Returns why Terraform cannot parse the line with which Terragrunt signs the file at `path`.
+fn flaw_in_signature(path: &str, settings: Settings<'_>) -> Option<GeneratorFlaw> {
+    if !is_terraform_file(path) || flag(settings, "disable_signature")? {
+        return None;
+    }
+    if Path::new(path).extension().is_some_and(|extension| extension == "json") {
+        return Some(GeneratorFlaw::SignedJson);
+    }
+
+    let prefixes = settings("comment_prefix");
+    let prefix = only_value(&prefixes)?.as_str()?;
+    let starts_comment = ["#", "//", "/*"].iter().any(|sign| prefix.contains(sign));
+    (!starts_comment).then_some(GeneratorFlaw::WrongCommentPrefix)
+}
+
+/// Returns the value of a setting that is `false` by default, if it is known.
+fn flag(settings: Settings<'_>, name: &str) -> Option<bool> {
+    let values = settings(name);
     if values.is_empty() { Some(false) } else { only_value(&values)?.as_bool() }
 }
 

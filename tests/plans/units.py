@@ -30,6 +30,8 @@ class Verdict:
     reports: list[str]
     # The variables to which `rf eval` and the plan give different values.
     wrong_values: list[str]
+    # The reasons why `rf` has left something unchecked.
+    gaps: list[str]
 
 
 def judge(program: Path, repository: Repository) -> Verdict:
@@ -42,7 +44,9 @@ def judge(program: Path, repository: Repository) -> Verdict:
 
         # `rf` runs first, so that it sees nothing that Terragrunt has generated.
         lint = run([str(program), "lint", "--format", "json", "-A", "unused-definition", "-A", "style"], root)
-        verdict = Verdict(None, [report["message"] for report in json.loads(lint.stdout)["diagnostics"]], [])
+        output = json.loads(lint.stdout)
+        reports = [report["message"] for report in output["diagnostics"]]
+        verdict = Verdict(None, reports, [], [gap["reason"] for gap in output["not_checked"]])
 
         for target in (root / target for target in repository.targets):
             values = {name: evaluate(program, name, target) for name in repository.variables}
@@ -105,7 +109,7 @@ def compare_family(program: Path, family: str, count: int, seed: int) -> bool:
             counts["rejected"] += 1
             counts["found"] += bool(verdict.reports)
             if not verdict.reports:
-                print(f"missed: {change}")
+                print(f"missed: {change}; not checked: {verdict.gaps or 'nothing is listed'}")
 
     print(
         f"{family}: found {counts['found']} of {counts['rejected']} rejected repositories;",

@@ -42,6 +42,8 @@ MISTAKES: list[Mistake] = [
     ("root.hcl", '"pins.tf"', '"generated/pins.tf"'),
     ("root.hcl", '"overwrite"', '"overwrite_terragrunt"'),
     ("root.hcl", '"overwrite"', '"error"'),
+    ("root.hcl", "required_providers", "required_provider"),
+    ("root.hcl", '  path      = "pins.tf"', '  comment_prefix = "-- "\n  path      = "pins.tf"'),
     # The backend.
     ("root.hcl", "workspace_dir", "workspaces_dir"),
     ("root.hcl", '  generate = { path = "backend.tf", if_exists = "skip" }\n', ""),

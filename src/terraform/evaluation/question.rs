@@ -16,6 +16,7 @@ use super::scenario::Scenario;
 use super::unit_values::values_of_unit;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::{OmissionReason, Omissions, UncheckedValues};
 use crate::messages::{invalid_value, unknown_symbol};
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
@@ -232,7 +233,7 @@ impl Question<'_> {
             self.reduce_resources_to_arguments(&mut planner, scenario);
         }
 
-        let mut answer = self.evaluate(&planner, scenario);
+        let (mut answer, omissions) = self.evaluate(&planner, scenario);
 
         // A mistake in the expression itself already explains an unknown value.
         if answer.mistakes.is_empty()
@@ -250,6 +251,16 @@ impl Question<'_> {
 
         answer.notes.extend(planner.describe_assumptions(run, scenario));
         answer.notes.extend(self.describe_unit_assumptions(run));
+
+        // Other omissions make a value unknown, and so have a note already.
+        let manifest = OmissionReason::Values(UncheckedValues::ManifestInFileset);
+        if omissions
+            .iter()
+            .chain(planner.results.omissions.iter())
+            .any(|omission| omission.reason == manifest)
+        {
+            answer.notes.push(manifest.to_string());
+        }
 
         let hides_files =
             self.files.option::<EvalRequest>().is_some_and(|request| !request.shows_files);
@@ -306,7 +317,7 @@ impl Question<'_> {
     }
 
     /// Evaluates the expression with the values that a planner has computed. The answer has no notes yet.
-    fn evaluate(&self, planner: &Planner<'_>, scenario: &Scenario) -> RunAnswer {
+    fn evaluate(&self, planner: &Planner<'_>, scenario: &Scenario) -> (RunAnswer, Omissions) {
         let walk = &mut ExpressionWalk { callers: &scenario.callers };
         let (value, problems) =
             BlockEvaluator::run(&planner.facts, &planner.values, walk, None, |evaluator| {
@@ -319,7 +330,7 @@ impl Question<'_> {
             mistake.fix_in_words();
             mistakes.push(self.file.relocate(mistake));
         }
-        RunAnswer { value, mistakes, notes: Vec::new() }
+        (RunAnswer { value, mistakes, notes: Vec::new() }, problems.omissions)
     }
 
     /// Returns an answer that says why parts of its `value` are not known.

@@ -32,7 +32,7 @@ use std::path::{Path, PathBuf};
 /// What a [`Planner`] has collected in its scenarios so far.
 pub(super) struct PlanResults<'m> {
     reporter: ModuleReporter,
-    omissions: Omissions,
+    pub(super) omissions: Omissions,
     /// The data files and templates that were read, each with the declaration that reads it.
     pub(super) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     /// The places of the diagnostics, including the mistakes that show without a scenario.

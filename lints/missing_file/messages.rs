@@ -10,6 +10,11 @@ pub(crate) fn missing(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("file `{}` does not exist at this path", spelled(name)))
 }
 
+/// Like [`missing`], for a path in an included file that would find its file from the unit.
+pub(crate) fn beside_unit(span: Span, path: &str) -> Diagnostic {
+    missing(span, path).help("the path starts at this file; for a file of the unit, begin it with `${get_terragrunt_dir()}/`")
+}
+
 /// Reports the source of a Terragrunt unit whose copy lacks the file at `path`.
 pub(crate) fn not_copied(span: Span, path: &str) -> Diagnostic {
     Diagnostic::new(
@@ -30,9 +35,18 @@ pub(crate) fn variable_file_not_copied(span: Span, path: &str) -> Diagnostic {
 }
 
 /// Reports a path to a file that exists, but not in the copy in which Terragrunt runs the module.
-pub(crate) fn outside_of_copy(span: Span, name: &str) -> Diagnostic {
+/// A copy of the `wider_root` would have it.
+pub(crate) fn outside_of_copy(span: Span, name: &str, wider_root: Option<&str>) -> Diagnostic {
+    let help = match wider_root {
+        Some("") => {
+            "in the `source` of the unit, put `//` after the root of the repository".to_owned()
+        }
+        Some(root) => format!("in the `source` of the unit, put `//` after `{root}`"),
+        None => "a hidden file needs `include_in_copy`, and `exclude_from_copy` must not match it"
+            .to_owned(),
+    };
     Diagnostic::new(NAME, span, format!("Terragrunt does not copy the file `{}`", spelled(name)))
-        .help("only the part of `source` before `//` is copied, without hidden or excluded files")
+        .help(help)
 }
 
 /// Reports a `generate` block whose `path` leads through a `directory` that does not exist.

@@ -246,6 +246,11 @@ impl CopySettings {
         }
     }
 
+    /// Checks whether a `path` in a copied directory may be a part of the copy.
+    pub(crate) fn may_copy(&self, path: &Path) -> bool {
+        !matches!(self.filter(path), Some(CopiedEntry::LeftOut(_)))
+    }
+
     const fn has_globs(&self) -> bool {
         !self.included.is_empty() || !self.excluded.is_empty()
     }

@@ -207,7 +207,10 @@ pub(crate) enum FileLookup {
     Unknown,
     Missing,
     /// The file exists, but not in the copy in which Terragrunt runs the module.
-    NotCopied,
+    NotCopied {
+        /// The directory after which a `//` in the `source` would bring the file along, from the root of the repository.
+        wider_root: Option<String>,
+    },
     /// The file has an encoding that no function for text accepts.
     NotUtf8(OtherEncoding),
     /// The content, with the marks that it gets.

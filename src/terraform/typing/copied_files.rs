@@ -10,7 +10,7 @@ use super::read_files::find_replacement;
 use super::walk::WalkEvent;
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::path::{absolute, relative_path};
+use crate::path::{absolute, relative_path, with_slashes};
 use crate::terraform::copies::is_downloaded_module;
 use crate::terraform::deployment::{CopySettings, orchestrator};
 use crate::terraform::model::{callers, reachable_directories};
@@ -21,7 +21,10 @@ use std::path::Path;
 /// Whether the current run finds a file that the repository has.
 pub(super) enum FilePresence {
     Present,
-    NotCopied,
+    /// See [`FileLookup::NotCopied`](crate::types::FileLookup::NotCopied).
+    NotCopied {
+        wider_root: Option<String>,
+    },
     Unknown,
 }
 
@@ -117,5 +120,10 @@ pub(super) fn presence_in_run(
         evaluator.omit(UncheckedValues::UncertainFileInCopy);
         return FilePresence::Unknown;
     }
-    FilePresence::NotCopied
+
+    let common_root = root.ancestors().find(|ancestor| target.starts_with(ancestor));
+    let wider_root = common_root
+        .filter(|common| common != root)
+        .and_then(|common| common.strip_prefix(files.repository(root)).ok());
+    FilePresence::NotCopied { wider_root: wider_root.map(with_slashes) }
 }

@@ -63,7 +63,7 @@ pub(super) fn evaluate_fileset(
         for name in matching_files(evaluator, &directory, &pattern)? {
             match presence_in_run(evaluator, &start, &relative.join(&name)) {
                 FilePresence::Present => names.push(name),
-                FilePresence::NotCopied => {}
+                FilePresence::NotCopied { .. } => {}
                 FilePresence::Unknown => return None,
             }
         }

@@ -58,7 +58,9 @@ pub(super) fn find_file(
     if entry.is_some() {
         match presence_in_run(evaluator, &directory, relative) {
             FilePresence::Present => {}
-            FilePresence::NotCopied => return Some(FileLookup::NotCopied),
+            FilePresence::NotCopied { wider_root } => {
+                return Some(FileLookup::NotCopied { wider_root });
+            }
             FilePresence::Unknown => return None,
         }
     }

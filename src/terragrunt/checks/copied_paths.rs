@@ -6,21 +6,22 @@
 //! }
 //! ```
 
+use super::copied_links::has_unreadable_link;
 use super::generated_secrets::shown_path;
 use super::handover::{HandoverMistakes, place_of_source};
 use super::lacking_paths::{LackingPath, find_lacking_paths};
 use super::unit_code::{CodeFile, UnitCode};
-use crate::db::{AllEntries, EntryKind, Files};
+use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_source, missing_file};
-use crate::path::{is_hidden, relative_path, with_slashes};
+use crate::path::{relative_path, with_slashes};
 use crate::source::absolute;
 use crate::terraform::copies::is_downloaded_module;
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::needed_paths::{NeededPath, NeededPaths, PathUsage, may_read_files};
-use crate::terraform::unit_files::{CopiedEntry, LeftOut, UnitFiles};
+use crate::terraform::unit_files::{CopiedEntry, LeftOut, UnitFiles, is_hidden};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::arguments::ExtraValues;
 use crate::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
@@ -72,9 +73,7 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
         }
     }
 
-    if unit.copy.root.is_some()
-        && [copy.module, unit.home()].iter().any(|directory| has_unreadable_entry(directory, copy))
-    {
+    if has_unreadable_link(copy) {
         mistakes.omissions.push(UncheckedValues::UnreadableFileInCopy);
     }
 }
@@ -122,16 +121,6 @@ fn may_change_paths(file: &CodeFile<'_>, files: Files<'_>) -> bool {
         }) || may_read_files(version, files)
     };
     file.is_added() && file.versions.iter().any(has_path)
-}
-
-/// Checks for a symlink in `directory` that is copied and cannot be followed. A broken one stops the run.
-fn has_unreadable_entry(directory: &Path, copy: UnitFiles<'_>) -> bool {
-    let AllEntries(entries) = &*copy.files.get::<AllEntries>(directory);
-    entries.iter().filter(|(_, kind)| **kind == EntryKind::Unreadable).any(|(name, _)| {
-        let target = copy.files.locate(directory, name.as_ref());
-        target.is_none_or(|(_, kind)| kind == EntryKind::Unreadable)
-            && !copy.lacks(&directory.join(name))
-    })
 }
 
 /// Returns the failure for a path that finds nothing from the module, not even in the repository.

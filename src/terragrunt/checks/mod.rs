@@ -3,6 +3,7 @@
 //! [`crate::table_checker`] checks them against the schemas and the table of functions in this directory.
 //! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
+mod copied_links;
 mod copied_paths;
 mod cycles;
 mod decoding;

@@ -1,10 +1,11 @@
 //! The functions that a template can call. They are only those that Terragrunt takes from Terraform or OpenTofu.
 
 use crate::db::Files;
+use crate::syntax::parse::calls_any;
 use crate::table_checker::functions;
 use crate::terraform::deployment::Deployment;
 use crate::terragrunt::settings::{is_at_least, is_before};
-use crate::types::FunctionTable;
+use crate::types::{FunctionTable, TemplateFile};
 use crate::version::MinorRelease;
 use std::sync::LazyLock;
 
@@ -29,14 +30,15 @@ pub(crate) fn template_functions(
     }
 }
 
-/// Checks whether a `template` may call a function that only newer releases have, while the release is not known.
-pub(crate) fn depends_on_release(template: &str, unit: &Deployment, files: Files<'_>) -> bool {
-    let is_separator = |c: char| !c.is_ascii_alphanumeric();
-    let mut names = template
-        .match_indices('(')
-        .filter_map(|(end, _)| template[..end].rsplit(is_separator).next());
+/// Checks whether a `template` calls a function that only newer releases have, while the release is not known.
+pub(crate) fn depends_on_release(
+    template: &TemplateFile,
+    unit: &Deployment,
+    files: Files<'_>,
+) -> bool {
+    let is_newer = |name: &str| OLDER.get(name).is_none() && NEWER.get(name).is_some();
 
-    names.any(|name| OLDER.get(name).is_none() && NEWER.get(name).is_some())
+    template.tree().is_some_and(|tree| calls_any(tree.expression(), &is_newer))
         && !is_before(SWITCH_TO_OPENTOFU, unit, files)
         && !is_at_least(SWITCH_TO_OPENTOFU, unit, files)
 }

@@ -27,6 +27,7 @@ impl ConfigScope<'_, '_> {
                 relative_path(&files.repository(unit_directory), unit_directory)
             }
             "get_path_to_repo_root" => {
+                self.config.evaluator.has_read_path_to_root.set(true);
                 relative_path(unit_directory, &files.repository(unit_directory))
             }
             "path_relative_to_include" => relative_path(&included_directory(), unit_directory),

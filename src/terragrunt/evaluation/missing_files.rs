@@ -62,7 +62,7 @@ impl ConfigScope<'_, '_> {
                 let is_misplaced = self.find_file(text).is_none()
                     && place.file(text, files).is_some()
                     && self.is_missing(&place.directory_of(file), path);
-                is_misplaced.then(|| missing_file::missing(span, shown_text).help("the path starts at this file; for a file of the unit, begin it with `${get_terragrunt_dir()}/`"))
+                is_misplaced.then(|| missing_file::beside_unit(span, shown_text))
             }
             _ => None,
         }
@@ -90,18 +90,13 @@ impl ConfigScope<'_, '_> {
         }
 
         if request == FileRequest::Template {
-            if evaluator.collects_failures()
-                && let Some(text) = files.text_up_to(&file, FileLookup::MAX_TEXT_SIZE)
-                && depends_on_release(
-                    &text,
-                    &files.get::<TerragruntUnit>(self.config.place.directory),
-                    files,
-                )
-            {
+            let template = files.get(&file);
+            let unit = || files.get::<TerragruntUnit>(self.config.place.directory);
+            if evaluator.collects_failures() && depends_on_release(&template, &unit(), files) {
                 self.record_omission(UncheckedValues::UnknownRelease);
             }
-            evaluator.text_files.borrow_mut().push(file.clone());
-            return Some(FileLookup::Template(files.get(&file), Marks::ORIGIN));
+            evaluator.text_files.borrow_mut().push(file);
+            return Some(FileLookup::Template(template, Marks::ORIGIN));
         }
         self.record_omission(UncheckedValues::UnreadableDataFile);
         None

@@ -33,7 +33,7 @@ use hcl_edit::expr::Expression;
 use indexmap::IndexSet;
 use other_files::ReadConfig;
 use scope::{ConfigScope, EvaluationState};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -93,6 +93,8 @@ pub(super) struct UnitEvaluator<'a> {
     values_cache: RefCell<HashMap<PathBuf, Type>>,
     /// The reasons why values are unknown although Terragrunt knows them.
     omissions: RefCell<Vec<UncheckedValues>>,
+    /// Whether `get_path_to_repo_root` was called, whose result ends with a `/` in older releases.
+    pub(super) has_read_path_to_root: Cell<bool>,
 }
 
 impl<'a> UnitEvaluator<'a> {
@@ -111,6 +113,7 @@ impl<'a> UnitEvaluator<'a> {
             config_cache: RefCell::default(),
             values_cache: RefCell::default(),
             omissions: RefCell::default(),
+            has_read_path_to_root: Cell::default(),
         }
     }
 

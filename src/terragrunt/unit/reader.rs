@@ -136,10 +136,9 @@ impl UnitReader<'_> {
         if let [source] = &sources[..] {
             self.deployment.copy.root = self.copied_root(source, config);
 
-            // In older releases, the result of this function ends with a `/`, which can make a `//`.
-            self.deployment.copy.may_copy_repository =
-                self.files.may_contain(config.file, "get_path_to_repo_root")
-                    && !is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files);
+            // In older releases, the result of `get_path_to_repo_root` ends with a `/`, which can make a `//`.
+            self.deployment.copy.may_copy_repository = config.evaluator.has_read_path_to_root.get()
+                && !is_at_least(COPY_OF_EVERY_UNIT, &self.deployment, self.files);
         }
 
         // The version may be unknown, as in `?ref=${get_env("VERSION")}`. The source map ignores it anyway.

@@ -97,7 +97,7 @@ impl Inference<'_> {
 
         match self.scope.file(path, FileRequest::Text) {
             FileLookup::Text(..) => Type::bool(true).marked(Marks::DEFERRED),
-            FileLookup::Missing | FileLookup::NotCopied if is_for_user => Type::bool(false),
+            FileLookup::Missing | FileLookup::NotCopied { .. } if is_for_user => Type::bool(false),
             _ => unknown,
         }
     }
@@ -123,11 +123,11 @@ impl Inference<'_> {
                 self.fail(certainty, missing_file::missing(span, display_name(path)));
                 None
             }
-            FileLookup::NotCopied => {
+            FileLookup::NotCopied { wider_root } => {
                 let span = self.argument_span(call, 0);
                 self.fail(
                     Certainty::Evaluated,
-                    missing_file::outside_of_copy(span, display_name(path)),
+                    missing_file::outside_of_copy(span, display_name(path), wider_root.as_deref()),
                 );
                 None
             }

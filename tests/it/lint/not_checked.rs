@@ -164,7 +164,6 @@ fn parts_of_modules_are_listed() {
         not_checked(&files),
         [
             r#"names shared ["var.c"] Terragrunt copies its files into other modules"#,
-            "values u/terragrunt.hcl [] it is not known whether Terraform accepts the code that the unit copies or generates",
             "values u/terragrunt.hcl [] generated code is not evaluated with the rest of the module and the inputs"
         ]
     );

@@ -12,7 +12,8 @@ pub(crate) fn missing(span: Span, name: &str) -> Diagnostic {
 
 /// Like [`missing`], for a path in an included file that would find its file from the unit.
 pub(crate) fn beside_unit(span: Span, path: &str) -> Diagnostic {
-    missing(span, path).help("the path starts at this file; for a file of the unit, begin it with `${get_terragrunt_dir()}/`")
+    let help = "the path starts at this file; for a file of the unit, begin it with `${get_terragrunt_dir()}/`";
+    missing(span, path).help(help)
 }
 
 /// Reports the source of a Terragrunt unit whose copy lacks the file at `path`.

@@ -8,8 +8,8 @@ use super::unit_files::UnitFiles;
 use crate::db::Files;
 use crate::diagnostic::omission::GapReason;
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
-use crate::terraform::model::Symbol;
 use crate::terraform::model::{Module, ModuleFile, ModuleGap};
+use crate::terraform::model::{Symbol, SymbolKind};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -87,6 +87,21 @@ pub(crate) fn is_any_added_by_only_some(
     by_unit.next().is_some_and(|first| by_unit.any(|other| other != first))
 }
 
+/// Checks whether a unit may set one of the `symbols`, which only the `extended` module has. The scenarios of a module
+/// only know its own variables. Searches the repository.
+pub(crate) fn has_input_for_any(
+    symbols: &HashSet<&Symbol>,
+    extended: &Module,
+    files: Files<'_>,
+) -> bool {
+    extended.is_deployed
+        && symbols.iter().any(|symbol| {
+            symbol.kind == SymbolKind::Variable
+                && extended.symbol(&symbol.address).is_some()
+                && orchestrator(files).may_set_variable(&extended.directory, symbol.name(), files)
+        })
+}
+
 /// The parts that Terragrunt units add to a module.
 struct UnitAdditions {
     /// The configuration files that the units generate, or copy from their own directories.
@@ -105,7 +120,7 @@ impl UnitAdditions {
 
         for deployment in deployments {
             let copy = UnitFiles { unit: deployment, module: &module.directory, files };
-            for generated in copy.generated_files() {
+            for generated in copy.generated_in_module() {
                 if seen_texts.insert(&generated.text) {
                     added_files.push(ModuleFile::generated(generated, files));
                 }

@@ -16,13 +16,14 @@ use super::model::{Module, ModuleFile, Symbol};
 use super::providers::RootRun;
 use super::typing::{Typing, infer_for_run};
 use super::unit_files::UnitFiles;
-use crate::db::ParsedFile;
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, UncheckedValues};
 use crate::id::FileId;
 use crate::messages::{
-    deprecated_attribute, deprecated_block, missing_attribute, missing_file, wrong_type,
+    deprecated_attribute, deprecated_block, duplicate_attribute, missing_attribute, missing_file,
+    wrong_type,
 };
 use crate::span::Span;
 use foldhash::HashSet;
@@ -63,9 +64,13 @@ impl CodeContext<'_> {
         let parsed = file.with_unknown_strings().parsed(files);
         if let Some(document) = parsed.document() {
             let diagnostics = parsed.grammar_errors.get_or_init(|| check_blocks(document, path));
-            checked
-                .in_grammar
-                .extend(diagnostics.iter().filter(|diagnostic| is_wanted(diagnostic)).cloned());
+            let repeats = parsed
+                .diagnostics
+                .iter()
+                .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
+            checked.in_grammar.extend(
+                repeats.chain(diagnostics).filter(|diagnostic| is_wanted(diagnostic)).cloned(),
+            );
         }
 
         // A `terraform` block has no values to infer.
@@ -80,13 +85,18 @@ impl CodeContext<'_> {
             .iter()
             .filter(|finding| finding.file == FileId::FIRST && is_wanted(&finding.diagnostic));
 
+        let mut omissions = omissions_in(file, &typing);
+        if passes_untyped_variable(&module.files[FileId::FIRST], &typing, files) {
+            omissions.push(UncheckedValues::GeneratedCode);
+        }
+
         CheckedCode {
             in_values: findings.map(|finding| finding.diagnostic.clone()).collect(),
             secrets: typing
                 .secret_names_in(FileId::FIRST)
                 .chain(typing.secrets[FileId::FIRST].iter().copied())
                 .collect(),
-            omissions: omissions_in(file, &typing),
+            omissions,
             ..checked
         }
     }
@@ -152,8 +162,23 @@ fn omissions_in(file: &ModuleFile, typing: &Typing) -> Vec<UncheckedValues> {
             reasons.push(reason);
         } else if omission.kind == OmissionKind::Arguments && omission.names.iter().any(is_in_file)
         {
-            reasons.push(UncheckedValues::UncertainCodeOfUnit);
+            reasons.push(UncheckedValues::GeneratedSetting);
         }
     }
     reasons
+}
+
+/// Checks for `tags = var.tags` with a variable of any type. Only its input shows whether it is a collection.
+fn passes_untyped_variable(file: &ModuleFile, typing: &Typing, files: Files<'_>) -> bool {
+    let parsed = file.parsed(files);
+    let references = file.references(files);
+    let mut arguments = references
+        .references
+        .iter()
+        .filter_map(|reference| parsed.document()?.attribute_at(reference.span));
+
+    arguments.any(|argument| {
+        typing.argument_schema(argument).is_some_and(|schema| !schema.constraint().is_primitive())
+            && typing.value_of(argument).is_unknown()
+    })
 }

@@ -140,7 +140,8 @@ fn overridden_spans(sources: &ModuleSources<'_>, file: FileId) -> Vec<Span> {
     overridden.into_iter().filter(|item| item.file == file).map(Node::extent).collect()
 }
 
-/// Returns the path of the file that an expression reads, if it is a call with a relative path. Later names can have gaps.
+/// Returns the path of the file that an expression reads, if it is a call with a relative path. Later names can have
+/// gaps.
 pub(super) fn read_path(
     expression: &Expression,
     source: &str,

@@ -147,7 +147,8 @@ impl Replacements {
 /// Checks whether a path that finds nothing from `directory` may find something in the copy of a unit. Searches the
 /// repository.
 ///
-/// The directory can be the module of that unit, or the unit itself. In the copy, the paths of both start at the module.
+/// The directory can be the module of that unit, or the unit itself. In the copy, the paths of both start at the
+/// module.
 pub(super) fn may_exist_in_copy(directory: &Path, relative: &Path, files: Files<'_>) -> bool {
     let may_exist = |copy: UnitFiles<'_>| copy.entry(relative) != CopiedEntry::Absent;
 

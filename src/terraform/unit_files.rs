@@ -9,10 +9,11 @@
 use super::deployment::{
     CopyGlob, CopySettings, Deployment, FileGenerator, GeneratedSource, GeneratorAction,
 };
-use super::model::{Module, ModuleFile, Role, module_paths};
+use super::model::{Module, ModuleFile, Role, is_hidden_code, module_paths};
 use super::providers::LOCK_FILE;
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::source::absolute;
+use crate::types::is_gap;
 use globset::{Glob, GlobBuilder};
 use std::ffi::OsStr;
 use std::path::{Component, Path, PathBuf};
@@ -199,6 +200,16 @@ impl<'a> UnitFiles<'a> {
         })
     }
 
+    /// Like [`Self::generated_files`], without the files that certainly are not a part of the module.
+    pub(crate) fn generated_in_module(self) -> impl Iterator<Item = &'a GeneratedSource> {
+        self.generated_files().filter(move |GeneratedSource { name, .. }| {
+            // An absolute or unknown directory may be that of the module.
+            let is_known = name.is_relative() && !name.to_string_lossy().contains(is_gap);
+            let is_elsewhere = is_known && parent(&absolute(self.module, name)) != self.module;
+            !is_elsewhere && !is_hidden_code(name)
+        })
+    }
+
     /// Checks whether the unit copies or generates Terraform files into the directory of a `child` module.
     pub(crate) fn adds_code_to(self, child: &Path) -> bool {
         let Self { unit, module, files } = self;
@@ -284,6 +295,11 @@ impl FileGenerator {
     /// Checks whether Terraform certainly does not get the file that was at `path` before.
     fn replaces(&self, path: &Path) -> bool {
         self.is_certain && self.action != GeneratorAction::Skip && self.path == path
+    }
+
+    /// Checks whether the file is directly in the module, and has a name that Terraform does not skip.
+    pub(crate) fn writes_into_module(&self) -> bool {
+        self.path.components().count() == 1 && !is_hidden_code(&self.path)
     }
 
     pub(crate) fn writes(&self, source: &GeneratedSource) -> bool {

@@ -208,7 +208,8 @@ pub(crate) enum FileLookup {
     Missing,
     /// The file exists, but not in the copy in which Terragrunt runs the module.
     NotCopied {
-        /// The directory after which a `//` in the `source` would bring the file along, from the root of the repository.
+        /// The directory after which a `//` in the `source` would bring the file along. Its path starts at the root
+        /// of the repository.
         wider_root: Option<String>,
     },
     /// The file has an encoding that no function for text accepts.

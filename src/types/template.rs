@@ -127,10 +127,14 @@ impl<'a> Inference<'a> {
         let iterations = self.iterate(variables, &intro.collection_expr, |this| this.render(body));
         let Some(iterations) = iterations else { return Type::STRING };
 
-        // If the elements are unknown, so is the text. Only a scope that chooses branches gets a sample: the
-        // body for one arbitrary element. `choose(1)` tests for such a scope.
-        if !iterations.is_exact && self.scope.choose(1).is_none() {
-            return Type::STRING;
+        // If the elements are unknown, so is the text. Only a scope that chooses branches gets two samples: the
+        // body for one arbitrary element, and no element at all.
+        if !iterations.is_exact {
+            match self.scope.choose(2) {
+                None => return Type::STRING,
+                Some(0) => {}
+                Some(_) => return Type::string("").marked(iterations.marks),
+            }
         }
 
         let mut rendered = RenderedText { marks: iterations.marks, ..RenderedText::default() };

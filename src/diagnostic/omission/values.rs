@@ -81,6 +81,14 @@ pub(crate) enum UncheckedValues {
     UnreadableFileInCopy,
     #[error("generated code is not evaluated with the rest of the module and the inputs")]
     GeneratedCode,
+    #[error(
+        "a generated setting does not fit the schema of its provider, but may fit another version"
+    )]
+    GeneratedSetting,
+    #[error("the unit generates code in another directory than that of its module")]
+    GeneratedElsewhere,
+    #[error("the module is not evaluated with the inputs for the variables that its units add")]
+    InputOfAddedVariable,
     #[error("a `generate` block gets a value from `sensitive`, at which Terragrunt 1.0 crashes")]
     SensitiveGenerator,
     #[error("inputs are not compared with the validations that the unit adds to its module")]

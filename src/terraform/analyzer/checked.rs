@@ -82,12 +82,20 @@ impl CheckedModule {
             return without_added_files.unwrap_or_else(|| Self::check_analysis(&analysis, passes));
         };
 
-        let mut checked = Self::check(&Arc::new(extended), passes, files);
+        let extended = Arc::new(extended);
+        let mut checked = Self::check(&extended, passes, files);
         if has_undefined_name {
             let references = analysis.references().undefined_references(module);
             let symbols = references.map(|(_, reference)| &reference.symbol).collect();
             if deployed::is_any_added_by_only_some(&symbols, module, files) {
                 checked.omissions.add(OmissionKind::Values, UncheckedValues::NameOfSomeUnits, None);
+            }
+            if deployed::has_input_for_any(&symbols, &extended, files) {
+                checked.omissions.add(
+                    OmissionKind::Values,
+                    UncheckedValues::InputOfAddedVariable,
+                    None,
+                );
             }
         }
         checked

@@ -54,8 +54,8 @@ impl ParsedGeneratedFile {
         }
     }
 
-    /// Returns the file with interpolations for the unknown parts in its strings. Otherwise `"__unknown__"` would be a
-    /// constant, and so an invalid region or number.
+    /// Returns the file with expressions for the unknown parts in its strings and keys. Otherwise `"__unknown__"` would
+    /// be a constant, and so an invalid region or number.
     pub(super) fn with_unknown_strings(self: &Arc<Self>) -> Arc<Self> {
         let original = &self.parsed.text;
         let Some(document) = self.parsed.document().filter(|_| original.contains(UNKNOWN_NAME))
@@ -64,8 +64,10 @@ impl ParsedGeneratedFile {
         };
 
         let mut text = original.to_string();
-        for part in unknown_parts(original).filter(|&part| is_in_string_value(part, document)) {
-            text.replace_range(part.range(), UNKNOWN_INTERPOLATIONS);
+        for (span, expression) in
+            unknown_parts(original).filter_map(|part| as_expression(part, document))
+        {
+            text.replace_range(span.range(), &expression);
         }
 
         let parsed = Arc::new(ParsedFile::new(text.into(), FileType::of(&self.name)));
@@ -77,13 +79,26 @@ impl ParsedGeneratedFile {
     }
 }
 
-/// Checks whether a `part` of a document is in a string, and not in a name or a label.
-fn is_in_string_value(part: Span, document: Document<'_>) -> bool {
-    let Document::Native { tokens, .. } = document else { return true };
+/// Returns the code of equal length that replaces an unknown `part`, if the part is in a string or in a key.
+fn as_expression(part: Span, document: Document<'_>) -> Option<(Span, String)> {
+    let in_string = Some((part, UNKNOWN_INTERPOLATIONS.to_owned()));
+    let Document::Native { tokens, .. } = document else { return in_string };
+
+    // A label and the name of an attribute cannot be expressions.
+    if !document.attribute_at(part)?.value_span().covers(part) {
+        return None;
+    }
 
     let position = tokens.partition_point(|token| token.span.end <= part.start);
-    document.attribute_at(part).is_some()
-        && tokens.get(position).is_some_and(|token| token.kind != TokenKind::Identifier)
+    let token = tokens.get(position)?;
+    if token.kind != TokenKind::Identifier {
+        return in_string;
+    }
+
+    // { __unknown__ = 1 }
+    let is_key = matches!(tokens.get(position + 1)?.text(document.text()), "=" | ":")
+        && tokens[position - 1].text(document.text()) != ".";
+    is_key.then(|| (token.span, format!("({})", "_".repeat(token.span.len() - 2))))
 }
 
 /// The files that were last generated from one configuration of Terragrunt.

@@ -94,7 +94,7 @@ impl RootRun {
         let mut added_files = copy.copied_files();
 
         // This search only skips work: each block or setting with a requirement contains one of these words.
-        let requiring_files = copy.generated_files().filter(|file| {
+        let requiring_files = copy.generated_in_module().filter(|file| {
             file.text.contains("provider") || file.text.contains("required_version")
         });
         added_files.extend(requiring_files.map(|file| ModuleFile::generated(file, files)));

@@ -7,7 +7,7 @@ use super::directories::{AnchoredPath, resolve_gap, split_path};
 use super::evaluator::BlockEvaluator;
 use super::facts::ModuleFacts;
 use super::walk::WalkEvent;
-use crate::db::{Derived, EntryKind, Files};
+use crate::db::{Derived, EntryKind, Files, parent};
 use crate::diagnostic::omission::UncheckedValues;
 use crate::path::absolute;
 use crate::terraform::evaluation::request::EvalRequest;
@@ -16,7 +16,7 @@ use crate::terraform::overlay::{FileOverlay, Replacement, Replacements, may_exis
 use crate::terraform::purpose::is_root;
 use crate::terraform::test_run::TestRun;
 use crate::types::partial::ROOT_GAP;
-use crate::types::{FileLookup, FileRequest, Marks, Type, is_data_file};
+use crate::types::{FileLookup, FileRequest, Marks, Type, is_data_file, may_be_key_file};
 use serde::de::IgnoredAny;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -131,9 +131,15 @@ fn classify_absent_file(
 ) -> Option<FileLookup> {
     let files = evaluator.facts.files;
 
-    // The inputs of a unit often have a path that was meant to start at the unit. Not all of these are reported below.
-    if evaluator.values.overlay != FileOverlay::Unknown && relative.starts_with("..") {
-        evaluator.omit(UncheckedValues::UncertainFileInCopy);
+    // The inputs of a unit often have a path that was meant to start at the unit. Keys, archives and the files of a
+    // missing directory are not reported, since a build may create them.
+    if evaluator.values.overlay != FileOverlay::Unknown {
+        let may_be_built = request == FileRequest::Existence
+            || may_be_key_file(&relative.file_name().unwrap_or_default().to_string_lossy())
+            || files.directory(directory, parent(relative)).is_none();
+        if may_be_built || relative.starts_with("..") {
+            evaluator.omit(UncheckedValues::UncertainFileInCopy);
+        }
     }
 
     // With inputs, lints only report a missing file if its directory exists. Otherwise a build may create

@@ -8,13 +8,14 @@
 //! }
 //! ```
 
-use super::generated_secrets::{hide_value, uses_secret};
+use super::generated_secrets::uses_secret;
 use super::handover::HandoverMistakes;
 use super::repeated_blocks::find_repeats_within;
 use super::unevaluated_code::reasons_to_list;
 use super::unit_code::{CodeFile, UnitCode};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
+use crate::diagnostic::redact::SecretSource;
 use crate::messages::{invalid_template, invalid_version, unknown_symbol};
 use crate::path::{relative_path, with_slashes};
 use crate::providers::CORE;
@@ -24,6 +25,7 @@ use crate::terraform::generated_code::CodeContext;
 use crate::terraform::model::{ModuleFile, ModuleRequirements, Reference, Role, SymbolKind};
 use crate::terraform::tool::Toolchain;
 use crate::terragrunt::evaluation::ConfigFailure;
+use std::path::Path;
 use std::ptr;
 
 /// A mistake in one version of a generated file.
@@ -35,6 +37,12 @@ struct CodeMistake {
 
 /// Checks the code of all `generate` blocks. The file that `remote_state` generates is checked in that block.
 pub(super) fn check(code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
+    let is_elsewhere =
+        |path: &Path| path.components().count() > 1 && Role::of_file(path).is_configuration();
+    if code.copy.generated_files().any(|source| is_elsewhere(&source.name)) {
+        mistakes.omissions.push(UncheckedValues::GeneratedElsewhere);
+    }
+
     for file in &code.files {
         let Some(generator) = file.generator.filter(|generator| !generator.writes_backend) else {
             continue;
@@ -83,7 +91,10 @@ impl FileCheck<'_> {
 
         // An unknown part can be what the syntax lacks.
         if version.is_broken() {
-            let diagnostic = invalid_template::generated_syntax(self.generator.header);
+            let place =
+                version.parsed(files).errors().next().map(|error| error.span).unwrap_or_default();
+            let diagnostic = invalid_template::generated_syntax(place).quoting_no_secret();
+            let diagnostic = self.at_header(diagnostic, version, &[]);
             return vec![CodeMistake {
                 diagnostic,
                 is_certain: !version.text(files).contains(UNKNOWN_NAME),
@@ -131,9 +142,10 @@ impl FileCheck<'_> {
         let mut mistakes = Vec::new();
 
         for definition in version.definitions.iter().filter(|_| version.role == Role::Override) {
-            // A provider needs no block to override.
+            // A provider without an alias needs no block to override.
             let symbol = &definition.symbol;
-            if symbol.kind != SymbolKind::Provider && !code.defines(symbol) {
+            let needs_base = symbol.kind != SymbolKind::Provider || symbol.type_name().is_some();
+            if needs_base && !code.defines(symbol) {
                 let diagnostic = unknown_symbol::nothing_to_override(
                     definition.name,
                     symbol.kind.noun(),
@@ -144,15 +156,21 @@ impl FileCheck<'_> {
         }
 
         for Reference { symbol, span, .. } in code.undefined_references(version) {
-            let diagnostic =
+            let mut diagnostic =
                 unknown_symbol::in_generated_file(span, symbol.kind.noun(), symbol.full_name());
 
+            if symbol.kind == SymbolKind::Local {
+                diagnostic = diagnostic.help(format!(
+                    "for a local value of Terragrunt, write `${{{}}}`",
+                    symbol.address
+                ));
+            }
+
             // A secret without its quotes looks like a resource, but not like a name after `var.` or `local.`.
-            let diagnostic = if symbol.kind.is_named_value() {
-                diagnostic.quoting_no_secret()
-            } else {
-                diagnostic
-            };
+            if symbol.kind.is_named_value() {
+                diagnostic = diagnostic.quoting_no_secret();
+            }
+
             let is_certain = code.certainly_lacks(&symbol) && code.is_evaluated(version, span);
             mistakes.push(CodeMistake { diagnostic, is_certain });
         }
@@ -198,12 +216,15 @@ impl FileCheck<'_> {
         let parsed = version.parsed(copy.files);
 
         diagnostic.fix_in_words();
+
+        // Inference hides all values of generated code, but a message can still quote its source.
         if let Some(attribute) =
             parsed.document().and_then(|document| document.attribute_at(diagnostic.span))
             && (secrets.iter().any(|secret| secret.overlaps(attribute.extent()))
                 || uses_secret(origin, *header, copy))
         {
-            hide_value(&mut diagnostic, attribute);
+            SecretSource { text: &parsed.text, secrets: &[attribute.value_span()] }
+                .hide_texts(&mut diagnostic);
         }
 
         let line = parsed.text[..diagnostic.span.start as usize].matches('\n').count() + 1;

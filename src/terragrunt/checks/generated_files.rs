@@ -60,7 +60,7 @@ fn check_flaw(generator: &FileGenerator, copy: UnitFiles<'_>, mistakes: &mut Han
     }
 
     let path = &generator.path;
-    let is_loaded = path.components().count() == 1
+    let is_loaded = generator.writes_into_module()
         && (matches!(Role::of_file(path), Role::Terraform | Role::Override)
             || is_loaded_automatically(path));
     let diagnostic = invalid_template::generated_signature(generator.header).help(help);

@@ -5,12 +5,8 @@
 //! ```
 
 use crate::db::ParsedFile;
-use crate::diagnostic::redact::SecretSource;
-use crate::diagnostic::{Diagnostic, QuotedCode};
-use crate::messages::unknown_symbol;
 use crate::path::with_slashes;
 use crate::span::Span;
-use crate::syntax::document::Node;
 use crate::terraform::unit_files::UnitFiles;
 use crate::terragrunt::evaluation::{UnitEvaluator, native_tree};
 use crate::terragrunt::unit::UnitPlace;
@@ -39,14 +35,4 @@ pub(super) fn uses_secret(config: &Path, header: Span, copy: UnitFiles<'_>) -> b
 /// Returns a path from the generator with this `header` for a message, or `…` if the path may contain a secret.
 pub(super) fn shown_path(path: &Path, config: &Path, header: Span, copy: UnitFiles<'_>) -> String {
     if uses_secret(config, header, copy) { "…".to_owned() } else { with_slashes(path) }
-}
-
-/// Withholds the texts of a diagnostic about the value of a generated `attribute`. Its name can still be shown.
-pub(super) fn hide_value(diagnostic: &mut Diagnostic, attribute: Node<'_>) {
-    // Inference quotes a value if its marks allow that, and here it has none. The name of a variable is safe.
-    if diagnostic.quoted_code() == QuotedCode::NoSecret && diagnostic.lint != unknown_symbol::NAME {
-        diagnostic.set_quoted_code(QuotedCode::MarkedPlaces);
-    }
-    SecretSource { text: attribute.document().text(), secrets: &[attribute.value_span()] }
-        .hide_texts(diagnostic);
 }

@@ -1,4 +1,4 @@
-//! Decides whether another value takes precedence over an input. Terraform only parses and converts the value that wins.
+//! Decides whether another value takes precedence over an input. Terraform only converts the value that wins.
 
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::environments::value_files::{hidden_value_files, is_loaded_automatically};
@@ -49,7 +49,7 @@ fn may_be_in_automatic_file(name: &str, copy: UnitFiles<'_>) -> bool {
         return true;
     }
 
-    copy.generated_files()
+    copy.generated_in_module()
         .filter(|source| is_loaded_automatically(&source.name))
         .map(|source| ModuleFile::generated(source, files))
         .any(|file| file.is_broken() || file.values.iter().any(|value| &*value.name.name == name))

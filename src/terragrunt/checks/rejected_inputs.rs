@@ -109,7 +109,8 @@ fn first_failure(checked: CheckedValue) -> Option<Diagnostic> {
     Some(failure.diagnostic.into_public())
 }
 
-/// Returns the diagnostic for a typo in the `values` of an instance that passes all of them on, as with `inputs = values`.
+/// Returns the diagnostic for a typo in the `values` of an instance that passes all of them on, as with
+/// `inputs = values`.
 fn find_misspelled_value(
     input: &InputEntry,
     unit: &TerragruntUnit,

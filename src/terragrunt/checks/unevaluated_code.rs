@@ -14,7 +14,7 @@ use crate::syntax::document::{Document, Node};
 use crate::syntax::reach::visit_parts;
 use crate::terraform::deployment::UNKNOWN_NAME;
 use crate::terraform::grammar::find_non_constant;
-use crate::terraform::model::{ModuleFile, SymbolKind};
+use crate::terraform::model::{ModuleFile, Reference, SymbolKind};
 use hcl_edit::expr::Expression;
 
 /// Returns the reasons why a generated file without any diagnostic may still fail.
@@ -26,11 +26,14 @@ pub(super) fn reasons_to_list(file: &ModuleFile, files: Files<'_>) -> Vec<Unchec
     let may_fail_in_plan = file.definitions.iter().any(|definition| match definition.symbol.kind {
         // The check of the inputs covers it.
         SymbolKind::Variable => false,
-        SymbolKind::Provider => references.references.iter().any(|reference| {
-            reference.symbol.kind.is_named_value()
-                && definition.span.covers(reference.span)
-                && !is_only_passed_on(reference.span, document)
-        }),
+        // Any other definition can depend on the inputs, or on the provider itself.
+        SymbolKind::Provider => {
+            references.references.iter().any(|Reference { symbol, span, .. }| {
+                let is_plain_variable =
+                    || symbol.kind == SymbolKind::Variable && is_only_passed_on(*span, document);
+                definition.span.covers(*span) && !is_plain_variable()
+            })
+        }
         _ => true,
     });
 

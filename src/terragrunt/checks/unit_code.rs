@@ -1,4 +1,4 @@
-//! The code that Terraform loads for a unit: the files that remain of its module, and those that it copies or generates.
+//! The code that Terraform loads for a unit: the remaining files of its module, and the files that it adds.
 
 use crate::db::{EntryKind, Files};
 use crate::span::Span;
@@ -41,22 +41,21 @@ impl<'a> UnitCode<'a> {
         let written = kept.into_iter().chain(copy.copied_files());
         let written = written.map(|file| CodeFile { versions: vec![file], generator: None });
 
-        // A file in another directory belongs to another module.
-        let generators = copy.unit.generators.iter().rev().filter(|generator| {
-            generator.path.components().count() == 1 && copy.has_effect(generator)
-        });
+        let generators = copy
+            .unit
+            .generators
+            .iter()
+            .rev()
+            .filter(|generator| generator.writes_into_module() && copy.has_effect(generator));
         let generated = generators.map(|generator| CodeFile::generated(generator, copy));
 
         let is_code = |file: &CodeFile<'_>| {
             file.versions.iter().any(|version| version.role.is_configuration())
         };
-        Self {
-            copy,
-            files: written.chain(generated).filter(is_code).collect(),
-            loses_definitions,
-            module: OnceCell::new(),
-            run: OnceCell::new(),
-        }
+        let mut files: Vec<_> = written.chain(generated).filter(is_code).collect();
+        mark_replaced_by_tofu(&mut files);
+
+        Self { copy, files, loses_definitions, module: OnceCell::new(), run: OnceCell::new() }
     }
 
     /// Returns the module that consists of all versions of all files. Most units are checked without it.
@@ -194,6 +193,17 @@ impl<'a> CodeFile<'a> {
         // OpenTofu loads `main.tofu` in place of `main.tf`.
         let is_variant_for_tofu = first.role != second.role && first.stem == second.stem;
         self.name() != other.name() && !is_variant_for_tofu
+    }
+}
+
+/// Marks each `*.tf` file that OpenTofu skips, since the copy has a `*.tofu` file with the same stem.
+fn mark_replaced_by_tofu(files: &mut [CodeFile<'_>]) {
+    let versions = files.iter().flat_map(|file| &file.versions);
+    let tofu_stems: Vec<_> =
+        versions.filter(|file| file.role == Role::OpenTofu).map(|file| file.stem.clone()).collect();
+
+    for file in files.iter_mut().flat_map(|file| &mut file.versions) {
+        file.is_replaced = file.role == Role::Terraform && tofu_stems.contains(&file.stem);
     }
 }
 

@@ -33,7 +33,7 @@ pub(crate) struct UnitModule {
     pub(super) required_variables: BTreeSet<String>,
     /// The variables that `*.tfvars` files set.
     pub(super) variables_in_tfvars: HashSet<String>,
-    /// The variables that the files of the unit declare or override. The interface of the module does not describe them.
+    /// The variables that the files of the unit declare or override. The interface of the module lacks them.
     pub(super) added_variables: HashMap<String, AddedVariable>,
 }
 
@@ -153,7 +153,7 @@ fn find_added_variables(module: &Module, files: Files<'_>) -> HashMap<String, Ad
 
 /// Returns the module with the files in its `copy`, or `None` if these have the same variables and outputs.
 fn module_in_copy(source: &Module, copy: UnitFiles<'_>) -> Option<Module> {
-    let candidates = copy.generated_files().filter(|file| may_affect_interface(file));
+    let candidates = copy.generated_in_module().filter(|file| may_affect_interface(file));
     let mut added_files: Vec<_> =
         candidates.map(|file| ModuleFile::generated(file, copy.files)).collect();
     added_files.retain(|file| affects_interface(file));

@@ -57,8 +57,13 @@ impl<'a> FileReader<'a> {
         if matches!(self, Self::Encoded { .. }) {
             return false;
         }
-        name.rsplit_once('.').is_some_and(|(_, extension)| !KEY_EXTENSIONS.contains(&extension))
+        !may_be_key_file(name)
     }
+}
+
+/// Checks for a name such as `id_rsa` or `deploy.pem`. People often create such a file just before a run.
+pub(crate) fn may_be_key_file(name: &str) -> bool {
+    name.rsplit_once('.').is_none_or(|(_, extension)| KEY_EXTENSIONS.contains(&extension))
 }
 
 impl Inference<'_> {

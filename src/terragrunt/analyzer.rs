@@ -76,7 +76,9 @@ impl Analyzer for Terragrunt {
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let mut report = TableAnalyzer.check(unit, files);
 
-        if files.engine().passes(&mut iter::once(unit), files).need_analysis_of(Family::Terragrunt)
+        // The code in a `generate` block gets the diagnostics of Terraform.
+        let passes = files.engine().passes(&mut iter::once(unit), files);
+        if passes.need_analysis_of(Family::Terragrunt) || passes.need_analysis_of(Family::Terraform)
         {
             report_unit_failures(unit, &mut report, files);
         }

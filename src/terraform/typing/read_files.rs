@@ -76,7 +76,15 @@ pub(super) fn find_file(
             return None;
         }
         (None, None) => return classify_absent_file(evaluator, &directory, relative, request),
-        (Some(Replacement::Unknown), _) | (None, Some(_)) => return None,
+        (Some(Replacement::Unknown), _) => {
+            // Without a unit, the file is looked up again for each unit.
+            if request != FileRequest::Existence && evaluator.values.overlay != FileOverlay::Unknown
+            {
+                evaluator.omit(UncheckedValues::ReplacedFile);
+            }
+            return None;
+        }
+        (None, Some(_)) => return None,
     };
     if request == FileRequest::Existence {
         return None;

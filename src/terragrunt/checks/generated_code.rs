@@ -25,6 +25,7 @@ use crate::terraform::generated_code::CodeContext;
 use crate::terraform::model::{ModuleFile, ModuleRequirements, Reference, Role, SymbolKind};
 use crate::terraform::tool::Toolchain;
 use crate::terragrunt::evaluation::ConfigFailure;
+use crate::version::MinorRelease;
 use std::path::Path;
 use std::ptr;
 
@@ -108,18 +109,18 @@ impl FileCheck<'_> {
         let mut mistakes = self.find_unknown_names(version);
         mistakes.extend(self.find_version_conflicts(version));
 
-        let is_tool_known = || !Toolchain::of(code.module(), files).is_newer_than_tables();
+        let is_tool_known = || {
+            let toolchain = Toolchain::of(code.module(), files);
+            !toolchain.is_newer_than_tables() && !toolchain.is_before(MinorRelease::new(0, 12))
+        };
         for diagnostic in checked.in_grammar.into_iter().chain(find_repeats_within(version, files))
         {
             mistakes.push(CodeMistake { diagnostic, is_certain: is_tool_known() });
         }
         for diagnostic in checked.in_values {
-            let are_rules_known = if diagnostic.provider().is_some() {
-                code.has_known_requirements()
-            } else {
-                is_tool_known()
-            };
-            let is_certain = are_rules_known && code.is_evaluated(version, diagnostic.span);
+            let is_schema_known = diagnostic.provider().is_none() || code.has_known_requirements();
+            let is_certain =
+                is_tool_known() && is_schema_known && code.is_evaluated(version, diagnostic.span);
             mistakes.push(CodeMistake { diagnostic: diagnostic.into_public(), is_certain });
         }
 

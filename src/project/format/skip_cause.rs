@@ -39,6 +39,7 @@ pub(super) fn find_skip_cause(
 
 /// Checks whether two texts differ in more than whitespace.
 fn differs_beyond_layout(left: &str, right: &str) -> bool {
-    let is_visible = |byte: &u8| !byte.is_ascii_whitespace();
-    left.bytes().filter(is_visible).ne(right.bytes().filter(is_visible))
+    // The search of `str::bytes` is not always inlined, which costs a call for each byte.
+    let is_visible = |byte: &&u8| !byte.is_ascii_whitespace();
+    left.as_bytes().iter().filter(is_visible).ne(right.as_bytes().iter().filter(is_visible))
 }

@@ -8,6 +8,7 @@ use crate::db::ParsedFile;
 use crate::diagnostic::omission::OmissionKind;
 use crate::languages::{Family, Semantics};
 use crate::lint::{Group, LintDeclaration, ReportedFor};
+use crate::lints::{missing_required_version, unpinned_provider};
 use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
@@ -69,6 +70,14 @@ impl<'p> LintCoverage<'p> {
 
         // Only another file can show that a plain HCL file is in a dialect or a policy pack.
         if lint.name == legacy_file_name::NAME && !self.project.files.broken.is_empty() {
+            return false;
+        }
+
+        // A caller that cannot be read may be the root module that lacks a version constraint.
+        let may_be_caller = |broken: &Path| self.may_concern_language(broken, Semantics::Terraform);
+        if matches!(lint.name, missing_required_version::NAME | unpinned_provider::NAME)
+            && self.project.files.broken.iter().any(|broken| may_be_caller(broken))
+        {
             return false;
         }
 

@@ -93,6 +93,17 @@ fn lost_suppressions(variant: &Variant, hidden: &str, damage: Damage) -> Vec<Str
     before.difference(&comments()).cloned().collect()
 }
 
+#[test]
+fn entries_about_version_constraints_survive_a_broken_caller() {
+    let variant = repositories()
+        .into_iter()
+        .find(|variant| {
+            ["leaf/main.tf", "second/main.tf"].iter().all(|path| variant.files.contains_key(*path))
+        })
+        .unwrap();
+    assert_eq!(lost_entries(variant, "second/main.tf", Damage::SyntaxError), [""; 0]);
+}
+
 proptest! {
     #![proptest_config(config())]
 

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The directories whose files belong to other projects.
-const TOOL_DIRECTORIES: [&str; 5] =
+pub(crate) const TOOL_DIRECTORIES: [&str; 5] =
     [".git", ".terraform", ".terragrunt-cache", ".terragrunt-stack", "node_modules"];
 
 /// The directories of a repository that contain HCL files.

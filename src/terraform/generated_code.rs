@@ -165,6 +165,13 @@ fn omissions_in(file: &ModuleFile, typing: &Typing) -> Vec<UncheckedValues> {
             reasons.push(UncheckedValues::GeneratedSetting);
         }
     }
+
+    // The check of the paths only reports the files that every plan reads.
+    if typing.findings.iter().any(|finding| {
+        finding.file == FileId::FIRST && finding.diagnostic.lint == missing_file::NAME
+    }) {
+        reasons.push(UncheckedValues::UncertainFileInCopy);
+    }
     reasons
 }
 

@@ -27,7 +27,6 @@ use crate::providers::CORE;
 use crate::terraform::model::{FileAudience, Module, VersionDemand};
 use crate::terraform::providers::LockedProviders;
 use crate::terraform::purpose::is_root_without_terragrunt;
-
 use foldhash::HashSet;
 
 /// A constraint with the place in the module that is responsible for it.

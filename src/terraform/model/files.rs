@@ -117,6 +117,19 @@ impl ModuleFile {
         result
     }
 
+    /// Marks each `*.tf` file that OpenTofu skips because there is a `*.tofu` file with the same stem.
+    pub(crate) fn mark_replaced(files: Vec<&mut Self>) {
+        let tofu_stems: HashSet<Box<str>> = files
+            .iter()
+            .filter(|file| file.role == Role::OpenTofu)
+            .map(|file| file.stem.clone())
+            .collect();
+
+        for file in files {
+            file.is_replaced = file.role == Role::Terraform && tofu_stems.contains(&file.stem);
+        }
+    }
+
     pub(crate) fn is_own(&self) -> bool {
         matches!(self.origin, FileOrigin::Own)
     }

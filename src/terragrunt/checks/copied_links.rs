@@ -1,7 +1,7 @@
 //! Finds the symlinks that Terragrunt has to copy, and that `rf` cannot follow. A broken one stops the run.
 
-use crate::db::{AllEntries, Derived, EntryKind, Files};
-use crate::path::{is_hidden, relative_path};
+use crate::db::{AllEntries, Derived, EntryKind, Files, TOOL_DIRECTORIES};
+use crate::path::relative_path;
 use crate::terraform::unit_files::UnitFiles;
 use std::path::{Path, PathBuf};
 
@@ -35,10 +35,11 @@ impl Derived for UnreadableLinks {
                             links.push(directory.join(name));
                         }
                     }
-                    // An ignored directory, such as `node_modules`, differs from machine to machine.
+                    // An ignored directory, such as `build`, differs from machine to machine.
                     EntryKind::Directory => {
                         let path = directory.join(name);
-                        if !is_hidden(&path) && !files.is_ignored(&path, kind) {
+                        let is_of_tool = TOOL_DIRECTORIES.iter().any(|tool| name == tool);
+                        if !is_of_tool && !files.is_ignored(&path, kind) {
                             pending.push(path);
                         }
                     }

@@ -13,13 +13,14 @@ use super::handover::HandoverMistakes;
 use super::repeated_blocks::find_repeats_within;
 use super::unevaluated_code::reasons_to_list;
 use super::unit_code::{CodeFile, UnitCode};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::redact::SecretSource;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{invalid_template, invalid_version, unknown_symbol};
 use crate::path::{relative_path, with_slashes};
 use crate::providers::CORE;
 use crate::span::Span;
+use crate::syntax::document::Node;
 use crate::terraform::deployment::{FileGenerator, UNKNOWN_NAME};
 use crate::terraform::generated_code::CodeContext;
 use crate::terraform::model::{ModuleFile, ModuleRequirements, Reference, Role, SymbolKind};
@@ -219,14 +220,20 @@ impl FileCheck<'_> {
         diagnostic.fix_in_words();
 
         // Inference hides all values of generated code, but a message can still quote its source.
-        if let Some(attribute) =
-            parsed.document().and_then(|document| document.attribute_at(diagnostic.span))
-            && (secrets.iter().any(|secret| secret.overlaps(attribute.extent()))
-                || uses_secret(origin, *header, copy))
-        {
-            SecretSource { text: &parsed.text, secrets: &[attribute.value_span()] }
-                .hide_texts(&mut diagnostic);
-        }
+        let attribute =
+            parsed.document().and_then(|document| document.attribute_at(diagnostic.span));
+        let has_secret = uses_secret(origin, *header, copy);
+        let hidden = if has_secret && !diagnostic.assumptions.meet(Assumptions::TYPO) {
+            // The secret can also stand in a name or a label, unless that is close to a known name.
+            Some(Span::new(0, parsed.text.len()))
+        } else {
+            attribute
+                .filter(|attribute| {
+                    has_secret || secrets.iter().any(|secret| secret.overlaps(attribute.extent()))
+                })
+                .map(Node::value_span)
+        };
+        SecretSource { text: &parsed.text, secrets: hidden.as_slice() }.hide_texts(&mut diagnostic);
 
         let line = parsed.text[..diagnostic.span.start as usize].matches('\n').count() + 1;
         let moved = Diagnostic::new(diagnostic.lint, *header, diagnostic.message)

@@ -63,7 +63,7 @@ pub(super) fn check(unit: &TerragruntUnit, code: &UnitCode<'_>, mistakes: &mut H
 /// Reports the unique blocks that one generated file has twice. The spans are in its text.
 pub(super) fn find_repeats_within(file: &ModuleFile, files: Files<'_>) -> Vec<Diagnostic> {
     let parsed = file.parsed(files);
-    let Some(document) = parsed.document().filter(|_| file.role != Role::Override) else {
+    let Some(document) = parsed.document() else {
         return Vec::new();
     };
 
@@ -80,7 +80,10 @@ pub(super) fn find_repeats_within(file: &ModuleFile, files: Files<'_>) -> Vec<Di
     let mut diagnostics = Vec::new();
     for (block, span) in settings.chain(unique_definitions(file)) {
         let (UniqueBlock::Setting(name) | UniqueBlock::Definition(name)) = block;
-        if !seen_blocks.insert(block) && !name.contains(UNKNOWN_NAME) {
+
+        // An override file can repeat any block but the backend.
+        let is_unique = file.role != Role::Override || block == UniqueBlock::Setting("backend");
+        if is_unique && !seen_blocks.insert(block) && !name.contains(UNKNOWN_NAME) {
             diagnostics.push(duplicate_definition::generated_twice(span, name));
         }
     }

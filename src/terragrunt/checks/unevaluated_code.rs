@@ -26,7 +26,7 @@ pub(super) fn reasons_to_list(file: &ModuleFile, files: Files<'_>) -> Vec<Unchec
     let may_fail_in_plan = file.definitions.iter().any(|definition| match definition.symbol.kind {
         // The check of the inputs covers it.
         SymbolKind::Variable => false,
-        // Any other definition can depend on the inputs, or on the provider itself.
+        // A local value or a resource that it refers to can fail with the inputs, or make a cycle.
         SymbolKind::Provider => {
             references.references.iter().any(|Reference { symbol, span, .. }| {
                 let is_plain_variable =

@@ -53,7 +53,7 @@ impl<'a> UnitCode<'a> {
             file.versions.iter().any(|version| version.role.is_configuration())
         };
         let mut files: Vec<_> = written.chain(generated).filter(is_code).collect();
-        mark_replaced_by_tofu(&mut files);
+        ModuleFile::mark_replaced(files.iter_mut().flat_map(|file| &mut file.versions).collect());
 
         Self { copy, files, loses_definitions, module: OnceCell::new(), run: OnceCell::new() }
     }
@@ -193,17 +193,6 @@ impl<'a> CodeFile<'a> {
         // OpenTofu loads `main.tofu` in place of `main.tf`.
         let is_variant_for_tofu = first.role != second.role && first.stem == second.stem;
         self.name() != other.name() && !is_variant_for_tofu
-    }
-}
-
-/// Marks each `*.tf` file that OpenTofu skips, since the copy has a `*.tofu` file with the same stem.
-fn mark_replaced_by_tofu(files: &mut [CodeFile<'_>]) {
-    let versions = files.iter().flat_map(|file| &file.versions);
-    let tofu_stems: Vec<_> =
-        versions.filter(|file| file.role == Role::OpenTofu).map(|file| file.stem.clone()).collect();
-
-    for file in files.iter_mut().flat_map(|file| &mut file.versions) {
-        file.is_replaced = file.role == Role::Terraform && tofu_stems.contains(&file.stem);
     }
 }
 

@@ -11,7 +11,7 @@ use crate::terraform::model::{
     WrittenDefinition, module_paths,
 };
 use crate::types::is_gap;
-use foldhash::{HashMap, HashMapExt, HashSet};
+use foldhash::{HashMap, HashMapExt};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -46,7 +46,7 @@ impl Module {
         mut files: Vec<ModuleFile>,
         gaps: Vec<ModuleGap>,
     ) -> Self {
-        mark_replaced_files(&mut files);
+        ModuleFile::mark_replaced(files.iter_mut().collect());
 
         let definition_count = files.iter().map(|file| file.definitions.len()).sum();
         let has_base_file =
@@ -178,18 +178,5 @@ impl Module {
                 span: definition.span,
             });
         }
-    }
-}
-
-/// Marks each `*.tf` file that OpenTofu skips because there is a `*.tofu` file with the same stem.
-fn mark_replaced_files(files: &mut [ModuleFile]) {
-    let tofu_stems: HashSet<Box<str>> = files
-        .iter()
-        .filter(|file| file.role == Role::OpenTofu)
-        .map(|file| file.stem.clone())
-        .collect();
-
-    for file in files {
-        file.is_replaced = file.role == Role::Terraform && tofu_stems.contains(&file.stem);
     }
 }

@@ -6,6 +6,7 @@ use indoc::indoc;
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::{self, FixKind, Lint};
 use rf_lint::lints;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -133,10 +134,29 @@ fn the_documentation_lists_all_lints() {
     }
 }
 
-/// Returns the code after each "In Terraform:" on a page: the example, and then what to write instead.
-fn terraform_examples(page: &str) -> Vec<&str> {
-    let parts = page.split("In Terraform:\n\n```hcl\n").skip(1);
-    parts.filter_map(|part| part.split("```").next()).collect()
+/// Returns the files in the section of a page with this `heading`. A block is `main.tf`, unless its first line is a
+/// comment with a path. On a page for several languages, only the block after "In Terraform:" counts.
+fn terraform_files<'p>(page: &'p str, heading: &str) -> Vec<(&'p str, &'p str)> {
+    let (_, rest) = page.split_once(&format!("\n## {heading}\n")).expect("pages have all sections");
+    let section = rest.split("\n## ").next().unwrap();
+    let (section, limit) = match section.split_once("In Terraform:\n") {
+        Some((_, rest)) => (rest, 1),
+        None => (section, usize::MAX),
+    };
+
+    let mut files = Vec::new();
+    for block in section.split("```").skip(1).step_by(2).take(limit) {
+        let (syntax, code) = block.split_once('\n').unwrap();
+        let comment = code.lines().next().and_then(|line| line.strip_prefix("# "));
+        let path = match (syntax, comment) {
+            (_, Some(path)) if path.contains('.') && !path.contains(' ') => path,
+            ("json", _) => "main.tf.json",
+            ("toml", _) => "rf-lint.toml",
+            _ => "main.tf",
+        };
+        files.push((path, code));
+    }
+    files
 }
 
 #[test]
@@ -150,17 +170,44 @@ fn the_terraform_example_of_a_page_is_reported_and_its_replacement_is_not() {
           }
         }
     "#};
+    let catalog = TestDir::new(&[]).rf(&["lints", "--format", "json"]).out;
+    let catalog: Vec<Value> = serde_json::from_str(&catalog).unwrap();
 
-    for lint in lints::ALL {
-        let examples = terraform_examples(lint.page);
+    for (lint, row) in lints::ALL.iter().zip(catalog) {
+        let has_example = lint.page.contains("In Terraform:\n");
         if lint.page.contains("With the schema") && lint.page.contains("Terraform") {
-            assert_eq!(examples.len(), 2, "{} has no example for Terraform", lint.name);
+            assert!(has_example, "{} has no example for Terraform", lint.name);
+        }
+        if !has_example && row["languages"] != json!(["Terraform"]) {
+            continue;
         }
 
-        for (code, is_reported) in examples.into_iter().zip([true, false]) {
-            let dir = TestDir::new(&[("main.tf", code), ("versions.tf", versions)]);
-            let out = dir.rf(&["lint", "--format", "concise", "--select", lint.name]).out;
-            assert_eq!(out.contains(&format!("[{}]", lint.name)), is_reported, "{code}{out}");
+        let dir = TestDir::new(&[]);
+        if !terraform_files(lint.page, "Example")
+            .iter()
+            .any(|(_, code)| code.contains("required_providers"))
+        {
+            dir.write("versions.tf", versions);
+        }
+        let flags = fs::read_to_string(folder(lint).join("flags")).unwrap_or_default();
+        let mut args = vec!["lint", "--format", "concise", "--select", lint.name];
+        if !has_example {
+            args.extend(flags.split_whitespace());
+        }
+
+        for (heading, is_reported) in [("Example", true), ("What to write instead", false)] {
+            for (path, code) in terraform_files(lint.page, heading) {
+                dir.write(path, code);
+            }
+
+            let out = dir.rf(&args).out;
+            assert_eq!(
+                out.contains(&format!("[{}]", lint.name)),
+                is_reported,
+                "{}: {heading}\n{out}",
+                lint.name
+            );
+            assert!(!out.contains("[syntax-error]"), "{}: {heading}\n{out}", lint.name);
         }
     }
 }

@@ -45,7 +45,9 @@ fn every_key_is_documented() {
 fn pages_of_deprecations_work_as_written() {
     for name in ["deprecated-block", "deprecated-attribute"] {
         let parts = examples(rf_lint::lint::find(name).unwrap().page);
-        let [schema, example, _in_terraform, replacement, ..] = parts[..] else { panic!("{name}") };
+        let [_in_terraform, schema, example, _, replacement, ..] = parts[..] else {
+            panic!("{name}")
+        };
         assert_eq!(lints(schema, example), [name]);
         assert_eq!(lints(schema, replacement), [""; 0]);
     }

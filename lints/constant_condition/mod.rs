@@ -21,7 +21,7 @@ declare_lint! {
     summary: "`where` or `assert` condition that is always true or always false",
     languages: [Rootform],
     fix: Either,
-    no_fix: "removing it could change what the condition tests",
+    no_fix: "removing this part could change what the condition tests",
     passes: [SourcePass(check)],
 }
 

@@ -30,7 +30,6 @@ declare_lint! {
     summary: "attribute that is marked as deprecated in the schema",
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
-    no_fix: "no replacement is known to be equivalent here",
     reported_for: File,
     passes: [ModulePass(check)],
 }

@@ -21,7 +21,6 @@ declare_lint! {
     summary: "block that is marked as deprecated in the schema",
     languages: [Terraform, Nomad, Packer, WithSchema],
     fix: Unsafe,
-    no_fix: "no replacement is known to be equivalent here",
     reported_for: File,
     passes: [ModulePass(check)],
 }

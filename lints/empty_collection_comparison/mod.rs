@@ -22,7 +22,7 @@ declare_lint! {
     summary: "comparison of a list, set or map with `[]` or `{}`",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
-    no_fix: "a test of the length could fail for `null`, or create or destroy instances",
+    no_fix: "`length` could fail for `null`, or create or destroy instances",
     passes: [UnitPass(check)],
 }
 

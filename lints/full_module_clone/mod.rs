@@ -20,7 +20,7 @@ declare_lint! {
     summary: "pinned Git module that is cloned with its history",
     languages: [Terraform],
     fix: Unsafe,
-    no_fix: "the source does not end with its `ref`",
+    no_fix: "`ref` is not the last part of the `source`",
     reads_only_names: true,
     passes: [ModulePass(check)],
 }

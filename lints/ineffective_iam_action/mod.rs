@@ -59,7 +59,8 @@ fn check_action(action: &PolicyPart, resources: Option<&PolicyPart>) -> Option<D
 
     let Some(definition) = IamService::get(&prefix).and_then(|service| service.action(name)) else {
         // An unknown action that resembles no known action may be newer than the table.
-        let suggestion = suggest_action(text, &prefix, name)?;
+        let shown_name = if place.is_secret { "…" } else { name };
+        let suggestion = suggest_action(text, &prefix, name, shown_name)?;
         return Some(unknown_action(place, text, &suggestion));
     };
 
@@ -75,10 +76,9 @@ fn check_action(action: &PolicyPart, resources: Option<&PolicyPart>) -> Option<D
 
 fn unknown_action(place: PolicyPlace, action: &str, suggestion: &str) -> Diagnostic {
     let message = format!("IAM has no action {}", place.quote(action));
-    let diagnostic = Diagnostic::new(NAME, place.span, message);
 
-    // The suggestion would reveal the secret text.
-    if place.is_secret { diagnostic } else { diagnostic.help(did_you_mean(suggestion)) }
+    // The suggestion comes from the table of actions, so it is shown even if the policy is secret.
+    Diagnostic::new(NAME, place.span, message).help(did_you_mean(suggestion))
 }
 
 fn inapplicable_action(place: PolicyPlace, action: &str, scope: ActionScope) -> Diagnostic {

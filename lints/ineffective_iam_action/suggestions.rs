@@ -44,7 +44,14 @@ const OPERATIONS: [(&str, &str); 16] = [
 ];
 
 /// Returns the action that was probably meant by the unknown action `text`, which is `prefix:name`.
-pub(super) fn suggest_action(text: &str, prefix: &str, name: &str) -> Option<String> {
+///
+/// The result comes from the table of actions. If only its prefix does, `shown_name` follows that prefix.
+pub(super) fn suggest_action(
+    text: &str,
+    prefix: &str,
+    name: &str,
+    shown_name: &str,
+) -> Option<String> {
     let operation = OPERATIONS.iter().find(|(operation, _)| operation.eq_ignore_ascii_case(text));
     if let Some((_, action)) = operation {
         return Some((*action).to_owned());
@@ -52,7 +59,11 @@ pub(super) fn suggest_action(text: &str, prefix: &str, name: &str) -> Option<Str
 
     match IamService::get(prefix) {
         Some(service) => Some(format!("{prefix}:{}", suggest_name(service, name)?)),
-        None => Some(format!("{}:{name}", suggest_prefix(prefix, name)?)),
+        None => {
+            let prefix = suggest_prefix(prefix, name)?;
+            let action = IamService::get(prefix).and_then(|service| service.action(name));
+            Some(format!("{prefix}:{}", action.map_or(shown_name, |action| action.name)))
+        }
     }
 }
 

@@ -32,7 +32,7 @@ declare_lint! {
     summary: "index that is written with a dot: `a.0.b`",
     languages: [All],
     fix: Safe,
-    no_fix: "brackets could change what the following steps apply to, or displace a comment",
+    no_fix: "brackets could change the result after a splat, or would move a comment",
     passes: [SourcePass(check_rootform), DocumentPass(check)],
 }
 

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::refusal::{OrRefusal, VersionRefusal, refuse_if};
+use crate::diagnostic::refusal::{OrRefusal, Refusal, VersionRefusal, refuse_if};
 use crate::id::FileId;
 use crate::lints::unpinned_provider::other_source_in_caller;
 use crate::providers::{address, is_built_in, main_address};
@@ -61,7 +61,7 @@ fn add_default_source(
     refuse_if(source_in_caller.is_some(), VersionRefusal::OtherSourceInCaller)?;
 
     let source = format!("source = \"hashicorp/{name}\"");
-    let edits = insert_attribute(entry, &source).ok_or(VersionRefusal::EntryNotLiteral)?;
+    let edits = insert_attribute(entry, &source).ok_or(Refusal::UnusualLayout)?;
     Ok(Fix { message: format!("add `{source}`"), safety, edits })
 }
 

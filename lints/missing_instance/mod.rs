@@ -122,7 +122,8 @@ fn check_conditions(
     if count_condition.excludes(guard) {
         let message = format!("`{address}` never has an instance here");
         let diagnostic = Diagnostic::new(NAME, span, message)
-            .related_at(count_location, "its number of instances")
+            .label(format!("`{address}[0]` does not exist"))
+            .related_at(count_location, "`count` is set here")
             .help(format!("only use it if `{count_condition}`"));
         return Some(diagnostic.warning());
     }
@@ -135,7 +136,8 @@ fn check_conditions(
     // all real inputs.
     let missing_condition = count_condition.without(guard)?;
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
-        .related_at(count_location, "its number of instances")
+        .label(format!("`{address}[0]` may not exist"))
+        .related_at(count_location, "`count` is set here")
         .help(format!("only use it if `{missing_condition}`, or write `one({address}[*].…)`"));
     Some(diagnostic.warning())
 }

@@ -26,7 +26,7 @@ declare_lint! {
     summary: "value that is close to a limit of Rootform or AWS",
     languages: [Rootform, Terraform],
     fix: Safe,
-    no_fix: "parentheses cannot bring it far enough from the limit",
+    no_fix: "adding parentheses is not enough to stay clear of the limit",
     options: [OptionEntry {
         name: "percent",
         default: OptionDefault::Integer { value: 80, within: 1..=100 },

@@ -103,9 +103,11 @@ fn diagnose(
         return None;
     }
 
-    let message = format!("{place} fails with the default of `{}`", variable.symbol.address);
-    let diagnostic = Diagnostic::new(NAME, span, message)
-        .related_at(context.location(default.file, default.value_span(), file), "the default")
-        .help("handle `null` here, change the default, or remove it to require a value");
+    let address = &variable.symbol.address;
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("{place} fails with the default of `{address}`"))
+            .label(format!("`{address}` is `null` by default"))
+            .related_at(context.location(default.file, default.value_span(), file), "the default")
+            .help("handle `null` here, change the default, or remove it to require a value");
     Some(UnitDiagnostic::new(file, diagnostic))
 }

@@ -26,7 +26,7 @@ declare_lint! {
     summary: "conditional that repeats its condition, or has the same branches",
     languages: [All],
     fix: Either,
-    no_fix: "only its author knows what the conditional is meant to do",
+    no_fix: "`rf` cannot tell what the conditional is meant to do",
     passes: [DocumentPass(check_document), UnitPass(check_with_types)],
 }
 
@@ -132,21 +132,23 @@ impl<'a> RepeatedCondition<'a> {
         let whole = condition.to(self.span(&self.conditional.false_expr));
         let branches = Span { start: condition.end, end: whole.end };
 
-        let (message, title, replacements) = if self.is_negated {
+        let (message, label, title, replacements) = if self.is_negated {
             (
                 "this conditional only negates its condition",
+                "the result is the opposite of the condition",
                 "negate the condition",
                 self.negation(branches),
             )
         } else {
             (
                 "this conditional only repeats its condition",
+                "the result is the same as the condition",
                 "use the condition itself",
                 vec![(branches, "")],
             )
         };
 
-        let diagnostic = Diagnostic::new(NAME, whole, message);
+        let diagnostic = Diagnostic::new(NAME, whole, message).label(label);
         match safety {
             Some(safety) => ConditionText::new(document).with_replacements(
                 diagnostic,

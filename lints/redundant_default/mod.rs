@@ -22,7 +22,7 @@ declare_lint! {
     summary: "attribute that is set to its default value",
     languages: [Rootform],
     fix: Safe,
-    no_fix: "a comment belongs to it",
+    no_fix: "the attribute has a comment, which would be lost",
     passes: [SourcePass(check)],
 }
 

@@ -36,14 +36,23 @@ fn unknown_for(span: Span, rules: &str, query_count: usize) -> Diagnostic {
     Diagnostic::new(NAME, span, message).label(label)
 }
 
-/// Returns the help for a context or relation that the rules do not have.
-pub(crate) fn no_link(name: &str) -> String {
-    format!("{}, or add the link", no_built_in_link(name))
+/// Returns the help for a context or relation that the rules do not have. They have the `other_links`.
+pub(crate) fn no_link(name: &str, other_links: &[String]) -> String {
+    if other_links.is_empty() {
+        return format!("{}, or add the link", no_built_in_link(name, other_links));
+    }
+    format!("query a link that the rules have ({}), or add the link", listed(other_links, "or"))
 }
 
 /// Like [`no_link`], for built-in rules, to which users cannot add a link.
-pub(crate) fn no_built_in_link(name: &str) -> String {
-    format!("only target rules that have a link for `{name}`")
+pub(crate) fn no_built_in_link(name: &str, other_links: &[String]) -> String {
+    if other_links.is_empty() {
+        return format!("only target rules that have a link for `{name}`");
+    }
+    format!(
+        "query a link that the rules have ({}), or target other rules",
+        listed(other_links, "or")
+    )
 }
 
 /// Returns the help for a query with another target than the `to` of the link in `rule`. `unlinked`

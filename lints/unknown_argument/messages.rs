@@ -2,17 +2,28 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::span::Span;
 use crate::text::spelled;
 
-/// Reports a value for a variable that is not defined. This is a warning, since the tool ignores the value.
+/// The label of an input of a Terraform module that has no variable for it.
+pub(crate) const UNDECLARED: &str = "the module does not declare this variable";
+
+/// Reports a value for a variable that is not declared. This is a warning, since the tool ignores the value.
 pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name))).warning();
     match suggestion {
         Some(suggestion) => diagnostic.suggest(span, suggestion),
-        None => diagnostic.help("define the variable or remove the value"),
+        None => diagnostic.help("declare the variable or remove the value"),
     }
+}
+
+/// Like [`ignored`], for a value in a variable file or in `inputs`. Without a similar name, it is usually left over,
+/// or meant for another module.
+pub(crate) fn ignored_input(span: Span, name: &str, suggestion: Option<&str>) -> FullDiagnostic {
+    let diagnostic = FullDiagnostic::from(ignored(span, name, suggestion));
+    if suggestion.is_some() { diagnostic } else { diagnostic.harmless() }
 }
 
 /// Reports an argument in an example that the module in `directory` does not have.

@@ -10,8 +10,8 @@
 pub(crate) mod messages;
 
 use super::unknown_symbol::interface::check_interface_name;
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::suggest::SuggestionBudget;
@@ -84,10 +84,19 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
             }
 
             let message = || format!("unknown variable `{name}`");
-            if let Some(diagnostic) = check_argument(receiver, &value.name, message, budget) {
-                // Terraform only warns about an unknown variable in a `*.tfvars` file.
-                context.report(file_id, diagnostic.warning());
+            let Some(mut diagnostic) = check_argument(receiver, &value.name, message, budget)
+            else {
+                continue;
+            };
+            if diagnostic.label.is_empty() {
+                diagnostic = diagnostic.label(messages::UNDECLARED);
             }
+
+            // Terraform only warns about an unknown variable in a `*.tfvars` file. Without a similar name, the value
+            // is usually left over, or meant for another module.
+            let is_typo = diagnostic.assumptions.meet(Assumptions::TYPO);
+            let warning = FullDiagnostic::from(diagnostic.warning());
+            context.report(file_id, if is_typo { warning } else { warning.harmless() });
         }
     }
 }

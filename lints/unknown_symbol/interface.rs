@@ -47,7 +47,7 @@ pub(crate) fn check_interface_name(
     let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());
     let mut diagnostic = match budget.similar_name(name, defined_names) {
         Some(suggestion) => describe().suggest(place.span, suggestion),
-        None => describe().help(format!("define `{} \"{name}\"` in the module", kind.noun())),
+        None => describe().help(format!("declare `{} \"{name}\"` in the module", kind.noun())),
     };
     if absence == NameAbsence::Probable {
         diagnostic.doubt();

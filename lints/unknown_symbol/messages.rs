@@ -1,8 +1,9 @@
 //! Messages of `unknown-symbol`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{listed, spelled};
@@ -51,11 +52,12 @@ impl UndefinedSymbol<'_> {
 }
 
 /// Reports the first use of a variable in a Terraform directory that does not look like a module.
-pub(crate) fn fragment(span: Span) -> Diagnostic {
+pub(crate) fn fragment(span: Span) -> FullDiagnostic {
     let message = "names are not checked: this directory uses variables but defines none";
-    Diagnostic::new(NAME, span, message)
-        .help("if it is a whole module, define the variables or add a `terraform` block")
-        .warning()
+    let diagnostic = Diagnostic::new(NAME, span, message).help(
+        "if the directory is a whole module, declare the variables or add a `terraform` block",
+    );
+    FullDiagnostic::from(diagnostic.warning()).harmless()
 }
 
 /// Completes the diagnostic of a probable typo. It has no fix, since an unknown part of the module may
@@ -64,6 +66,7 @@ pub(crate) fn probable_typo(diagnostic: Diagnostic, suggestion: &str) -> Diagnos
     diagnostic
         .label("not defined in the files that could be read")
         .help(did_you_mean(suggestion))
+        .given(Assumptions::TYPO)
         .warning()
 }
 

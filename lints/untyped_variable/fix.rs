@@ -31,7 +31,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut Uni
     let chooser = TypeChooser::new(context);
 
     context.fix_each(diagnostics, &|file, span| {
-        let chooser = chooser.as_ref().ok_or(TypeRefusal::UnreadableUses)?;
+        let chooser = chooser.as_ref().ok_or(TypeRefusal::UnreadCode)?;
         let variable = context.declaration_at(file, span).ok_or(Refusal::UnreadableCode)?;
         Ok((file, add_type(variable, chooser, context)?))
     });
@@ -139,7 +139,7 @@ impl<'a> TypeChooser<'a> {
         }
 
         // With `type = number`, `-var release=1.30` becomes `1.3`, which `"v${var.release}"` shows.
-        Err(self.why_no_common_type(variable, TypeRefusal::UsesDisagreeWithDefault).into())
+        Err(TypeRefusal::CannotInfer.into())
     }
 
     /// Returns the type to which all uses convert the value anyway, if it accepts all inputs.
@@ -148,16 +148,14 @@ impl<'a> TypeChooser<'a> {
         variable: &Declaration,
         default: Option<&Type>,
     ) -> OrRefusal<SimpleType> {
-        let Some(common_type) = self.uses.common_type(variable.id) else {
-            return Err(self.why_no_common_type(variable, TypeRefusal::UsesDisagree).into());
-        };
+        let common_type = self.uses.common_type(variable.id).ok_or(TypeRefusal::CannotInfer)?;
 
         let has_other_uses =
             self.is_used_in_tests(variable) || self.inputs.is_in_unread_text(variable);
-        refuse_if(has_other_uses, TypeRefusal::UsedInUnreadCode)?;
+        refuse_if(has_other_uses, TypeRefusal::UnreadCode)?;
 
         let are_accepted = self.inputs.are_accepted_by(common_type, variable, default)?;
-        refuse_if(!are_accepted, TypeRefusal::InputOfOtherType)?;
+        refuse_if(!are_accepted, TypeRefusal::SeveralTypes)?;
 
         Ok(common_type)
     }
@@ -169,22 +167,17 @@ impl<'a> TypeChooser<'a> {
         default: PrimitiveDefault<'_>,
     ) -> OrRefusal<SimpleType> {
         let verdict = self.uses.verdict(variable.id, default.primitive);
-        refuse_if(verdict == UsageVerdict::Against, TypeRefusal::UseNeedsOtherType)?;
+        refuse_if(verdict == UsageVerdict::Against, TypeRefusal::SeveralTypes)?;
 
         let are_unchanged = self.inputs.are_unchanged_by(default.primitive, variable)?;
-        refuse_if(!are_unchanged, TypeRefusal::InputOfOtherType)?;
+        refuse_if(!are_unchanged, TypeRefusal::SeveralTypes)?;
 
         // An empty string can mean "not set" for any type.
         let mut values = self.inputs.known_values(variable)?.iter().chain([default.value]);
         let is_always_empty = values.all(|value| value.as_str() == Some(""));
-        refuse_if(is_always_empty && verdict != UsageVerdict::For, TypeRefusal::OnlyEmptyStrings)?;
+        refuse_if(is_always_empty && verdict != UsageVerdict::For, TypeRefusal::SeveralTypes)?;
 
         Ok(SimpleType::primitive(default.primitive))
-    }
-
-    /// Returns `disagreement`, unless the variable has no uses that could disagree.
-    fn why_no_common_type(&self, variable: &Declaration, disagreement: TypeRefusal) -> TypeRefusal {
-        if self.uses.is_used(variable.id) { disagreement } else { TypeRefusal::NoUse }
     }
 
     /// Checks whether a test refers to a variable. The usages in tests are not collected.

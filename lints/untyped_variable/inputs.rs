@@ -100,7 +100,7 @@ impl<'a> VariableInputs<'a> {
     fn inputs(&self) -> OrRefusal<&KnownInputs> {
         let inputs =
             self.inputs.get_or_init(|| known_inputs(self.context.typing(), self.context.files()));
-        inputs.as_ref().ok_or(TypeRefusal::UnknownInputs.into())
+        inputs.as_ref().ok_or(TypeRefusal::UnreadCode.into())
     }
 
     fn setters(&self) -> &VariableSetters<'a> {

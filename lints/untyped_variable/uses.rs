@@ -93,10 +93,6 @@ impl UsageIndex {
         if is_converted { common } else { None }
     }
 
-    pub(super) fn is_used(&self, variable: DeclarationId) -> bool {
-        !self.usages_of(variable).is_empty()
-    }
-
     /// Returns the usages of a variable, including its usages through local values.
     fn usages_of(&self, variable: DeclarationId) -> Vec<ValueUsage> {
         let mut usages = Vec::new();

@@ -92,7 +92,7 @@ impl<'a> DefinitionRemover<'a> {
             _ => return Err(RemovalRefusal::NeededByState.into()),
         }
 
-        let edit = removal_edit(node, symbol.name()).ok_or(RemovalRefusal::CannotBeCutOut)?;
+        let edit = removal_edit(node, symbol.name()).ok_or(Refusal::UnusualLayout)?;
         Ok(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]))
     }
 

@@ -3,6 +3,7 @@
 use super::lint::LintArgs;
 use super::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
+use crate::languages;
 use crate::report::OutputFormat;
 use crate::span::Span;
 use clap::{Args, Parser, Subcommand, ValueEnum};
@@ -308,6 +309,10 @@ pub(super) struct ExplainArgs {
 
 #[derive(Args, Debug)]
 pub(super) struct LintsArgs {
+    /// Only list the lints that check this language
+    #[arg(long, value_name = "NAME", value_parser = languages::names())]
+    pub(super) language: Option<String>,
+
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     pub(super) format: TableFormat,
@@ -315,7 +320,7 @@ pub(super) struct LintsArgs {
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]
 pub(super) enum TableFormat {
-    /// Columns of text
+    /// A list for each group
     Text,
     /// A table for a README
     Markdown,

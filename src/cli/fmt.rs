@@ -4,7 +4,7 @@ use super::args::{Color, FmtArgs};
 use super::diff::unified;
 use super::files::{self, CommandInput, PathMeaning};
 use super::output::CommandOutput;
-use super::problems::{report_problems, report_skipped};
+use super::problems::{report_problems, report_skipped, suggest_exclusion};
 use super::progress::with_progress;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;
@@ -21,6 +21,9 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     let mut output = CommandOutput::new(color);
     let on_change = OnChange::new(args, terraform);
 
+    let explains_failure =
+        on_change.action == FmtAction::Check && !args.quiet && terraform.list != Some(false);
+
     let options = files::options(&args.files);
     let status = match files::open(&args.files, PathMeaning::Requested, options, &mut output) {
         Ok(CommandInput::Files(mut project)) => {
@@ -30,10 +33,11 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
 
             let results = format_files(&mut project, on_change);
             let change_count = count_changes(&results);
+            let broken_count = count_broken_files(&results) + project.problems().len();
             let status = report_results(results, on_change, &mut output);
+            suggest_exclusion(broken_count, &mut output);
 
-            let is_interactive = output.is_terminal() && !args.quiet;
-            if is_interactive && on_change.action == FmtAction::Check && change_count > 0 {
+            if explains_failure && change_count > 0 {
                 output.error(&unformatted::summary(change_count, &command_that_formats(arguments)));
             }
             if project.problems().is_empty() { status } else { Status::Io }
@@ -42,7 +46,14 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
             format_stdin(&project, on_change, &mut output)
         }
         Ok(CommandInput::Stdin(project)) => {
-            report_results(project.format_files(on_change.mode()), on_change, &mut output)
+            let results = project.format_files(on_change.mode());
+            let is_unformatted = count_changes(&results) > 0;
+            let status = report_results(results, on_change, &mut output);
+
+            if explains_failure && is_unformatted {
+                output.error("standard input is not formatted");
+            }
+            status
         }
         Ok(CommandInput::Excluded(bytes)) => {
             if on_change.prints_text() {
@@ -135,6 +146,17 @@ fn count_changes(results: &[FormatResult]) -> usize {
         .iter()
         .filter(|result| matches!(result, FormatResult::Changed(_) | FormatResult::Diff(_)))
         .count()
+}
+
+/// Counts the files that cannot be read or parsed.
+fn count_broken_files(results: &[FormatResult]) -> usize {
+    let is_broken = |result: &&FormatResult| {
+        matches!(
+            result,
+            FormatResult::Failed(FormatFailure::NotRead(_) | FormatFailure::Invalid { .. })
+        )
+    };
+    results.iter().filter(is_broken).count()
 }
 
 /// Prints the changed files as `on_change` says, and reports the skipped files and the failures.

@@ -84,6 +84,8 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
     let tip = match (command, unknown) {
         (None, "fix") => "run `rf lint --fix` to apply fixes, or `rf check --fix` to also format",
         (None, "clippy") => "run `rf lint`",
+        (None, "server") => "run `rf lsp` to start the language server",
+        (Some("lint" | "check" | "upgrade"), "-v" | "--verbose") => "use `--show-all`",
         (_, "--explain") => "run `rf explain NAME` to explain a lint",
         (Some("fmt"), "--dry-run") => {
             "use `--check` to list the files, or `--diff` to see the changes"

@@ -4,9 +4,10 @@ use super::args::{Color, LintsArgs, TableFormat};
 use super::files;
 use super::output::CommandOutput;
 use super::status::Status;
-use super::table::{self, Align};
 use crate::project::RunOptions;
 use crate::project::catalog::{LintRow, lint_rows};
+use crate::report::wrapped;
+use indexmap::IndexMap;
 
 /// Runs the command.
 pub(super) fn run(args: &LintsArgs) -> Status {
@@ -14,7 +15,7 @@ pub(super) fn run(args: &LintsArgs) -> Status {
 
     // With an invalid configuration, the built-in lints are still listed.
     let custom_lints = files::custom_lints(RunOptions::default(), &mut output).unwrap_or_default();
-    let lints = lint_rows(&custom_lints);
+    let lints = lint_rows(&custom_lints, args.language.as_deref());
 
     let text = match args.format {
         TableFormat::Text => text_table(&lints, output.terminal_width()),
@@ -22,15 +23,42 @@ pub(super) fn run(args: &LintsArgs) -> Status {
         TableFormat::Json => format!("{:#}", serde_json::json!(lints)),
     };
     output.print(text + "\n");
+
+    if args.format == TableFormat::Text {
+        let total = lint_rows(&custom_lints, None).len();
+        output.print_error(&match args.language {
+            Some(_) => {
+                format!("{} of {total} lints; run `rf explain NAME` for details\n", lints.len())
+            }
+            None => format!("{total} lints; --language NAME lists those of one language\n"),
+        });
+    }
     output.finish(Status::Success)
 }
 
+/// Returns the lints below a heading for each group and default level.
 fn text_table(lints: &[LintRow<'_>], terminal_width: Option<usize>) -> String {
-    let mut rows = vec![["lint", "group", "level", "fix", "finds"].map(str::to_owned)];
-    for lint in lints {
-        rows.push([lint.name, lint.group, lint.level, lint.fix, &lint.summary].map(str::to_owned));
+    let name_width = lints.iter().map(|lint| lint.name.len()).max().unwrap_or(0);
+    let summary_column = name_width + 4;
+    let summary_width = terminal_width.unwrap_or(usize::MAX).saturating_sub(summary_column);
+    let line_break = format!("\n{:summary_column$}", "");
+
+    let mut sections: IndexMap<_, Vec<_>> = IndexMap::new();
+    for LintRow { name, group, level, fix, summary, .. } in lints {
+        let mark = if fix.is_empty() { "" } else { " [fix]" };
+        let summary =
+            wrapped(&format!("{summary}{mark}"), summary_width).replace('\n', &line_break);
+        sections
+            .entry((group, level))
+            .or_default()
+            .push(format!("  {name:name_width$}  {summary}"));
     }
-    table::lines(&rows, [Align::Left; 5], terminal_width).join("\n")
+
+    let mut paragraphs = Vec::new();
+    for ((group, level), rows) in sections {
+        paragraphs.push(format!("{group} ({level})\n{}", rows.join("\n")));
+    }
+    paragraphs.join("\n\n")
 }
 
 /// Returns a Markdown table, which also shows the files that a lint checks.

@@ -7,14 +7,16 @@ use super::args::Color;
 use super::diff::{DiffStyle, listed_name};
 use super::status::Status;
 use crate::lint::Level;
-use crate::report::abridge::MAX_LISTED_PATHS;
 use crate::report::{self, Style, logs};
 use crate::source::describe_io_error;
 use std::io::{self, ErrorKind, IsTerminal, Write};
 use std::path::Path;
 
-/// The width of the output if there is no terminal to ask.
-const DEFAULT_WIDTH: usize = 80;
+/// The width of the output if there is no terminal to ask. The viewers of logs are wide.
+const DEFAULT_WIDTH: usize = 140;
+
+/// Maximum number of paths in a list on a terminal.
+const MAX_LISTED_PATHS: usize = 10;
 
 /// Standard output and standard error of one run.
 pub(super) struct CommandOutput {
@@ -125,6 +127,11 @@ impl CommandOutput {
     /// Writes `note: SENTENCE` to standard error.
     pub(super) fn note(&mut self, sentence: &str) {
         self.print_error(&format!("note: {}\n", logs::line(sentence)));
+    }
+
+    /// Writes `help: SENTENCE` to standard error.
+    pub(super) fn help(&mut self, sentence: &str) {
+        self.print_error(&format!("help: {}\n", logs::line(sentence)));
     }
 
     /// Returns the style of standard error.

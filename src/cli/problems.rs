@@ -7,11 +7,14 @@ use crate::lint::Level;
 use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in_configuration};
 use crate::report::unchecked::UncheckedFile;
 use crate::report::{self, LabeledSpan};
-use crate::text::quoted;
+use crate::text::{counted, quoted};
 use std::path::Path;
 
 /// Maximum number of errors in the configuration that are shown, each with its lines.
 const MAX_CONFIG_ERRORS: usize = 100;
+
+/// Maximum number of files that cannot be read or parsed, and still look like accidents.
+const FEW_BROKEN_FILES: usize = 3;
 
 /// Reports why a project cannot be opened.
 pub(super) fn report_open_error(error: &OpenError, output: &mut CommandOutput) -> Status {
@@ -62,6 +65,17 @@ pub(super) fn report_problems(problems: &[Problem], output: &mut CommandOutput) 
         }
     }
     if problems.is_empty() { Status::Success } else { Status::Io }
+}
+
+/// Names the setting that skips files, if many of them make a run fail. Some repositories keep fragments and broken
+/// symlinks on purpose.
+pub(super) fn suggest_exclusion(broken_files: usize, output: &mut CommandOutput) {
+    if broken_files > FEW_BROKEN_FILES {
+        let files = counted(broken_files, "file");
+        output.help(&format!(
+            "{files} cannot be read or parsed; to skip files, add them to `exclude` in `rf-lint.toml`"
+        ));
+    }
 }
 
 /// Returns the entry in reports for a path that could not be read.

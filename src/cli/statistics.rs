@@ -1,16 +1,19 @@
 //! The table of `rf lint --statistics`.
 
+use super::output::CommandOutput;
 use super::table::{self, Align};
 use crate::lint::Level;
 use crate::report::{Counts, FileReport};
 use crate::sort;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Numbers of diagnostics of each lint.
 #[derive(Default)]
 pub(super) struct Statistics {
     lints: BTreeMap<&'static str, Counts>,
+    /// The paths of the files with errors, and of the files with warnings.
+    paths: BTreeMap<Level, BTreeSet<String>>,
 }
 
 impl Statistics {
@@ -19,6 +22,15 @@ impl Statistics {
         for (level, diagnostic) in report.full_diagnostics() {
             *self.lints.entry(diagnostic.lint).or_default() +=
                 Counts::for_diagnostic(*level, diagnostic);
+            self.paths.entry(*level).or_default().insert(report.path.to_owned());
+        }
+    }
+
+    /// Lists the files with diagnostics at a `level` that makes the run fail, since the table shows no places.
+    pub(super) fn name_files_with(&self, level: Level, output: &mut CommandOutput) {
+        if let Some(paths) = self.paths.get(&level) {
+            output.note(&format!("the {}s are in these files:", level.word()));
+            output.list_paths(&Vec::from_iter(paths));
         }
     }
 

@@ -1,13 +1,15 @@
 //! The last lines of `rf lint` and `rf check`.
 
 use super::output::CommandOutput;
-use crate::diagnostic::omission::{Omission, OmissionKind, Totals};
-use crate::report::{Counts, omissions};
+use super::problems::suggest_exclusion;
+use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::lint::is_syntax_error;
+use crate::report::{Counts, FileReport, UncheckedParts, omissions};
 use crate::text::{counted, on_one_line};
 use std::path::PathBuf;
 
-/// Number of warnings from which on a run says how to cope with them.
-const MANY_WARNINGS: usize = 50;
+/// Maximum number of diagnostics of a run that is short enough to be read as a whole.
+const FEW_DIAGNOSTICS: usize = 10;
 
 /// What a run has found and done.
 #[derive(Default)]
@@ -15,13 +17,14 @@ pub(super) struct RunSummary {
     pub(super) style: SummaryStyle,
     /// The numbers of the diagnostics in the checked files.
     pub(super) counts: Counts,
+    /// The number of errors in `counts` that only mean that a file is not formatted.
+    pub(super) unformatted_files: usize,
+    pub(super) files_with_syntax_errors: usize,
     /// The entries for files that were not checked, which `--max-warnings` does not count.
     pub(super) unchecked: Counts,
     pub(super) omissions: Vec<(PathBuf, Omission)>,
-    /// On a terminal, the numbers with which the omissions are compared.
-    pub(super) totals: Option<Totals>,
-    /// The number of diagnostics that were left out on a terminal.
-    pub(super) not_shown: usize,
+    /// The number of diagnostics that a terminal has counted in a table.
+    pub(super) only_counted: usize,
     /// The number of files whose warnings `--affected` has left out.
     pub(super) files_with_unrelated_warnings: usize,
     pub(super) applied_fixes: usize,
@@ -41,30 +44,43 @@ pub(super) struct RunSummary {
 pub(super) struct SummaryStyle {
     /// Whether the changes were only shown.
     pub(super) is_dry_run: bool,
-    /// Whether a person reads the diagnostics, and gets hints if there are many.
-    pub(super) has_hints: bool,
+    /// Whether everything that was not checked is listed, and not only counted.
+    pub(super) lists_omissions: bool,
     /// Whether the line with the counts is left out. What was not checked is still named.
     pub(super) is_quiet: bool,
 }
 
 impl RunSummary {
-    pub(super) fn print(&self, output: &mut CommandOutput) {
-        self.note_hidden_diagnostics(output);
-        if self.style.has_hints && self.counts.warnings >= MANY_WARNINGS {
-            self.help_with_many_warnings(output);
+    /// Counts the diagnostics of a checked file.
+    pub(super) fn add(&mut self, report: &FileReport<'_>) {
+        let diagnostics = || report.full_diagnostics().iter().map(|(_, diagnostic)| diagnostic);
+
+        self.counts += report.counts();
+        self.unformatted_files +=
+            diagnostics().filter(|found| found.is_fixed_by_formatting()).count();
+        self.files_with_syntax_errors +=
+            usize::from(diagnostics().any(|found| is_syntax_error(found)));
+    }
+
+    /// Checks whether the run has so many diagnostics that the first ones are easy to miss.
+    pub(super) const fn is_long(&self) -> bool {
+        self.counts.errors + self.counts.warnings > FEW_DIAGNOSTICS
+    }
+
+    pub(super) fn print(&self, not_checked: UncheckedParts<'_>, output: &mut CommandOutput) {
+        // These errors were printed before all diagnostics.
+        if self.is_long() && self.unchecked.errors > 0 {
+            let files = counted(self.unchecked.errors, "file");
+            output.error(&format!("{files} could not be checked, as the first lines say"));
         }
+        suggest_exclusion(self.unchecked.errors + self.files_with_syntax_errors, output);
+        self.note_hidden_diagnostics(output);
 
         for setting in self.unused_settings() {
             output.warning(&on_one_line(setting.reason.to_string()));
         }
 
-        let not_checked = match self.totals {
-            Some(totals) => omissions::detailed_summary(&self.omissions, totals),
-            None => omissions::summary(&self.omissions),
-        };
-        if let Some(line) = not_checked {
-            output.print_error(&format!("{line}\n"));
-        }
+        output.print_error(&omissions::footer(not_checked, self.style.lists_omissions));
 
         if !self.style.is_quiet
             && let Some(line) = self.last_line()
@@ -74,27 +90,19 @@ impl RunSummary {
     }
 
     fn note_hidden_diagnostics(&self, output: &mut CommandOutput) {
-        if self.not_shown > 0 {
-            let reports = counted(self.not_shown, "more report");
-            output.note(&format!("{reports} not shown; --show-all shows all"));
+        match self.only_counted {
+            0 => {}
+            1 => output.note("1 diagnostic is only counted above; --show-all shows it"),
+            count => output.note(&format!(
+                "{} are only counted above; --show-all shows them",
+                counted(count, "diagnostic")
+            )),
         }
         if self.files_with_unrelated_warnings > 0 {
             let files = counted(self.files_with_unrelated_warnings, "other file");
             output.note(&format!(
                 "warnings in {files} are not shown, since nothing ties them to this change; `rf lint` shows all"
             ));
-        }
-    }
-
-    fn help_with_many_warnings(&self, output: &mut CommandOutput) {
-        output.note(
-            "--statistics counts the warnings by lint; --write-baseline hides all that exist today",
-        );
-
-        // These errors were printed before the warnings, and are easy to miss.
-        if self.unchecked.errors > 0 {
-            let files = counted(self.unchecked.errors, "file");
-            output.error(&format!("{files} could not be checked, as the first lines say"));
         }
     }
 
@@ -120,7 +128,7 @@ impl RunSummary {
         let warnings = self.counts.warnings + self.unused_settings().count();
         let counts = Counts { warnings, ..self.counts };
         if counts != Counts::default() || (results.is_empty() && self.has_read_all_files) {
-            results.push(counts.to_string());
+            results.push(counts.summary(self.unformatted_files));
         }
         if results.is_empty() {
             return None;

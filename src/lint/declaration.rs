@@ -76,7 +76,7 @@ pub(crate) struct LintDeclaration {
     /// The codes with which Rootform's compiler reports the same errors.
     pub(crate) codes: &'static [&'static str],
     pub(crate) fix: FixKind,
-    /// The reason for a diagnostic that has neither a fix nor a reason of its own. It follows "because".
+    /// The reason for a diagnostic that has neither a fix nor a reason of its own. It follows "no automatic fix:".
     pub(crate) no_fix: Option<&'static str>,
     /// Whether its level is always deny, because a file with such an error cannot be read further.
     pub(crate) fixed_level: bool,
@@ -208,14 +208,13 @@ impl LintDeclaration {
 
         let reason = obstacle.or(self.no_fix.map(Refusal::UsualForLint));
 
-        // People expect a fix for housekeeping. A mistake usually needs a person, so its help does not say each
-        // time that there is no fix.
+        // People expect a fix for housekeeping. A mistake usually needs a person, so no note says each time that
+        // there is no fix.
         let is_housekeeping =
             matches!(self.group, Group::Style | Group::Pedantic | Group::Deprecated);
-        if !is_housekeeping {
-            diagnostic.refuse_fix_quietly(reason.unwrap_or(Refusal::NoKnownEdit));
-        } else if let Some(reason) = reason {
-            diagnostic.refuse_fix(reason);
+        match reason {
+            Some(reason) if is_housekeeping => diagnostic.refuse_fix(reason),
+            _ => diagnostic.refuse_fix_quietly(reason.unwrap_or(Refusal::NoKnownEdit)),
         }
     }
 

@@ -251,7 +251,7 @@ impl<'a> ItemRewriter<'a> {
 
         match self.rewrite_items(block, &change.items, &lenient_items) {
             Err(obstacle) => obstacle,
-            Ok(_) => MigrationError::for_item(block, ItemProblem::UnknownContents),
+            Ok(_) => MigrationError::for_item(block, ItemProblem::UnusualForm),
         }
     }
 
@@ -276,7 +276,7 @@ impl<'a> ItemRewriter<'a> {
         for item in block.items().iter() {
             let name = setting_name(item);
             let Some(described) = described_items().find(|described| described.name == name) else {
-                return Err(MigrationError::for_item(item, ItemProblem::NoNewPlace));
+                return Err(MigrationError::for_item(item, ItemProblem::UnusualForm));
             };
 
             let rule = ItemRule { change: &described.change, is_required: described.is_required };

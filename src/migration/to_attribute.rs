@@ -219,7 +219,7 @@ impl ItemRewriter<'_> {
             // In an object, an unknown name is not an error, and would be dropped.
             let name = setting_name(item);
             let Some(item_member) = member.get(&name) else {
-                return Err(MigrationError::for_item(item, ItemProblem::NoNewPlace));
+                return Err(MigrationError::for_item(item, ItemProblem::UnusualForm));
             };
             if item.is_block() {
                 nested_members.insert(name, item_member);

@@ -34,7 +34,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, file: FileId) {
                 let variables = checker.names.defined(&VARIABLE);
                 let suggestion = checker.similar_name_budget.similar_name(name, variables);
                 if is_always_loaded || suggestion.is_some() {
-                    let diagnostic = unknown_argument::ignored(span, name, suggestion);
+                    let diagnostic = unknown_argument::ignored_input(span, name, suggestion);
                     checker.report_in(file, [diagnostic]);
                 }
             }

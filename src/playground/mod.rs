@@ -102,7 +102,7 @@ fn omissions(project: &Project) -> Vec<String> {
             [] => String::new(),
             names => format!(" (`{}`)", names.join("`, `")),
         };
-        sentences.push(format!("{place}{names}: {}", omission.reason));
+        sentences.push(format!("{place}{names}: {}", omission.reason.with_remedy()));
     }
     sentences
 }

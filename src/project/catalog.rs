@@ -54,11 +54,29 @@ pub(crate) struct LintRow<'a> {
     pub(crate) summary: String,
 }
 
-/// Returns the rows of all built-in lints, followed by the rows of the `custom` lints.
-pub(crate) fn lint_rows(custom: &[Arc<CustomLint>]) -> Vec<LintRow<'_>> {
-    let built_in =
-        CATALOG.iter().zip(ALL).map(|(lint, public)| LintRow::built_in(lint, public.scope));
-    built_in.chain(custom.iter().map(|lint| LintRow::custom(lint))).collect()
+/// Returns the rows of the built-in lints, followed by the rows of the `custom` lints. With the name of a
+/// `language`, only the lints that check its files are returned.
+pub(crate) fn lint_rows<'a>(
+    custom: &'a [Arc<CustomLint>],
+    language: Option<&str>,
+) -> Vec<LintRow<'a>> {
+    let mut rows = Vec::new();
+    for (lint, public) in CATALOG.iter().zip(ALL) {
+        if language.is_none_or(|name| lint.languages.iter().any(|family| family.includes(name))) {
+            rows.push(LintRow::built_in(lint, public.scope));
+        }
+    }
+
+    for lint in custom {
+        let is_wanted = match (language, &lint.languages) {
+            (Some(wanted), Some(names)) => names.iter().any(|name| name == wanted),
+            _ => true,
+        };
+        if is_wanted {
+            rows.push(LintRow::custom(lint));
+        }
+    }
+    rows
 }
 
 impl<'a> LintRow<'a> {

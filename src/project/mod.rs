@@ -37,7 +37,6 @@ mod settings;
 mod skipped;
 mod tflint;
 mod threads;
-mod totals;
 pub(crate) mod upgrade;
 
 pub use crate::lint::settings::LintOverrides;

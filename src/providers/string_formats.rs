@@ -42,6 +42,15 @@ impl StringFormat {
         }
     }
 
+    /// Returns the format that `text` fails to have, if any. That is a more general format if `text` does not even
+    /// have that.
+    pub(crate) fn violated_by(self, text: &str) -> Option<Self> {
+        if self == Self::NetworkCidr && !Self::Cidr.accepts(text) {
+            return Some(Self::Cidr);
+        }
+        if self.accepts(text) { None } else { Some(self) }
+    }
+
     pub(crate) fn accepts(self, text: &str) -> bool {
         match self {
             Self::Arn => text.starts_with("arn:") && text.split(':').count() >= 6,

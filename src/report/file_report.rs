@@ -84,6 +84,12 @@ impl<'a> FileReport<'a> {
         &self.diagnostics
     }
 
+    /// Removes the diagnostics for which `is_kept` returns `false`.
+    pub(crate) fn retain(&mut self, mut is_kept: impl FnMut(Level, &FullDiagnostic) -> bool) {
+        self.diagnostics.retain(|(level, diagnostic)| is_kept(*level, diagnostic));
+        self.public_diagnostics.take();
+    }
+
     /// Counts the diagnostics.
     pub fn counts(&self) -> Counts {
         let mut counts = Counts::default();

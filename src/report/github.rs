@@ -5,7 +5,7 @@
 //! ```
 
 use super::omissions::{OmissionNotice, describe_omission};
-use super::{FileReport, Root, escape, headline, help_text, logs};
+use super::{FileReport, Root, escape, further_lines, headline, logs};
 use crate::diagnostic::Level;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
@@ -44,8 +44,8 @@ fn message(diagnostic: &FullDiagnostic, path: &str, Position { line, column }: P
     let headline = escape::line(&headline(diagnostic).replace('\n', " "));
 
     let mut message = format!("{path}:{line}:{column}: [{}] {headline}", diagnostic.lint);
-    if let Some(help) = help_text(diagnostic) {
-        let _ = write!(message, "\nhelp: {}", escape::line(help));
+    for line in further_lines(diagnostic) {
+        let _ = write!(message, "\n{}", escape::line(&line));
     }
     message
 }
@@ -74,7 +74,7 @@ fn annotation(kind: OmissionKind, notices: &[&OmissionNotice<'_>], root: &Root) 
         lines.push(escape::line(&line));
     }
     if !others.is_empty() {
-        lines.push(format!("and {} more; --format json lists all", others.len()));
+        lines.push(format!("and {} more; --show-all lists them in the log", others.len()));
     }
 
     // The level depends only on the kind.

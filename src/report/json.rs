@@ -73,7 +73,7 @@ fn omissions_array(omissions: &[(PathBuf, Omission)]) -> String {
         lines.push(to_json(&JsonOmission {
             kind: kind.name(),
             path: path.to_string_lossy(),
-            reason: reason.to_string(),
+            reason: reason.with_remedy(),
             names,
         }));
     }

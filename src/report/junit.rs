@@ -6,7 +6,7 @@
 use super::list::DiagnosticList;
 use super::omissions::{OmissionNotice, describe_omission};
 use super::xml::escaped;
-use super::{FileReport, Root, headline, help_text};
+use super::{FileReport, Root, further_lines, headline};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::Level;
@@ -74,8 +74,8 @@ fn write_failure(
 
     let mut body =
         format!("{unescaped_path}:{line}:{column}: {level}[{}] {message}", diagnostic.lint);
-    if let Some(help) = help_text(diagnostic) {
-        let _ = write!(body, "\nhelp: {help}");
+    for line in further_lines(diagnostic) {
+        let _ = write!(body, "\n{line}");
     }
 
     // Unlike an attribute, the text of an element can contain line breaks.

@@ -3,7 +3,6 @@
 //! A [`Reporter`] is given one [`FileReport`] after another and returns the text to print for each.
 //! [`Counts`] contains the totals of a run.
 
-pub(crate) mod abridge;
 mod checkstyle;
 mod concise;
 mod escape;
@@ -46,7 +45,6 @@ pub use reporter::{NotedLints, Reporter};
 pub use root::Root;
 pub use summary::Counts;
 
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::{Group, LintDeclaration};
@@ -99,10 +97,12 @@ fn headline(diagnostic: &FullDiagnostic) -> String {
     }
 }
 
-/// Returns the help of `diagnostic`, or else the title of its fix.
-fn help_text(diagnostic: &Diagnostic) -> Option<&str> {
+/// Returns the lines below the message, for a format that shows no source: the help or the title of the fix, and the
+/// reason why there is no fix.
+fn further_lines(diagnostic: &FullDiagnostic) -> impl Iterator<Item = String> {
     let fix_title = diagnostic.fix.as_ref().map(|fix| fix.message.as_str());
-    diagnostic.help.as_deref().or(fix_title)
+    let help = diagnostic.help.as_deref().or(fix_title).map(|help| format!("help: {help}"));
+    help.into_iter().chain(diagnostic.missing_fix_note().map(|note| format!("note: {note}")))
 }
 
 /// Returns the word for the safety of a fix in JSON and SARIF.

@@ -1,9 +1,8 @@
 //! The list and the summary of what a run has not checked.
 
+use super::logs;
 use crate::diagnostic::Level;
-use crate::diagnostic::omission::{
-    Omission, OmissionKind, OmissionReason, Totals, UncheckedValues, UnknownTarget,
-};
+use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::sort;
 use crate::text::{counted, on_one_line, quoted};
 use std::borrow::Cow;
@@ -11,8 +10,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-/// Maximum number of causes that are named for a kind of omissions.
-const MAX_CAUSES: usize = 3;
+/// Maximum number of remedies that get a line of their own in the summary.
+const MAX_REMEDIES: usize = 2;
 
 /// Maximum number of names in the [description](describe_omission) of an omission.
 const MAX_NAMES: usize = 10;
@@ -42,7 +41,7 @@ impl<'a> UncheckedParts<'a> {
         for (path, omission) in self.omissions {
             let is_reported = omission.kind == OmissionKind::File
                 && self.reported_files.binary_search(path).is_ok();
-            let is_denied = self.denied.iter().any(|kind| kind.name() == omission.kind.name());
+            let is_denied = self.is_denied(omission);
             if is_reported && !is_denied {
                 continue;
             }
@@ -52,11 +51,16 @@ impl<'a> UncheckedParts<'a> {
         }
         notices
     }
+
+    fn is_denied(self, omission: &Omission) -> bool {
+        self.denied.iter().any(|kind| kind.name() == omission.kind.name())
+    }
 }
 
 /// Describes an omission, as in ``1 module call (`module.net`): the module is not installed``.
 pub(crate) fn describe_omission(omission: &Omission) -> String {
     let Omission { kind, reason, names } = omission;
+    let reason = reason.with_remedy();
     let amount = kind.describe(omission.count());
     if names.is_empty() {
         return on_one_line(format!("{amount}: {reason}"));
@@ -67,150 +71,82 @@ pub(crate) fn describe_omission(omission: &Omission) -> String {
     on_one_line(format!("{amount} ({}{more}): {reason}", quoted(listed)))
 }
 
-/// Returns the line for the summary, without a line break, or `None` if everything was checked.
-pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
-    let mut counts: BTreeMap<OmissionKind, usize> = BTreeMap::new();
+/// Like [`describe_omission`], with the `path` of the file or the unit.
+pub(crate) fn describe_at(path: &str, omission: &Omission) -> String {
+    format!("not checked in `{path}`: {}", describe_omission(omission))
+}
+
+/// Returns the lines about what was not checked: a summary, or one line for each omission if `lists_all` is set.
+pub(crate) fn footer(parts: UncheckedParts<'_>, lists_all: bool) -> String {
+    if !lists_all {
+        return summary(parts.omissions);
+    }
+
+    // The omissions that make the run fail are printed as errors.
+    let listed = parts.omissions.iter().filter(|(_, omission)| !parts.is_denied(omission));
+    listed
+        .map(|(path, omission)| logs::line(&describe_at(&path.to_string_lossy(), omission)) + "\n")
+        .collect()
+}
+
+/// Returns a line for each of the remedies that cover the most items, and a line that counts all other items.
+///
+/// ```text
+/// not checked: 14 module calls; run `terraform get`
+/// not checked: 60 other items; --show-all lists them with the reasons
+/// ```
+fn summary(omissions: &[(PathBuf, Omission)]) -> String {
+    let mut by_remedy: BTreeMap<&str, OmissionTally> = BTreeMap::new();
     for (_, omission) in omissions {
-        *counts.entry(omission.kind).or_default() += omission.count();
+        if let Some(remedy) = omission.reason.remedy() {
+            by_remedy.entry(remedy).or_default().add(omission);
+        }
     }
-    if counts.is_empty() {
-        return None;
-    }
+    let mut largest = Vec::from_iter(by_remedy);
+    sort::by_key(&mut largest, |(_, tally)| Reverse(tally.count));
+    largest.truncate(MAX_REMEDIES);
 
-    let parts: Vec<String> = counts.into_iter().map(|(kind, count)| kind.describe(count)).collect();
-    let remedies = remedies(omissions.iter().map(|(_, omission)| omission));
-    Some(format!("not checked: {} (--format json lists them){remedies}", parts.join(", ")))
-}
-
-/// Returns the summary for a terminal. Each kind has a line with its share, its largest causes and the remedies.
-pub(crate) fn detailed_summary(
-    omissions: &[(PathBuf, Omission)],
-    totals: Totals,
-) -> Option<String> {
-    if omissions.is_empty() {
-        return None;
-    }
-
-    let mut by_kind: BTreeMap<OmissionKind, Vec<&Omission>> = BTreeMap::new();
+    let mut others = OmissionTally::default();
     for (_, omission) in omissions {
-        by_kind.entry(omission.kind).or_default().push(omission);
-    }
-
-    let mut lines = vec!["not checked (--format json lists all):".to_owned()];
-    for (kind, omissions) in by_kind {
-        let share = describe_share(kind, &omissions, totals);
-        let causes = largest_causes(&omissions);
-        let remedies = remedies(omissions.into_iter());
-        lines.push(on_one_line(format!("  {share} ({causes}){remedies}")));
-    }
-    Some(lines.join("\n"))
-}
-
-/// Describes how much the `omissions` of one kind leave out, as in `3 of 40 resources`. The total is only named if it
-/// includes all of them.
-fn describe_share(kind: OmissionKind, omissions: &[&Omission], totals: Totals) -> String {
-    let count = omissions.iter().map(|omission| omission.count()).sum();
-
-    match kind {
-        OmissionKind::Resources if totals.resources >= count => {
-            format!("{count} of {}", counted(totals.resources, "resource"))
-        }
-        OmissionKind::ModuleCall if totals.calls >= count => {
-            format!("{count} of {}", kind.describe(totals.calls))
-        }
-        _ => kind.describe(count),
-    }
-}
-
-/// Lists the most frequent [short causes](OmissionReason::short_cause), with their counts if there are several.
-fn largest_causes(omissions: &[&Omission]) -> String {
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for omission in omissions {
-        *counts.entry(omission.reason.short_cause()).or_default() += omission.count();
-    }
-
-    let mut causes = Vec::from_iter(counts);
-    sort::by_key(&mut causes, |(_, count)| Reverse(*count));
-    if let [(only_cause, _)] = &causes[..] {
-        return only_cause.clone();
-    }
-
-    let mut parts: Vec<String> =
-        causes.iter().take(MAX_CAUSES).map(|(cause, count)| format!("{cause}: {count}")).collect();
-    if causes.len() > MAX_CAUSES {
-        parts.push("…".to_owned());
-    }
-    parts.join("; ")
-}
-
-/// Returns what users can do about `omissions`, with a semicolon before each remedy.
-fn remedies<'a>(omissions: impl Iterator<Item = &'a Omission> + Clone) -> String {
-    let remedies: BTreeSet<_> =
-        omissions.clone().filter_map(OmissionRemedy::for_omission).collect();
-    let commands = remedies.into_iter().map(|remedy| remedy.sentence().to_owned());
-
-    // The line has to stay short, so one setting stands for all others of its kind.
-    let mut settings = BTreeMap::new();
-    for omission in omissions {
-        if let Some(setting) = omission.reason.setting_to_add() {
-            settings.entry(omission.kind).or_insert(setting);
-        }
-    }
-    commands.chain(settings.into_values()).flat_map(|remedy| ["; ".to_owned(), remedy]).collect()
-}
-
-/// A command that removes or explains an omission. Remedies are listed in this order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum OmissionRemedy {
-    InstallModules,
-    FixCalls,
-    InitializeUnits,
-    CorrectSourceMap,
-    MoveSourceMap,
-    CheckOutSubmodules,
-    ListProviders,
-    ListEnvironments,
-}
-
-impl OmissionRemedy {
-    fn for_omission(omission: &Omission) -> Option<Self> {
-        if omission.kind == OmissionKind::Resources && !omission.names.is_empty() {
-            return Some(Self::ListProviders);
-        }
-
-        match omission.reason {
-            OmissionReason::Target(UnknownTarget::MissingManifest) => Some(Self::FixCalls),
-            OmissionReason::Target(UnknownTarget::NotCached | UnknownTarget::OutdatedCache) => {
-                Some(Self::InitializeUnits)
-            }
-            OmissionReason::Target(UnknownTarget::MissingInCheckout) => {
-                Some(Self::CorrectSourceMap)
-            }
-            OmissionReason::Target(UnknownTarget::MappedOutside) => Some(Self::MoveSourceMap),
-            OmissionReason::Target(UnknownTarget::NotInstalled) => Some(Self::InstallModules),
-            OmissionReason::Target(UnknownTarget::MissingSubmodule)
-            | OmissionReason::Values(UncheckedValues::MissingSubmodule) => {
-                Some(Self::CheckOutSubmodules)
-            }
-            OmissionReason::Environment(_) => Some(Self::ListEnvironments),
-            _ => None,
+        let remedy = omission.reason.remedy();
+        if !largest.iter().any(|(named, _)| Some(*named) == remedy) {
+            others.add(omission);
         }
     }
 
-    const fn sentence(self) -> &'static str {
-        match self {
-            Self::InstallModules => "`terraform get` installs the modules",
-            Self::FixCalls => {
-                "modules were downloaded, but `modules.json` is missing: fix the errors that `terraform get` prints"
-            }
-            Self::InitializeUnits => "`terragrunt init` downloads the module of a unit",
-            Self::CorrectSourceMap => {
-                "a directory in the source map is missing, or lacks the module"
-            }
-            Self::MoveSourceMap => "only `--source-map` may point outside of the repository",
-            Self::CheckOutSubmodules => "`git submodule update --init` checks out the submodules",
-            Self::ListProviders => "`rf providers` says which schemas are missing",
-            Self::ListEnvironments => "`rf environments` says which values are used",
+    let mut lines = Vec::new();
+    for (remedy, tally) in &largest {
+        lines.push(format!("not checked: {}; {remedy}\n", tally.describe()));
+    }
+
+    let amount =
+        if largest.is_empty() { others.describe() } else { counted(others.count, "other item") };
+    match others.count {
+        0 => {}
+        1 => lines.push(format!("not checked: {amount}; --show-all lists it with the reason\n")),
+        _ => lines.push(format!("not checked: {amount}; --show-all lists them with the reasons\n")),
+    }
+    lines.concat()
+}
+
+/// The items that one line of the summary counts.
+#[derive(Default)]
+struct OmissionTally {
+    count: usize,
+    kinds: BTreeSet<OmissionKind>,
+}
+
+impl OmissionTally {
+    fn add(&mut self, omission: &Omission) {
+        self.count += omission.count();
+        self.kinds.insert(omission.kind);
+    }
+
+    /// Returns the count with the name of the kind, if all items have the same kind.
+    fn describe(&self) -> String {
+        match self.kinds.first() {
+            Some(kind) if self.kinds.len() == 1 => kind.describe(self.count),
+            _ => counted(self.count, "item"),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The order of the text format. What matters most comes last, next to the summary.
 
 use super::{FileReport, unformatted};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::lint::{Group, Level, LintDeclaration};
 use crate::sort;
@@ -14,15 +15,25 @@ pub(crate) fn for_log(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
 /// Sorts diagnostics for a terminal, which only shows the end. Mistakes come last, even if they are only warnings.
 pub(crate) fn for_terminal(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
     sort_diagnostics(reports, |level, diagnostic| {
-        let importance = Importance::of(diagnostic);
+        let importance = if is_advice(level, diagnostic) {
+            Importance::Advice
+        } else {
+            Importance::of(diagnostic)
+        };
         (importance.is_mistake(), level, importance)
     })
+}
+
+/// Checks whether a diagnostic is a warning about code that probably does what its author meant.
+pub(crate) fn is_advice(level: Level, diagnostic: &FullDiagnostic) -> bool {
+    level == Level::Warn
+        && (diagnostic.is_harmless() || Importance::of(diagnostic) == Importance::Advice)
 }
 
 /// Splits the report of each file by the ranks of its diagnostics, and sorts the parts. The order within a rank stays.
 fn sort_diagnostics<Rank: Ord + Copy>(
     reports: Vec<FileReport<'_>>,
-    rank_of: fn(Level, &Diagnostic) -> Rank,
+    rank_of: fn(Level, &FullDiagnostic) -> Rank,
 ) -> Vec<FileReport<'_>> {
     let mut parts = Vec::with_capacity(reports.len());
     for mut report in reports {
@@ -42,7 +53,7 @@ fn sort_diagnostics<Rank: Ord + Copy>(
 
 /// How much a diagnostic matters, whatever its level is.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Importance {
+enum Importance {
     Advice,
     Unformatted,
     NearLimit,
@@ -54,7 +65,7 @@ pub(super) enum Importance {
 }
 
 impl Importance {
-    pub(super) fn of(diagnostic: &Diagnostic) -> Self {
+    fn of(diagnostic: &Diagnostic) -> Self {
         if diagnostic.lint == unformatted::NAME {
             return Self::Unformatted;
         }

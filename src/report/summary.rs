@@ -31,6 +31,36 @@ impl Counts {
             unsafely_fixable: usize::from(safety == Some(Safety::Unsafe)),
         }
     }
+
+    /// Returns the summary line. `unformatted_files` of the errors are counted apart from the others.
+    pub(crate) fn summary(self, unformatted_files: usize) -> String {
+        let mut parts = Vec::new();
+        for (count, noun) in
+            [(self.errors - unformatted_files, "error"), (self.warnings, "warning")]
+        {
+            match count {
+                0 => {}
+                1 => parts.push(format!("1 {noun}")),
+                _ => parts.push(format!("{count} {noun}s")),
+            }
+        }
+        if unformatted_files > 0 {
+            parts.push(format!("{unformatted_files} not formatted"));
+        }
+        if parts.is_empty() {
+            return "no problems found".to_owned();
+        }
+
+        match (self.fixable, self.unsafely_fixable) {
+            (0, 0) => {}
+            (0, count) => parts.push(format!("{count} fixable with --fix --unsafe-fixes")),
+            (count, 0) => parts.push(format!("{count} fixable with --fix")),
+            (count, more) => {
+                parts.push(format!("{count} fixable with --fix, {more} more with --unsafe-fixes"));
+            }
+        }
+        parts.join(", ")
+    }
 }
 
 impl AddAssign for Counts {
@@ -46,27 +76,7 @@ impl fmt::Display for Counts {
     /// Formats the summary line, such as `2 errors, 5 warnings, 3 fixable with --fix`. Numbers that
     /// are 0 are omitted; if all are, it is `no problems found`. There is no line break.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut parts = Vec::new();
-        for (count, noun) in [(self.errors, "error"), (self.warnings, "warning")] {
-            match count {
-                0 => {}
-                1 => parts.push(format!("1 {noun}")),
-                _ => parts.push(format!("{count} {noun}s")),
-            }
-        }
-        if parts.is_empty() {
-            return f.write_str("no problems found");
-        }
-
-        match (self.fixable, self.unsafely_fixable) {
-            (0, 0) => {}
-            (0, count) => parts.push(format!("{count} fixable with --fix --unsafe-fixes")),
-            (count, 0) => parts.push(format!("{count} fixable with --fix")),
-            (count, more) => {
-                parts.push(format!("{count} fixable with --fix, {more} more with --unsafe-fixes"));
-            }
-        }
-        f.write_str(&parts.join(", "))
+        f.write_str(&self.summary(0))
     }
 }
 

@@ -68,6 +68,11 @@ impl FileRenderer<'_> {
             }
         }
 
+        if let Some(note) = diagnostic.missing_fix_note() {
+            let note = escape::wrapped(&note, renderer.prose_width());
+            group = group.element(Severity::NOTE.message(note));
+        }
+
         let is_first_of_lint = self.noted_lints.insert(diagnostic.lint);
         if is_first_of_lint {
             let note = format!("run `rf explain {}` for details", diagnostic.lint);

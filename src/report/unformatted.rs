@@ -1,10 +1,9 @@
 //! Files that are not formatted. `rf check` reports each like an error of a lint, but the level cannot be set.
 
-use super::abridge::MAX_LISTED_PATHS;
 use super::snippet::MIN_SOURCE_WIDTH;
-use super::{Style, escape, logs, message};
+use super::{Style, escape};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
-use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
 use crate::text::counted;
@@ -98,19 +97,4 @@ fn cut_to_width(line: &str, width: usize) -> String {
 pub(crate) fn summary(count: usize, command: &str) -> String {
     let verb = if count == 1 { "is" } else { "are" };
     format!("{} {verb} not formatted; run `{command}`", counted(count, "file"))
-}
-
-/// Returns one error that names all `paths`, or an empty text if there are none.
-pub(crate) fn list(paths: &[&str], style: Style) -> String {
-    if paths.is_empty() {
-        return String::new();
-    }
-
-    let (listed, others) = paths.split_at(paths.len().min(MAX_LISTED_PATHS));
-    let mut lines = vec![message(Level::Deny, &summary(paths.len(), "rf fmt"), style)];
-    lines.extend(listed.iter().map(|path| format!("  {}\n", logs::line(path))));
-    if !others.is_empty() {
-        lines.push(format!("  and {} more, which `rf fmt --check` lists\n", others.len()));
-    }
-    lines.concat() + "\n"
 }

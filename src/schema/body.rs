@@ -4,7 +4,9 @@ use super::rules::{AttributeRules, BlockRules, Group, Located, Origin, Variant};
 use super::tool_deprecation::ToolDeprecation;
 use super::{BodyId, Name};
 use crate::syntax::document::Document;
+use crate::text::find_word;
 use foldhash::HashMap;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// Maximum number of items that are searched linearly, without an index.
@@ -135,6 +137,21 @@ pub(crate) struct DeclaredReplacement {
     pub(crate) name: String,
     /// The settings `converted_to` and `moves_with` with their values. A rename is only enough without them.
     pub(crate) further_changes: Vec<(&'static str, String)>,
+}
+
+/// Adds the name of a `replacement` to a deprecation `message` that lacks it.
+pub(super) fn with_replacement<'m>(
+    message: &'m str,
+    replacement: Option<&DeclaredReplacement>,
+) -> Cow<'m, str> {
+    let Some(DeclaredReplacement { name, .. }) = replacement else { return message.into() };
+    match message.trim().trim_end_matches('.') {
+        "" => format!("use `{name}` instead").into(),
+        reason if find_word(reason, name).is_none() => {
+            format!("{reason}; use `{name}` instead").into()
+        }
+        _ => message.into(),
+    }
 }
 
 impl Body {

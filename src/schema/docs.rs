@@ -98,7 +98,7 @@ impl ReferenceWriter<'_> {
         let mut sections = self.write_blocks(body, path);
         self.write_groups(body);
         if body.open {
-            self.out.push_str("\nWhat is not listed here may stand in it too.\n");
+            self.out.push_str("\nOther attributes and blocks are allowed too.\n");
         }
         sections.extend(self.write_variants(body, path));
         sections
@@ -114,12 +114,15 @@ impl ReferenceWriter<'_> {
             let rules = attribute.rules.as_deref();
             let type_text = rules.map(|rules| rules.of.to_string()).unwrap_or_default();
             let required = if attribute.required { "required" } else { "" };
+            let replacement = body.replacements.get(&*attribute.name);
+            let description =
+                rules.map(|rules| descriptions::describe_replaced_attribute(rules, replacement));
             let _ = writeln!(
                 self.out,
                 "| {} | {} | {required} | {} |",
                 table_cell(&code(&attribute.name)),
                 table_cell(&code(&type_text)),
-                table_cell(&rules.map(describe_attribute).unwrap_or_default()),
+                table_cell(&description.unwrap_or_default()),
             );
         }
     }

@@ -4,6 +4,7 @@ use super::pages;
 use super::positions::PositionIndex;
 use super::session::SessionView;
 use crate::config::ConfigError;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::lint::{Group, LintDeclaration};
 use crate::project::CausedDiagnostic;
@@ -19,7 +20,7 @@ impl SessionView<'_> {
         path: &Path,
         positions: &PositionIndex<'_>,
         level: Level,
-        diagnostic: &Diagnostic,
+        diagnostic: &FullDiagnostic,
     ) -> gen_lsp_types::Diagnostic {
         let related: Vec<_> = diagnostic
             .related
@@ -110,8 +111,8 @@ const fn severity(level: Level) -> DiagnosticSeverity {
     }
 }
 
-/// Returns the message with the label and the help on lines of their own.
-fn full_message(diagnostic: &Diagnostic) -> String {
+/// Returns the message with the label, the help and the note on lines of their own.
+fn full_message(diagnostic: &FullDiagnostic) -> String {
     let mut message = diagnostic.message.clone();
     if !diagnostic.label.is_empty() {
         message.push('\n');
@@ -120,6 +121,10 @@ fn full_message(diagnostic: &Diagnostic) -> String {
     if let Some(help) = &diagnostic.help {
         message.push_str("\nhelp: ");
         message.push_str(help);
+    }
+    if let Some(note) = diagnostic.missing_fix_note() {
+        message.push_str("\nnote: ");
+        message.push_str(&note);
     }
     message
 }

@@ -12,7 +12,7 @@ use super::units::{members, tool_of};
 use super::{NameMention, NamePattern, NameTable, TableItem, ToolLanguage, UnitItems};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedValues};
 use crate::id::{FileId, Id};
 use crate::messages::wrong_type;
@@ -69,7 +69,7 @@ impl UnitAnalysis {
 
         let TableChecker { names, inference, mut omissions, .. } = checker;
         if inference.step_budget.is_exhausted() {
-            omissions.add(OmissionKind::Values, UncheckedValues::InferenceBudget, None);
+            omissions.add(OmissionKind::Values, UncheckedValues::TooManySteps, None);
         }
         if !items.is_complete {
             omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
@@ -172,12 +172,17 @@ impl<'a> TableChecker<'a> {
             }
 
             let item = self.unit.item_around(file, diagnostic.span);
+            let is_harmless = diagnostic.is_harmless();
             let Some(diagnostic) = filter(item, diagnostic.into_public()) else { continue };
 
             // The body of a loop is visited for each element, which repeats its diagnostics.
             if seen.insert(DuplicateKey::new(file, &diagnostic)) {
-                let diagnostic = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
-                reported.push(UnitDiagnostic::new(file, diagnostic));
+                let text = mark_release_dependent(Diagnostic { code: None, ..diagnostic });
+                let full = FullDiagnostic::from(text);
+                reported.push(UnitDiagnostic::new(
+                    file,
+                    if is_harmless { full.harmless() } else { full },
+                ));
             }
         }
         reported
@@ -191,7 +196,7 @@ impl<'a> TableChecker<'a> {
     pub(crate) fn report_in(
         &mut self,
         file: FileId,
-        diagnostics: impl IntoIterator<Item = Diagnostic>,
+        diagnostics: impl IntoIterator<Item = impl Into<FullDiagnostic>>,
     ) {
         for diagnostic in diagnostics {
             self.diagnostics.push(UnitDiagnostic::new(file, diagnostic));

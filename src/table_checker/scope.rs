@@ -88,7 +88,7 @@ impl InferenceScope for CheckerScope<'_, '_> {
                     return FileLookup::NotUtf8(encoding);
                 }
                 let Some(text) = files.text_up_to(&path, FileLookup::MAX_TEXT_SIZE) else {
-                    self.record_omission(UncheckedValues::UnreadableDataFile);
+                    self.record_omission(UncheckedValues::UnreadableFile);
                     return FileLookup::Unknown;
                 };
                 FileLookup::Text(text, Marks::OF_FILE)

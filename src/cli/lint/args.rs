@@ -101,7 +101,7 @@ pub(in crate::cli) struct LintArgs {
     #[arg(help_heading = "Output", long, conflicts_with = "format")]
     pub(super) statistics: bool,
 
-    /// On a terminal, also show advice and repeated messages, which are otherwise counted
+    /// List everything that was not checked, and show the advice that a terminal only counts
     #[arg(help_heading = "Output", long)]
     pub(super) show_all: bool,
 

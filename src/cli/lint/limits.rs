@@ -1,10 +1,10 @@
 //! The limits that apply at the end of a run: `--max-warnings`, `--deny-unchecked`, and those of GitHub.
 
-use super::causes::FailureCauses;
 use crate::cli::output::CommandOutput;
+use crate::cli::statistics::Statistics;
 use crate::cli::status::Status;
 use crate::lint::Level;
-use crate::report::omissions::{OmissionNotice, describe_omission};
+use crate::report::omissions::{OmissionNotice, describe_at};
 use crate::report::{Counts, UncheckedParts};
 use crate::text::{counted, grouped};
 
@@ -18,7 +18,7 @@ const SARIF_RESULTS_ACCEPTED: usize = 25_000;
 pub(super) fn check_max_warnings(
     warnings: usize,
     max_warnings: Option<usize>,
-    causes: &FailureCauses,
+    statistics: Option<&Statistics>,
     output: &mut CommandOutput,
 ) -> Status {
     let Some(max) = max_warnings else { return Status::Success };
@@ -26,10 +26,8 @@ pub(super) fn check_max_warnings(
         return Status::Success;
     }
 
-    let paths = causes.files_with_unseen_warnings();
-    if !paths.is_empty() {
-        output.note("the warnings that are not shown are in these files:");
-        output.list_paths(&paths);
+    if let Some(statistics) = statistics {
+        statistics.name_files_with(Level::Warn, output);
     }
 
     let warnings = counted(warnings, "warning");
@@ -45,7 +43,7 @@ pub(super) fn report_denied_omissions(
     let mut status = Status::Success;
     for OmissionNotice { path, omission, level } in not_checked.notices() {
         if level == Level::Deny {
-            output.error(&format!("not checked in `{path}`: {}", describe_omission(omission)));
+            output.error(&describe_at(&path, omission));
             status = Status::Diagnostics;
         }
     }

@@ -1,7 +1,7 @@
 //! `rf lint` and `rf check`: turns the flags into a project and a report.
 
+mod advice;
 mod args;
-mod causes;
 mod limits;
 mod project_run;
 mod report;

@@ -12,7 +12,6 @@ use crate::cli::status::Status;
 use crate::diagnostic::edit::Safety;
 use crate::lint::Level;
 use crate::project::{Change, Project};
-use crate::report::OutputFormat;
 use crate::source::raw_bytes::encode;
 use std::collections::HashSet;
 use std::path::Path;
@@ -181,9 +180,6 @@ impl ProjectRun<'_, '_> {
 
         summary.omissions = self.project.omissions();
         summary.files_with_unrelated_warnings = self.project.files_with_unrelated_warnings();
-        if self.output.is_terminal() && self.args.format == OutputFormat::Text {
-            summary.totals = Some(self.project.totals());
-        }
     }
 
     /// Reports the files that are not HCL 2.

@@ -1,6 +1,6 @@
 //! Prints and counts the diagnostics of `rf lint`, and writes them to the files of `--report`.
 
-use super::causes::FailureCauses;
+use super::advice::AdviceTable;
 use super::limits::{check_max_warnings, report_denied_omissions, warn_of_sarif_limits};
 use super::{FixMode, LintArgs};
 use crate::cli::checkout::report_root;
@@ -12,11 +12,8 @@ use crate::cli::status::Status;
 use crate::cli::summary::{RunSummary, SummaryStyle};
 use crate::lint::Level;
 use crate::project::{FullDiagnostics, Project, SkippedFile};
-use crate::report::abridge::{MAX_LISTED_PATHS, abridge};
 use crate::report::unchecked::UncheckedFile;
-use crate::report::{
-    Counts, FileReport, OutputFormat, Reporter, UncheckedParts, order, unformatted,
-};
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, order};
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::path::PathBuf;
@@ -36,7 +33,6 @@ pub(super) struct LintReport<'args> {
     report_files: ReportFiles,
     /// The numbers of the diagnostics in `report_files`, without those of files that were not checked.
     counts_in_report_files: Counts,
-    causes: FailureCauses,
     /// The skipped files that are reported as diagnostics.
     skipped_files: Vec<PathBuf>,
     /// The files in which the patch of `--diff` adds or removes lines.
@@ -69,7 +65,6 @@ impl<'args> LintReport<'args> {
             statistics: args.statistics.then(Statistics::default),
             report_files,
             counts_in_report_files: Counts::default(),
-            causes: FailureCauses::default(),
             skipped_files: Vec::new(),
             shifted_files: HashSet::new(),
             summary: RunSummary { style: summary_style(args, mode), ..RunSummary::default() },
@@ -99,13 +94,7 @@ impl<'args> LintReport<'args> {
 
     /// Adds a file that is not HCL 2 to all reports.
     pub(super) fn add_skipped(&mut self, file: &SkippedFile, output: &mut CommandOutput) {
-        let has_named_enough =
-            self.is_abridged(output) && self.skipped_files.len() >= MAX_LISTED_PATHS;
-        if has_named_enough && file.skip.level == Level::Warn {
-            self.summary.not_shown += 1;
-        } else {
-            report_skipped(file, output);
-        }
+        report_skipped(file, output);
 
         self.skipped_files.push(file.path.clone());
         let entry = UncheckedFile::skipped(&file.path, file.skip.level, &file.skip.cause);
@@ -143,8 +132,7 @@ impl<'args> LintReport<'args> {
         let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
         let reports = file_reports(files, &paths);
         for report in &reports {
-            self.summary.counts += report.counts();
-            self.causes.add_counted(report);
+            self.summary.add(report);
             if let Some(statistics) = &mut self.statistics {
                 statistics.add(report);
             }
@@ -165,6 +153,11 @@ impl<'args> LintReport<'args> {
         project: &Project,
         output: &mut CommandOutput,
     ) {
+        if self.counts_advice(output) {
+            let advice = AdviceTable::take_from(&mut reports);
+            self.summary.only_counted = advice.count();
+            self.print(&advice.render(), output);
+        }
         if self.args.format == OutputFormat::Text {
             reports = if output.is_terminal() {
                 order::for_terminal(reports)
@@ -172,14 +165,6 @@ impl<'args> LintReport<'args> {
                 order::for_log(reports)
             };
         }
-        if self.is_abridged(output) {
-            self.abridge_for_terminal(&mut reports, output);
-        }
-
-        for report in &reports {
-            self.causes.add_shown(report.path, report.counts());
-        }
-        self.name_files_with_unseen_errors(output);
 
         for batch in reports.chunks(BATCH_SIZE) {
             let forks: Vec<_> =
@@ -189,36 +174,6 @@ impl<'args> LintReport<'args> {
             {
                 self.print(&text, output);
             }
-        }
-    }
-
-    /// Shortens the `reports`. Prints a table in place of their advice, and a list in place of the unformatted files.
-    fn abridge_for_terminal(&mut self, reports: &mut [FileReport<'_>], output: &mut CommandOutput) {
-        let LintArgs { select, deny, .. } = self.args;
-        let is_asked_for = |lint: &str| !select.is_empty() || deny.iter().any(|name| name == lint);
-        let removed = abridge(reports, &self.reporter, &is_asked_for);
-        self.summary.not_shown += removed.count;
-
-        let mut advice = Statistics::default();
-        for report in &removed.advice {
-            advice.add(report);
-        }
-        let table = advice.table();
-        if !table.is_empty() {
-            self.print(&format!("advice (--select NAME shows the places):\n{table}\n"), output);
-        }
-
-        self.print(&unformatted::list(&removed.unformatted, output.style), output);
-        for path in removed.unformatted {
-            self.causes.add_shown(path, Counts { errors: 1, ..Counts::default() });
-        }
-    }
-
-    fn name_files_with_unseen_errors(&self, output: &mut CommandOutput) {
-        let paths = self.causes.files_with_unseen_errors();
-        if !paths.is_empty() {
-            output.note("the errors that are not shown are in these files:");
-            output.list_paths(&paths);
         }
     }
 
@@ -248,20 +203,30 @@ impl<'args> LintReport<'args> {
         }
         let status = report_files.end(&total_in_report_files, not_checked, output);
 
-        if !self.shows_diagnostics() {
-            self.name_files_with_unseen_errors(output);
+        if let Some(statistics) = &self.statistics {
+            statistics.name_files_with(Level::Deny, output);
         }
-        self.summary.print(output);
+        self.summary.print(not_checked, output);
 
         let warnings = self.summary.counts.warnings;
         status
-            .max(check_max_warnings(warnings, self.args.max_warnings, &self.causes, output))
+            .max(check_max_warnings(
+                warnings,
+                self.args.max_warnings,
+                self.statistics.as_ref(),
+                output,
+            ))
             .max(report_denied_omissions(not_checked, output))
     }
 
-    /// Checks whether long output is shortened.
-    fn is_abridged(&self, output: &CommandOutput) -> bool {
-        output.is_terminal() && self.args.format == OutputFormat::Text && !self.args.show_all
+    /// Checks whether advice is counted in a table, and not shown.
+    fn counts_advice(&self, output: &CommandOutput) -> bool {
+        let LintArgs { format, show_all, select, .. } = self.args;
+        let wants_everything = *show_all || !select.is_empty();
+        output.is_terminal()
+            && *format == OutputFormat::Text
+            && !wants_everything
+            && self.summary.is_long()
     }
 
     /// Checks whether diagnostics are printed, and not only statistics.
@@ -280,11 +245,9 @@ impl<'args> LintReport<'args> {
 }
 
 fn summary_style(args: &LintArgs, mode: FixMode) -> SummaryStyle {
-    let is_dry_run = mode == FixMode::Diff;
-    let is_for_people = matches!(args.format, OutputFormat::Text | OutputFormat::Concise);
     SummaryStyle {
-        is_dry_run,
-        has_hints: is_for_people && !args.statistics && !is_dry_run,
+        is_dry_run: mode == FixMode::Diff,
+        lists_omissions: args.show_all,
         is_quiet: args.quiet,
     }
 }

@@ -45,10 +45,15 @@ pub(super) struct UpgradeArgs {
 
 /// The flags that `rf migrate` has too.
 #[derive(Args, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(super) struct MigrationFlags {
     /// Write nothing; print a unified diff, and exit with status 1 if there are changes
     #[arg(long)]
     pub(super) diff: bool,
+
+    /// List everything that was not checked
+    #[arg(long)]
+    show_all: bool,
 
     /// Skip these files and directories, in addition to `exclude`; can be repeated
     #[arg(long, value_name = "GLOB", value_parser = parse_exclude_glob)]

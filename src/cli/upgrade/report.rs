@@ -8,7 +8,7 @@ use crate::cli::problems::report_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::project::Project;
 use crate::project::upgrade::{ConstraintPolicy, UpgradeOutcome};
-use crate::report::{Counts, FileReport, OutputFormat, Reporter, omissions};
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, omissions};
 use crate::sort;
 use crate::text::{counted, quoted};
 use indexmap::IndexMap;
@@ -79,9 +79,8 @@ impl UpgradeReport<'_> {
 
         let omissions = self.upgraded.omissions(self.project);
         warn_of_unchecked_calls(&omissions, output);
-        if let Some(line) = omissions::summary(&omissions) {
-            output.print_error(&format!("{line}\n"));
-        }
+        let not_checked = UncheckedParts { omissions: &omissions, ..UncheckedParts::default() };
+        output.print_error(&omissions::footer(not_checked, self.request.flags.show_all));
         note_unchecked_steps(&omissions, output);
 
         let arguments = self.project.arguments_to_recheck_defaults(self.upgraded);

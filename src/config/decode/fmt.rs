@@ -8,7 +8,7 @@ use crate::config::style::{
 use crate::text::listed;
 use toml::de::DeValue;
 
-const KEYS: [&str; 9] = [
+pub(super) const KEYS: [&str; 9] = [
     "style",
     "line-width",
     "order",

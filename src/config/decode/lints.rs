@@ -1,8 +1,10 @@
 //! Decodes `[lints]`, and the `lints` of an override.
 
+use super::report::where_to_move;
 use super::values::{entries_in_order, located};
-use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlValue};
+use super::{ConfigDecoder, TomlValue};
 use crate::config::lints::{LintOption, LintSetting, LintTable, OptionValue};
+use crate::config::style::STYLE_NAMES;
 use crate::config::{InternalSettings, Located};
 use crate::diagnostic::Level;
 use toml::de::{DeTable, DeValue};
@@ -21,7 +23,7 @@ impl ConfigDecoder<'_> {
     ) -> Vec<LintSetting> {
         let mut lints = Vec::new();
         for (key, value) in self.table("lints", value) {
-            if TOP_LEVEL_VALUE_KEYS.contains(&key.get_ref().as_ref()) {
+            if is_misplaced(key.get_ref(), value) {
                 self.report_unknown_key(key, "among the lints", &[]);
                 continue;
             }
@@ -83,4 +85,20 @@ impl ConfigDecoder<'_> {
         };
         Some(located(option, value))
     }
+}
+
+/// Checks whether a value is the name of a level, such as `"allow"`.
+pub(super) fn is_level(value: &TomlValue<'_>) -> bool {
+    value.get_ref().as_str().and_then(Level::from_name).is_some()
+}
+
+/// Checks whether an entry among the lints is a setting of another table.
+fn is_misplaced(key: &str, value: &TomlValue<'_>) -> bool {
+    // `style` is both a group and a setting of `[fmt]`.
+    if key == "style" {
+        return value.get_ref().as_str().is_some_and(|name| STYLE_NAMES.contains(&name));
+    }
+
+    // A custom lint can have the name of a setting too.
+    where_to_move(key).is_some() && !is_level(value) && !value.get_ref().is_table()
 }

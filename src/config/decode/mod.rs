@@ -49,6 +49,9 @@ const TOP_LEVEL_KEYS: [&str; 11] = [
 /// The top-level keys that are not tables. If they are written below a table, TOML makes them a part of it.
 const TOP_LEVEL_VALUE_KEYS: [&str; 3] = [required_version::KEY, "extend", "custom-lints"];
 
+const FILES_KEYS: [&str; 4] = ["include", "exclude", "languages", "markdown"];
+const LINK_KEYS: [&str; 2] = ["dialects", "complete"];
+
 type TomlKey<'t> = Spanned<Cow<'t, str>>;
 type TomlValue<'t> = Spanned<DeValue<'t>>;
 
@@ -150,6 +153,10 @@ impl ConfigDecoder<'_> {
                         self.override_table(table, settings, more);
                     }
                 }
+                _ if lints::is_level(value) => {
+                    let message = format!("unknown key `{name}` at the top level");
+                    self.report_with_help(key.span().into(), message, "move it to `[lints]`");
+                }
                 _ => self.report_unknown_key(key, "at the top level", &TOP_LEVEL_KEYS),
             }
         }
@@ -171,8 +178,6 @@ impl ConfigDecoder<'_> {
 
     /// Decodes `[files]`.
     fn files(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
-        const KEYS: [&str; 4] = ["include", "exclude", "languages", "markdown"];
-
         for (key, value) in self.table("files", table) {
             let name = key.get_ref().as_ref();
             match name {
@@ -182,7 +187,7 @@ impl ConfigDecoder<'_> {
                 "markdown" => {
                     settings.include.has_markdown = self.boolean(name, value).unwrap_or_default();
                 }
-                _ => self.report_unknown_key(key, "in `[files]`", &KEYS),
+                _ => self.report_unknown_key(key, "in `[files]`", &FILES_KEYS),
             }
         }
     }
@@ -223,7 +228,7 @@ impl ConfigDecoder<'_> {
                 "complete" => {
                     settings.link.complete = self.boolean(name, value).unwrap_or_default();
                 }
-                _ => self.report_unknown_key(key, "in `[link]`", &["dialects", "complete"]),
+                _ => self.report_unknown_key(key, "in `[link]`", &LINK_KEYS),
             }
         }
     }

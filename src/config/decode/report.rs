@@ -1,9 +1,11 @@
 //! The errors that all tables have in common.
 
-use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue};
+use super::{
+    ConfigDecoder, FILES_KEYS, LINK_KEYS, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, fmt, terraform,
+};
 use crate::config::ConfigError;
 use crate::span::Span;
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::{did_you_mean, is_plural_of, similar_name};
 use crate::text::{listed, with_article};
 use toml::de::DeValue;
 
@@ -29,13 +31,15 @@ impl ConfigDecoder<'_> {
         valid_keys: &[&str],
     ) {
         let name = key.get_ref().as_ref();
-        let help = match similar_name(name, valid_keys) {
-            Some(similar) => did_you_mean(similar),
-            None if TOP_LEVEL_VALUE_KEYS.contains(&name) => {
-                "move it above the first table".to_owned()
+
+        // `lint` is as similar to `link` as to `lints`.
+        let plural = valid_keys.iter().copied().find(|valid| is_plural_of(valid, name));
+        let help = where_to_move(name).unwrap_or_else(|| {
+            match plural.or(similar_name(name, valid_keys)) {
+                Some(similar) => did_you_mean(similar),
+                None => format!("use {}", listed(valid_keys, "or")),
             }
-            None => format!("use {}", listed(valid_keys, "or")),
-        };
+        });
         self.report_with_help(key.span().into(), format!("unknown key `{name}` {place}"), help);
     }
 
@@ -76,4 +80,21 @@ impl ConfigDecoder<'_> {
         let message = format!("wrong type for `{name}`: expected {expected}, found {actual}");
         self.report(value.span().into(), message);
     }
+}
+
+/// Returns the help for a key that belongs in another table, or `None` if no table has such a key.
+pub(super) fn where_to_move(key: &str) -> Option<String> {
+    const TABLES: [(&str, &[&str]); 5] = [
+        ("[files]", &FILES_KEYS),
+        ("[fmt]", &fmt::KEYS),
+        ("[link]", &LINK_KEYS),
+        ("[terraform]", &terraform::KEYS),
+        ("[[terraform.environments]]", &terraform::ENVIRONMENT_KEYS),
+    ];
+
+    if TOP_LEVEL_VALUE_KEYS.contains(&key) {
+        return Some("move it above the first table".to_owned());
+    }
+    let (table, _) = TABLES.iter().find(|(_, keys)| keys.contains(&key))?;
+    Some(format!("move it to `{table}`"))
 }

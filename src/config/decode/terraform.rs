@@ -16,7 +16,7 @@ use crate::version::Version;
 use std::sync::Arc;
 use toml::de::DeValue;
 
-const KEYS: [&str; 7] = [
+pub(super) const KEYS: [&str; 7] = [
     "tool",
     "version",
     "generated-files",
@@ -25,7 +25,8 @@ const KEYS: [&str; 7] = [
     "provider-schemas",
     "builtin-providers",
 ];
-const ENVIRONMENT_KEYS: [&str; 5] = ["modules", "names", "var-files", "workspace", "variables"];
+pub(super) const ENVIRONMENT_KEYS: [&str; 5] =
+    ["modules", "names", "var-files", "workspace", "variables"];
 
 impl ConfigDecoder<'_> {
     /// Decodes `[terraform]`.

@@ -33,6 +33,8 @@ pub(crate) struct FullDiagnostic {
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
     precedence: DiagnosticPrecedence,
+    /// See [`Self::harmless`].
+    is_harmless: bool,
     /// How it is resolved, or why it has no fix.
     remedy: Remedy,
     /// The first release of a provider that accepts the result of its fix.
@@ -81,15 +83,38 @@ impl FullDiagnostic {
         &mut self.text
     }
 
-    /// Converts it to the public type. A fix in several files is only described, since applying the edits in one
-    /// file alone would break the code.
+    /// Converts it to the public type. That type has no notes, so the help also says why there is no fix.
     pub(crate) fn into_public(mut self) -> Diagnostic {
+        self.describe_fix_in_other_files();
+        if let Some(note) = self.missing_fix_note() {
+            self.text.help = Some(match &self.text.help {
+                Some(help) => format!("{help}; {note}"),
+                None => note,
+            });
+        }
+        self.text
+    }
+
+    /// Turns a fix that edits other files into a help, for a client that can only edit the file of the diagnostic.
+    /// Those edits alone would break the code.
+    pub(crate) fn describe_fix_in_other_files(&mut self) {
         if !self.other_edits().is_empty()
             && let Some(fix) = self.text.fix.take()
         {
             self.text.help = Some(format!("{}, with `rf lint --fix --unsafe-fixes`", fix.message));
         }
-        self.text
+    }
+
+    /// Checks whether it is [harmless](Self::harmless).
+    pub(crate) const fn is_harmless(&self) -> bool {
+        self.is_harmless
+    }
+
+    /// Records that the code probably does what its author meant, although the lint finds mistakes. A terminal
+    /// treats such a warning like advice.
+    #[must_use]
+    pub(crate) fn harmless(self) -> Self {
+        Self { is_harmless: true, ..self }
     }
 
     pub(crate) fn environments(&self) -> &[String] {
@@ -240,6 +265,7 @@ impl From<Diagnostic> for FullDiagnostic {
             inputs: FailingInputs::default(),
             provider: None,
             precedence: DiagnosticPrecedence::Only,
+            is_harmless: false,
             remedy: Remedy::InText,
             fix_needs: None,
             format_preview: None,

@@ -20,7 +20,7 @@ pub(super) enum Remedy {
     Elsewhere(Arc<OtherFileEdits>),
     /// The formatter resolves the diagnostic.
     Formatting,
-    /// There is no fix, and the help says why.
+    /// There is no fix, and a note says why.
     Refused(Arc<Refusal>),
     /// There is no fix, and only the JSON output says why.
     QuietlyRefused(Arc<Refusal>),
@@ -107,30 +107,32 @@ impl FullDiagnostic {
         }
     }
 
-    /// Says why there is no fix, after the help.
+    /// Records why there is no fix, for a [note](Self::missing_fix_note).
     pub(crate) fn refuse_fix(&mut self, refusal: impl Into<Refusal>) {
-        let refusal = refusal.into();
-        let reason = on_one_line(refusal.to_string());
-
-        self.text.help = Some(match &self.text.help {
-            Some(advice) => format!("{advice}; there is no fix, because {reason}"),
-            None => format!("there is no fix, because {reason}"),
-        });
-        self.remedy = Remedy::Refused(Arc::new(refusal));
+        self.remedy = Remedy::Refused(Arc::new(refusal.into()));
     }
 
-    /// Turns the fix into the help, if there is a fix, and records the reason without adding it to the help.
+    /// Turns the fix into the help, if there is a fix, and records the reason without showing a note.
     pub(crate) fn refuse_fix_quietly(&mut self, refusal: Refusal) {
         self.text.fix_in_words();
         self.remedy = Remedy::QuietlyRefused(Arc::new(refusal));
     }
 
-    /// Checks whether the help says why there is no fix.
+    /// Checks whether the reason why there is no fix is meant for people.
     pub(crate) const fn explains_missing_fix(&self) -> bool {
         matches!(self.remedy, Remedy::Refused(_))
     }
 
-    /// Returns the reason why there is no fix, whether or not the help has it.
+    /// Returns the note that says why there is no fix, unless it would tell the user nothing.
+    pub(crate) fn missing_fix_note(&self) -> Option<String> {
+        let Remedy::Refused(refusal) = &self.remedy else { return None };
+        if self.fix.is_some() || !refusal.is_worth_a_note() {
+            return None;
+        }
+        Some(on_one_line(format!("no automatic fix: {refusal}")))
+    }
+
+    /// Returns the reason why there is no fix, whether or not a note has it.
     pub(crate) fn refusal(&self) -> Option<&Refusal> {
         match &self.remedy {
             Remedy::Refused(refusal) | Remedy::QuietlyRefused(refusal) => Some(refusal),

@@ -1,63 +1,52 @@
 //! Why a call of a module is not compared with that module.
 
 use super::GapReasons;
+use super::reason::CHECK_OUT_SUBMODULES;
 use thiserror::Error;
 
 /// Reason why the directory of the module that a call runs is not known.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownTarget {
-    #[error("the source is not a constant")]
+    #[error("the `source` or the `version` is not a constant")]
     ComputedSource,
-    #[error("the version is not a constant")]
-    ComputedVersion,
     #[error("the source is not a directory of the repository")]
     MissingDirectory,
-    #[error("its Git submodule is not checked out; run `git submodule update --init`")]
+    #[error("a Git submodule is not checked out")]
     MissingSubmodule,
-    #[error("the module is not installed; run `terraform get`")]
+    #[error("the module is not installed")]
     NotInstalled,
     #[error(
-        "modules were downloaded, but `modules.json` is missing; \
-         `terraform get` does not write that file if a call has an error, so fix the errors that it prints"
+        "modules were downloaded, but `modules.json` is missing, which happens if a call has an error"
     )]
     MissingManifest,
 
     // Terragrunt.
-    #[error("the module of the unit is not in `.terragrunt-cache`; run `terragrunt init`")]
+    #[error("`.terragrunt-cache` does not have this version of the module")]
     NotCached,
-    #[error("`.terragrunt-cache` has another version of the module; run `terragrunt init`")]
-    OutdatedCache,
     #[error("a Terragrunt unit adds code to the child module")]
     ChangedByUnit,
 
     // The source map.
-    #[error(
-        "the source names this repository; add `{entry}` to `[terraform.source-map]` in `rf-lint.toml`"
-    )]
+    #[error("the source is this repository, but the source map has no entry `{entry}`")]
     OwnRemote { entry: String },
     #[error("the directory in the source map does not have the module")]
     MissingInCheckout,
-    #[error(
-        "the source map in a configuration must point into the repository; pass `--source-map`"
-    )]
+    #[error("the source map in `rf-lint.toml` cannot point outside of the repository")]
     MappedOutside,
 }
 
 impl UnknownTarget {
-    pub(super) fn short_cause(&self) -> String {
-        let cause = match self {
-            Self::MissingSubmodule => "its Git submodule is not checked out",
-            Self::NotInstalled => "the module is not installed",
-            Self::MissingManifest => "modules were downloaded, but `modules.json` is missing",
-            Self::NotCached => "the module of the unit is not in `.terragrunt-cache`",
-            Self::OutdatedCache => "`.terragrunt-cache` has another version of the module",
-            Self::OwnRemote { .. } => "the source names this repository",
-            Self::MappedOutside => {
-                "the source map in a configuration must point into the repository"
-            }
-            _ => return self.to_string(),
-        };
-        cause.to_owned()
+    pub(super) const fn remedy(&self) -> Option<&'static str> {
+        match self {
+            Self::MissingSubmodule => Some(CHECK_OUT_SUBMODULES),
+            Self::NotInstalled => Some("run `terraform get`"),
+            Self::MissingManifest => Some("fix the errors that `terraform get` prints"),
+            Self::NotCached => Some("run `terragrunt init`"),
+            Self::OwnRemote { .. } => Some("add this repository to `[terraform.source-map]`"),
+            Self::MissingInCheckout => Some("correct the path in the source map"),
+            Self::MappedOutside => Some("pass `--source-map`"),
+            Self::ComputedSource | Self::MissingDirectory | Self::ChangedByUnit => None,
+        }
     }
 }
 
@@ -65,21 +54,21 @@ impl UnknownTarget {
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedCall {
     // `module` blocks.
-    #[error("the calls below the module do not end")]
+    #[error("the child modules call each other in a cycle")]
     EndlessCalls,
-    #[error("a part of the module is not known: {gaps}")]
+    #[error("`rf` cannot read all of the module: {gaps}")]
     IncompleteModule { gaps: GapReasons },
 
     // Terragrunt.
-    #[error("the source in the stack has no configuration in this repository")]
+    #[error("the `source` in the stack is not a unit or a stack of this repository")]
     UnknownSourceOfStack,
-    #[error("the source in the stack is remote; add it to `[terraform.source-map]`")]
+    #[error("the `source` in the stack is remote")]
     RemoteUnit,
     #[error("the `source` in the stack is computed from a value that is not known")]
     ComputedSource,
     #[error("the `path` in the stack is not a known directory below the stack")]
     ComputedPath,
-    #[error("another configuration is at the `path` in the stack")]
+    #[error("the `path` in the stack already contains another unit or stack")]
     OccupiedPath,
     #[error("`rf` does not follow `{name}` in a stack")]
     StackSetting { name: &'static str },
@@ -87,38 +76,29 @@ pub(crate) enum UncheckedCall {
     BrokenStack,
     #[error("the stack includes itself, or generates too many units")]
     EndlessStack,
-    #[error("the stack is a template without a known copy; use it in another stack")]
+    #[error("the stack needs `values`, and no other stack in the repository uses it")]
     UnusedTemplate,
-    #[error("the source of the unit is not one known module")]
+    #[error("`rf` cannot tell which module the unit runs")]
     UnknownSourceOfUnit,
-    #[error("a part of the module of the unit is not known")]
+    #[error("the module of the unit may have files that `rf` cannot read")]
     IncompleteModuleOfUnit,
     #[error("the inputs in `terragrunt.hcl.json` are not compared with the module")]
     UnitInJson,
-    #[error("the unit is copied to the place where it is run, and no copy is known")]
+    #[error("the unit is a template, and no stack in the repository uses it")]
     CopiedUnit,
-}
-
-impl UncheckedCall {
-    pub(super) fn short_cause(&self) -> String {
-        match self {
-            Self::IncompleteModule { .. } => "a part of the module is not known".to_owned(),
-            _ => self.to_string(),
-        }
-    }
 }
 
 /// Reason why a `module` block in Markdown is not checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedExample {
-    #[error("the path of its file suggests that it shows an old version")]
+    #[error("the path of the file suggests that the example shows an old version")]
     OldVersion,
-    #[error("it is not in a fenced block with a language such as `hcl`")]
+    #[error("the example is not in a fenced block with a language such as `hcl`")]
     NotFenced,
-    #[error("it is not valid HCL")]
+    #[error("the example is not valid HCL")]
     InvalidSyntax,
-    #[error("its `source` does not lead to a module of this repository")]
+    #[error("the `source` is not a module of this repository")]
     UnknownSource,
-    #[error("it has a block where a call can only have arguments")]
+    #[error("the example has a nested block, but a module call only has arguments")]
     NestedBlock,
 }

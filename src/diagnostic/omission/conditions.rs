@@ -6,7 +6,7 @@ use thiserror::Error;
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UndecidedCondition {
     /// No check before an `apply` can decide such a condition, so it is [not listed](super::Omissions::add_undecided).
-    #[error("it depends on values that only exist after `apply`")]
+    #[error("the condition depends on values that only exist after `apply`")]
     AfterApply,
 
     // Custom lints.

@@ -8,11 +8,11 @@ use thiserror::Error;
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Error)]
 pub(crate) enum GapReason {
     // The directory as a whole.
-    #[error("standard input has no path; set `--stdin-filename`")]
+    #[error("standard input has no path")]
     StandardInput,
     #[error("the directory cannot be read")]
     UnreadableDirectory,
-    #[error("it uses variables but defines none")]
+    #[error("the directory uses variables but declares none")]
     Fragment,
 
     // Single files.
@@ -28,30 +28,19 @@ pub(crate) enum GapReason {
     IgnoredFile { name: String },
 
     // Terragrunt.
-    #[error("the contents of a file that `{generator}` generates are not known")]
+    #[error("`{generator}` generates a file whose contents `rf` cannot compute")]
     UnknownGeneratedFile { generator: String },
-    #[error("Terragrunt copies its files into another module")]
+    #[error("Terragrunt copies these files into another module")]
     CopiedByUnit,
-    #[error("a Terragrunt unit generates names that are not known")]
+    #[error("a Terragrunt unit generates code that `rf` cannot compute")]
     UnknownGeneratedNames,
-    #[error("a Terragrunt unit may add files that are not known")]
+    #[error("a Terragrunt unit may add files that `rf` cannot read")]
     UnknownAddedFiles,
 }
 
 /// The reasons for all gaps of an incomplete module. A module without any file has none.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct GapReasons(pub(crate) BTreeSet<GapReason>);
-
-impl GapReasons {
-    /// Returns the reason that is listed first, without its advice.
-    pub(super) fn short_cause(&self) -> String {
-        match self.0.iter().min_by_key(ToString::to_string) {
-            Some(GapReason::StandardInput) => "standard input has no path".to_owned(),
-            Some(first) => first.to_string(),
-            None => self.to_string(),
-        }
-    }
-}
 
 impl fmt::Display for GapReasons {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

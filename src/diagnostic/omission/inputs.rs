@@ -6,21 +6,19 @@ use thiserror::Error;
 /// Reason why the inputs from a variable file, a caller or a test are not checked.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UncheckedInputs {
-    #[error("the repository has more inputs for the module than are evaluated")]
+    #[error("the module has too many different sets of inputs to evaluate them all")]
     TooManyScenarios,
-    #[error("a caller or its inputs cannot be read completely")]
+    #[error("`rf` cannot read all code that calls the module")]
     IncompleteCaller,
-    #[error("some keys of the `inputs` of a unit are not known, so the unit may set any variable")]
+    #[error("`rf` cannot compute all keys in the `inputs` of a Terragrunt unit")]
     UnknownKeys,
-    #[error(
-        "other modules link to these variables, but are not checked with the variable files; declare their environments"
-    )]
+    #[error("other modules have symlinks to these variables, and may use the variable files too")]
     LinkedVariables,
 
     // The module is not in the run.
-    #[error("the modules that get its values are not a part of the run; pass `--affected`")]
+    #[error("the values are passed to modules outside of the checked paths")]
     RecipientsOutsideRun,
-    #[error("its values are only checked with their module; pass `./{module}` too")]
+    #[error("the values are only checked with their module, `./{module}`")]
     ModuleOutsideRun { module: PathBuf },
 
     // Tests.
@@ -31,19 +29,12 @@ pub(crate) enum UncheckedInputs {
 }
 
 impl UncheckedInputs {
-    pub(super) fn short_cause(&self) -> String {
+    pub(super) const fn remedy(&self) -> Option<&'static str> {
         match self {
-            Self::LinkedVariables => {
-                "other modules link to these variables, but are not checked with the variable files"
-                    .to_owned()
-            }
-            Self::RecipientsOutsideRun => {
-                "the modules that get its values are not a part of the run".to_owned()
-            }
-            Self::ModuleOutsideRun { .. } => {
-                "its values are only checked with their module".to_owned()
-            }
-            _ => self.to_string(),
+            Self::LinkedVariables => Some("declare the environments in `rf-lint.toml`"),
+            Self::RecipientsOutsideRun => Some("pass `--affected`"),
+            Self::ModuleOutsideRun { .. } => Some("pass the directory of the module too"),
+            _ => None,
         }
     }
 }
@@ -53,7 +44,7 @@ impl UncheckedInputs {
 pub(crate) enum UncheckedEnvironment {
     #[error("the module has none of its declared environments")]
     NonePresent,
-    #[error("there is no module in this directory whose variables they could be compared with")]
+    #[error("`rf` cannot tell which module the variable file is for")]
     NoModule,
     #[error("`{path}` {cause}, so it may set any variable")]
     UnavailableFile { path: PathBuf, cause: FileUnavailability },
@@ -89,16 +80,16 @@ pub(crate) enum UnknownRunInputs {
 /// Reason why none of the inputs of a Terragrunt unit are known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownUnitInputs {
-    #[error("it is a stack with units that are not known")]
+    #[error("`rf` cannot compute all units of the stack")]
     Stack,
-    #[error("it runs no known module of this repository")]
+    #[error("the unit does not run a module of this repository")]
     UnknownModule,
-    #[error("it is not known whether a Terragrunt unit runs the module with its inputs")]
+    #[error("`rf` cannot tell whether a Terragrunt unit runs this module")]
     UncertainModule,
-    #[error("a Terragrunt unit adds files that may replace its inputs")]
+    #[error("a Terragrunt unit adds files that may override the `inputs`")]
     AddedFiles,
     #[error("a Terragrunt unit merges its inputs with a `merge_strategy` that is not known")]
     MergeStrategy,
-    #[error("a Terragrunt unit has `extra_arguments` that may replace its inputs")]
+    #[error("a Terragrunt unit has `extra_arguments` that may override the `inputs`")]
     ExtraArguments,
 }

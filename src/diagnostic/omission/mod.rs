@@ -107,32 +107,25 @@ impl OmissionKind {
             Self::File => counted(count, "skipped file"),
             Self::HiddenDirectory if count == 1 => "1 hidden directory".to_owned(),
             Self::HiddenDirectory => format!("{count} hidden directories"),
-            Self::Names => format!("names in {}", counted(count, "module")),
+            Self::Names => format!("references in {}", counted(count, "module")),
             Self::ModuleCall => counted(count, "module call"),
-            Self::Unit => counted(count, "unit"),
+            Self::Unit => counted(count, "Terragrunt unit"),
             Self::Example => counted(count, "example"),
-            Self::Resources => format!("{} without a schema", counted(count, "resource")),
-            Self::Arguments => format!("{} without a schema", counted(count, "argument")),
+            Self::Resources => counted(count, "resource"),
+            Self::Arguments => counted(count, "argument"),
             Self::Plugin => format!("the settings of {}", counted(count, "plugin block")),
-            Self::Rules => format!("{} without a schema", counted(count, "rule")),
+            Self::Rules => counted(count, "rule"),
             Self::Dialect => counted(count, "missing dialect"),
-            Self::BuiltInDialect => format!("{} of built-in dialects", counted(count, "use")),
-            Self::Values => format!("values in {}", counted(count, "place")),
+            Self::BuiltInDialect => format!("{} to built-in dialects", counted(count, "reference")),
+            Self::Values => counted(count, "value"),
             Self::Condition => counted(count, "undecided condition"),
             Self::CustomLint => counted(count, "custom lint"),
             Self::Setting => format!("{} without an effect", counted(count, "setting")),
-            Self::Stack => format!("{} of stacks", counted(count, "file")),
+            Self::Stack => counted(count, "Terraform Stacks file"),
             Self::Upgrade => format!("{} of the upgrade", counted(count, "step")),
             Self::Format => format!("the format of {}", counted(count, "file")),
         }
     }
-}
-
-/// The numbers of blocks in a run, checked or not.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Totals {
-    pub(crate) resources: usize,
-    pub(crate) calls: usize,
 }
 
 /// Something in a unit that was not checked.
@@ -193,9 +186,9 @@ impl Omissions {
     }
 
     /// Records that a file which the check needs has a syntax error or cannot be read.
-    pub(crate) fn add_unreadable(&mut self, path: &Path) {
+    pub(crate) fn add_unreadable(&mut self, kind: OmissionKind, path: &Path) {
         let name = path.file_name().unwrap_or_default().display().to_string();
-        self.add(OmissionKind::Names, OmissionReason::BrokenFile { name }, None);
+        self.add(kind, OmissionReason::BrokenFile { name }, None);
     }
 
     pub(crate) fn extend(&mut self, others: &Self) {

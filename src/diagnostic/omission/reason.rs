@@ -1,41 +1,41 @@
 //! The reason of an omission. Each subject with many reasons has an enum of its own, in a file next to this one.
 
 use super::{
-    GapReasons, SchemaLimit, SkipCause, UncheckedCall, UncheckedEnvironment, UncheckedExample,
-    UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UndecidedCondition, UnknownTarget,
-    UnknownUnitInputs, UnusedSetting,
+    GapReason, GapReasons, SchemaLimit, SkipCause, UncheckedCall, UncheckedEnvironment,
+    UncheckedExample, UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UndecidedCondition,
+    UnknownTarget, UnknownUnitInputs, UnusedSetting,
 };
 use crate::suggest::did_you_mean;
 use thiserror::Error;
 
-/// Reason why something was not checked.
+/// Reason why something was not checked. Its text is the cause, which [`Self::with_remedy`] completes.
 ///
 /// Omissions of a unit are merged if their kinds and reasons are equal. So a variant only has the fields that its
 /// sentence shows.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum OmissionReason {
     // Files.
-    #[error("it {cause}")]
+    #[error("the file {cause}")]
     SkippedFile { cause: SkipCause },
     #[error("`{name}` cannot be read as HCL")]
     BrokenFile { name: String },
     #[error("only the syntax of Terraform Stacks is checked")]
     TerraformStack,
     #[error(
-        "it is hidden; to check it, add `include = [\"{pattern}\"]` to `[files]` in `rf-lint.toml`"
+        "the directory is hidden; to check it, add `include = [\"{pattern}\"]` to `[files]` in `rf-lint.toml`"
     )]
     HiddenDirectory { pattern: String },
 
     // Files that are checked together.
-    #[error("one of its files cannot be read as HCL")]
+    #[error("one of the files cannot be read as HCL")]
     BrokenUnit,
-    #[error("it is hidden, so it is not read with the other files of its directory")]
+    #[error("the file is hidden, so it is not read with the other files of its directory")]
     HiddenFile,
     #[error("the other files of its source root or template are not known")]
     UnknownUnit,
-    #[error("it is removed, so its module is not known; run `rf lint` without `--affected`")]
+    #[error("the file is removed, so its module is not known")]
     RemovedTerragruntFile,
-    #[error("Terragrunt copies its files into other modules")]
+    #[error("Terragrunt copies these files into other modules")]
     CopiedIntoOtherModules,
     #[error("{gaps}")]
     IncompleteModule { gaps: GapReasons },
@@ -77,42 +77,46 @@ pub(crate) enum OmissionReason {
         /// The name that is probably meant.
         suggestion: Option<String>,
     },
-    #[error("its `blocks` match no block that the language of any checked file has")]
+    #[error("the `blocks` of the lint cannot occur in any checked file")]
     UnmatchedCustomLint,
 }
 
+/// The remedy for the modules and for the data files in a submodule.
+pub(super) const CHECK_OUT_SUBMODULES: &str = "run `git submodule update --init`";
+
 impl OmissionReason {
-    /// Returns a hint with the setting that removes the omission, if there is such a setting.
-    pub(crate) fn setting_to_add(&self) -> Option<String> {
+    /// Returns what the user can do to have the code checked.
+    ///
+    /// The summary of a run counts the omissions with the same remedy in one line, without their causes. So advice
+    /// that needs details is a part of the cause.
+    pub(crate) fn remedy(&self) -> Option<&'static str> {
         match self {
-            Self::HiddenDirectory { pattern } => {
-                Some(format!("`include = [\"{pattern}\"]` in `[files]` checks `{pattern}`"))
+            Self::RemovedTerragruntFile => Some("run `rf lint` without `--affected`"),
+            Self::IncompleteModule { gaps } if gaps.0.contains(&GapReason::StandardInput) => {
+                Some("pass `--stdin-filename`")
             }
-            Self::Target(UnknownTarget::OwnRemote { entry }) => Some(format!(
-                "`{entry}` in `[terraform.source-map]` checks the calls of this repository"
-            )),
+            Self::Call(UncheckedCall::RemoteUnit) => {
+                Some("add the sources of the stacks to `[terraform.source-map]`")
+            }
+            Self::Schema(SchemaLimit::NoSchema { .. }) => {
+                Some("run `rf providers` to see which schemas to add")
+            }
+            Self::Environment(
+                UncheckedEnvironment::NonePresent | UncheckedEnvironment::UnavailableFile { .. },
+            ) => Some("run `rf environments` to see which variable files are used"),
+            Self::Dialect(reason) => reason.remedy(),
+            Self::Target(reason) => reason.remedy(),
+            Self::Values(reason) => reason.remedy(),
+            Self::Inputs(reason) => reason.remedy(),
             _ => None,
         }
     }
 
-    /// Returns the reason without its details and its advice. A summary counts the omissions under this text.
-    pub(crate) fn short_cause(&self) -> String {
-        match self {
-            Self::SkippedFile { cause: SkipCause::LfsPointer } => {
-                "it is a Git LFS pointer".to_owned()
-            }
-            Self::HiddenDirectory { .. } => "it is hidden".to_owned(),
-            Self::RemovedTerragruntFile => "it is removed, so its module is not known".to_owned(),
-            Self::IncompleteModule { gaps } => gaps.short_cause(),
-            Self::Dialect(reason) => reason.short_cause(),
-            Self::Target(reason) => reason.short_cause(),
-            Self::Call(reason) => reason.short_cause(),
-            Self::Schema(reason) => reason.short_cause(),
-            Self::Upgrade(reason) => reason.short_cause(),
-            Self::Values(reason) => reason.short_cause(),
-            Self::Inputs(reason) => reason.short_cause(),
-            Self::Setting { setting, .. } => setting.short_cause(),
-            _ => self.to_string(),
+    /// Returns the cause, followed by the [remedy](Self::remedy) if there is one.
+    pub(crate) fn with_remedy(&self) -> String {
+        match self.remedy() {
+            Some(remedy) => format!("{self}; {remedy}"),
+            None => self.to_string(),
         }
     }
 }
@@ -130,112 +134,30 @@ fn hint(suggestion: Option<&str>) -> String {
 /// Reason why a Rootform dialect, or a part of it, is not known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownDialect {
-    #[error("it is not in the repository; add its directory to `[link] dialects`")]
+    #[error("the dialect is not in the repository")]
     NotInRepository,
-    #[error("`rootform.lock` excludes or replaces it; add its directory to `[link] dialects`")]
+    #[error("`rootform.lock` excludes or replaces the dialect")]
     Deselected,
-    #[error("{release} does not have it; a later release may have it")]
+    #[error("not in {release}, but a later release may have it")]
     NotInRelease { release: &'static str },
-    #[error("the links of its rules are not known; add a copy of it to `[link] dialects`")]
+    #[error("`rf` does not know the links of the rules in this dialect")]
     UnknownLinks,
-    #[error("`rootform.lock` cannot be read; unless it excludes this dialect, rules overlap")]
+    #[error("`rootform.lock` cannot be read, so `rf` does not know which dialects are selected")]
     UnreadableLock,
-    #[error("one of its rules matches the same type, with a `where` that is not known")]
+    #[error("a built-in rule matches the same type, with a `where` that `rf` does not know")]
     UnknownCondition,
-    #[error(
-        "only a dialect that `rf` cannot read may decide the policy; add its directory to `[link] dialects`"
-    )]
+    #[error("the result of the policy depends on a dialect that `rf` cannot read")]
     MayAnswerQuery,
-    #[error("`rootform.lock` cannot be read, and may select a dialect that decides the policy")]
-    UnknownSelection,
 }
 
 impl UnknownDialect {
-    fn short_cause(self) -> String {
+    const fn remedy(self) -> Option<&'static str> {
         match self {
-            Self::NotInRepository => "it is not in the repository".to_owned(),
-            Self::Deselected => "`rootform.lock` excludes or replaces it".to_owned(),
-            Self::NotInRelease { release } => format!("{release} does not have it"),
-            Self::UnknownLinks => "the links of its rules are not known".to_owned(),
-            Self::UnreadableLock | Self::UnknownSelection => {
-                "`rootform.lock` cannot be read".to_owned()
-            }
-            Self::MayAnswerQuery => {
-                "only a dialect that `rf` cannot read may decide the policy".to_owned()
-            }
-            Self::UnknownCondition => self.to_string(),
+            Self::NotInRepository
+            | Self::Deselected
+            | Self::UnknownLinks
+            | Self::MayAnswerQuery => Some("add a copy of the dialect to `[link] dialects`"),
+            Self::NotInRelease { .. } | Self::UnreadableLock | Self::UnknownCondition => None,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::diagnostic::omission::{
-        CanceledPart, GapReason, NoSchema, SchemaLabel, SchemaSource,
-    };
-
-    #[test]
-    fn a_short_cause_is_the_first_clause_of_its_reason() {
-        let provider = || "hashicorp/aws".to_owned();
-        let schema = || SchemaLabel {
-            address: provider(),
-            source: SchemaSource::Export { path: "a.json".into() },
-        };
-        let gaps = |reasons: &[GapReason]| GapReasons(reasons.iter().cloned().collect());
-        let canceled = UnusedSetting::CanceledEntry {
-            name: "a".to_owned(),
-            part: CanceledPart::Level,
-            group: "all".to_owned(),
-        };
-        let absent = UnusedSetting::AbsentEnvironment {
-            name: "prd".to_owned(),
-            missing_file: "prd.tfvars".into(),
-        };
-
-        for reason in [
-            OmissionReason::SkippedFile { cause: SkipCause::LfsPointer },
-            OmissionReason::HiddenDirectory { pattern: ".ci".to_owned() },
-            OmissionReason::RemovedTerragruntFile,
-            OmissionReason::IncompleteModule { gaps: gaps(&[GapReason::StandardInput]) },
-            OmissionReason::IncompleteModule {
-                gaps: gaps(&[GapReason::Fragment, GapReason::CopiedByUnit]),
-            },
-            OmissionReason::Setting { setting: canceled, suggestion: None },
-            OmissionReason::Setting { setting: absent, suggestion: Some("prod.tfvars".to_owned()) },
-            UnknownDialect::Deselected.into(),
-            UnknownDialect::NotInRelease { release: "Rootform 0.2.0" }.into(),
-            UnknownDialect::UnknownLinks.into(),
-            UnknownDialect::UnreadableLock.into(),
-            UnknownDialect::NotInRepository.into(),
-            UnknownTarget::MissingSubmodule.into(),
-            UnknownTarget::NotInstalled.into(),
-            UnknownTarget::MissingManifest.into(),
-            UnknownTarget::NotCached.into(),
-            UnknownTarget::OutdatedCache.into(),
-            UnknownTarget::OwnRemote { entry: String::new() }.into(),
-            UnknownTarget::MappedOutside.into(),
-            UncheckedCall::IncompleteModule { gaps: gaps(&[]) }.into(),
-            UncheckedValues::MissingSubmodule.into(),
-            UncheckedInputs::LinkedVariables.into(),
-            UncheckedInputs::RecipientsOutsideRun.into(),
-            UncheckedInputs::ModuleOutsideRun { module: "app".into() }.into(),
-            SchemaLimit::NoSchema { provider: provider(), cause: NoSchema::Disabled }.into(),
-            SchemaLimit::ExportWithoutRules { provider: provider() }.into(),
-            SchemaLimit::MajorWithoutRules { schema: schema() }.into(),
-            SchemaLimit::Damaged { schema: schema() }.into(),
-            UncheckedUpgradeStep::NoMigrations { provider: provider(), major: 6 }.into(),
-            UncheckedUpgradeStep::AlreadyLocked { provider: provider(), major: 6 }.into(),
-        ] {
-            let sentence = reason.to_string();
-            let (first_clause, _) = sentence.split_once([':', ';']).expect(&sentence);
-            assert_eq!(reason.short_cause(), first_clause);
-        }
-    }
-
-    #[test]
-    fn a_short_cause_keeps_the_whole_name_of_a_file() {
-        let reason = OmissionReason::BrokenFile { name: "a; b.tfvars".to_owned() };
-        assert_eq!(reason.short_cause(), "`a; b.tfvars` cannot be read as HCL");
     }
 }

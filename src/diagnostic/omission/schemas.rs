@@ -17,27 +17,27 @@ pub(crate) enum SchemaLimit {
     BrokenLockFile { name: &'static str },
 
     // The schema has no rules for values.
-    #[error("{provider}: unlike the built-in schema, an export has no rules for values")]
+    #[error("{provider}: an exported schema does not say which values the provider accepts")]
     ExportWithoutRules { provider: String },
-    #[error("{schema}: no rules for values are known for this major version")]
+    #[error("{schema}: `rf` does not know which values this major version accepts")]
     MajorWithoutRules { schema: SchemaLabel },
 
     // The version in use may differ from the schema.
     /// The schema lacks an argument, an attribute, a type or a function.
-    #[error("it is not in {}, but another version may be in use", .schema.name_in_message())]
+    #[error("not in the schema of {}, but your version may have it", .schema.name_in_message())]
     UnknownName { schema: SchemaLabel },
     /// Like [`Self::UnknownName`], for a schema of the right version that is only known from bindings.
-    #[error("it is not in the bindings of {}, which are incomplete", .schema.name_in_message())]
+    #[error("not in the schema of {}, but that schema is incomplete", .schema.name_in_message())]
     UnknownNameInBindings { schema: SchemaLabel },
-    #[error("it is in {schema}, but the version in use is older and may lack it")]
+    #[error("your version of {} is older than the schema ({})", .schema.address, .schema.source)]
     MaybeTooNew { schema: SchemaLabel },
-    #[error("the bindings of {schema} do not show whether it can be written as a block")]
+    #[error("the schema of {schema} does not show whether this can be written as a block")]
     UncertainBlockSyntax { schema: SchemaLabel },
-    #[error("{schema} requires other items here, but the provider in use is only a variant of it")]
+    #[error("{schema} requires other arguments here, but you use a variant of that provider")]
     RequirementInVariant { schema: SchemaLabel },
-    #[error("{schema} deprecates it, but the version in use may lack its replacement")]
+    #[error("deprecated in {schema}, but your version may lack the replacement")]
     UncertainDeprecation { schema: SchemaLabel },
-    #[error("a rule of {schema} is broken, but the version in use may accept it")]
+    #[error("{schema} rejects this, but your version may accept it")]
     UncertainRule { schema: SchemaLabel },
     #[error("only the first {limit} versions of providers are checked one by one")]
     TooManyVersions { limit: usize },
@@ -47,19 +47,6 @@ pub(crate) enum SchemaLimit {
     UnknownTypeInRule,
     #[error("the schema lacks this path or value, but a newer version of the provider may have it")]
     UnknownPathInRule,
-}
-
-impl SchemaLimit {
-    pub(super) fn short_cause(&self) -> String {
-        match self {
-            Self::NoSchema { provider, .. } | Self::ExportWithoutRules { provider } => {
-                provider.clone()
-            }
-            Self::MajorWithoutRules { schema } => schema.to_string(),
-            Self::Damaged { schema } => format!("the saved schema of {schema} is damaged"),
-            _ => self.to_string(),
-        }
-    }
 }
 
 /// Reason why a provider has no schema.

@@ -23,17 +23,6 @@ pub(crate) enum UnusedSetting {
     CanceledEntry { name: String, part: CanceledPart, group: String },
 }
 
-impl UnusedSetting {
-    pub(super) fn short_cause(&self) -> String {
-        match self {
-            Self::CanceledEntry { name, part, .. } => {
-                format!("{part} for `{name}` has no effect, since the last entry for a lint wins")
-            }
-            _ => self.to_string(),
-        }
-    }
-}
-
 /// A flag or a setting that gives a value to a variable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum VariableSetting {

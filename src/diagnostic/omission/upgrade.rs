@@ -9,12 +9,12 @@ pub(crate) enum UncheckedUpgradeStep {
     NoMigrations { provider: String, major: u64 },
     #[error(
         "changed defaults were not checked for {provider} {major}: \
-         unlike other roots, it is already locked at that version"
+         unlike other root modules, this one is already locked at that version"
     )]
     AlreadyLocked { provider: String, major: u64 },
     #[error(
         "changed defaults were not checked for {provider} {major}: \
-         it may be on that version already; if not, name the version in use, as in `{argument}`"
+         the module may use that version already; if not, name your current version, as in `{argument}`"
     )]
     UnknownOldVersion {
         provider: String,
@@ -22,18 +22,4 @@ pub(crate) enum UncheckedUpgradeStep {
         /// The argument of `rf upgrade` that includes the step, such as `aws=5..6`.
         argument: String,
     },
-}
-
-impl UncheckedUpgradeStep {
-    pub(super) fn short_cause(&self) -> String {
-        match self {
-            Self::NoMigrations { provider, major } => {
-                format!("there are no migrations for {provider} {major}")
-            }
-            Self::AlreadyLocked { provider, major }
-            | Self::UnknownOldVersion { provider, major, .. } => {
-                format!("changed defaults were not checked for {provider} {major}")
-            }
-        }
-    }
 }

@@ -1,6 +1,7 @@
 //! Why a value stays unknown although the tool that runs the code knows it.
 
 use super::UnknownTarget;
+use super::reason::CHECK_OUT_SUBMODULES;
 use thiserror::Error;
 
 /// Reason why some values are not inferred or evaluated.
@@ -9,8 +10,6 @@ pub(crate) enum UncheckedValues {
     // Limits on sizes.
     #[error("a value is too large, or is nested too deeply")]
     TooLarge,
-    #[error("the parser rejects a value, such as one that is nested very deeply")]
-    RejectedByParser,
     #[error("only the first {limit} instances of a block are evaluated")]
     TooManyInstances { limit: usize },
     #[error("only the first {limit} elements of a `dynamic` block are evaluated")]
@@ -19,34 +18,26 @@ pub(crate) enum UncheckedValues {
     TooManyCombinations { limit: usize },
 
     // Budgets of steps.
-    #[error("their inference needs too many steps")]
-    InferenceBudget,
-    #[error("the outputs of child modules need too many steps")]
-    OutputBudget,
-    #[error("the assertions of its tests need too many steps")]
-    AssertionBudget,
-    #[error("the module has too much code that no environment reaches")]
+    #[error("evaluating the code needs too many steps")]
+    TooManySteps,
+    #[error("too much code only runs with inputs that no environment sets")]
     WitnessBudget,
-    #[error("custom lints need too many steps")]
-    CustomLintBudget,
 
     // Files that functions read.
     #[error("{}", UnknownTarget::MissingSubmodule)]
     MissingSubmodule,
-    #[error("a file that Git ignores is not there")]
+    #[error("the code reads a file that is in `.gitignore` and does not exist")]
     MissingIgnoredFile,
     #[error("a Terragrunt unit may replace a file that the module reads")]
     ReplacedFile,
-    #[error("a data file is too large, or cannot be read")]
-    UnreadableDataFile,
+    #[error("the code reads a file that is too large or unreadable")]
+    UnreadableFile,
     #[error("the backend or the keys of the `config` in `remote_state` are not known")]
     RemoteState,
-    #[error("the name of the file does not show its backend; name it like `prod.s3.tfbackend`")]
+    #[error("the name of the file does not show its backend")]
     UnnamedBackend,
     #[error("a setting of the backend is not a constant, which only OpenTofu can accept")]
     ComputedBackendSetting,
-    #[error("a template is too large, or cannot be read")]
-    UnreadableTemplate,
     #[error("a template reads another file")]
     FileInTemplate,
     #[error("the path of a file is sensitive")]
@@ -61,9 +52,9 @@ pub(crate) enum UncheckedValues {
         "a YAML file has syntax that `rf` cannot decode, such as a list after `<<`, which Terraform rejects"
     )]
     UnsupportedYaml,
-    #[error("`fileset` meets a symlink, or too many files")]
+    #[error("`fileset` finds a symlink, or too many files")]
     IncompleteFileset,
-    #[error("a file that the unit may read is not there, but a build may create it")]
+    #[error("the unit reads a file that does not exist, but a build may create it")]
     MissingFileOfUnit,
     #[error("a path depends on the environment, or on the directory in which Terragrunt starts")]
     GuessedPath,
@@ -73,13 +64,13 @@ pub(crate) enum UncheckedValues {
     FilesAfterHook,
     #[error("the downloaded module may still have files from an earlier run of the unit")]
     FilesOfEarlierRun,
-    #[error("it is not known whether Terraform accepts the code that the unit copies or generates")]
+    #[error("`rf` cannot tell whether the code that the unit copies or generates is valid")]
     UncertainCodeOfUnit,
     #[error("the copy that Terragrunt makes may lack a file or a directory that the module needs")]
     UncertainFileInCopy,
     #[error("Terragrunt has to copy a symlink that is broken or leaves the repository")]
     UnreadableFileInCopy,
-    #[error("generated code is not evaluated with the rest of the module and the inputs")]
+    #[error("`rf` does not compute the values in the code of `generate` blocks")]
     GeneratedCode,
     #[error(
         "a generated setting does not fit the schema of its provider, but may fit another version"
@@ -87,7 +78,7 @@ pub(crate) enum UncheckedValues {
     GeneratedSetting,
     #[error("the unit generates code in another directory than that of its module")]
     GeneratedElsewhere,
-    #[error("the module is not evaluated with the inputs for the variables that its units add")]
+    #[error("`rf` does not follow inputs into variables that a Terragrunt unit adds to the module")]
     InputOfAddedVariable,
     #[error("a `generate` block gets a value from `sensitive`, at which Terragrunt 1.0 crashes")]
     SensitiveGenerator,
@@ -95,9 +86,7 @@ pub(crate) enum UncheckedValues {
     AddedValidation,
     #[error("an argument of `plan` overrides an invalid input, which `init` may still reject")]
     InputBeforePlan,
-    #[error(
-        "the unit only works with some releases of Terragrunt; set `terragrunt_version_constraint`"
-    )]
+    #[error("the unit only works with some releases of Terragrunt")]
     UnknownRelease,
     #[error(
         "`fileset` may also find the hidden manifest that Terragrunt adds to a copied directory"
@@ -111,10 +100,12 @@ pub(crate) enum UncheckedValues {
 }
 
 impl UncheckedValues {
-    pub(super) fn short_cause(self) -> String {
+    pub(super) const fn remedy(self) -> Option<&'static str> {
         match self {
-            Self::MissingSubmodule => UnknownTarget::MissingSubmodule.short_cause(),
-            _ => self.to_string(),
+            Self::MissingSubmodule => Some(CHECK_OUT_SUBMODULES),
+            Self::UnnamedBackend => Some("name the file like `prod.s3.tfbackend`"),
+            Self::UnknownRelease => Some("set `terragrunt_version_constraint`"),
+            _ => None,
         }
     }
 }

@@ -6,94 +6,78 @@ use thiserror::Error;
 /// The reason why an unused definition is not removed.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum RemovalRefusal {
-    #[error("an invalid reference may mean it")]
+    #[error("a misspelled reference may be meant to use this definition")]
     InvalidReference,
-    #[error("a reference in `{directory}` may mean it")]
+    #[error("code in `{directory}` may be meant to use this definition")]
     UsedBelow { directory: String },
-    #[error("it has several definitions, or is in a test")]
+    #[error("the name is declared more than once, or in a test")]
     NotSingleDefinition,
-    #[error("a script or a template mentions it")]
+    #[error("a script or a template mentions this name")]
     MentionedInScript,
-    #[error("`{script}` may copy files together that define and use it")]
+    #[error("`{script}` may copy in a file that uses this definition")]
     CopiedByScript { script: String },
-    #[error("its value can fail, and so may be a check")]
+    #[error("the local value may be there to fail the plan on bad input")]
     ValueCanFail,
-    #[error("reading it may have an effect, or be a check")]
+    #[error("the data source may be there to check that something exists, or for a side effect")]
     DataSourceHasEffect,
-    #[error("objects in the state may still need it")]
+    #[error("resources in the state may still need this provider configuration")]
     NeededByState,
-    #[error("its `validation` can reject inputs")]
+    #[error("the `validation` of the variable may be there to reject bad input")]
     HasValidation,
-    #[error("{0} may set it")]
+    #[error("{0} may set the variable")]
     MayBeSet(VariableSetter),
-    #[error("a README or a sample sets it")]
+    #[error("a README or a sample file sets the variable")]
     SetInExample,
-    #[error("it is in JSON, or is the only item of its block")]
-    CannotBeCutOut,
 }
 
 /// The reason why a variable gets no type.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum TypeRefusal {
-    #[error("not all of its uses can be read")]
-    UnreadableUses,
-    #[error("it has several definitions")]
+    #[error("cannot infer the type from how the variable is used")]
+    CannotInfer,
+    #[error("the variable may hold values of more than one type")]
+    SeveralTypes,
+    #[error("`rf` cannot read all code that sets or uses the variable")]
+    UnreadCode,
+    #[error("the variable is declared more than once")]
     SeveralDefinitions,
-    #[error("Terraform only has such types since 0.12")]
+    #[error("the module allows Terraform 0.11, which has no such types")]
     OldTerraform,
-    #[error("it has no use that shows its type")]
-    NoUse,
-    #[error("its uses do not all convert it to one type")]
-    UsesDisagree,
-    #[error("its uses do not all convert it to the type of its default")]
-    UsesDisagreeWithDefault,
-    #[error("a use may depend on another type than the type of its default")]
-    UseNeedsOtherType,
-    #[error("a test or generated code may use it")]
-    UsedInUnreadCode,
-    #[error("not all inputs of the module are known")]
-    UnknownInputs,
-    #[error("an input or an example may have another type")]
-    InputOfOtherType,
-    #[error("an empty string can mean \"not set\" for any type")]
-    OnlyEmptyStrings,
 }
 
 /// The reason why no version constraint, or no source of a provider, is added.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum VersionRefusal {
-    #[error("the lock file has mistakes")]
+    #[error("`.terraform.lock.hcl` has errors")]
     BrokenLockFile,
-    #[error("no lock file has its version")]
+    #[error("no `.terraform.lock.hcl` shows which version you use")]
     NotLocked,
     #[error("the locked version is a pre-release")]
     LockedPreRelease,
-    #[error("other code runs the module, with its own lock file")]
+    #[error("the module is also called from code that has its own `.terraform.lock.hcl`")]
     OtherLockFile,
     #[error("the module has several `required_providers` blocks")]
     SeveralRequiredProviders,
-    #[error("neither a version file nor the configuration has a version")]
+    #[error("no file such as `.terraform-version` shows which version you use")]
     NoSelectedRelease,
     #[error("the module may also be run with another tool or an older release")]
     OtherToolOrRelease,
     #[error("`{script}` names the older release {release}")]
     OlderReleaseInScript { script: String, release: MinorRelease },
-    #[error("Terraform only has sources since 0.13")]
+    #[error("`source` needs Terraform 0.13, and the module allows older releases")]
     TooOldForSources,
     #[error("only entries of `required_providers` are rewritten, and not in override files")]
     NotInRequiredProviders,
-    #[error("the namespace of the provider is not known")]
+    #[error("`rf` cannot tell who publishes the provider")]
     UnknownNamespace,
-    #[error("a caller has another source")]
+    #[error("a calling module has another `source` for the provider")]
     OtherSourceInCaller,
-    #[error("the entry is in JSON, or is not a literal")]
-    EntryNotLiteral,
 }
 
 /// Something in a repository that may set a variable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum VariableSetter {
-    #[error("a caller")]
+    #[error("a calling module")]
     Caller,
     #[error("a variable file, a test or other code")]
     Code,
@@ -108,8 +92,8 @@ pub(crate) enum VariableSetter {
 pub(crate) enum PublicationSign {
     #[error("its README lists its inputs")]
     InputsInReadme,
-    #[error("a README gives its remote source")]
+    #[error("a README shows its remote `source`")]
     RemoteSourceInReadme,
-    #[error("it is below `modules`, and nothing here deploys it")]
+    #[error("it is in `modules` and nothing here deploys it")]
     BelowModules,
 }

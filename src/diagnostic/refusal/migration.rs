@@ -8,7 +8,7 @@ use thiserror::Error;
 /// The reason why a migration has no fix.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum MigrationRefusal {
-    #[error("no migration is known; see the documentation of the provider")]
+    #[error("`rf` does not know how to rewrite this; see the documentation of the provider")]
     Unknown,
     #[error("a person has to decide on the change")]
     NeedsDecision,
@@ -16,29 +16,29 @@ pub(crate) enum MigrationRefusal {
     Item { name: String, problem: ItemProblem },
     #[error("the test `{file_name}` {problem}")]
     Test { file_name: String, problem: TestProblem },
-    #[error("its edits would overlap")]
+    #[error("the changes would overlap")]
     OverlappingEdits,
-    #[error("the fix of an earlier report also changes this place")]
+    #[error("the fix of an earlier diagnostic changes this code too")]
     FixedByEarlierDiagnostic,
 
     // The provider may not accept the result.
-    #[error("the new form needs version {needed} of the provider, and the module allows {allowed}")]
+    #[error(
+        "the replacement needs version {needed} of the provider, and the module allows {allowed}"
+    )]
     ProviderTooOld { needed: Version, allowed: Version },
     #[error("this version of the provider has no `{name}`")]
     MissingInProvider { name: String },
 
     // Other code defines the same thing.
-    #[error("`{address}` has an override")]
+    #[error("an override file changes `{address}`")]
     Overridden { address: String },
-    #[error("`{address}` has several definitions")]
+    #[error("`{address}` is declared more than once")]
     SeveralDefinitions { address: String },
     #[error("other files may define the block too")]
     MayBeDefinedElsewhere,
-    #[error("`{address}` exists already")]
-    AddressDefined { address: String },
-    #[error("the name `{address}` is in use")]
+    #[error("the fix would add `{address}`, but that name is taken")]
     AddressInUse { address: String },
-    #[error("a resource of type `{resource_type}` may belong to this one")]
+    #[error("a `{resource_type}` may already configure this resource")]
     CompanionMayExist { resource_type: String },
 
     // Some code cannot be read.
@@ -50,13 +50,13 @@ pub(crate) enum MigrationRefusal {
     UnreadableValue { file_name: String },
 
     // Other code uses the old form.
-    #[error("`{address}` is passed on as a whole, and `{name}` may be read from that")]
+    #[error("`{address}` is passed on as a whole, so other code may read its `{name}`")]
     PassedAsWhole { address: String, name: String },
-    #[error("the attribute is selected from a value that is passed on as a whole")]
+    #[error("the attribute is read from a resource that is passed on as a whole")]
     SelectedFromPassedValue,
     #[error("another argument needs the `{name}` from the same value")]
     NeededByOtherArgument { name: String },
-    #[error("`{name}` is read in a form that the migration does not cover")]
+    #[error("`{name}` is read in a way that `rf` cannot rewrite")]
     ReadInUnusualForm { name: String },
     #[error("`{path}` is read, and would lose its value")]
     WouldLoseValue { path: String },
@@ -68,15 +68,15 @@ pub(crate) enum MigrationRefusal {
     InIgnoreChanges { name: String },
     #[error("a mock in a test sets `{name}`")]
     SetByMock { name: String },
-    #[error("a test that also runs other modules has this address")]
+    #[error("a test that also runs other modules uses this address")]
     InTestOfOtherModules,
 
     // The plan could change.
-    #[error("a resource with another type would be created anew")]
+    #[error("changing the type would destroy and recreate the resource")]
     WouldBeReplaced,
     #[error("`{address}` may need the setting, and would not wait for the new resource")]
     DependentWouldNotWait { address: String },
-    #[error("`{root}` may have objects with the new default")]
+    #[error("resources in `{root}` may already have the new default")]
     MayHaveNewDefault { root: String },
 }
 
@@ -88,7 +88,7 @@ pub(crate) enum ItemProblem {
     MayBeNull,
     #[error("may be `null` or empty")]
     MayBeEmpty,
-    #[error("may be `null`, and a test for that would repeat several lines")]
+    #[error("may be `null`, and a check for `null` would repeat several lines")]
     LongTestForNull,
     #[error("may have a value that cannot be converted")]
     NotConvertible,
@@ -98,9 +98,9 @@ pub(crate) enum ItemProblem {
     NotOneOf { literals: Vec<String> },
     #[error("is not a string that starts with `{prefix}`")]
     LacksPrefix { prefix: String },
-    #[error("is not just the `{attribute}` of a resource")]
+    #[error("is not a plain reference to the `{attribute}` of a resource")]
     NotReference { attribute: String },
-    #[error("is not known to be that of the resource in `{argument}`")]
+    #[error("may not belong to the resource in `{argument}`")]
     NotOfSameResource { argument: String },
     #[error("is neither an object nor a list of objects")]
     NotObjects,
@@ -112,17 +112,13 @@ pub(crate) enum ItemProblem {
     LacksItem { name: String },
     #[error("has no {}", listed(.names, "or"))]
     LacksAllOf { names: Vec<String> },
-    #[error("has contents that the migration does not cover")]
-    UnknownContents,
-    #[error("has no place in the new form")]
-    NoNewPlace,
     #[error("has one `{key}` twice, and the order would start to matter")]
     RepeatedKey { key: String },
-    #[error("is only migrated with certain values in its block, and these are not known to be set")]
+    #[error("can only be rewritten if other arguments of the block have certain values")]
     ConditionNotMet,
 
     // The way in which it is written.
-    #[error("is written in a form that the migration does not cover")]
+    #[error("is written in a way that `rf` cannot rewrite")]
     UnusualForm,
     #[error("is not a single block without `dynamic`")]
     NotSingleBlock,
@@ -138,7 +134,7 @@ pub(crate) enum ItemProblem {
     AlsoSetAsAttribute,
     #[error("would move into a block, which a `module` block cannot have")]
     BlockInModuleCall,
-    #[error("is allowed by a comment in one place, and all must change together")]
+    #[error("has an `allow` comment in one place, but all places must change together")]
     PartlySuppressed,
 }
 
@@ -160,9 +156,7 @@ pub(crate) enum TestProblem {
 /// The reason why `rf upgrade` leaves something as it is.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UpgradeRefusal {
-    #[error("no migration is known for it")]
-    NoMigration,
-    #[error("it is not a plain string with bounds that can be raised")]
+    #[error("the constraint is not a plain string with bounds that `rf` can raise")]
     ComplexConstraint,
     #[error("installed modules are not changed")]
     InstalledModule,

@@ -1,6 +1,7 @@
 //! The reasons why a diagnostic has no fix.
 //!
-//! Each sentence follows "there is no fix, because". It may contain names, but never a value, which could be secret.
+//! Each sentence follows "no automatic fix:". It states the result and not the analysis, so reasons that leave the user
+//! with the same task share one variant. It may contain names, but never a value, which could be secret.
 
 mod housekeeping;
 mod migration;
@@ -25,7 +26,7 @@ pub(crate) enum Refusal {
     SyntaxErrors,
     #[error("the file is marked as generated")]
     MarkedAsGenerated,
-    #[error("the file is generated, or is in JSON")]
+    #[error("`rf` does not rewrite generated files or JSON")]
     NotWrittenByHand,
     #[error("a hash pins the text of the file")]
     PinnedByHash,
@@ -35,7 +36,7 @@ pub(crate) enum Refusal {
     OverrideFile,
     #[error("other modules share the file")]
     SharedFile,
-    #[error("it is not right for all modules that share the file")]
+    #[error("the fix would be wrong for another module that shares the file")]
     WrongForSomeModules,
     #[error("examples in Markdown are not fixed")]
     MarkdownExample,
@@ -53,21 +54,21 @@ pub(crate) enum Refusal {
     DirectoryNotRequested { directory: String },
     #[error("`{path}` has to change with it, and is not one of the files to fix")]
     OtherFileNotRequested { path: String },
-    #[error("it would show a secret; `--fix` can still apply it")]
+    #[error("the changes would show a secret; `--fix` can still apply them")]
     ShowsSecret,
 
     // The fix is not known to be right.
-    #[error("no edit is known to give the code that was meant")]
+    #[error("`rf` cannot tell what the code should be instead")]
     NoKnownEdit,
     #[error("the similar name may mean something else")]
     DoubtfulSuggestion,
-    #[error("it would cause an error: {error}")]
+    #[error("the fix would cause an error: {error}")]
     CausesError { error: String },
-    #[error("a part of the module cannot be read")]
+    #[error("the module may have files that `rf` cannot read")]
     UnreadableCode,
-    #[error("the code is in JSON, or has a layout that the fix does not cover")]
+    #[error("the code is in JSON, or is written in a way that `rf` cannot rewrite")]
     UnusualLayout,
-    #[error("the module may have callers elsewhere: {0}")]
+    #[error("other repositories may call the module, since {0}")]
     Published(PublicationSign),
     #[error("the policy would never fail")]
     PolicyNeverFails,
@@ -92,6 +93,13 @@ pub(crate) enum Refusal {
     Migration(#[from] MigrationRefusal),
     #[error(transparent)]
     Upgrade(#[from] UpgradeRefusal),
+}
+
+impl Refusal {
+    /// Checks whether the reason tells the user more than that there is no fix.
+    pub(crate) const fn is_worth_a_note(&self) -> bool {
+        !matches!(self, Self::Migration(MigrationRefusal::NeedsDecision))
+    }
 }
 
 /// Ends the attempt at a fix if there is an obstacle.

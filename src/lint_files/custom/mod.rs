@@ -168,7 +168,7 @@ impl<'l> CustomCheck<'l> {
     /// Adds an omission if conditions were left out because they cost too much.
     pub(crate) fn add_omission(&self, omissions: &mut Omissions) {
         if self.budget.is_exhausted() {
-            omissions.add(OmissionKind::Values, UncheckedValues::CustomLintBudget, None);
+            omissions.add(OmissionKind::Values, UncheckedValues::TooManySteps, None);
         }
     }
 

@@ -65,7 +65,7 @@ impl<'a> MigrationFixer<'a> {
         let new_labels = [new_type, declaration.symbol.name()];
         if let Some(existing) = self.context.module.find_by_names(SymbolKind::Data, &new_labels) {
             let address = existing.symbol.address.to_string();
-            let refusal = MigrationRefusal::AddressDefined { address };
+            let refusal = MigrationRefusal::AddressInUse { address };
             return Err(MigrationError::at(existing.file, existing.header, refusal));
         }
         Ok(())

@@ -188,7 +188,7 @@ impl<'a> MigrationFixer<'a> {
     /// Refuses if the module defines an address, or refers to it.
     fn check_address_is_free(&self, address: String) -> MigrationResult<()> {
         if let Some(existing) = self.context.module.symbol(&address) {
-            let refusal = MigrationRefusal::AddressDefined { address };
+            let refusal = MigrationRefusal::AddressInUse { address };
             return Err(MigrationError::at(existing.file, existing.header, refusal));
         }
         for (file, reference) in self.context.references().all() {

@@ -5,7 +5,7 @@
 //! example, no lint can report a misspelled argument of a resource while the schema of its provider is missing.
 
 use crate::db::ParsedFile;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::languages::{Family, Semantics};
 use crate::lint::{Group, LintDeclaration, ReportedFor};
 use crate::lints::{missing_required_version, unpinned_provider};
@@ -128,6 +128,15 @@ impl<'p> LintCoverage<'p> {
             checked.file_check.omissions.iter().map(|omission| omission.kind).collect();
         if let Some(unit) = &checked.unit {
             kinds.extend(unit.omissions.iter().map(|omission| omission.kind));
+
+            // Whether a definition is used can depend on a value, such as the path of a template.
+            if unit
+                .omissions
+                .iter()
+                .any(|omission| matches!(omission.reason, OmissionReason::BrokenFile { .. }))
+            {
+                kinds.push(OmissionKind::Names);
+            }
         }
 
         let may_lack_names = !project.has_whole_units()

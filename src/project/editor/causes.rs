@@ -8,7 +8,8 @@
 //! size = local.sizes[var.stage] # unknown key `prod`
 //! ```
 
-use crate::diagnostic::{Diagnostic, Level, Related};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Level, Related};
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::span::Span;
@@ -20,7 +21,7 @@ pub(crate) struct CausedDiagnostic<'p> {
     /// The span in the variable file.
     pub(crate) cause: Span,
     pub(crate) level: Level,
-    pub(crate) diagnostic: Diagnostic,
+    pub(crate) diagnostic: FullDiagnostic,
     /// The file of the diagnostic.
     pub(crate) path: &'p Path,
     pub(crate) text: &'p str,

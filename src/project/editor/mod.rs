@@ -12,7 +12,7 @@ pub use symbols::FileOccurrences;
 use super::diagnostics::FixTexts;
 use super::discovery::discover::FileEntry;
 use super::discovery::has_other_format;
-use super::file::{FileDiagnostics, FilePurpose, ProjectFile, into_public};
+use super::file::{FileDiagnostics, FilePurpose, FullDiagnostics, ProjectFile, into_public};
 use super::fix::fixer::ProjectFixer;
 use super::fix::{FixFormatting, FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
@@ -96,13 +96,14 @@ impl Project {
     }
 
     /// Like [`Self::file_diagnostics`], with the fixes that edit secrets, and with the environments in the messages.
-    pub(crate) fn editor_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
+    pub(crate) fn editor_diagnostics(&self, path: &Path) -> Option<FullDiagnostics<'_>> {
         let file = self.file_at(path)?;
         let mut results = self.reported_diagnostics(file, FixTexts::Exact)?;
         for (_, diagnostic) in &mut results.diagnostics {
             diagnostic.text_mut().message = diagnostic.message_with_environments();
+            diagnostic.describe_fix_in_other_files();
         }
-        Some(into_public(results))
+        Some(results)
     }
 
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.

@@ -6,7 +6,7 @@
 use super::UpgradeOutcome;
 use crate::db::parent;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::refusal::UpgradeRefusal;
+use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint::{Level, is_error, is_of_error_lint};
 use crate::lints::{changed_default, invalid_value, wrong_identifier, wrong_type};
 use crate::project::{FullDiagnostics, Project};
@@ -111,7 +111,7 @@ fn explain_missing_fix(mut diagnostic: FullDiagnostic) -> FullDiagnostic {
     if !diagnostic.explains_missing_fix() {
         // An upgrade only applies migrations. The title of any other fix becomes the help.
         diagnostic.text_mut().fix_in_words();
-        diagnostic.refuse_fix(UpgradeRefusal::NoMigration);
+        diagnostic.refuse_fix(MigrationRefusal::Unknown);
     }
     diagnostic
 }

@@ -20,8 +20,8 @@ const MIN_WIDTH: usize = 2 * CONTEXT;
 /// Number of characters per cell after which a window ends, since characters without a width fill no cell.
 const MAX_CHARACTERS_PER_CELL: usize = 4;
 
-/// Returns the part of `line` to show: the whole line if it fits into `width`, otherwise the part around its first
-/// mark.
+/// Returns the part of `line` to show: the whole line if it fits into `width`. Otherwise the line is cut on the right,
+/// and also on the left if an underline would be out of view.
 pub(super) fn choose(
     text: &str,
     line: &Range<usize>,
@@ -34,28 +34,24 @@ pub(super) fn choose(
         return line.clone();
     }
 
-    // Truncate the line only at its end, if its marks and their labels still fit. The ellipsis takes one cell.
+    // The ellipsis takes one cell.
     let prefix_end = fitting_end(text, line.clone(), width - 1);
-    let fits_into_prefix = |mark: &ExcerptMark| {
-        let room_after = mark.label_width.max(CONTEXT / 2);
-        mark.range.end <= prefix_end
-            && width_of(&text[line.start..mark.range.end]) + room_after <= width
-    };
+    let starts_here = |mark: &&ExcerptMark| (line.start..=line.end).contains(&mark.range.start);
+    let Some(first_mark) = marks.iter().find(starts_here) else { return line.start..prefix_end };
 
-    let is_in_line =
-        |mark: &&ExcerptMark| mark.range.start <= line.end && mark.range.end >= line.start;
-    let Some(first_mark) = marks.iter().find(is_in_line) else { return line.start..prefix_end };
-    if marks.iter().filter(is_in_line).all(fits_into_prefix) {
-        return line.start..prefix_end;
+    // An underline that does not fit is still in view if it starts in the left half.
+    let middle = fitting_end(text, line.clone(), width / 2);
+    let is_in_view = |mark: &ExcerptMark| mark.range.end <= prefix_end || mark.range.start < middle;
+    if marks.iter().filter(starts_here).all(is_in_view) {
+        return line.start..end_for_mark(text, line.clone(), first_mark, width - 1);
     }
     around(text, line, first_mark, width)
 }
 
 /// Returns the part of `line` that shows `mark` with some context on both sides, and leaves room for its label.
 fn around(text: &str, line: &Range<usize>, mark: &ExcerptMark, width: usize) -> Range<usize> {
-    // If the mark began in an earlier line, only its end is of interest.
+    let focus_start = mark.range.start;
     let focus_end = mark.range.end.min(line.end);
-    let focus_start = if mark.range.start < line.start { focus_end } else { mark.range.start };
 
     let between_ellipses = width - 2;
     let shown_focus_end = fitting_end(text, focus_start..focus_end, between_ellipses - CONTEXT);
@@ -69,14 +65,19 @@ fn around(text: &str, line: &Range<usize>, mark: &ExcerptMark, width: usize) -> 
 
     // At the start of the line, there is no left ellipsis.
     let available = if start == line.start { between_ellipses + 1 } else { between_ellipses };
-    let end = fitting_end(text, start..line.end, available);
-    if end >= focus_end {
-        return start..end;
-    }
+    start..end_for_mark(text, start..line.end, mark, available)
+}
 
-    // If the mark is truncated, its label is next to the remaining part.
-    let label_width = mark.label_width.min(available / 2);
-    start..fitting_end(text, start..line.end, available - label_width)
+/// Returns where to cut the `rest` of a line so that it fits into `width`. If that cuts `mark`, its label gets room
+/// next to the remaining part.
+fn end_for_mark(text: &str, rest: Range<usize>, mark: &ExcerptMark, width: usize) -> usize {
+    let end = fitting_end(text, rest.clone(), width);
+    let has_label_at_cut = end < mark.range.end && mark.range.end <= rest.end;
+    if has_label_at_cut {
+        fitting_end(text, rest, width - mark.label_width.min(width / 3))
+    } else {
+        end
+    }
 }
 
 /// Returns the width of `text` in cells.

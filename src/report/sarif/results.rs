@@ -15,7 +15,7 @@ use crate::report::fingerprint::Fingerprinter;
 use crate::report::line_hash::LineHashes;
 use crate::report::list::DiagnosticList;
 use crate::report::related::RelatedLines;
-use crate::report::{FileReport, Root, headline, help_text, masked, safety_name};
+use crate::report::{FileReport, Root, further_lines, headline, masked, safety_name};
 use crate::sort;
 use crate::source::text::{BOM, LineIndex, has_bom};
 use crate::span::Span;
@@ -64,8 +64,8 @@ impl ResultBuilder<'_> {
         partial_fingerprints: PartialFingerprints,
     ) -> SarifResult<'d> {
         let mut text = headline(diagnostic);
-        if let Some(help) = help_text(diagnostic) {
-            text = format!("{text}\nhelp: {help}");
+        for line in further_lines(diagnostic) {
+            text = format!("{text}\n{line}");
         }
 
         let mut message = SarifMessage::new(&text);

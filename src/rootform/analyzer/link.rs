@@ -45,7 +45,7 @@ pub(super) fn link_pack(
     let why_undecided = if lock.is_some() {
         UnknownDialect::MayAnswerQuery
     } else {
-        UnknownDialect::UnknownSelection
+        UnknownDialect::UnreadableLock
     };
     let lacks_selected_dialect = !available.missing_directories.is_empty()
         || lock

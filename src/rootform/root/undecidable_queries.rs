@@ -270,10 +270,18 @@ impl Linked<'_> {
         let linked_rule =
             rules.iter().find_map(|rule| Some((rule, rule.destinations(subject).next()?)));
         let Some((linked_rule, destination)) = linked_rule else {
+            // If some other targeted rule has the link, the query is right, and the target is too wide.
+            let is_linked = |rule: &TargetedRule<'_>| rule.destinations(subject).next().is_some();
+            let has_linked_rule = owners.iter().any(|owner| {
+                self.copies(owner)
+                    .any(|root| targeted_rules(policy, root, owner).iter().any(is_linked))
+            });
+            let other_links = if has_linked_rule { Vec::new() } else { link_names(rules) };
+
             if rules.iter().all(|rule| self.is_built_in(rule.owner)) {
-                return undecidable_query::no_built_in_link(&subject.to_string());
+                return undecidable_query::no_built_in_link(&subject.to_string(), &other_links);
             }
-            return undecidable_query::no_link(&subject.to_string());
+            return undecidable_query::no_link(&subject.to_string(), &other_links);
         };
 
         let remedy =
@@ -393,6 +401,16 @@ fn targeted_rules<'a>(
     }
 
     rules
+}
+
+/// Returns the sorted names of the contexts and relations that any of the `rules` has.
+fn link_names(rules: &[TargetedRule<'_>]) -> Vec<String> {
+    let mut names = BTreeSet::new();
+    for rule in rules {
+        let links = rule.index.links.iter().filter_map(|link| rule.name_of_link(link));
+        names.extend(links.map(|name| name.to_string()));
+    }
+    Vec::from_iter(names)
 }
 
 /// A rule that a policy applies to.

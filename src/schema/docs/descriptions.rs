@@ -3,13 +3,24 @@
 use super::markup::{code, code_list, escape_angle_brackets, sentence};
 use crate::diagnostic::HIDDEN;
 use crate::schema::Block;
+use crate::schema::body::{DeclaredReplacement, with_replacement};
 use crate::schema::bundle::literal;
 use crate::schema::rules::{AttributeRules, LabelRule, Located};
 use crate::schema::types::Type;
 
 /// Returns the description of an attribute and the rules for its value.
 pub(crate) fn describe_attribute(rules: &AttributeRules) -> String {
-    let mut sentences = introduction(rules.deprecated.as_ref(), rules.description.as_deref());
+    describe_replaced_attribute(rules, None)
+}
+
+/// Like [`describe_attribute`], and also names the `replacement` of a deprecated attribute.
+pub(super) fn describe_replaced_attribute(
+    rules: &AttributeRules,
+    replacement: Option<&DeclaredReplacement>,
+) -> String {
+    let deprecation =
+        rules.deprecated.as_ref().map(|message| with_replacement(&message.value, replacement));
+    let mut sentences = introduction(deprecation.as_deref(), rules.description.as_deref());
 
     if let Some(default) = &rules.default {
         let default = if rules.sensitive { HIDDEN } else { default };
@@ -43,7 +54,8 @@ pub(crate) fn describe_attribute(rules: &AttributeRules) -> String {
 pub(crate) fn block_sentences(block: &Block) -> Vec<String> {
     let Some(rules) = block.rules.as_deref() else { return Vec::new() };
 
-    let mut sentences = introduction(rules.deprecated.as_ref(), rules.description.as_deref());
+    let deprecation = rules.deprecated.as_ref().map(|message| message.value.as_str());
+    let mut sentences = introduction(deprecation, rules.description.as_deref());
     sentences.extend(rules.labels.iter().filter_map(describe_label));
     if rules.unique_labels.is_some() {
         sentences.push("No two have the same labels.".to_owned());
@@ -52,10 +64,12 @@ pub(crate) fn block_sentences(block: &Block) -> Vec<String> {
 }
 
 /// Returns the sentences that the author of the schema has written about an item.
-fn introduction(deprecation: Option<&Located<String>>, description: Option<&str>) -> Vec<String> {
+fn introduction(deprecation: Option<&str>, description: Option<&str>) -> Vec<String> {
     let mut sentences = Vec::new();
-    if let Some(message) = deprecation {
-        sentences.push(format!("**Deprecated**: {}", sentence(&message.value)));
+    match deprecation.map(str::trim) {
+        None => {}
+        Some("") => sentences.push("**Deprecated**.".to_owned()),
+        Some(message) => sentences.push(format!("**Deprecated**: {}", sentence(message))),
     }
     if let Some(description) = description {
         sentences.push(sentence(description));

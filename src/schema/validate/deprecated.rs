@@ -13,14 +13,12 @@ use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::{deprecated_attribute, deprecated_block};
-use crate::schema::body::DeclaredReplacement;
+use crate::schema::body::with_replacement;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block};
-use crate::text::find_word;
 use foldhash::HashSet;
-use std::borrow::Cow;
 
 /// A change of the name of a JSON property to another block type.
 #[derive(PartialEq, Eq, Hash)]
@@ -220,21 +218,6 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let name =
             if self.document.is_json() { format!("\"{successor}\"") } else { successor.to_owned() };
         deprecated_attribute::replacement(successor, Edit::replace(span, name))
-    }
-}
-
-/// Adds the name of a `replacement` to a deprecation `message` that lacks it.
-fn with_replacement<'m>(
-    message: &'m str,
-    replacement: Option<&DeclaredReplacement>,
-) -> Cow<'m, str> {
-    let Some(DeclaredReplacement { name, .. }) = replacement else { return message.into() };
-    match message.trim().trim_end_matches('.') {
-        "" => format!("use `{name}` instead").into(),
-        reason if find_word(reason, name).is_none() => {
-            format!("{reason}; use `{name}` instead").into()
-        }
-        _ => message.into(),
     }
 }
 

@@ -123,7 +123,16 @@ impl<E: Events> SyntaxChecker<'_, E> {
         let first_code = header.iter().find(|token| !token.kind.is_comment());
         let block_type = first_code.map_or("", |token| token.text(self.text));
 
-        error(self.tokens[brace].span, format!("block `{block_type}` is never closed"))
+        let span = self.tokens[brace].span;
+        let diagnostic = error(span, format!("block `{block_type}` is never closed"))
+            .about(span)
+            .help("add the missing `}`");
+
+        let diagnostic = self.label_inner_brace(diagnostic, brace);
+        if !diagnostic.related.is_empty() {
+            return diagnostic;
+        }
+        diagnostic
             .related(Span::at(self.text.trim_end().len()), "the file ends here")
             .help("add `}` where the block ends")
     }

@@ -24,6 +24,7 @@ mod recovery;
 mod template;
 mod template_messages;
 mod template_text;
+mod unclosed;
 mod value_messages;
 
 pub use events::Events;

@@ -53,7 +53,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
             error(bracket.span, format!("`{}` is never closed", bracket.text(self.text)))
                 .quoting_no_secret()
                 .help(format!("add the matching `{}`", closing_bracket(bracket.kind)));
-        Box::new(diagnostic)
+        Box::new(self.label_inner_brace(diagnostic, start))
     }
 
     /// Returns the error for a token in the place where the innermost bracket has to be closed.
@@ -85,6 +85,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
         };
 
         let diagnostic = self.expected("`=` or `:` after the key");
+        let diagnostic = self.label_open_brace(diagnostic);
         self.with_help(diagnostic, help)
     }
 

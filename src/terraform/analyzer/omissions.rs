@@ -67,7 +67,10 @@ fn add_unchecked_values(module: &Module, queries: &dyn ModuleQueries, omissions:
     for (file, references) in module.files.iter().zip(&queries.references().files) {
         // A broken configuration file is a gap of the module, which `add_unchecked_names` covers.
         if file.is_broken() && !file.role.is_configuration() {
-            omissions.add_unreadable(&file.path);
+            // A variable file neither defines nor uses names, but a test can use them.
+            let kind =
+                if file.role == Role::Values { OmissionKind::Values } else { OmissionKind::Names };
+            omissions.add_unreadable(kind, &file.path);
         }
         if !file.is_own() || file.is_broken() {
             continue;
@@ -108,7 +111,7 @@ fn why_values_are_unchecked(
     queries: &dyn ModuleQueries,
 ) -> Option<OmissionReason> {
     if !references.unparsed_values.is_empty() {
-        return Some(OmissionReason::Values(UncheckedValues::RejectedByParser));
+        return Some(OmissionReason::Values(UncheckedValues::TooLarge));
     }
 
     let has_configuration = || module.configuration_files().next().is_some();

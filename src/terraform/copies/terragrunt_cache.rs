@@ -41,7 +41,6 @@ pub(super) fn find(
 
     // The first hash is not compared, since it changes if the repository is moved, or if CI restores the cache.
     let AllEntries(entries) = &*files.get::<AllEntries>(&cache);
-    let mut reason = UnknownTarget::NotCached;
     for (name, url) in
         entries.keys().flat_map(|name| source.urls.iter().map(move |url| (name, url)))
     {
@@ -51,7 +50,6 @@ pub(super) fn find(
 
         let cached_version = files.file(&download, VERSION_FILE).and_then(|path| files.text(&path));
         if cached_version.is_none_or(|cached| cached.trim() != version) {
-            reason = UnknownTarget::OutdatedCache;
             continue;
         }
 
@@ -61,7 +59,7 @@ pub(super) fn find(
             return Ok(module);
         }
     }
-    Err(reason)
+    Err(UnknownTarget::NotCached)
 }
 
 /// The parts of a `source` that Terragrunt hashes.

@@ -83,7 +83,7 @@ pub(super) fn report_failures(
     }
 
     if tests.budget.is_exhausted() {
-        let reason = UncheckedValues::AssertionBudget;
+        let reason = UncheckedValues::TooManySteps;
         results.omissions.add(OmissionKind::Values, reason, None);
     }
 }

@@ -185,7 +185,7 @@ impl Planner<'_> {
 
         // A witness leaves the outputs of child modules unknown on purpose.
         if self.output_budget.is_exhausted() && self.values.witness.is_none() {
-            results.omissions.add(OmissionKind::Values, UncheckedValues::OutputBudget, None);
+            results.omissions.add(OmissionKind::Values, UncheckedValues::TooManySteps, None);
         }
 
         results.findings = self.results.reporter.into_findings();

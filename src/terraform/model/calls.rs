@@ -152,7 +152,7 @@ fn required_version(call: &Declaration) -> Result<Option<VersionConstraint>, Unk
         return Ok(None);
     }
 
-    let constraint = version.constraint().ok_or(UnknownTarget::ComputedVersion)?;
+    let constraint = version.constraint().ok_or(UnknownTarget::ComputedSource)?;
     Ok(Some(constraint))
 }
 

@@ -135,7 +135,7 @@ fn infer_for_versions(
 
     omissions.extend(&problems.omissions);
     if values.budget.is_exhausted() {
-        omissions.add(OmissionKind::Values, UncheckedValues::InferenceBudget, None);
+        omissions.add(OmissionKind::Values, UncheckedValues::TooManySteps, None);
     }
     omissions.extend(&binder.omissions);
 

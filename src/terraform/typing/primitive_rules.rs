@@ -141,10 +141,11 @@ impl PrimitivePart<'_> {
 
     /// Checks that a constant string has the required format.
     pub(super) fn check_format(&self) -> Option<Diagnostic> {
-        let format = self.rules.format?;
-        if !self.is_constant || format.accepts(self.text) {
+        if !self.is_constant {
             return None;
         }
+
+        let format = self.rules.format?.violated_by(self.text)?;
         Some(invalid_value::expected(Span::default(), self.name, format.noun()))
     }
 

@@ -191,7 +191,7 @@ fn read_text(evaluator: &mut BlockEvaluator<'_>, path: &Path) -> Option<Arc<str>
     let Some(text) = files.text_up_to(path, max_size) else {
         // Nothing would be checked in a long script that is only passed on.
         if !is_passed_on || is_data_file(&path.to_string_lossy()) {
-            evaluator.omit(UncheckedValues::UnreadableDataFile);
+            evaluator.omit(UncheckedValues::UnreadableFile);
         }
         return None;
     };

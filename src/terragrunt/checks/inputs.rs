@@ -6,7 +6,7 @@ use super::unit_module::UnitModule;
 use super::unset_variables::find_unset_variables;
 use super::{CHECKED_FILE, input_types, passed_outputs};
 use crate::db::{Files, parent};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionReason, UncheckedCall};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
@@ -41,8 +41,9 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     if let Some(inputs) = inputs
         && !may_merge_deeply(path, files)
     {
-        diagnostics.extend(input_types::check(checker, inputs, unit, module_directory));
-        diagnostics.extend(passed_outputs::check(checker, inputs, &module, module_directory));
+        let wrong_types = input_types::check(checker, inputs, unit, module_directory);
+        let wrong_outputs = passed_outputs::check(checker, inputs, &module, module_directory);
+        diagnostics.extend(wrong_types.into_iter().chain(wrong_outputs).map(FullDiagnostic::from));
     }
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
@@ -50,7 +51,7 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: &TerragruntUnit) {
     if !diagnostics.is_empty() && is_run(unit, files) {
         checker.report_in(
             CHECKED_FILE,
-            diagnostics.into_iter().map(|diagnostic| module.qualify(diagnostic)),
+            diagnostics.into_iter().map(|diagnostic| diagnostic.map(|text| module.qualify(text))),
         );
     }
 }
@@ -62,7 +63,7 @@ fn check_names<'a>(
     module: &UnitModule,
     document: Document<'_>,
     inputs: Option<TableItem<'a>>,
-) -> Vec<Diagnostic> {
+) -> Vec<FullDiagnostic> {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
     let mut diagnostics = Vec::new();
@@ -81,7 +82,8 @@ fn check_names<'a>(
 
         let candidates = module.variables.iter().map(String::as_str);
         let suggestion = checker.similar_name_budget.similar_name(name, candidates);
-        diagnostics.push(unknown_argument::ignored(key.span, name, suggestion));
+        let diagnostic = unknown_argument::ignored_input(key.span, name, suggestion);
+        diagnostics.push(diagnostic.map(|text| text.label(unknown_argument::UNDECLARED)));
 
         // A misspelled input is reported in place of the variable that it leaves without a value.
         unset_variables.retain(|variable| Some(*variable) != suggestion);
@@ -99,7 +101,7 @@ fn check_names<'a>(
         && let Some(item) = inputs.or(checker.unit.top_level().next())
     {
         let diagnostic = missing_argument::missing(item.key().span, "input", &unset_variables);
-        diagnostics.push(diagnostic.warning());
+        diagnostics.push(diagnostic.warning().into());
     }
     diagnostics
 }

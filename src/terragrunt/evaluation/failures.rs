@@ -97,7 +97,7 @@ impl UnitFailures {
 
         let mut omissions = evaluator.omissions.take();
         if evaluator.budget.is_exhausted() {
-            omissions.push(UncheckedValues::InferenceBudget);
+            omissions.push(UncheckedValues::TooManySteps);
         }
         Self { failures: state.failures, input_files, omissions }
     }

@@ -98,7 +98,7 @@ impl ConfigScope<'_, '_> {
             evaluator.text_files.borrow_mut().push(file);
             return Some(FileLookup::Template(template, Marks::ORIGIN));
         }
-        self.record_omission(UncheckedValues::UnreadableDataFile);
+        self.record_omission(UncheckedValues::UnreadableFile);
         None
     }
 

@@ -58,28 +58,37 @@ fn explain_suggests_similar_names() {
 #[test]
 fn lints_are_listed_in_three_formats() {
     let dir = TestDir::new(&[]);
-    let text = dir.rf(&["lints"]).status(0).err("").out;
+    let text = dir.rf(&["lints"]).status(0).err_contains(&["--language NAME"]).out;
     let markdown = dir.rf(&["lints", "--format", "markdown"]).status(0).err("").out;
     let json = dir.rf(&["lints", "--format", "json"]).status(0).err("").out;
     let json: Value = serde_json::from_str(&json).expect("it is one JSON value");
     let lints = json.as_array().expect("it is an array");
     assert_eq!(dir.rf(&["lints", "--format=text"]).out, text, "text is the default");
 
-    let rows: Vec<_> = text.lines().collect();
-    assert!(rows[0].starts_with("lint ") && rows[0].ends_with(" finds"), "{text}");
-    let column = rows[0].find("group").unwrap();
+    // Each row of the text format, with the heading above it.
+    let mut rows = Vec::new();
+    for section in text.split("\n\n") {
+        let (heading, body) = section.split_once('\n').unwrap();
+        rows.extend(body.lines().map(|row| (heading, row)));
+    }
+
     assert!(markdown.starts_with("| lint | files | group | level | fix | finds |\n"));
     let table: Vec<_> = markdown.lines().skip(2).collect();
-    assert_eq!((rows.len() - 1, table.len()), (lints.len(), lints.len()));
+    assert_eq!((rows.len(), table.len()), (lints.len(), lints.len()));
     for (n, lint) in lints.iter().enumerate() {
         let [name, group, level, fix, summary] =
             ["name", "group", "level", "fix", "summary"].map(|field| lint[field].as_str().unwrap());
         let scope =
             serde_json::from_value::<Vec<String>>(lint["languages"].clone()).unwrap().join(", ");
         assert!(name != "unknown-function" || scope.contains("Nomad"), "{scope}");
-        assert!(rows[n + 1].starts_with(&format!("{name} ")), "{}", rows[n + 1]);
-        assert!(rows[n + 1][column..].starts_with(&format!("{group} ")), "{}", rows[n + 1]);
-        assert!(rows[n + 1].ends_with(summary), "{}", rows[n + 1]);
+
+        let (heading, row) = rows[n];
+        let mark = if fix.is_empty() { "" } else { " [fix]" };
+        assert_eq!(heading, format!("{group} ({level})"));
+        assert!(
+            row.starts_with(&format!("  {name} ")) && row.ends_with(&format!("{summary}{mark}")),
+            "{row}"
+        );
         assert!(
             table[n].starts_with(&format!("| `{name}` | {scope} | {group} | {level} | {fix} |")),
             "{}",

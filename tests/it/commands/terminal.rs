@@ -1,4 +1,4 @@
-//! Tests of what the last screen of a terminal shows.
+//! Tests of what a terminal shows.
 
 use crate::helpers::program::TestDir;
 use indoc::{formatdoc, indoc};
@@ -6,97 +6,123 @@ use indoc::{formatdoc, indoc};
 /// Code that is not formatted, and that gets advice.
 const UNTIDY: &str = "port=ports.0\n";
 
-#[test]
-#[ignore = "needs script of util-linux"]
-fn mistakes_come_after_advice_and_unformatted_files() {
-    let dir =
-        TestDir::new(&[("a.hcl", "port = 1\nport = 2\n"), ("b.hcl", "port = true ? 1 : 2\n")]);
-    for number in 0..30 {
+/// Returns a directory with `count` files that get advice.
+fn with_advice(count: usize) -> TestDir {
+    let dir = TestDir::new(&[]);
+    for number in 0..count {
         dir.write(&format!("untidy{number}.hcl"), UNTIDY);
     }
+    dir
+}
 
-    let shown = dir.on_terminal("check");
-    let parts = [
-        "legacy-index     30",
-        "error: 30 files are not formatted; run `rf fmt`",
-        "and 20 more",
-        "warning[constant-conditional]",
-        "error[duplicate-attribute]",
-    ];
-    assert!(parts.map(|part| shown.find(part).expect(part)).is_sorted(), "{shown}");
-    assert_eq!(shown.matches("untidy").count(), 10, "{shown}");
+fn assert_in_order(shown: &str, parts: &[&str]) {
+    let positions =
+        parts.iter().map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}: {shown}")));
+    assert!(positions.is_sorted(), "{shown}");
 }
 
 #[test]
 #[ignore = "needs script of util-linux"]
-fn advice_is_counted_if_it_does_not_fit_on_the_screen() {
-    let dir = TestDir::new(&[("a.hcl", UNTIDY), ("b.hcl", UNTIDY)]);
-    assert_eq!(dir.on_terminal("lint").matches("warning[legacy-index]").count(), 2);
+fn mistakes_come_after_a_table_of_advice_and_unformatted_files() {
+    let dir = with_advice(30);
+    dir.write("a.hcl", "port = 1\nport = 2\n");
+    dir.write("b.hcl", "port = true ? 1 : 2\n");
 
-    dir.write("c.hcl", UNTIDY);
-    let shown = dir.on_terminal("lint");
-    assert!(shown.contains("legacy-index      3") && !shown.contains("warning["), "{shown}");
+    assert_in_order(
+        &dir.on_terminal("check"),
+        &[
+            "counted only, with the first place of each lint:",
+            "    30  warning[legacy-index]    untidy0.hcl:1",
+            "    30  error[unformatted-file]  untidy0.hcl:1",
+            "run `rf lint --write-baseline`",
+            "warning[constant-conditional]",
+            "error[duplicate-attribute]",
+            "note: 60 diagnostics are only counted above; --show-all shows them",
+            "checked 32 files: 1 error, 31 warnings, 30 not formatted, ",
+        ],
+    );
 }
 
 #[test]
 #[ignore = "needs script of util-linux"]
-fn many_environments_do_not_push_a_mistake_off_the_screen() {
-    let module = r#"
-variable "tier" {}
+fn advice_is_only_counted_in_a_run_with_more_than_ten_diagnostics() {
+    let count_excerpts = |text: &str| text.matches("warning[legacy-index]: ").count();
+    assert_eq!(count_excerpts(&with_advice(10).on_terminal("lint")), 10);
 
-output "size" {
-  value = { bronze = 10 }[var.tier]
+    let dir = with_advice(11);
+    assert_eq!(count_excerpts(&dir.on_terminal("lint")), 0);
+    assert_eq!(count_excerpts(&dir.rf(&["lint"]).out), 11);
+    for args in ["lint --show-all", "lint --select legacy-index"] {
+        assert_eq!(count_excerpts(&dir.on_terminal(args)), 11, "{args}");
+    }
+    assert_eq!(dir.on_terminal("lint --format concise").matches("[legacy-index]").count(), 11);
+    assert_eq!(dir.on_terminal("lint -D warnings").matches("error[legacy-index]: ").count(), 11);
 }
-"#;
-    let dir = TestDir::new(&[("main.tf", module)]);
+
+#[test]
+#[ignore = "needs script of util-linux"]
+fn every_mistake_is_shown_with_all_of_its_places() {
+    let mut module = indoc! {r#"
+        variable "tier" {}
+
+        output "size" {
+          value = { bronze = 10 }[var.tier]
+        }
+    "#}
+    .to_owned();
+    for number in 0..30 {
+        module += &formatdoc! {r#"
+            output "o{number}" {{
+              value = [local.a, true ? {number} : 0]
+            }}
+        "#};
+    }
+    let dir = TestDir::new(&[("main.tf", &module)]);
     for number in 0..8 {
         dir.write(&format!("stage{number}.tfvars"), format!("tier = \"gold{number}\"\n"));
     }
 
     let shown = dir.on_terminal("lint");
-    let (_, rest) = shown.split_once("warning[invalid-index]").unwrap();
-    assert!(rest.lines().count() < 40 && rest.contains("6 more related places"), "{shown}");
-    assert!(dir.on_terminal("lint --show-all").contains("stage7.tfvars"));
+    assert_eq!(shown.matches("error[unknown-symbol]").count(), 30, "{shown}");
+    assert_eq!(shown.matches("warning[constant-conditional]").count(), 30, "{shown}");
+    assert!(shown.contains("stage7.tfvars"), "{shown}");
 }
 
 #[test]
 #[ignore = "needs script of util-linux"]
-fn only_a_terminal_leaves_out_warnings() {
-    let dir = TestDir::new(&[("a.hcl", &format!("a = [\n{}]\n", "  b.0,\n".repeat(60)))]);
-    let count = |text: &str| text.matches("[legacy-index]").count();
-    let piped = dir.rf(&["lint"]).err_contains(&["--statistics", "--write-baseline"]);
-    assert_eq!(count(&piped.out), 60);
+fn harmless_warnings_are_counted_like_advice() {
+    let module = "variable \"region\" {\n  type    = string\n  default = \"a\"\n}\n";
+    let unit = "terraform {\n  source = \"../app\"\n}\n\ninputs = {\n  owner = \"a\"\n  regoin = \"b\"\n}\n";
+    let dir = with_advice(11);
+    dir.write("app/main.tf", module);
+    dir.write("app/terraform.tfvars", "budget = 1\nregiom = \"b\"\n");
+    dir.write("live/terragrunt.hcl", unit);
+    dir.write("snippets/main.tf", "output \"zone\" {\n  value = var.zone\n}\n");
+
     let shown = dir.on_terminal("lint");
-    assert_eq!(count(&shown), 0);
-    assert!(shown.contains("legacy-index     60       60"), "{shown}");
-    assert!(shown.contains("60 more reports not shown; --show-all"), "{shown}");
-    for args in ["lint --show-all", "lint --format concise", "lint -D warnings"] {
-        assert_eq!(count(&dir.on_terminal(args)), 60, "{args}");
+    assert_in_order(
+        &shown,
+        &["2  warning[unknown-argument]", "1  warning[unknown-symbol]", "`regiom`", "`regoin`"],
+    );
+    for message in ["variable `budget`", "variable `owner`", "names are not checked"] {
+        assert!(!shown.contains(message), "{message}: {shown}");
     }
-    assert_eq!(count(&dir.on_terminal("lint --select legacy-index")), 10);
+
+    let shown = dir.on_terminal("lint -D correctness");
+    for message in ["variable `budget`", "variable `owner`", "names are not checked"] {
+        assert!(shown.contains(message), "{message}: {shown}");
+    }
 }
 
 #[test]
 #[ignore = "needs script of util-linux"]
-fn a_terminal_shows_equal_messages_once_and_the_share_that_is_not_checked() {
-    let outputs = (0..30).map(|number| {
-        formatdoc! {r#"
-            output "o{number}" {{
-              value = local.a
-            }}
-        "#}
-    });
-    let resources = indoc! {r#"
-        resource "acme_user" "a" {}
-        resource "terraform_data" "b" {}
-    "#};
-    let text: String = outputs.chain([resources.to_owned()]).collect();
+fn the_first_command_of_the_readme_is_shown_in_full() {
+    let sample = concat!(env!("CARGO_MANIFEST_DIR"), "/samples/untidy/network");
+    let shown = TestDir::new(&[]).on_terminal(&format!("lint '{sample}'"));
 
-    let shown = TestDir::new(&[("main.tf", &text)]).on_terminal("lint");
-    assert_eq!(shown.matches("[unknown-symbol]").count(), 1, "{shown}");
-    for part in ["(and in 29 more places)", "1 of 2 resources", "(hashicorp/acme)", "30 errors"] {
-        assert!(shown.contains(part), "{part}: {shown}");
-    }
+    assert_eq!(shown.matches("--> ").count(), 5, "{shown}");
+    let mut source_lines = shown.lines().filter(|line| line.contains(" | "));
+    assert!(source_lines.all(|line| !line.contains('…')), "{shown}");
 }
 
 #[test]
@@ -111,14 +137,13 @@ fn tables_fit_a_terminal() {
 
 #[test]
 #[ignore = "needs script of util-linux"]
-fn only_the_first_skipped_files_are_named() {
+fn all_skipped_files_are_named() {
     let dir = TestDir::new(&[]);
     for number in 0..30 {
         dir.write(&format!("template{number}.hcl"), "name = {{ project }}\n");
     }
 
     let shown = dir.on_terminal("lint");
-    assert_eq!(shown.matches("warning: skipped").count(), 10, "{shown}");
+    assert_eq!(shown.matches("warning: skipped").count(), 30, "{shown}");
     assert!(shown.contains("30 skipped files"), "{shown}");
-    assert_eq!(dir.on_terminal("lint --show-all").matches("warning: skipped").count(), 30);
 }

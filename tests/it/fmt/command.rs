@@ -82,7 +82,10 @@ fn standard_input_is_formatted_to_standard_output() {
     dir.pipe(&["fmt", "-"], TIDY).status(0).out(TIDY).err("");
     dir.pipe(&["fmt", "-"], "").status(0).out("").err("");
     dir.pipe(&["fmt", "-q", "-"], UNTIDY).status(0).out(TIDY).err("");
-    dir.pipe(&["fmt", "--check", "-"], UNTIDY).status(1).out("stdin.rf.hcl\n").err("");
+    dir.pipe(&["fmt", "--check", "-"], UNTIDY)
+        .status(1)
+        .out("stdin.rf.hcl\n")
+        .err("error: standard input is not formatted\n");
     dir.pipe(&["fmt", "--check", "-"], TIDY).status(0).out("").err("");
     let diff = formatdoc! {"
         --- x.hcl

@@ -220,14 +220,16 @@ pub(crate) fn finish(command: &mut Command, input: &[u8]) -> Run {
 }
 
 /// Removes `checked 3 files: ` from the summary line, or the whole line if no problems were found.
-/// Also removes the line about what was not checked.
+/// Also removes the lines that count what was not checked or is not formatted.
 fn without_summary(err: &str) -> String {
     let without = |line: &str| {
         let found = line.strip_prefix("checked ").and_then(|rest| rest.split_once(": "));
         found.map_or(line, |(_, found)| found).replace("no problems found\n", "")
     };
     err.split_inclusive('\n')
-        .filter(|line| !line.starts_with("not checked: "))
+        .filter(|line| {
+            !line.starts_with("not checked: ") && !line.contains(" not formatted; run `rf f")
+        })
         .map(without)
         .collect()
 }

@@ -55,7 +55,7 @@ fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
         (("m/.gitignore", "*.gen.tf\n"), "`*.gen.tf` is in `.gitignore`, so it may be generated"),
         (
             ("m/terragrunt.hcl", GENERATE),
-            "the contents of a file that `terragrunt.hcl` generates are not known",
+            "`terragrunt.hcl` generates a file whose contents `rf` cannot compute",
         ),
     ] {
         let files = [("m/main.tf", &*main), other];
@@ -148,7 +148,7 @@ fn a_name_that_is_ignored_everywhere_only_makes_errors_warnings() {
 fn parts_of_modules_are_listed() {
     let fragment = [("m/main.tf", &*module("var.team, local.prefx"))];
     assert_eq!(diagnostics(&fragment, &[])[1], "m/main.tf warning unknown local value `prefx`");
-    assert!(not_checked(&fragment)[0].ends_with("it uses variables but defines none"));
+    assert!(not_checked(&fragment)[0].ends_with("the directory uses variables but declares none"));
 
     let unit = GENERATE.replace("run_cmd(\"a\")", "file(\"../shared/a.tf\")");
     let shared = indoc! {r#"
@@ -163,8 +163,8 @@ fn parts_of_modules_are_listed() {
     assert_eq!(
         not_checked(&files),
         [
-            r#"names shared ["var.c"] Terragrunt copies its files into other modules"#,
-            "values u/terragrunt.hcl [] generated code is not evaluated with the rest of the module and the inputs"
+            r#"names shared ["var.c"] Terragrunt copies these files into other modules"#,
+            "values u/terragrunt.hcl [] `rf` does not compute the values in the code of `generate` blocks"
         ]
     );
 }
@@ -299,10 +299,10 @@ fn the_summary_counts_what_the_json_output_lists() {
     let starts = [
         r#"module-call . ["module.a"] the module is not installed; run `terraform get`"#,
         r#"resources . ["acme_a.a","acme_a.b"] hashicorp/acme: no built-in schema for this provider"#,
-        r#"arguments . ["random_pet.a.colour"] it is not in hashicorp/random"#,
-        "file a.hcl [] it looks like HCL 1",
+        r#"arguments . ["random_pet.a.colour"] not in the schema of hashicorp/random"#,
+        "file a.hcl [] the file looks like HCL 1",
         r#"rules d ["acme_a"] acme/acme: no built-in schema for this provider"#,
-        "module-call u/terragrunt.hcl [] the module of the unit is not in `.terragrunt-cache`",
+        "module-call u/terragrunt.hcl [] `.terragrunt-cache` does not have this version",
     ];
     assert_eq!(listed.len(), starts.len(), "{listed:#?}");
     assert!(listed.iter().zip(starts).all(|(line, start)| line.starts_with(start)), "{listed:#?}");
@@ -310,10 +310,9 @@ fn the_summary_counts_what_the_json_output_lists() {
     let stderr = |files| {
         String::from_utf8(TestDir::new(files).command(&["lint"]).output().unwrap().stderr).unwrap()
     };
-    let summary = "not checked: 1 skipped file, 1 module call, 1 unit, 2 resources without a schema, \
-                   1 argument without a schema, 1 rule without a schema (--format json lists them); \
-                   `terraform get` installs the modules; `terragrunt init` downloads the module of a unit; \
-                   `rf providers` says which schemas are missing\n\
+    let summary = "not checked: 3 items; run `rf providers` to see which schemas to add\n\
+                   not checked: 1 module call; run `terraform get`\n\
+                   not checked: 3 other items; --show-all lists them with the reasons\n\
                    checked 3 files: ";
     assert!(stderr(&files).contains(summary), "{}", stderr(&files));
     assert_eq!(stderr(&[("a.hcl", "a = 1\n")]), "checked 1 file: no problems found\n");
@@ -535,7 +534,7 @@ fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked(
     );
     for (path, is_listed) in [("live", false), ("remote", true)] {
         let out = dir.rf(&["lint", "--format", "json", path]).out;
-        assert_eq!(out.contains("the source in the stack is remote"), is_listed, "{out}");
+        assert_eq!(out.contains("the `source` in the stack is remote"), is_listed, "{out}");
     }
 }
 
@@ -613,6 +612,6 @@ fn a_template_with_a_lone_carriage_return_is_listed_and_not_reported() {
         assert_eq!(diagnostics(&files, &[]), [""; 0], "{template:?}");
 
         let listed = not_checked(&files);
-        assert!(listed.len() == 1 && listed[0].contains("template"), "{template:?}: {listed:?}");
+        assert!(listed.len() == 1 && listed[0].contains("unreadable"), "{template:?}: {listed:?}");
     }
 }

@@ -246,8 +246,9 @@ fn exports_take_precedence() {
 
 #[test]
 fn an_export_that_replaces_rules_is_listed() {
-    let listed =
-        |main: &str| exported(main).rf(&["lint", "--format", "json"]).out.contains("no rules");
+    let listed = |main: &str| {
+        exported(main).rf(&["lint", "--format", "json"]).out.contains("an exported schema")
+    };
     assert!(listed(PROBE));
     assert!(!listed("resource \"shop_item\" \"a\" {}\n"));
 }

@@ -15,7 +15,7 @@ pub(crate) use distant_files::{files_of_module_above, find_stray_files};
 use super::candidates::CandidateFile;
 use super::value_files::{collect_files_below, hidden_value_files, is_loaded_automatically};
 use crate::db::{Files, parent};
-use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::id::DeclarationId;
 use crate::sort;
 use crate::terraform::deployment::{Deployment, orchestrator};
@@ -85,7 +85,7 @@ impl EnvironmentGuess {
             let is_module_file = position < module_file_count;
             let is_left_out = file.is_broken() && !is_module_file;
             if is_left_out {
-                guess.omissions.add_unreadable(&path);
+                guess.omissions.add_unreadable(OmissionKind::Values, &path);
             }
 
             if is_loaded_automatically(&path) && parent(&path) == module.directory {

@@ -108,6 +108,8 @@ fn diagnose(
         Diagnostic::new(NAME, span, format!("{place} fails with the default of `{address}`"))
             .label(format!("`{address}` is `null` by default"))
             .related_at(context.location(default.file, default.value_span(), file), "the default")
-            .help("handle `null` here, change the default, or remove it to require a value");
+            .help(
+                "handle `null` here, change the default, or remove the default to require a value",
+            );
     Some(UnitDiagnostic::new(file, diagnostic))
 }

@@ -16,6 +16,9 @@ const MAX_REMEDIES: usize = 2;
 /// Maximum number of names in the [description](describe_omission) of an omission.
 const MAX_NAMES: usize = 10;
 
+/// Maximum number of bytes in those names.
+const MAX_NAMES_LENGTH: usize = 240;
+
 /// What a run has not checked, for the end of a report.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct UncheckedParts<'a> {
@@ -66,8 +69,13 @@ pub(crate) fn describe_omission(omission: &Omission) -> String {
         return on_one_line(format!("{amount}: {reason}"));
     }
 
-    let (listed, others) = names.split_at(names.len().min(MAX_NAMES));
-    let more = if others.is_empty() { "" } else { ", …" };
+    // Very long lines are cut, and must not lose their reason.
+    let mut listed = &names[..names.len().min(MAX_NAMES)];
+    while listed.len() > 1 && listed.iter().map(String::len).sum::<usize>() > MAX_NAMES_LENGTH {
+        listed = &listed[..listed.len() - 1];
+    }
+
+    let more = if listed.len() < names.len() { ", …" } else { "" };
     on_one_line(format!("{amount} ({}{more}): {reason}", quoted(listed)))
 }
 

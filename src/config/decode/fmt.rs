@@ -40,7 +40,7 @@ impl ConfigDecoder<'_> {
                 "sort-attributes" => {
                     table.sort_attributes = Some(self.block_types(name, value, &SORTABLE_BODIES));
                 }
-                _ => self.report_unknown_key(key, place, &KEYS),
+                _ => self.report_unknown_key(key, value, place, &KEYS),
             }
         }
         table

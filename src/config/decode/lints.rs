@@ -24,7 +24,7 @@ impl ConfigDecoder<'_> {
         let mut lints = Vec::new();
         for (key, value) in self.table("lints", value) {
             if is_misplaced(key.get_ref(), value) {
-                self.report_unknown_key(key, "among the lints", &[]);
+                self.report_unknown_key(key, value, "among the lints", &[]);
                 continue;
             }
 

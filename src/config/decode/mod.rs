@@ -153,11 +153,7 @@ impl ConfigDecoder<'_> {
                         self.override_table(table, settings, more);
                     }
                 }
-                _ if lints::is_level(value) => {
-                    let message = format!("unknown key `{name}` at the top level");
-                    self.report_with_help(key.span().into(), message, "move it to `[lints]`");
-                }
-                _ => self.report_unknown_key(key, "at the top level", &TOP_LEVEL_KEYS),
+                _ => self.report_unknown_key(key, value, "at the top level", &TOP_LEVEL_KEYS),
             }
         }
         decoded
@@ -187,7 +183,7 @@ impl ConfigDecoder<'_> {
                 "markdown" => {
                     settings.include.has_markdown = self.boolean(name, value).unwrap_or_default();
                 }
-                _ => self.report_unknown_key(key, "in `[files]`", &FILES_KEYS),
+                _ => self.report_unknown_key(key, value, "in `[files]`", &FILES_KEYS),
             }
         }
     }
@@ -228,7 +224,7 @@ impl ConfigDecoder<'_> {
                 "complete" => {
                     settings.link.complete = self.boolean(name, value).unwrap_or_default();
                 }
-                _ => self.report_unknown_key(key, "in `[link]`", &LINK_KEYS),
+                _ => self.report_unknown_key(key, value, "in `[link]`", &LINK_KEYS),
             }
         }
     }
@@ -244,7 +240,7 @@ impl ConfigDecoder<'_> {
             match name {
                 "files" => files = Some(self.globs(name, value, Globs::new)),
                 "path" => path = self.string(name, value),
-                _ => self.report_unknown_key(key, "in `[[schema]]`", &KEYS),
+                _ => self.report_unknown_key(key, value, "in `[[schema]]`", &KEYS),
             }
         }
         self.report_missing_keys(table, "`[[schema]]`", &KEYS);
@@ -263,8 +259,10 @@ impl ConfigDecoder<'_> {
     fn schema_map(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
         for (key, value) in self.table("schema-map", table) {
             let url = key.get_ref().as_ref();
-            if TOP_LEVEL_VALUE_KEYS.contains(&url) {
-                self.report_unknown_key(key, "in `[schema-map]`", &[]);
+            if TOP_LEVEL_VALUE_KEYS.contains(&url)
+                || (!value.get_ref().is_str() && report::where_to_move(url).is_some())
+            {
+                self.report_unknown_key(key, value, "in `[schema-map]`", &[]);
                 continue;
             }
 
@@ -289,7 +287,21 @@ impl ConfigDecoder<'_> {
                 "files" => files = Some(self.globs("files", value, Globs::new)),
                 "lints" => lints = Some(self.lints(value, more)),
                 "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
-                _ => self.report_unknown_key(key, "in `[[overrides]]`", &["files", "lints", "fmt"]),
+                // In `[fmt]`, the setting would apply to all files.
+                name if fmt::KEYS.contains(&name) && !lints::is_level(value) => {
+                    let message = format!("unknown key `{name}` in `[[overrides]]`");
+                    self.report_with_help(
+                        key.span().into(),
+                        message,
+                        format!("write `fmt = {{ {name} = … }}`"),
+                    );
+                }
+                _ => self.report_unknown_key(
+                    key,
+                    value,
+                    "in `[[overrides]]`",
+                    &["files", "lints", "fmt"],
+                ),
             }
         }
 

@@ -1,7 +1,8 @@
 //! The errors that all tables have in common.
 
 use super::{
-    ConfigDecoder, FILES_KEYS, LINK_KEYS, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, fmt, terraform,
+    ConfigDecoder, FILES_KEYS, LINK_KEYS, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue, fmt, lints,
+    terraform,
 };
 use crate::config::ConfigError;
 use crate::span::Span;
@@ -27,6 +28,7 @@ impl ConfigDecoder<'_> {
     pub(super) fn report_unknown_key(
         &mut self,
         key: &TomlKey<'_>,
+        value: &TomlValue<'_>,
         place: &str,
         valid_keys: &[&str],
     ) {
@@ -34,12 +36,15 @@ impl ConfigDecoder<'_> {
 
         // `lint` is as similar to `link` as to `lints`.
         let plural = valid_keys.iter().copied().find(|valid| is_plural_of(valid, name));
-        let help = where_to_move(name).unwrap_or_else(|| {
-            match plural.or(similar_name(name, valid_keys)) {
-                Some(similar) => did_you_mean(similar),
-                None => format!("use {}", listed(valid_keys, "or")),
-            }
-        });
+        let help = if lints::is_level(value) {
+            "move it to `[lints]`".to_owned()
+        } else if let Some(help) = where_to_move(name) {
+            help
+        } else if let Some(similar) = plural.or(similar_name(name, valid_keys)) {
+            did_you_mean(similar)
+        } else {
+            format!("use {}", listed(valid_keys, "or"))
+        };
         self.report_with_help(key.span().into(), format!("unknown key `{name}` {place}"), help);
     }
 

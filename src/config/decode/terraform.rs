@@ -61,7 +61,7 @@ impl ConfigDecoder<'_> {
                 "builtin-providers" => {
                     more.builtin_providers = self.boolean(name, value).unwrap_or_default();
                 }
-                _ => self.report_unknown_key(key, "in `[terraform]`", &KEYS),
+                _ => self.report_unknown_key(key, value, "in `[terraform]`", &KEYS),
             }
         }
 
@@ -192,6 +192,7 @@ impl ConfigDecoder<'_> {
                 "variables" => variables = self.variables(value),
                 _ => self.report_unknown_key(
                     key,
+                    value,
                     "in `[[terraform.environments]]`",
                     &ENVIRONMENT_KEYS,
                 ),

@@ -9,7 +9,7 @@ use thiserror::Error;
 pub(crate) enum UnknownTarget {
     #[error("the `source` or the `version` is not a constant")]
     ComputedSource,
-    #[error("the source is not a directory of the repository")]
+    #[error("the directory of the module does not exist, or is outside of the repository")]
     MissingDirectory,
     #[error("a Git submodule is not checked out")]
     MissingSubmodule,
@@ -80,7 +80,7 @@ pub(crate) enum UncheckedCall {
     UnusedTemplate,
     #[error("`rf` cannot tell which module the unit runs")]
     UnknownSourceOfUnit,
-    #[error("the module of the unit may have files that `rf` cannot read")]
+    #[error("a file in the module of the unit is generated, encrypted or invalid")]
     IncompleteModuleOfUnit,
     #[error("the inputs in `terragrunt.hcl.json` are not compared with the module")]
     UnitInJson,

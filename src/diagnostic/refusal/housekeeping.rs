@@ -6,7 +6,7 @@ use thiserror::Error;
 /// The reason why an unused definition is not removed.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum RemovalRefusal {
-    #[error("a misspelled reference may be meant to use this definition")]
+    #[error("an unknown name elsewhere in the module may be a typo of this name")]
     InvalidReference,
     #[error("code in `{directory}` may be meant to use this definition")]
     UsedBelow { directory: String },
@@ -24,7 +24,7 @@ pub(crate) enum RemovalRefusal {
     NeededByState,
     #[error("the `validation` of the variable may be there to reject bad input")]
     HasValidation,
-    #[error("{0} may set the variable")]
+    #[error("removing the variable could break {0}")]
     MayBeSet(VariableSetter),
     #[error("a README or a sample file sets the variable")]
     SetInExample,
@@ -77,13 +77,13 @@ pub(crate) enum VersionRefusal {
 /// Something in a repository that may set a variable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum VariableSetter {
-    #[error("a calling module")]
+    #[error("a calling module that sets it")]
     Caller,
-    #[error("a variable file, a test or other code")]
+    #[error("a variable file, a test or other code that sets it")]
     Code,
-    #[error("a script")]
+    #[error("a script that sets it")]
     Script,
-    #[error("Terragrunt")]
+    #[error("a Terragrunt unit that sets it")]
     Terragrunt,
 }
 

@@ -23,7 +23,7 @@ pub(crate) enum MigrationRefusal {
 
     // The provider may not accept the result.
     #[error(
-        "the replacement needs version {needed} of the provider, and the module allows {allowed}"
+        "the replacement needs version {needed} of the provider, but the version constraint still allows {allowed}"
     )]
     ProviderTooOld { needed: Version, allowed: Version },
     #[error("this version of the provider has no `{name}`")]

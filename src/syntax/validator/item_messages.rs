@@ -132,9 +132,14 @@ impl<E: Events> SyntaxChecker<'_, E> {
         if !diagnostic.related.is_empty() {
             return diagnostic;
         }
-        diagnostic
-            .related(Span::at(self.text.trim_end().len()), "the file ends here")
-            .help("add `}` where the block ends")
+
+        let diagnostic = match self.find_item_outside_of(brace) {
+            Some(name) => {
+                diagnostic.related(name.span, "the `}` is probably missing before this line")
+            }
+            None => diagnostic.related(Span::at(self.text.trim_end().len()), "the file ends here"),
+        };
+        diagnostic.help("add `}` where the block ends")
     }
 
     pub(super) fn template_in_label(&self, quote: usize) -> Box<Diagnostic> {

@@ -26,7 +26,7 @@ impl<E: Events> SyntaxChecker<'_, E> {
         let Some((open, close)) = self.find_misindented_braces(start) else { return diagnostic };
         diagnostic
             .related(open.span, "this `{` is probably not closed…")
-            .related(close.span, "…since it matches this `}`, which has another indentation")
+            .related(close.span, "…since it matches this `}`, which is indented differently")
     }
 
     /// Adds a label to the error at the next token, if the indentation of its line shows that the innermost `{`
@@ -41,6 +41,21 @@ impl<E: Events> SyntaxChecker<'_, E> {
             return diagnostic;
         }
         diagnostic.related(self.tokens[brace].span, "this `{` is probably not closed")
+    }
+
+    /// Returns the name of the first item after an indented body that is not indented more than the line of its `brace`.
+    pub(super) fn find_item_outside_of(&self, brace: usize) -> Option<Token> {
+        let outer_indentation = self.line_indentation(brace);
+        let mut names = (brace + 1..self.position).filter(|&position| {
+            self.tokens[position].kind == TokenKind::Identifier && self.follows_line_break(position)
+        });
+
+        if self.line_indentation(names.next()?) <= outer_indentation {
+            return None;
+        }
+        names
+            .find(|&position| self.line_indentation(position) <= outer_indentation)
+            .map(|position| self.tokens[position])
     }
 
     /// Returns the first pair of braces after `start` whose `}` is indented like the `{` around them.

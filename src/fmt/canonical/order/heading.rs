@@ -23,6 +23,9 @@ use crate::syntax::generated::has_mark_of_generator;
 use crate::syntax::token::TokenKind;
 use std::ops::Range;
 
+/// Maximum number of words in a title that has no signs after it.
+const MAX_WORDS_IN_TITLE: usize = 4;
+
 /// The comments that touch a block, but are about its file or its section.
 #[derive(Clone, Copy)]
 pub(super) enum ItemHeading {
@@ -216,7 +219,15 @@ fn is_title(comment: &str) -> bool {
     let has_hash_signs = comment.starts_with("##")
         && words_of_title(comment)
             .is_some_and(|words| comment.starts_with("###") || starts_with_capital(&words));
-    has_hash_signs || signs_before >= 3 || (signs_before >= 2 && signs_after >= 2)
+
+    // ## Inputs that every caller has to set ##
+    let is_long_and_framed = comment.starts_with("##")
+        && comment.ends_with("##")
+        && words_of(comment).count() > MAX_WORDS_IN_TITLE;
+    has_hash_signs
+        || is_long_and_framed
+        || signs_before >= 3
+        || (signs_before >= 2 && signs_after >= 2)
 }
 
 /// Checks for a `comment` such as `# NETWORK` or `# Optional inputs`, which may be about a section or about one `item`.
@@ -251,13 +262,15 @@ fn may_be_title(doc: &TokenDocument, comment: usize, item: usize) -> bool {
 
 /// Returns the words of a comment that is short enough for a title, and is neither a sentence nor a note.
 fn words_of_title(comment: &str) -> Option<Vec<&str>> {
-    const MAX_WORDS: usize = 4;
     const NOTES: [&str; 7] = ["DEPRECATED", "FIXME", "HACK", "NOTE", "TODO", "WARNING", "XXX"];
 
-    let words: Vec<&str> =
-        comment.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let words: Vec<&str> = words_of(comment).collect();
     let is_note = NOTES.contains(&&*words.first()?.to_uppercase());
-    (words.len() <= MAX_WORDS && !is_note && !is_sentence(comment)).then_some(words)
+    (words.len() <= MAX_WORDS_IN_TITLE && !is_note && !is_sentence(comment)).then_some(words)
+}
+
+fn words_of(comment: &str) -> impl Iterator<Item = &str> {
+    comment.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
 }
 
 fn starts_with_capital(words: &[&str]) -> bool {

@@ -123,6 +123,24 @@ pub(crate) fn unknown_sibling(span: Span, name: &str, candidates: &[&str]) -> Di
     with_suggestion(diagnostic, name, candidates)
 }
 
+/// Reports a `replaced_by` that has no effect.
+pub(crate) fn replacement_without_deprecation(span: Span) -> Diagnostic {
+    error(span, "`replaced_by` has no effect without `deprecated`")
+        .help("add `deprecated = true`")
+        .warning()
+}
+
+/// Reports a `replaced_by` that names a block.
+pub(crate) fn block_as_replacement(span: Span, name: &str) -> Diagnostic {
+    error(span, format!("expected an attribute for `replaced_by`, found block `{name}`"))
+        .help(deprecation_help(name))
+}
+
+/// Returns the help for a `replaced_by` with a block, which only the message of a deprecation can name.
+pub(crate) fn deprecation_help(successor: &str) -> String {
+    format!("write `deprecated = \"use {successor}\"` instead")
+}
+
 // Conditions.
 
 /// Reports a `condition` that is not an expression.

@@ -186,7 +186,7 @@ impl Body {
         None
     }
 
-    pub(super) fn attributes(&self) -> impl Iterator<Item = &Attribute> {
+    pub(crate) fn attributes(&self) -> impl Iterator<Item = &Attribute> {
         self.items.iter().filter_map(Item::as_attribute)
     }
 

@@ -91,6 +91,14 @@ impl SchemaLoader<'_> {
         if self.author != SchemaAuthor::BuiltIn
             && let Some(successor) = settings.string("replaced_by")
         {
+            if rules.deprecated.is_none() {
+                self.report(
+                    file.index,
+                    invalid_schema::replacement_without_deprecation(successor.span()),
+                );
+            }
+            parent.successors.push(successor.clone());
+
             let further_changes = ["converted_to", "moves_with"]
                 .into_iter()
                 .filter_map(|key| Some((key, settings.string(key)?.value)))

@@ -29,6 +29,8 @@ pub(super) struct RawBody {
     pub(super) one_ofs: Vec<Vec<RawVariant>>,
     /// Names of siblings that rules refer to. They are checked after all items have been read.
     pub(super) sibling_names: Vec<Located<String>>,
+    /// The values of `replaced_by`. They are checked with the names of the siblings.
+    pub(super) successors: Vec<Located<String>>,
     pub(super) origin: Option<Origin>,
 }
 
@@ -90,6 +92,9 @@ impl SchemaLoader<'_> {
                     Item::Attribute(self.read_attribute(file, block, name, &mut body))
                 }
                 SchemaItemKind::Block => {
+                    if !self.faults.is_empty() {
+                        self.explain_replacement_of_block(file, block.body);
+                    }
                     Item::Block(self.read_block_header(file, block, name, depth))
                 }
             };
@@ -111,7 +116,9 @@ impl SchemaLoader<'_> {
     /// variants declares.
     fn check_sibling_names(&mut self, file: usize, body: &RawBody) {
         let mut sibling_names = Vec::new();
+        let mut successors = Vec::new();
         let mut declared_names: Vec<&str> = Vec::new();
+        let mut attribute_names: Vec<&str> = Vec::new();
 
         let mut pending = vec![body];
         while let Some(body) = pending.pop() {
@@ -122,6 +129,10 @@ impl SchemaLoader<'_> {
 
             sibling_names.extend(&body.sibling_names);
             declared_names.extend(body.items.iter().map(|item| item.name().as_ref()));
+            successors.extend(&body.successors);
+            attribute_names.extend(
+                body.items.iter().filter_map(Item::as_attribute).map(|attribute| &*attribute.name),
+            );
             pending.extend(body.one_ofs.iter().flatten().map(|variant| &variant.body));
         }
 
@@ -131,6 +142,38 @@ impl SchemaLoader<'_> {
                 let diagnostic =
                     invalid_schema::unknown_sibling(sibling.span(), name, &declared_names);
                 self.report(file, diagnostic);
+            }
+        }
+
+        for successor in successors {
+            // `endpoints.s3` is a key of the attribute `endpoints`.
+            let name = successor.value.split('.').next().unwrap_or_default();
+            if attribute_names.contains(&name) {
+                continue;
+            }
+
+            let diagnostic = if declared_names.contains(&name) {
+                invalid_schema::block_as_replacement(successor.span(), &successor.value)
+            } else {
+                invalid_schema::unknown_sibling(successor.span(), name, &attribute_names)
+            };
+            self.report(file, diagnostic.warning());
+        }
+    }
+
+    /// Corrects the help of the error about `replaced_by` in a `block_header`, which only attributes can have.
+    fn explain_replacement_of_block(&mut self, file: ParsedSchemaFile<'_>, body: BodyRef<'_>) {
+        for (name, value) in file.document.values(body) {
+            let is_at_name = |(index, fault): &&mut (usize, Diagnostic)| {
+                *index == file.index && fault.span == name.span
+            };
+            if name.text == "replaced_by"
+                && let Some((_, fault)) = self.faults.iter_mut().find(is_at_name)
+            {
+                let successor = value.string(file.document.text());
+                fault.help = Some(invalid_schema::deprecation_help(
+                    successor.as_ref().map_or("NAME", |name| &name.text),
+                ));
             }
         }
     }

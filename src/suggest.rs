@@ -179,6 +179,14 @@ pub(crate) fn are_siblings(a: &str, b: &str) -> bool {
         return false;
     }
 
+    // `determinate` and `indeterminate`
+    let is_opposite = |name: &str, other: &str| {
+        ["in", "un"].iter().any(|prefix| name.strip_prefix(prefix) == Some(other))
+    };
+    if is_opposite(a, b) || is_opposite(b, a) {
+        return true;
+    }
+
     let digits = |name: &str| name.replace(|c: char| !c.is_ascii_digit(), "");
     if digits(a) != digits(b) {
         return true;

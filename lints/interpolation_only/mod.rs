@@ -10,7 +10,6 @@
 
 pub(crate) mod messages;
 
-mod edits;
 mod rootform;
 mod safety;
 
@@ -22,8 +21,9 @@ use crate::lint::declare_lint;
 use crate::rootform::passes::SourcePass;
 use crate::syntax::document::Document;
 use crate::syntax::literal::{group, is_trivia, span_of, wrapped};
+use crate::syntax::precedence::{Surroundings, needs_parentheses};
 use crate::syntax::token::{Token, TokenKind as T};
-use edits::{ValuePosition, innermost, remove_wrappers};
+use crate::syntax::unwrap::{ValuePosition, innermost, remove_wrappers};
 use safety::fix_safety;
 
 declare_lint! {
@@ -32,7 +32,7 @@ declare_lint! {
     summary: "quoted template with only an interpolation: `\"${x}\"`",
     languages: [All],
     fix: Either,
-    no_fix: "removing the quotes is not enough here",
+    no_fix: "the quotes contain a heredoc or a comment that could not stay in its place",
     reads_only_names: true,
     passes: [SourcePass(rootform::check), DocumentPass(check)],
 }
@@ -62,7 +62,8 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         let after = &rest[wrapper.len()..];
 
         if !is_whole_value(text, before, wrapper, after) {
-            out.extend(check_key_or_operand(wrapper, after, language.semantics));
+            let around = Surroundings { text, span: span_of(wrapper), before, after };
+            out.extend(check_key_or_operand(wrapper, around, language));
             continue;
         }
 
@@ -73,7 +74,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         }
 
         let safety = fix_safety(expression, after, language);
-        out.push(whole_value_diagnostic(text, wrapper, ValuePosition::Other, safety));
+        out.push(diagnostic(text, wrapper, ValuePosition::Other, safety));
 
         // The expression may contain other templates, but nested wrappers are part of this diagnostic.
         if let Some(first) = expression.first() {
@@ -134,24 +135,42 @@ fn ends_value(previous: T, after: &[Token]) -> bool {
 /// Checks a wrapper that is not a whole value, so that its expression may need parentheses.
 fn check_key_or_operand(
     wrapper: &[Token],
-    after: &[Token],
-    semantics: Semantics,
+    around: Surroundings<'_>,
+    language: &Language,
 ) -> Option<Diagnostic> {
-    let next = after.iter().find(|token| !is_trivia(token.kind));
-    let is_object_key = next.is_some_and(|token| token.kind == T::Equal);
+    let is_before_equal = around.next().is_some_and(|token| token.kind == T::Equal);
 
-    match semantics {
-        Semantics::Terraform | Semantics::Terragrunt if is_object_key => {
+    match language.semantics {
+        Semantics::Terraform | Semantics::Terragrunt if is_before_equal => {
             object_key_diagnostic(wrapper)
         }
         Semantics::Terraform => {
-            let diagnostic = Diagnostic::new(NAME, span_of(wrapper), MESSAGE)
-                .quoting_no_secret()
-                .help("remove the quotes and `${…}`; a key or an operation needs parentheses");
-            Some(diagnostic)
+            let expression = innermost(wrapper);
+
+            // Without parentheses, `for` could start a `for` expression.
+            let is_keyword =
+                expression.first().is_some_and(|first| first.text(around.text) == "for");
+            let is_grouped =
+                is_keyword || may_be_key(around) || needs_parentheses(expression, around);
+            let position = if is_grouped { ValuePosition::Grouped } else { ValuePosition::Other };
+
+            let safety = fix_safety(expression, around.after, language);
+            Some(diagnostic(around.text, wrapper, position, safety))
         }
         _ => None,
     }
+}
+
+/// Checks whether a wrapper may be the key in `{ "${k}" : 1 }`. Without parentheses, that key would be the name `k`.
+fn may_be_key(around: Surroundings<'_>) -> bool {
+    let Some(previous) = around.previous() else { return false };
+    if around.next().is_none_or(|next| next.kind != T::Colon) || previous.kind == T::Question {
+        return false;
+    }
+
+    // The other colons end a branch of a conditional, or the collection of a `for` expression.
+    let mut trivia = around.before.iter().rev().take_while(|token| is_trivia(token.kind));
+    matches!(previous.kind, T::OpenBrace | T::Comma) || trivia.any(|token| token.kind.ends_line())
 }
 
 /// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.
@@ -169,8 +188,8 @@ fn object_key_diagnostic(wrapper: &[Token]) -> Option<Diagnostic> {
     Some(diagnostic)
 }
 
-/// Reports a wrapper that is a whole value, as in `name = "${var.name}"`.
-fn whole_value_diagnostic(
+/// Reports a wrapper, with the fix that removes it at this `position`.
+fn diagnostic(
     text: &str,
     wrapper: &[Token],
     position: ValuePosition,

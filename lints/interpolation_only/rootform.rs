@@ -8,8 +8,7 @@
 //! by = ["${target.id}", target.name]
 //! ```
 
-use super::edits::{ValuePosition, innermost};
-use super::{is_string, whole_value_diagnostic};
+use super::{diagnostic, is_string};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::rootform::passes::Source;
@@ -17,6 +16,7 @@ use crate::schema::Value;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::{elements, layers};
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::unwrap::{ValuePosition, innermost};
 
 pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = source.document else { return };
@@ -80,5 +80,5 @@ fn check_wrapper(
     } else {
         position
     };
-    Some(whole_value_diagnostic(text, wrapper, position, Safety::Safe))
+    Some(diagnostic(text, wrapper, position, Safety::Safe))
 }

@@ -10,6 +10,6 @@ declare_lint! {
     summary: "expression that `where` or `assert` does not support",
     languages: [Rootform],
     codes: ["INVALID_EXPRESSION"],
-    fix: Unsafe,
+    fix: Either,
     reported_for: File,
 }

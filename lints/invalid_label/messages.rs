@@ -102,6 +102,11 @@ pub(crate) fn not_an_identifier(
     }
 }
 
+/// Adds the help to the diagnostic for a link whose label is the `reference` of a context or a relation.
+pub(crate) fn as_reference(diagnostic: Diagnostic, reference: &str) -> Diagnostic {
+    diagnostic.help(format!("write `as = {reference}` instead of the label"))
+}
+
 /// Reports a label with more than `max` bytes.
 pub(crate) fn too_long(label: &Name<'_>, max: usize) -> Diagnostic {
     let message = format!("the label must have at most {max} bytes, found {}", label.text.len());

@@ -10,6 +10,6 @@ declare_lint! {
     summary: "policy with an invalid target, message or assertion",
     languages: [Rootform],
     codes: ["POLICY_INVALID"],
-    fix: Unsafe,
+    fix: Either,
     reported_for: File,
 }

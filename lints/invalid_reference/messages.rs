@@ -12,6 +12,10 @@ use crate::text::{invalid, listed};
 /// The error code that Rootform itself gives these mistakes.
 pub(crate) const CODE: &str = "INVALID_REFERENCE";
 
+/// The help for a path without a first name, if the matched type does not have that path.
+pub(crate) const ROOT_HELP: &str =
+    "write `source.` and an attribute of the resource that the rule matches";
+
 /// Reports an empty `by` list.
 pub(crate) fn empty_by(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`by` must not be empty")
@@ -64,12 +68,16 @@ pub(crate) fn symbol_name(name: &Name<'_>, reason: &str, valid: Option<&str>) ->
     }
 }
 
-/// Reports an invalid attribute name. `valid` is a similar valid name.
-pub(crate) fn attribute_name(name: &Name<'_>, reason: &str, valid: Option<&str>) -> Diagnostic {
+/// Reports an invalid attribute name.
+pub(crate) fn attribute_name(name: &Name<'_>, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, name.span, invalid("attribute name", &name.text, reason))
         .code(CODE)
-        .help("use the name that the Terraform provider defines")
-        .fix_if_any(valid.map(|valid| Fix::rename(name.span, valid)))
+        .help("use the name that the Terraform provider defines; Rootform cannot read such a key of a map")
+}
+
+/// Returns the fix that writes `root` before the first name of a path, which is at `span`.
+pub(crate) fn add_root(span: Span, root: &str) -> Fix {
+    Fix::risky(format!("add `{root}.`"), [Edit::insert(span.start as usize, format!("{root}."))])
 }
 
 /// Reports an incomplete path, such as `source`, `member` or the name of a member.

@@ -17,7 +17,7 @@ concept "table" {
 }
 
 concept "bucket" {
-  description = "true"
+  description = true
 }
 
 concept "object" {

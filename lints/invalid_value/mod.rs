@@ -21,7 +21,7 @@ declare_lint! {
     summary: "constant value that its attribute does not accept",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     codes: ["INVALID_VALUE"],
-    fix: Unsafe,
+    fix: Either,
     reported_for: File,
     passes: [ModulePass(rejected::check)],
 }

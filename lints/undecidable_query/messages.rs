@@ -55,6 +55,13 @@ pub(crate) fn no_built_in_link(name: &str, other_links: &[String]) -> String {
     )
 }
 
+/// Returns the help for a query for a `shared` context, if a `rule` has a `local` context with the same name.
+pub(crate) fn local_link(rule: &str, local: &str, shared: &str) -> String {
+    format!(
+        "`{rule}` has a link for `{local}`, which is another context; write `as = {shared}` there, or query `{local}`"
+    )
+}
+
 /// Returns the help for a query with another target than the `to` of the link in `rule`. `unlinked`
 /// is a targeted rule that has no such link at all.
 pub(crate) fn other_target(

@@ -16,6 +16,11 @@ pub(crate) fn not_a_condition(span: Span, found: &str) -> Diagnostic {
         .help("write a comparison such as `source.name == \"main\"`")
 }
 
+/// Returns the help for a path that is used as a condition, although its value is a `noun` such as "string".
+pub(crate) fn not_a_boolean(noun: &str) -> String {
+    format!("compare this {noun} with a value; a condition cannot ask whether a value is set")
+}
+
 /// Reports an operand that is not a single value, such as "a comparison". `intended` is the
 /// expression that was probably meant.
 pub(crate) fn operand(

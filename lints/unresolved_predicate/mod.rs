@@ -10,6 +10,6 @@ declare_lint! {
     summary: "part of a `where` condition that is not a comparison",
     languages: [Rootform],
     codes: ["PREDICATE_UNRESOLVED"],
-    fix: Unsafe,
+    fix: Either,
     reported_for: File,
 }

@@ -30,6 +30,8 @@ impl Assumptions {
     pub(crate) const TYPO: Self = Self(1 << 8);
     /// The release of Terraform can be 1.7 or later. Earlier releases accept the code.
     pub(crate) const TERRAFORM_1_7: Self = Self(1 << 9);
+    /// The schema of the resource that an invalid path reads is not known, so it cannot decide about the fix.
+    pub(crate) const UNKNOWN_SCHEMA: Self = Self(1 << 10);
 
     /// Returns the union of both sets.
     #[must_use]

@@ -8,8 +8,8 @@
 
 use super::round::PendingFile;
 use crate::db::Files;
-use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::{Assumptions, Severity};
 use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
 use crate::project::check::results::CheckedFile;
@@ -17,6 +17,7 @@ use crate::project::file::ProjectFile;
 use crate::project::graph::UnitGraph;
 use crate::project::secrets::{FileSecrets, Redactor};
 use crate::project::{Problem, Project, analyzers};
+use crate::span::Span;
 use foldhash::HashSet;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -250,9 +251,19 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
         return vec![(file_counter(), error(None))];
     };
 
+    // The unit only gives another fix to these errors, so they stay errors of the file.
+    let own_diagnostics = &checked.file_check.report.diagnostics;
+    let reviewed_spans: HashSet<Span> = own_diagnostics
+        .iter()
+        .filter(|diagnostic| diagnostic.assumptions.meet(Assumptions::UNKNOWN_SCHEMA))
+        .map(|diagnostic| diagnostic.span)
+        .collect();
+    let is_reviewed = |span| reviewed_spans.contains(&span);
+
     let mut errors = Vec::new();
-    for diagnostic in &checked.file_check.report.diagnostics {
-        if is_error(diagnostic) && !diagnostic.assumptions.meet(checked.refuted) {
+    for diagnostic in own_diagnostics {
+        let is_refuted = diagnostic.assumptions.meet(checked.refuted);
+        if is_error(diagnostic) && (!is_refuted || is_reviewed(diagnostic.span)) {
             errors.push((file_counter(), error(Some(diagnostic.clone().into()))));
         }
     }
@@ -264,6 +275,7 @@ fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, CountedE
     let counts_warnings = checked.file_check.report.file_type.semantics() != Semantics::Rootform;
     for diagnostic in checked.from_unit.iter().filter(|diagnostic| is_of_error_lint(diagnostic)) {
         let counter = match diagnostic.severity() {
+            _ if is_reviewed(diagnostic.span) => continue,
             Severity::Error => ErrorCounter::Errors(diagnostic.lint),
             Severity::Warning if counts_warnings => ErrorCounter::Warnings(diagnostic.lint),
             Severity::Warning => continue,

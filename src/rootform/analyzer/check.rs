@@ -86,7 +86,7 @@ fn check_with_manifest(
     let refuted_by_dialects = match source.root.kind {
         RootKind::Dialect => {
             check_dialect(unit, source, files, &mut diagnostics, report);
-            Assumptions::NONE
+            Assumptions::UNKNOWN_SCHEMA
         }
         RootKind::Pack => link_pack(unit, source, files, &mut diagnostics, report),
     };
@@ -190,6 +190,19 @@ fn check_dialect(
     let providers = DialectProviders::new(Rootform.providers(unit, files));
     let texts = |file: usize| files.get(&paths[file]);
     evidence::check(root, &providers, &texts, diagnostics, &mut report.omissions);
+
+    // The check of a single file cannot know the schemas, so these diagnostics are reported again.
+    for (file, (path, index)) in paths.iter().zip(&root.files).enumerate() {
+        if source.unread.contains(path) {
+            continue;
+        }
+        for original in &files.engine().file_report(path, files).diagnostics {
+            if original.assumptions.meet(Assumptions::UNKNOWN_SCHEMA) {
+                let diagnostic = evidence::review_fix(original, &index.evidence, &providers);
+                diagnostics.push(FileDiagnostic { file, diagnostic });
+            }
+        }
+    }
 }
 
 /// Reads all dialects that are available to the file at `path`.

@@ -11,13 +11,14 @@
 
 use super::comparison::LiteralComparison;
 use super::{
-    CompositionMember, Evidence, MatchedType, PathRead, PathUsage, ScalarType, StoredText,
-    type_kind,
+    CompositionMember, Evidence, InvalidPath, MatchedType, PathRead, PathUsage, ScalarType,
+    StoredText, type_kind,
 };
 use crate::rootform::condition_syntax::{Parent, walk};
 use crate::rootform::expression::{Binary, Expr, Kind, Operator, Step};
 use crate::rootform::model::{Composition, Field, File, Identity, Match, Rule, Traversal};
 use crate::rootform::typing::Path;
+use crate::sort;
 use crate::span::Span;
 use foldhash::HashMap;
 
@@ -32,12 +33,15 @@ impl Evidence {
             buffer: String::with_capacity(rule_count * BYTES_PER_RULE),
             matched_types: Vec::with_capacity(rule_count),
             reads: Vec::with_capacity(rule_count * READS_PER_RULE),
+            invalid_paths: Vec::new(),
             members: Vec::new(),
         };
 
         for rule in &file.rules {
             evidence.add_rule(rule);
+            evidence.add_invalid_paths(rule);
         }
+        sort::by_key(&mut evidence.invalid_paths, |path| path.span);
         evidence
     }
 
@@ -117,12 +121,9 @@ impl Evidence {
 
     /// Adds a `match` block, and returns the index of its type.
     fn add_match(&mut self, matching: &Match) -> Option<usize> {
-        let kind = type_kind(matching.kind.as_ref().map(|kind| &*kind.value.value))?;
-        let type_name = &matching.of_type.as_ref()?.value;
-
         let matched_type = self.matched_types.len();
-        let name = self.store(&type_name.value, type_name.inner());
-        self.matched_types.push(MatchedType { name, kind });
+        let written_type = self.read_type(matching)?;
+        self.matched_types.push(written_type);
 
         if let Some(Field { value: predicate, .. }) = &matching.predicate
             && predicate.fits
@@ -134,6 +135,12 @@ impl Evidence {
             });
         }
         Some(matched_type)
+    }
+
+    fn read_type(&mut self, matching: &Match) -> Option<MatchedType> {
+        let kind = type_kind(matching.kind.as_ref().map(|kind| &*kind.value.value))?;
+        let type_name = &matching.of_type.as_ref()?.value;
+        Some(MatchedType { name: self.store(&type_name.value, type_name.inner()), kind })
     }
 
     /// Adds the operands that are paths, for the operation at `span`.
@@ -159,6 +166,45 @@ impl Evidence {
             });
             previous_path = Some(in_buffer);
         }
+    }
+
+    /// Adds the traversals in each `where` and `via` of a rule that Rootform rejects.
+    fn add_invalid_paths(&mut self, rule: &Rule) {
+        let members = rule.composition.iter().flat_map(|composition| &composition.members);
+        for matching in rule.matching.iter().chain(members.flat_map(|member| &member.matching)) {
+            if let Some(Field { value: predicate, .. }) = &matching.predicate
+                && !predicate.fits
+            {
+                walk(&predicate.parsed.expr, Parent::None, &mut |expr, _| {
+                    self.add_invalid_path(matching, expr, false);
+                });
+            }
+        }
+
+        for emission in &rule.emissions {
+            if let (Some(matching), Some(via)) = (&rule.matching, &emission.via)
+                && valid_path(Some(via)).is_none()
+            {
+                let may_read_provider = emission.matching.is_none();
+                self.add_invalid_path(matching, via.value.parsed.expr.bare(), may_read_provider);
+            }
+        }
+    }
+
+    /// Adds a part of an invalid expression, if it is a traversal. It starts at the type that `matching` selects.
+    fn add_invalid_path(&mut self, matching: &Match, expr: &Expr, may_read_provider: bool) {
+        let Kind::Traversal(traversal) = &expr.kind else { return };
+        let Some(matched_type) = self.read_type(matching) else { return };
+
+        let mut steps = String::new();
+        Step::write_all(&traversal.steps, &mut steps);
+        self.invalid_paths.push(InvalidPath {
+            matched_type,
+            span: expr.span,
+            root: Box::from(&*traversal.root.text),
+            steps: steps.into(),
+            may_read_provider,
+        });
     }
 
     fn add_read(&mut self, matched_type: usize, steps: &str, span: Span, usage: PathUsage) {

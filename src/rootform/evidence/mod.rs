@@ -17,6 +17,7 @@ mod collect;
 mod comparison;
 mod kind;
 mod path_check;
+mod path_fixes;
 mod providers;
 mod steps;
 mod type_check;
@@ -24,6 +25,7 @@ mod usage_check;
 
 pub(crate) use check::check;
 pub(crate) use kind::{type_kind, with_kind};
+pub(crate) use path_fixes::review_fix;
 pub(crate) use providers::{DialectProviders, ProviderBinding, TypeDefinition};
 pub(crate) use steps::{member_at, type_at};
 
@@ -38,6 +40,8 @@ pub(crate) struct Evidence {
     buffer: String,
     matched_types: Vec<MatchedType>,
     reads: Vec<PathRead>,
+    /// In the order of the file.
+    invalid_paths: Vec<InvalidPath>,
     pub(super) members: Vec<CompositionMember>,
 }
 
@@ -81,6 +85,18 @@ struct PathRead {
     path: StoredText,
     usage: PathUsage,
     comparison: Option<Box<LiteralComparison>>,
+}
+
+/// A traversal in a `via` or a `where` that Rootform rejects.
+#[derive(Clone, Debug)]
+struct InvalidPath {
+    matched_type: MatchedType,
+    span: Span,
+    /// The first name, which may not be `source`.
+    root: Box<str>,
+    steps: Box<str>,
+    /// Whether a path in its place can also start with `provider`.
+    may_read_provider: bool,
 }
 
 impl PathRead {

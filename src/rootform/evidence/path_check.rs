@@ -16,10 +16,12 @@ use super::providers::TypeDefinition;
 use super::steps::{InvalidStep, StepFault, ValueAtPath, follow};
 use super::usage_check::check_usage;
 use super::{PathRead, PathUsage};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{unknown_path, wrong_path_type};
-use crate::providers::{ChangeableRule, DefinitionKind, ProviderSchema, SchemaMember, VersionFit};
+use crate::providers::{
+    ChangeableRule, DefinitionKind, ProviderSchema, SchemaMember, VersionFit, flag,
+};
 use crate::rootform::value::attribute_path_fault;
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -167,10 +169,14 @@ impl PathChecker<'_> {
 
     /// Checks a step that the value before it does not have.
     fn check_invalid_step(&self, step: &InvalidStep<'_>) -> Option<PathObjection> {
-        if self.may_be_valid_in_used_version(step) {
+        let is_doubtful = self.may_be_valid_in_used_version(step);
+        if is_doubtful && step.with_key_suffix(self.path).is_none() {
             return Some(PathObjection::Doubtful);
         }
-        self.certain_objection(self.describe_invalid_step(step)?, unknown_path::CODE)
+
+        let diagnostic =
+            self.describe_invalid_step(step)?.at_most(Severity::warning_if(is_doubtful));
+        self.certain_objection(diagnostic, unknown_path::CODE)
     }
 
     /// Checks whether the version of the provider in use may have a step that the schema lacks.
@@ -211,9 +217,14 @@ impl PathChecker<'_> {
                 unknown_path::needless_index(span, parent, &before.noun(), removal)
             }
             StepFault::MissingIndex => {
-                // An index only corrects the path if the elements have this attribute.
+                // An index only corrects the path if the elements have this attribute. If a user can write several
+                // blocks, a test of the first block is not the test of any block that was probably meant.
+                let is_any_block_meant =
+                    before.member.max != Some(1) && !before.member.is(flag::READ_ONLY);
                 let dot = match step_span {
-                    Some(Span { start, .. }) if before.member.get(name).is_some() => {
+                    Some(Span { start, .. })
+                        if before.member.get(name).is_some() && !is_any_block_meant =>
+                    {
                         Some(start as usize - 1)
                     }
                     _ => None,
@@ -224,7 +235,17 @@ impl PathChecker<'_> {
             StepFault::UnknownAttribute => {
                 let candidates: Vec<&str> = before.attributes_similar_to(name).collect();
                 let diagnostic = unknown_path::unknown(span, parent, name);
-                unknown_path::suggest(diagnostic, similar_name(name, &candidates), step_span)
+                if let Some(suggestion) = similar_name(name, &candidates) {
+                    return Some(unknown_path::suggest(diagnostic, Some(suggestion), step_span));
+                }
+
+                // In `where`, `source.vcn == "shop"` may be meant to test the name of the network.
+                let is_via = matches!(self.read.usage, PathUsage::Via);
+                unknown_path::suggest(
+                    diagnostic,
+                    step.with_key_suffix(self.path),
+                    step_span.filter(|_| is_via),
+                )
             }
         })
     }

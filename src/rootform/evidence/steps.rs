@@ -178,7 +178,21 @@ pub(super) enum StepFault {
     UnknownAttribute,
 }
 
-impl InvalidStep<'_> {
+impl<'m> InvalidStep<'m> {
+    /// Returns `vcn_id` for the last step of `source.vcn`, if the object before the step has such an attribute.
+    pub(super) fn with_key_suffix(&self, path: &str) -> Option<&'m str> {
+        const SUFFIXES: [&str; 4] = ["_id", "_ids", "_arn", "_arns"];
+
+        if !matches!(self.fault(), StepFault::UnknownAttribute) || self.range.end < path.len() {
+            return None;
+        }
+        let name = path.get(self.range.clone())?;
+        let member = SUFFIXES
+            .iter()
+            .find_map(|suffix| self.before.member.get(&format!("{name}{suffix}")))?;
+        Some(&member.name)
+    }
+
     pub(super) fn fault(&self) -> StepFault {
         let follows_list_or_set = self.before.element().is_some();
         match self.kind {

@@ -16,6 +16,7 @@ use super::misplaced_items::IntendedName;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::messages::{missing_attribute, unknown_attribute};
+use crate::rootform::built_in_dialects::BUILT_IN_DIALECTS;
 use crate::schema::match_body::{Fault, FaultContext, check};
 use crate::schema::{self, BodyId, Labels};
 use crate::span::{Areas, Span};
@@ -142,14 +143,28 @@ impl<'t> FileDecoder<'_, 't> {
                 Diagnostic { help: help.or(diagnostic.help), ..diagnostic }
             }
             Fault::WrongLabels(block, declared) if declared.labels == Labels::Exactly(0) => {
+                if block.labels.iter().any(|label| self.may_be_setting(&label.text, declared)) {
+                    return diagnostic;
+                }
                 diagnostic.fix_from_help(self.remove_labels(block))
             }
             _ => diagnostic,
         }
     }
 
+    /// Checks whether an unexpected `label` may be meant as the value of an optional attribute, as in `match "data" {`
+    /// or `target "aws" {`. Without the label, the block would be valid and mean something else.
+    fn may_be_setting(&self, label: &str, declared: &schema::Block) -> bool {
+        let is_keyword = self.structure.schema.body(declared.body)
+            .attributes()
+            .any(|attribute| matches!(attribute.value, schema::Value::Enum(keywords) if keywords.contains(&label)));
+        is_keyword
+            || (declared.block_type == "target"
+                && BUILT_IN_DIALECTS.iter().any(|dialect| dialect.name == label))
+    }
+
     /// Returns the edit that turns `match "a" {` into `match {`, unless it would delete a comment.
-    fn remove_labels(&self, block: &Block<'_>) -> Option<[Edit; 1]> {
+    pub(super) fn remove_labels(&self, block: &Block<'_>) -> Option<[Edit; 1]> {
         let Document::Native { tokens, .. } = self.document else { return None };
         let labels = Span { start: block.block_type.span.end, end: block.header.end };
 

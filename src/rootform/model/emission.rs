@@ -47,8 +47,8 @@ impl<'t> FileDecoder<'_, 't> {
         declared: &'static schema::Block,
         block: &Block<'t>,
     ) -> Emission<'t> {
-        let label = self.decode_label(block);
         let body = self.check_block(declared, block, adapt_missing_attribute);
+        let label = self.decode_label_of_link(block, body.attribute("as").is_some());
         self.check_null_policies(block.header, &body);
         self.check_has_one_name(kind, block, &body);
         self.has_unread_reference |= may_hide_reference(kind, block, &body);

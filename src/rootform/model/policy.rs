@@ -212,7 +212,10 @@ fn dialect_fault(name: &str) -> Option<String> {
 
 /// Returns the diagnostic for an invalid item of `dialects`, with a similar valid name if possible.
 fn invalid_dialect(name: &Static<'_>, reason: &str) -> Diagnostic {
-    let Some(valid_name) = to_identifier(&name.value).filter(|valid| valid != builtins::OWNER)
+    // `hashicorp/aws` is a provider, and no dialect is called `hashicorp-aws`.
+    let is_address = name.value.contains(['/', '.']);
+    let Some(valid_name) =
+        to_identifier(&name.value).filter(|valid| valid != builtins::OWNER && !is_address)
     else {
         return invalid_policy::dialect(name.span, &name.value, reason, "aws");
     };

@@ -270,6 +270,14 @@ impl Linked<'_> {
         let linked_rule =
             rules.iter().find_map(|rule| Some((rule, rule.destinations(subject).next()?)));
         let Some((linked_rule, destination)) = linked_rule else {
+            if let Some((rule, local)) =
+                rules.iter().find_map(|rule| Some((rule, rule.local_namesake(subject)?)))
+            {
+                let [rule, local, shared] =
+                    [rule.name(), local, subject].map(|name| name.to_string());
+                return undecidable_query::local_link(&rule, &local, &shared);
+            }
+
             // If some other targeted rule has the link, the query is right, and the target is too wide.
             let is_linked = |rule: &TargetedRule<'_>| rule.destinations(subject).next().is_some();
             let has_linked_rule = owners.iter().any(|owner| {
@@ -439,6 +447,15 @@ impl<'a> TargetedRule<'a> {
             .iter()
             .filter(move |link| self.name_of_link(link) == Some(wanted))
             .filter_map(move |link| Some(QualifiedName::in_dialect(link.to.as_ref()?, self.owner)))
+    }
+
+    /// Returns the link of the rule that has the name of a `shared` context, but belongs to the dialect of the rule.
+    fn local_namesake(self, shared: QualifiedName<'_>) -> Option<QualifiedName<'a>> {
+        let mut names = self.index.links.iter().filter_map(|link| self.name_of_link(link));
+        names.find(|local| {
+            shared.owner == builtins::OWNER
+                && (local.owner, local.kind, local.name) == (self.owner, shared.kind, shared.name)
+        })
     }
 
     /// Returns the context or relation in the `as` or in the label of a link.

@@ -8,6 +8,7 @@
 //! Queries are only allowed as arguments of `exists` and `length`.
 
 use super::chain::{as_comparison, unchained};
+use super::habits::{self, ConditionKind};
 use super::operand::noun;
 use super::reference::{Position, check_symbol, not_a_reference, starts_path};
 use super::symbol::{Symbol, SymbolKind};
@@ -84,7 +85,11 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
     }
 
     let queries = checker.queries;
-    Assertion { size: Some(size), fits: fits(&report.diagnostics[first_diagnostic..]), queries }
+    let fits = fits(&report.diagnostics[first_diagnostic..]);
+    if !fits {
+        habits::add_fixes(parsed, ConditionKind::Assert, first_diagnostic, report);
+    }
+    Assertion { size: Some(size), fits, queries }
 }
 
 struct AssertionChecker<'a, 'r, 't> {
@@ -186,6 +191,10 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             let usage = match &other.bare().kind {
                 Kind::Bool(_) | Kind::Not(_) | Kind::Binary(_) => ResultUse::Condition,
                 Kind::Call(call) if call.name.text == "exists" => ResultUse::Condition,
+                // Two queries with the same length need not find the same things.
+                Kind::Call(call) if is_query(call) && is_call_of_query(operand) => {
+                    ResultUse::InvalidComparison
+                }
                 Kind::Integer(_) | Kind::Call(_) => ResultUse::Number,
                 _ => ResultUse::InvalidComparison,
             };
@@ -333,9 +342,11 @@ impl<'t> AssertionChecker<'_, '_, 't> {
 
                 // exists(rf.context.network)
                 if let Some(query) = query_for(traversal) {
-                    let edits = Edit::around(inner.span, format!("{query}("), ")");
+                    // A concept or a rule can also be meant as the target of a context or a relation.
+                    let edits = (query != "contributions")
+                        .then(|| Edit::around(inner.span, format!("{query}("), ")"));
                     return invalid_policy::missing_query(argument.span, function, query, &source)
-                        .fix_from_help(Some(edits));
+                        .fix_from_help(edits);
                 }
                 format!("`{source}`")
             }
@@ -358,6 +369,10 @@ impl<'t> AssertionChecker<'_, '_, 't> {
 
 fn is_query(call: &Call) -> bool {
     QUERIES.contains(&&*call.name.text)
+}
+
+fn is_call_of_query(expr: &Expr) -> bool {
+    matches!(&expr.bare().kind, Kind::Call(call) if is_query(call))
 }
 
 /// Returns the query function for the kind of symbol that a reference refers to.

@@ -45,9 +45,7 @@ pub(super) const fn help(form: Form) -> &'static str {
         Form::For | Form::Splat | Form::ComputedIndex | Form::NoIndex(_) => {
             "select one element by its index, such as `x[0]`"
         }
-        Form::StringIndex => {
-            "write `x.key` instead of `x[\"key\"]`; a key can only have letters, digits and `_`"
-        }
+        Form::StringIndex => "use another attribute, since Rootform cannot read a key of this form",
         Form::RelativeTraversal => "write only names and indexes, such as `x.list[0].name`",
         Form::Null => {
             "remove this test, since a condition cannot ask whether a value is set; in a link, `on_null` says what an unset value means"

@@ -7,6 +7,7 @@
 mod assertion;
 mod chain;
 mod form;
+mod habits;
 mod limits;
 mod operand;
 mod path;
@@ -23,6 +24,7 @@ pub use limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES, within};
 pub(crate) use path::PATH_ROOTS;
 pub use path::{Path, PathPosition, path};
 pub use predicate::predicate;
+pub(crate) use reference::is_reference;
 pub use reference::{Position, reference};
 pub use statics::{Static, Written, static_json, static_native};
 pub use symbol::{Symbol, SymbolKind};

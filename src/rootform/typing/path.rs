@@ -1,12 +1,13 @@
 //! Paths to values of the evidence, by position.
 
 use super::operand::noun;
-use super::reference::starts_path;
+use super::reference::{is_kind, starts_path};
 use super::{Report, form, limits};
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::invalid_composition;
 use crate::messages::invalid_reference::{self, CODE, mismatch, short_path};
+use crate::rootform::builtins;
 use crate::rootform::expression::{Expr, Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal};
 use crate::rootform::value::{attribute_fault, attribute_path_fault};
 use crate::span::Span;
@@ -132,7 +133,12 @@ pub(super) fn check_path<'e, 't>(
 ) -> Option<PathParts<'e, 't>> {
     let root = &traversal.root;
     if !position.roots().contains(&&*root.text) {
-        let mut diagnostic = wrong_root(traversal, position);
+        // In `where`, the other operand decides whether a name is meant as a path.
+        let mut diagnostic = if position != PathPosition::Where && lacks_root(traversal, position) {
+            missing_root(traversal, position)
+        } else {
+            wrong_root(traversal, position)
+        };
         if position == PathPosition::Member {
             diagnostic = diagnostic.under(invalid_composition::NAME, invalid_composition::CODE);
         }
@@ -213,6 +219,36 @@ fn is_path(text: &str, position: PathPosition) -> bool {
     position.roots().contains(&root) && attribute_path_fault(steps).is_none()
 }
 
+/// Checks for a traversal such as `subnet_id`, which would be a valid path after `source.` or `target.`.
+pub(super) fn lacks_root(traversal: &Traversal, position: PathPosition) -> bool {
+    let root = &traversal.root;
+    let is_other_reference =
+        starts_path(&root.text) || root.text == builtins::OWNER || is_kind(root);
+
+    !is_other_reference
+        && similar_name(&root.text, position.roots()).is_none()
+        && check_attribute_name(root).is_none()
+        && check_steps(&traversal.steps).is_none()
+}
+
+/// Returns the diagnostic for a path that [lacks its first name](lacks_root). The schema of the provider can confirm
+/// or refute its fix later.
+pub(super) fn missing_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
+    let diagnostic = wrong_root(traversal, position).given(Assumptions::UNKNOWN_SCHEMA);
+    let fix = invalid_reference::add_root(traversal.root.span, position.roots()[0]);
+
+    // `network.id` may be meant as a reference to another resource, or to a member.
+    let is_dotted =
+        matches!(traversal.steps.first(), Some(Step { kind: StepKind::Attribute(_), .. }));
+    if is_dotted && position != PathPosition::Where {
+        return diagnostic;
+    }
+
+    let safety =
+        if position.roots().len() == 1 && !is_dotted { Safety::Safe } else { Safety::Unsafe };
+    diagnostic.fix(Fix { safety, ..fix })
+}
+
 /// Returns the diagnostic for a path with an invalid first name.
 fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
     let root = &traversal.root;
@@ -252,9 +288,8 @@ fn check_attribute_name(name: &Name) -> Option<Diagnostic> {
     }
     let reason = attribute_fault(&name.text)?;
 
-    let with_underscores = name.text.replace('-', "_");
-    let suggestion = Some(&*with_underscores).filter(|name| attribute_fault(name).is_none());
-    Some(invalid_reference::attribute_name(name, reason, suggestion))
+    // Only the schema can show that `cost-center` is a misspelled attribute, and not the key of a map.
+    Some(invalid_reference::attribute_name(name, reason).given(Assumptions::UNKNOWN_SCHEMA))
 }
 
 /// Reports the first index such as `.0` among the `steps` of a path. The fix replaces all of them.

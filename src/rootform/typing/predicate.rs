@@ -6,11 +6,12 @@
 
 use super::assertion::FUNCTIONS;
 use super::chain::{as_comparison, unchained};
+use super::habits::{self, ConditionKind};
 use super::operand::noun;
-use super::path::{PATH_ROOTS, PathPosition, check_path, corrected_root};
+use super::path::{PATH_ROOTS, PathPosition, check_path, corrected_root, lacks_root, missing_root};
 use super::{Report, SymbolKind, fits, form, limits};
-use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::invalid_expression::{self, CODE};
 use crate::messages::{invalid_reference, unresolved_predicate};
 use crate::rootform::expression::{
@@ -31,7 +32,12 @@ pub fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Size>, boo
 
     let first_diagnostic = report.diagnostics.len();
     PredicateChecker { report }.check_condition(parsed.expr.unwrapped());
-    (Some(size), fits(&report.diagnostics[first_diagnostic..]))
+
+    let is_valid = fits(&report.diagnostics[first_diagnostic..]);
+    if !is_valid {
+        habits::add_fixes(parsed, ConditionKind::Where, first_diagnostic, report);
+    }
+    (Some(size), is_valid)
 }
 
 struct PredicateChecker<'a, 'r> {
@@ -89,6 +95,10 @@ impl PredicateChecker<'_, '_> {
                     self.report.push(invalid_expression::boolean_case(&traversal.root, boolean));
                 } else if is_unquoted_string(traversal, comparison) {
                     self.report.push(invalid_reference::unquoted_string(&traversal.root));
+                } else if is_compared_with_literal(comparison)
+                    && lacks_root(traversal, PathPosition::Where)
+                {
+                    self.report.push(missing_root(traversal, PathPosition::Where));
                 } else {
                     check_path(operand.span, traversal, PathPosition::Where, self.report);
                 }
@@ -143,7 +153,9 @@ impl PredicateChecker<'_, '_> {
         // `!` applies to the value, so the comparison replaces it.
         let expected = !negation.is_odd;
         let edit = Edit::replace(span, format!("{path} == {expected}"));
-        diagnostic.fix(Fix::risky(format!("compare it with `{expected}`"), [edit]))
+        diagnostic
+            .fix(Fix::risky(format!("compare it with `{expected}`"), [edit]))
+            .given(Assumptions::UNKNOWN_SCHEMA)
     }
 
     /// Returns the source of the traversal at `span` if it is a valid path. A misspelled `source` is
@@ -238,7 +250,9 @@ impl PredicateChecker<'_, '_> {
             );
         }
 
-        if ![&inner.left, &inner.right, &outer.right].into_iter().all(is_operand) {
+        // In `source.tier == "web" == "api"`, the operand in the middle is not the one that is tested twice.
+        let tests_middle = matches!(inner.right.kind, Kind::Traversal(_));
+        if !tests_middle || ![&inner.left, &outer.right].into_iter().all(is_operand) {
             return unresolved_predicate::chained(span, None);
         }
         let edit = Edit::replace(span, unchained(outer, inner, self.report));
@@ -285,6 +299,12 @@ fn is_unquoted_string(operand: &Traversal, comparison: &Binary) -> bool {
         && !is_keyword
         && tests_equality
         && (is_path(&comparison.left) || is_path(&comparison.right))
+}
+
+fn is_compared_with_literal(comparison: &Binary) -> bool {
+    [&comparison.left, &comparison.right]
+        .iter()
+        .any(|side| matches!(side.kind, Kind::String(_) | Kind::Integer(_) | Kind::Bool(_)))
 }
 
 /// Checks for a call that belongs in an `assert`, such as `exists(contexts(rf.context.network))`. An `assert` cannot

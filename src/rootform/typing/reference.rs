@@ -227,7 +227,7 @@ fn completes_reference(index: &StringIndex<'_>, text: &str) -> bool {
 }
 
 /// Checks whether `text` has the form `kind.name` or `owner.kind.name`.
-fn is_reference(text: &str) -> bool {
+pub(crate) fn is_reference(text: &str) -> bool {
     let parts: Vec<&str> = text.split('.').collect();
     let ([kind, _] | [_, kind, _]) = parts[..] else { return false };
 

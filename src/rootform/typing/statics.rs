@@ -2,13 +2,15 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
-use crate::eval::{self, NotConstant, StaticFault, Value};
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::eval::{self, Constant, NotConstant, StaticFault, Value};
 use crate::messages::invalid_value::{self, not_constant};
 use crate::span::Span;
-use crate::syntax::json;
+use crate::syntax::escape::in_quotes;
+use crate::syntax::lexer::lex;
 use crate::syntax::literal::{quoted, trimmed};
 use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::{json, parse};
 use std::borrow::Cow;
 use std::fmt::Arguments;
 
@@ -100,11 +102,20 @@ fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_
     };
 
     match fault {
-        StaticFault::SeveralParts { .. } => not_constant(span, what, "a template"),
+        StaticFault::SeveralParts { .. } => {
+            let fix = constant_template(source).map(|literal| {
+                Fix::safe("write the value as a plain string", [Edit::replace(whole, literal)])
+            });
+            not_constant(span, what, "a template").fix_if_any(fix)
+        }
         StaticFault::NotString { value, .. } => {
             let diagnostic = not_constant(span, what, value.noun());
-            let is_literal = matches!(value, Value::Bool(_) | Value::Number(_));
-            if is_literal { add_quotes(diagnostic) } else { diagnostic }
+            match value {
+                Value::Number(_) => add_quotes(diagnostic),
+                // `prefix = false` is meant to turn the prefix off, and not to be the text `false`.
+                Value::Bool(_) => diagnostic.help("write a string"),
+                _ => diagnostic,
+            }
         }
         StaticFault::NotConstant(NotConstant { is_function: true, .. }) => {
             not_constant(span, what, "a function call")
@@ -114,6 +125,19 @@ fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_
             if span == whole { add_quotes(diagnostic) } else { diagnostic }
         }
         StaticFault::Error(error) => invalid_value::cannot_evaluate(span, what, &error.reason),
+    }
+}
+
+/// Returns the literal for a template such as `"A ${"big"} net"`, if all of its parts are constant and it has no
+/// comments.
+pub(super) fn constant_template(source: &str) -> Option<String> {
+    if lex(source).iter().any(|token| token.kind.is_comment()) {
+        return None;
+    }
+
+    match eval::evaluate(&parse::expression(source)?, source) {
+        Constant::Known(Value::String(value)) => Some(in_quotes(&value)),
+        _ => None,
     }
 }
 

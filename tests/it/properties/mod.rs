@@ -23,6 +23,7 @@ mod regrouping;
 mod report;
 #[cfg(unix)]
 mod repositories;
+mod rootform_habits;
 mod schema_bundle;
 mod schema_json;
 mod sort_blocks;

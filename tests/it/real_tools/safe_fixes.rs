@@ -46,7 +46,10 @@ const FORMS: &str = "§ ? @ : @ | § ? @ : @ | (§ ? @ : @) | § ? @ : null | §
     \"%{ if § }${@}%{ endif }\" | (<<E\n${@}\nE\n) | (@) | [@,@] | [\r\n@, // c\n] | [@].0 | {a=@} | \
     { @ = 1 } | { @ : 1 } | { (@) = 1 } | {\na = @\nbb = @\n} | try(@, \"none\") | can(@) | \
     lookup({a=@}, ¶) | lookup(@, ¶) | lookup(µ, @) | µ[@] | @ == @ | 2 * @ | 1 - @ | !@ | \
-    [for v in [1] : @] | {for v in [1] : \"a\" => @} | coalesce([@]...)";
+    [for v in [1] : @] | {for v in [1] : \"a\" => @} | coalesce([@]...) | \
+    § ? \"${@}\" : @ | \"${@}\" == @ | \"${@}\" ? 1 : @ | \"${@}\" * 2 | 1 - \"${@}\" | \"${@}\"-1 | !\"${@}\" | \
+    -\"${@}\" | \"${@}\"[0] | \"${µ}\"[¶] | \"${µ}\".a | { \"${@}\" : 1 } | {\na : \"${@}\"\n\"${@}\" : 1\n} | \
+    [for v in \"${@}\" : \"${v}\" if \"${§}\"] | coalesce(\"${@}\"...) | \"${@ + 1}\" * \"${@ - 1}\"";
 
 fn one_of(alternatives: &'static str) -> impl Strategy<Value = String> {
     let form = prop::sample::select(alternatives.split(" | ").collect::<Vec<_>>());

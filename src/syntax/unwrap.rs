@@ -1,17 +1,19 @@
 //! The edits that remove the wrappers `"${` and `}"` around an expression, and keep the comments in them.
 
+use super::literal::{breaks_line, span_of, wrapped};
+use super::token::{Token, TokenKind};
 use crate::diagnostic::edit::Edit;
 use crate::span::Span;
-use crate::syntax::literal::{breaks_line, span_of, wrapped};
-use crate::syntax::token::{Token, TokenKind};
 
 /// Position of a value, which determines how it can span lines.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ValuePosition {
+pub(crate) enum ValuePosition {
     /// At the end of a line.
     EndOfLine,
     /// In a list or in parentheses, where line breaks are allowed.
     InBrackets,
+    /// Next to an operator or a step, where the expression [needs parentheses](super::precedence::needs_parentheses).
+    Grouped,
     /// Anywhere else.
     Other,
     /// In a Rootform constant that the formatter evaluates and replaces with a literal.
@@ -19,7 +21,7 @@ pub(super) enum ValuePosition {
 }
 
 /// Returns the expression inside of all wrappers: `a` for `"${"${a}"}"`.
-pub(super) fn innermost(mut tokens: &[Token]) -> &[Token] {
+pub(crate) fn innermost(mut tokens: &[Token]) -> &[Token] {
     while let Some(inner) = wrapped(tokens) {
         tokens = inner;
     }
@@ -29,7 +31,7 @@ pub(super) fn innermost(mut tokens: &[Token]) -> &[Token] {
 /// Returns the edits that remove the wrappers and keep their comments in place, as the formatter
 /// does. Returns `None` for an expression that ends with a heredoc, and for line comments at
 /// [`ValuePosition::InConstant`].
-pub(super) fn remove_wrappers(
+pub(crate) fn remove_wrappers(
     text: &str,
     wrapper: &[Token],
     position: ValuePosition,
@@ -59,8 +61,8 @@ pub(super) fn remove_wrappers(
 
     // Outside of brackets, a line break would end the value.
     let has_line_break = is_multiline || !line_comments.is_empty();
-    let needs_parentheses =
-        has_line_break && !has_trailing_comment && position != ValuePosition::InBrackets;
+    let needs_parentheses = position == ValuePosition::Grouped
+        || (has_line_break && !has_trailing_comment && position != ValuePosition::InBrackets);
 
     // Replace the text before, between and after the parts that stay.
     let whole = span_of(wrapper);

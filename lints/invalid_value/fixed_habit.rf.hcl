@@ -1,0 +1,3 @@
+concept "net" {
+  description = "A big net."
+}

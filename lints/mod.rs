@@ -138,6 +138,7 @@ pub mod unknown_match_kind;
 pub mod unknown_match_type;
 pub mod unknown_path;
 pub mod unknown_symbol;
+pub mod unlabeled_include;
 pub mod unlinked_reference;
 pub mod unmatched_identity;
 pub mod unpinned_module;
@@ -305,6 +306,7 @@ catalog! {
     legacy_file_name + messages
     legacy_lookup
     quoted_reference + messages
+    unlabeled_include + messages
     // limits
     near_limit
     // style

@@ -3,7 +3,8 @@
 
 use super::tflint::rules;
 use crate::lint::LintDeclaration;
-use crate::messages::legacy_syntax;
+use crate::messages::{invalid_label, legacy_syntax, unlabeled_include};
+use std::iter;
 
 /// The start of the name of every rule of `tflint`.
 const TFLINT_PREFIX: &str = "terraform_";
@@ -15,6 +16,27 @@ const RENAMED_LINTS: [(&str, &str); 4] = [
     ("legacy-requires", legacy_syntax::NAME),
     ("match-as-attribute", legacy_syntax::NAME),
 ];
+
+/// A lint that has taken over one diagnostic of another lint. Whatever allows the other lint still hides it.
+pub(crate) struct SplitLint {
+    pub(crate) name: &'static str,
+    /// The name of the lint that reported the diagnostic before.
+    pub(crate) origin: &'static str,
+    /// The message, by whose hash the entries in baselines are recognized.
+    pub(crate) message: &'static str,
+}
+
+pub(crate) const SPLIT_LINTS: [SplitLint; 1] = [SplitLint {
+    name: unlabeled_include::NAME,
+    origin: invalid_label::NAME,
+    message: unlabeled_include::MESSAGE,
+}];
+
+/// Returns a lint, and the lint that it was [split](SplitLint) from.
+pub(crate) fn with_origin(lint: &LintDeclaration) -> impl Iterator<Item = &LintDeclaration> {
+    let split = SPLIT_LINTS.iter().find(|split| split.name == lint.name);
+    iter::once(lint).chain(split.and_then(|split| LintDeclaration::named(split.origin)))
+}
 
 /// Returns the name of the lint that a former name or a rule of `tflint` stands for, or else `name` itself.
 /// A rule with two lints stands for the first lint.

@@ -132,10 +132,3 @@ pub(crate) fn unknown_type(
         None => diagnostic.warning(),
     }
 }
-
-/// Reports `include { … }` in a configuration of Terragrunt.
-pub(crate) fn bare_include(span: Span) -> Diagnostic {
-    Diagnostic::new(NAME, span, "an `include` without a label is deprecated")
-        .help("add a label, such as `\"root\"`")
-        .warning()
-}

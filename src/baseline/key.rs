@@ -4,6 +4,7 @@
 use crate::diagnostic::Level;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::is_syntax_error;
+use crate::lints::renamed::{SPLIT_LINTS, current_lint_name};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;
@@ -62,6 +63,14 @@ impl BaselineKey {
             keys.push(Some(Self::new(diagnostic, text, &names, sensitive)));
         }
         keys
+    }
+
+    /// Gives a stored entry the name of the lint that reports its diagnostic today.
+    pub(super) fn update_lint_name(&mut self) {
+        let split = SPLIT_LINTS
+            .iter()
+            .find(|split| split.origin == self.lint && hash(split.message) == self.message);
+        self.lint = split.map_or(current_lint_name(&self.lint), |split| split.name).to_owned();
     }
 
     /// Creates the key of a diagnostic in the item with these `names`.

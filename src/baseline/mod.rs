@@ -13,7 +13,6 @@ mod pairing;
 pub(crate) use key::BaselineKey;
 pub(crate) use pairing::{BaselineStatus, EntryPairing, pair_entries};
 
-use crate::lints::renamed;
 use crate::source::text::strip_bom;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -63,7 +62,7 @@ impl Baseline {
         for (line, number) in lines {
             let EntryLine::<String> { path, mut key } =
                 serde_json::from_str(line).map_err(|_| invalid_line(line, number, "an entry"))?;
-            key.lint = String::from(renamed::current_lint_name(&key.lint));
+            key.update_lint_name();
             baseline.files.entry(path).or_default().push(key);
         }
         Ok(baseline)

@@ -148,12 +148,17 @@ impl Levels {
     /// Sets the level of the built-in lints that `name` refers to.
     fn set_built_in(&mut self, name: &str, level: Level) {
         let group = Group::from_name(name);
+        let includes = |lint: &LintDeclaration| {
+            lints::renamed::refers_to(name, lint) || Some(lint.group) == group
+        };
+
         for (lint, levels) in lints::CATALOG.iter().zip(&mut self.built_in) {
             for current in [&mut levels.errors, &mut levels.warnings] {
                 let is_named = match name {
                     ALL_LINTS => true,
                     WARNINGS => *current == Level::Warn,
-                    _ => lints::renamed::refers_to(name, lint) || Some(lint.group) == group,
+                    _ if level == Level::Allow => lints::renamed::with_origin(lint).any(includes),
+                    _ => includes(lint),
                 };
                 if is_named && !lint.fixed_level {
                     *current = level;

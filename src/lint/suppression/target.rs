@@ -49,11 +49,11 @@ impl AllowTarget {
             return false;
         }
 
-        match self {
+        lints::renamed::with_origin(lint).any(|lint| match self {
             Self::TflintRule(rule) => lints::renamed::refers_to(rule, lint),
             Self::Lint(target) => target.name == lint.name,
             Self::Group(group) => group == lint.group,
             Self::Custom(_) => false,
-        }
+        })
     }
 }

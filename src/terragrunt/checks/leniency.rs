@@ -8,7 +8,7 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
-    value_not_permitted,
+    unlabeled_include, value_not_permitted,
 };
 use crate::table_checker::TableItem;
 use crate::terragrunt::ConfigReaders;
@@ -45,7 +45,8 @@ pub(super) fn adjust_diagnostic(
     match exception {
         SchemaException::Tolerated => Some(diagnostic.warning()),
         SchemaException::UnlabeledInclude => {
-            Some(invalid_label::bare_include(diagnostic.span).fix_if_any(include_label::fix(item)))
+            let deprecation = unlabeled_include::missing_label(diagnostic.span);
+            Some(deprecation.fix_if_any(include_label::fix(item)))
         }
         SchemaException::MergeSwitch => Some(diagnostic.fix_if_any(merge_switch::fix(item, files))),
         SchemaException::RemovedAttribute => {

@@ -41,7 +41,7 @@ pub(super) fn unsupported_feature(
 ) -> Diagnostic {
     let toolchain = context.toolchain();
     let tool = toolchain.tool();
-    let (other_tool, version_file) = match tool {
+    let (other_tool, usual_file) = match tool {
         TerraformTool::Terraform => (TerraformTool::OpenTofu, ".terraform-version"),
         TerraformTool::OpenTofu => (TerraformTool::Terraform, ".opentofu-version"),
     };
@@ -52,6 +52,12 @@ pub(super) fn unsupported_feature(
         );
         return Diagnostic::new(NAME, span, format!("{feature} needs {other_tool}")).help(help);
     };
+
+    let pin_file = toolchain.selected_pin().and_then(|pin| pin.location.file.as_ref());
+    let version_file = pin_file
+        .and_then(|file| file.path.file_name()?.to_str())
+        .filter(|name| *name != "rf-lint.toml")
+        .unwrap_or(usual_file);
 
     let help = match toolchain.configured_version(&context.module.directory) {
         Some(_) => format!("upgrade to {release}, and raise `version` in the configuration"),

@@ -9,8 +9,10 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-/// The end of the names of files such as `.terraform-version`.
-const VERSION_FILE_SUFFIX: &[u8] = b"-version";
+/// Checks whether a path may be the file of a version manager, such as `.terraform-version`.
+pub(crate) fn is_version_file(path: &[u8]) -> bool {
+    ["-version", ".tool-versions", "mise.toml"].iter().any(|end| path.ends_with(end.as_bytes()))
+}
 
 /// The contents of a directory.
 #[derive(Default, PartialEq, Eq)]
@@ -76,7 +78,7 @@ impl Listing {
 
             self.is_foreign |= matches!(name_bytes, b".git" | b"CACHEDIR.TAG" | b"pyvenv.cfg");
             self.has_ignore_file |= IGNORE_FILES.iter().any(|ignore_file| name == *ignore_file);
-            self.has_version_file |= name_bytes.ends_with(VERSION_FILE_SUFFIX);
+            self.has_version_file |= is_version_file(name_bytes);
 
             let entry = ListingEntry::on_disk(absolute(directory, name.as_ref()), disk_type, files);
             if entry.is_script() {
@@ -105,8 +107,7 @@ impl Listing {
         let mut added = Vec::new();
         for (path, kind) in files.overlay_entries(directory) {
             self.has_ignore_file |= IGNORE_FILES.iter().any(|name| path.ends_with(name));
-            self.has_version_file |=
-                path.as_os_str().as_encoded_bytes().ends_with(VERSION_FILE_SUFFIX);
+            self.has_version_file |= is_version_file(path.as_os_str().as_encoded_bytes());
 
             match (self.position(path), *kind) {
                 (Some(position), None) => {

@@ -1,12 +1,12 @@
 //! Reads the settings of a configuration that several checks depend on.
 
 use super::unit::unit_configured_by;
-use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
-use crate::source::text::strip_bom;
+use crate::db::{Derived, Files, ParsedFile};
 use crate::syntax::document::Node;
 use crate::terraform::deployment::Deployment;
+use crate::terraform::model::VersionFiles;
 use crate::types::constant_bool;
-use crate::version::{MinorRelease, Version, VersionConstraint};
+use crate::version::{MinorRelease, VersionConstraint};
 use std::path::{Path, PathBuf};
 
 /// Checks whether a block has a `bool` setting that may be true.
@@ -58,20 +58,12 @@ impl Derived for PinnedRelease {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        // Each file comes with the text before the version.
-        for (name, key) in [
-            (".terragrunt-version", ""),
-            (".tool-versions", "terragrunt "),
-            ("mise.toml", "terragrunt"),
-            (".mise.toml", "terragrunt"),
-        ] {
-            if let Some(text) =
-                files.file(directory, name).and_then(|path| files.text_up_to(&path, SMALL_FILE))
-                && let Some(line) = strip_bom(&text).lines().find_map(|line| line.strip_prefix(key))
-            {
-                let word = line.split([' ', '=', '"', '\'', 'v']).find(|word| !word.is_empty());
-                return Self(word.and_then(Version::parse).as_ref().map(MinorRelease::of));
-            }
+        if let Some(version_files) = VersionFiles::of(directory, files)
+            && let Some(request) = version_files
+                .in_own_file("terragrunt")
+                .or_else(|| version_files.in_shared_file("terragrunt"))
+        {
+            return Self(request.version.as_ref().map(MinorRelease::of));
         }
         Self(files.ancestors(directory).nth(1).and_then(|above| files.get::<Self>(above).0))
     }

@@ -2,7 +2,7 @@
 
 use super::BuiltInChecks;
 use crate::messages::unknown_symbol;
-use crate::terraform::model::{Role, SymbolKind};
+use crate::terraform::model::Role;
 
 impl BuiltInChecks<'_> {
     /// Reports definitions in override files that have nothing to override.
@@ -11,12 +11,8 @@ impl BuiltInChecks<'_> {
 
         for (file, definition) in module.definitions() {
             let symbol = &definition.symbol;
-            if module.files[file].role != Role::Override || symbol.kind == SymbolKind::Provider {
-                continue;
-            }
-
-            let Some(declaration) = module.symbol(&symbol.address) else { continue };
-            if !module.lacks_base(declaration) {
+            if module.files[file].role != Role::Override || !module.has_nothing_to_override(symbol)
+            {
                 continue;
             }
             let Some(severity) = module.severity_if_missing(symbol.name()) else { continue };

@@ -13,25 +13,8 @@
 use super::{BuiltInChecks, ModuleSpan};
 use crate::id::FileId;
 use crate::messages::duplicate_block;
-use crate::terraform::model::{ModuleFile, Role};
+use crate::terraform::model::{ModuleFile, Role, UniqueSetting};
 use foldhash::HashMap;
-
-/// A block in `terraform` that a module can only have once.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum UniqueSetting {
-    /// A `backend` or a `cloud` block.
-    Backend,
-    RequiredProviders,
-}
-
-impl UniqueSetting {
-    const fn noun(self) -> &'static str {
-        match self {
-            Self::Backend => "`backend` or `cloud`",
-            Self::RequiredProviders => "`required_providers`",
-        }
-    }
-}
 
 /// The files in which a [`UniqueSetting`] can occur once.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -51,19 +34,14 @@ impl BuiltInChecks<'_> {
 
         for terraform_block in self.sources.blocks("terraform", has_terraform_block) {
             let file = terraform_block.file;
-            let scope = match self.module.files[file].role {
+            let role = self.module.files[file].role;
+            let scope = match role {
                 Role::Override => SettingScope::OverrideFile(file),
                 _ => SettingScope::PrimaryFiles,
             };
 
-            for block in terraform_block.items().iter().filter(|item| item.is_block()) {
-                let setting = match (&*block.name(), scope) {
-                    ("backend" | "cloud", _) => UniqueSetting::Backend,
-                    ("required_providers", SettingScope::PrimaryFiles) => {
-                        UniqueSetting::RequiredProviders
-                    }
-                    _ => continue,
-                };
+            for block in terraform_block.items().iter() {
+                let Some(setting) = UniqueSetting::of(block, role) else { continue };
 
                 let span = block.header();
                 let position = ModuleSpan { file, span };

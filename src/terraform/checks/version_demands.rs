@@ -38,20 +38,15 @@ impl Derived for TransitiveDemands {
     }
 }
 
-/// Returns the constraints in the files of a module. A constraint is left out if:
-///
-/// - its provider is not known, so that its address is empty;
-/// - it is contradictory, which the grammar reports;
-/// - `rf upgrade` is about to change it, and has diagnostics of its own for it.
+/// Returns the constraints in the files of a module that can conflict. It leaves out those that `rf upgrade` is about
+/// to change, since that has diagnostics of its own for them.
 pub(super) fn direct_demands<'a>(
     module: &'a Module,
     files: Files<'a>,
 ) -> impl Iterator<Item = &'a VersionDemand> {
     let upgrades = if files.option::<UpgradeRun>().is_some() { upgrades(files) } else { &[] };
     module.requirements.demands.iter().take(MAX_DEMANDS).filter(move |demand| {
-        demand.is_for_known_provider()
-            && !demand.constraint.is_contradictory()
-            && upgrades.iter().all(|upgrade| upgrade.address != demand.address)
+        demand.can_conflict() && upgrades.iter().all(|upgrade| upgrade.address != demand.address)
     })
 }
 

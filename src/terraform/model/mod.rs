@@ -29,6 +29,8 @@ mod role;
 mod sources;
 mod suggestions;
 mod symbol;
+mod unique_setting;
+mod version_files;
 
 pub(crate) use absence::NameAbsence;
 pub(crate) use call_details::{CallDetails, PassedProviders, VariableArgument};
@@ -58,3 +60,5 @@ pub(crate) use requirements::{ModuleRequirements, VersionDemand};
 pub use role::Role;
 pub(crate) use sources::ModuleSources;
 pub use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};
+pub(crate) use unique_setting::UniqueSetting;
+pub(crate) use version_files::VersionFiles;

@@ -2,20 +2,15 @@
 //!
 //! Such a selection is called a pin. An example is a file `.terraform-version` with the text `1.9.5`.
 
+use super::version_files::{VersionFiles, VersionRequest};
 use crate::config::terraform::{TerraformTool, ToolPin};
-use crate::db::{Derived, Files, Listing, SMALL_FILE};
-use crate::diagnostic::{Location, RelatedFile};
-use crate::source::text::strip_bom;
-use crate::span::Span;
+use crate::db::{Derived, Files};
 use crate::version::Version;
 use std::path::Path;
-use std::sync::Arc;
 
-/// The file in which version managers look for the version of each tool.
-const VERSION_FILES: [(TerraformTool, &str); 2] = [
-    (TerraformTool::Terraform, ".terraform-version"),
-    (TerraformTool::OpenTofu, ".opentofu-version"),
-];
+/// The name by which version managers know each tool.
+const TOOL_NAMES: [(TerraformTool, &str); 2] =
+    [(TerraformTool::Terraform, "terraform"), (TerraformTool::OpenTofu, "opentofu")];
 
 /// Returns the version of Terraform that is selected for `directory`.
 pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Version> {
@@ -48,38 +43,37 @@ impl ToolPins {
 
 impl Derived for ToolPins {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut in_files = Vec::new();
-        if files.get::<Listing>(directory).has_version_file {
-            for (tool, name) in VERSION_FILES {
-                if let Some(path) = files.file(directory, name) {
-                    in_files.push(read_version_file(tool, &path, files));
-                }
-            }
-        }
-
         // Without a version file of its own, a directory inherits the pins of its parent.
-        if in_files.is_empty()
-            && let Some(parent) = files.ancestors(directory).nth(1)
-        {
-            in_files.clone_from(&files.get::<Self>(parent).version_file_pins);
-        }
+        let inherited = || {
+            let parent = files.ancestors(directory).nth(1)?;
+            Some(files.get::<Self>(parent).version_file_pins.clone())
+        };
+        let in_files = VersionFiles::of(directory, files).and_then(read_pins).or_else(inherited);
 
         Self {
             configured_pin: files.config_in(directory).more.terraform.tool.clone(),
-            version_file_pins: in_files,
+            version_file_pins: in_files.unwrap_or_default(),
         }
     }
 }
 
-/// Reads a version file. With a text such as `latest`, it only selects the tool.
-fn read_version_file(tool: TerraformTool, path: &Path, files: Files<'_>) -> ToolPin {
-    let text = files.text_up_to(path, SMALL_FILE).unwrap_or_default();
-    let version = Version::parse(strip_bom(&text).trim());
+/// Returns the pins in the version files of a directory, or `None` if they name neither tool.
+fn read_pins(version_files: VersionFiles<'_>) -> Option<Vec<ToolPin>> {
+    let read_with = |read: &dyn Fn(&str) -> Option<VersionRequest>| {
+        let pins = TOOL_NAMES.into_iter().filter_map(|(tool, name)| {
+            let VersionRequest { version, location } = read(name)?;
+            Some(ToolPin { tool, version, location })
+        });
+        Some(pins.collect::<Vec<_>>()).filter(|pins| !pins.is_empty())
+    };
 
-    // The file can be a link to any other file, so its text is only quoted if it is a version.
-    let excerpt = if version.is_some() { &*text } else { "" };
-    let file = Arc::new(RelatedFile::new(files.shown(path), excerpt));
-    let span = Span::new(0, excerpt.trim_end().len());
+    // A file for one tool selects that tool, even with a text such as `latest`.
+    if let Some(pins) = read_with(&|tool| version_files.in_own_file(tool)) {
+        return Some(pins);
+    }
 
-    ToolPin { tool, version, location: Location { file: Some(file), span } }
+    // A shared file only lists what is installed. With both tools, it is open which of them runs.
+    let pins = read_with(&|tool| version_files.in_shared_file(tool))?;
+    let is_certain = matches!(&pins[..], [pin] if pin.version.is_some());
+    Some(if is_certain { pins } else { Vec::new() })
 }

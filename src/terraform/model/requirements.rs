@@ -51,6 +51,11 @@ impl VersionDemand {
         self.address != UNKNOWN_ADDRESS
     }
 
+    /// Checks whether it is compared with other constraints. The grammar reports one that contradicts itself.
+    pub(crate) fn can_conflict(&self) -> bool {
+        self.is_for_known_provider() && !self.constraint.is_contradictory()
+    }
+
     /// Checks whether two constraints are for the same provider, and no version satisfies both.
     pub(crate) fn excludes(&self, other: &Self) -> bool {
         if self.address != other.address || self.constraint == other.constraint {

@@ -5,20 +5,17 @@ use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::syntax::document::Node;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{
-    Module, Role, callers, label_count, module_paths, reachable_directories,
+    Module, Role, VersionFiles, callers, label_count, module_paths, reachable_directories,
 };
 use crate::terraform::providers::LOCK_FILE;
 use std::path::{Path, PathBuf};
 
 /// Files that show the use of OpenTofu, each with the text that it must contain. Any content has the text `""`.
-const MARKER_FILES: [(&str, &str); 7] = [
+const MARKER_FILES: [(&str, &str); 4] = [
     (LOCK_FILE, "registry.opentofu.org/"),
     (".opentofu-version", ""),
     (".tofu-version", ""),
     (".tofuswitchrc", ""),
-    (".tool-versions", "opentofu"),
-    (".mise.toml", "opentofu"),
-    ("mise.toml", "opentofu"),
 ];
 
 /// An item that only OpenTofu has, such as `enabled` in `resource "a" "b" { lifecycle { enabled = true } }`.
@@ -43,7 +40,7 @@ const EXCLUSIVE_ITEMS: [ExclusiveItem; 5] = [
 /// The evidence that is searched for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum EvidenceSearch {
-    /// A `*.tofu` file, one of the [`MARKER_FILES`], or the configuration.
+    /// A `*.tofu` file, one of the [`MARKER_FILES`], the file of a version manager, or the configuration.
     Files,
     /// One of the [`EXCLUSIVE_ITEMS`] counts too.
     FilesAndSyntax,
@@ -111,6 +108,12 @@ fn has_marker(directory: &Path, files: Files<'_>) -> bool {
         {
             return true;
         }
+    }
+
+    let version_files = VersionFiles::of(directory, files);
+    if version_files.is_some_and(|version_files| version_files.in_shared_file("opentofu").is_some())
+    {
+        return true;
     }
 
     let config = files.config_in(directory);

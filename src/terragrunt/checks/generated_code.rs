@@ -13,6 +13,7 @@ use super::handover::HandoverMistakes;
 use super::repeated_blocks::find_repeats_within;
 use super::unevaluated_code::reasons_to_list;
 use super::unit_code::{CodeFile, UnitCode};
+use crate::db::Files;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -33,8 +34,35 @@ use std::ptr;
 /// A mistake in one version of a generated file.
 struct CodeMistake {
     diagnostic: Diagnostic,
+    /// What it is about, such as an address. With the lint, this identifies it in other versions and other units.
+    subject: String,
     /// Whether Terraform certainly fails if it gets this version.
     is_certain: bool,
+}
+
+impl CodeMistake {
+    /// Returns a mistake that is identified by the item of the file in which it is.
+    fn in_item(
+        diagnostic: Diagnostic,
+        is_certain: bool,
+        file: &ModuleFile,
+        files: Files<'_>,
+    ) -> Self {
+        let span = diagnostic.span;
+        let parsed = file.parsed(files);
+        let owner = file.definitions.iter().find(|definition| definition.span.covers(span));
+        let name = match parsed.document().and_then(|document| document.attribute_at(span)) {
+            Some(attribute) => attribute.name(),
+            None => parsed.text[span.range()].into(),
+        };
+
+        let subject = format!("{}.{name}", owner.map_or("", |owner| &owner.symbol.address));
+        Self { diagnostic, subject, is_certain }
+    }
+
+    fn is_same(&self, other: &Self) -> bool {
+        self.diagnostic.lint == other.diagnostic.lint && self.subject == other.subject
+    }
 }
 
 /// Checks the code of all `generate` blocks. The file that `remote_state` generates is checked in that block.
@@ -57,17 +85,15 @@ pub(super) fn check(code: &UnitCode<'_>, mistakes: &mut HandoverMistakes) {
             .map(|version| check.check_version(version, &mut mistakes.omissions))
             .collect();
 
-        for CodeMistake { diagnostic, .. } in by_version.iter().flatten() {
+        for mistake in by_version.iter().flatten() {
             // An unknown condition does not matter if each branch has the mistake.
             let is_in_every_version = by_version.iter().all(|others| {
-                others
-                    .iter()
-                    .any(|other| other.is_certain && other.diagnostic.message == diagnostic.message)
+                others.iter().any(|other| other.is_certain && other.is_same(mistake))
             });
 
             let failure = ConfigFailure {
-                is_in_generated_code: true,
-                ..ConfigFailure::new(&generator.origin, diagnostic.clone())
+                generated_subject: Some(mistake.subject.clone()),
+                ..ConfigFailure::new(&generator.origin, mistake.diagnostic.clone())
             };
             mistakes.add(failure, is_in_every_version && file.is_certainly_loaded(code.copy));
         }
@@ -99,6 +125,7 @@ impl FileCheck<'_> {
             let diagnostic = self.at_header(diagnostic, version, &[]);
             return vec![CodeMistake {
                 diagnostic,
+                subject: String::new(),
                 is_certain: !version.text(files).contains(UNKNOWN_NAME),
             }];
         }
@@ -116,13 +143,18 @@ impl FileCheck<'_> {
         };
         for diagnostic in checked.in_grammar.into_iter().chain(find_repeats_within(version, files))
         {
-            mistakes.push(CodeMistake { diagnostic, is_certain: is_tool_known() });
+            mistakes.push(CodeMistake::in_item(diagnostic, is_tool_known(), version, files));
         }
         for diagnostic in checked.in_values {
             let is_schema_known = diagnostic.provider().is_none() || code.has_known_requirements();
             let is_certain =
                 is_tool_known() && is_schema_known && code.is_evaluated(version, diagnostic.span);
-            mistakes.push(CodeMistake { diagnostic: diagnostic.into_public(), is_certain });
+            mistakes.push(CodeMistake::in_item(
+                diagnostic.into_public(),
+                is_certain,
+                version,
+                files,
+            ));
         }
 
         for mistake in &mut mistakes {
@@ -144,16 +176,16 @@ impl FileCheck<'_> {
         let mut mistakes = Vec::new();
 
         for definition in version.definitions.iter().filter(|_| version.role == Role::Override) {
-            // A provider without an alias needs no block to override.
             let symbol = &definition.symbol;
-            let needs_base = symbol.kind != SymbolKind::Provider || symbol.type_name().is_some();
-            if needs_base && !code.defines(symbol) {
+            if code.module().has_nothing_to_override(symbol) {
                 let diagnostic = unknown_symbol::nothing_to_override(
                     definition.name,
                     symbol.kind.noun(),
                     symbol.full_name(),
                 );
-                mistakes.push(CodeMistake { diagnostic, is_certain: code.certainly_lacks(symbol) });
+                let (subject, is_certain) =
+                    (symbol.address.to_string(), code.certainly_lacks(symbol));
+                mistakes.push(CodeMistake { diagnostic, subject, is_certain });
             }
         }
 
@@ -174,7 +206,11 @@ impl FileCheck<'_> {
             }
 
             let is_certain = code.certainly_lacks(&symbol) && code.is_evaluated(version, span);
-            mistakes.push(CodeMistake { diagnostic, is_certain });
+            mistakes.push(CodeMistake {
+                diagnostic,
+                subject: symbol.address.to_string(),
+                is_certain,
+            });
         }
         mistakes
     }
@@ -187,7 +223,7 @@ impl FileCheck<'_> {
         for demand in &ModuleRequirements::new([version]).demands {
             // An override file can replace the constraint.
             let is_in_force = run.requirements_of_root().demands.contains(demand);
-            if !is_in_force || !demand.is_for_known_provider() {
+            if !is_in_force || !demand.can_conflict() {
                 continue;
             }
             let Some(other) = run.demands().find(|other| demand.excludes(other)) else { continue };
@@ -201,7 +237,8 @@ impl FileCheck<'_> {
                 .help(format!("`{other_file}` requires `{opposing}`"));
             let is_certain =
                 self.code.has_known_requirements() && !self.code.module().has_tofu_files();
-            mistakes.push(CodeMistake { diagnostic, is_certain });
+            let subject = format!("{} {own} {opposing}", demand.address);
+            mistakes.push(CodeMistake { diagnostic, subject, is_certain });
         }
         mistakes
     }

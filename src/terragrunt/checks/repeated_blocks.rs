@@ -15,7 +15,7 @@ use crate::diagnostic::{Diagnostic, Location};
 use crate::messages::duplicate_definition;
 use crate::span::Span;
 use crate::terraform::deployment::UNKNOWN_NAME;
-use crate::terraform::model::{ModuleFile, Role};
+use crate::terraform::model::{ModuleFile, Role, UniqueSetting};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::ConfigFailure;
 use foldhash::HashSet;
@@ -23,10 +23,18 @@ use foldhash::HashSet;
 /// A block that a module can only have once.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum UniqueBlock<'a> {
-    /// A block of this type in a `terraform` block.
-    Setting(&'static str),
+    Setting(UniqueSetting),
     /// The definition of this address.
     Definition(&'a str),
+}
+
+impl<'a> UniqueBlock<'a> {
+    const fn name(self) -> &'a str {
+        match self {
+            Self::Setting(setting) => setting.block_type(),
+            Self::Definition(address) => address,
+        }
+    }
 }
 
 /// Compares each added file with the files before it.
@@ -68,22 +76,16 @@ pub(super) fn find_repeats_within(file: &ModuleFile, files: Files<'_>) -> Vec<Di
     };
 
     let items = document.top_level().blocks("terraform", 0).flat_map(|block| block.items().iter());
-    let settings = items.filter_map(|item| match &*item.name() {
-        "backend" | "cloud" => Some((UniqueBlock::Setting("backend"), item.name_span())),
-        "required_providers" => {
-            Some((UniqueBlock::Setting("required_providers"), item.name_span()))
-        }
-        _ => None,
+    let settings = items.filter_map(|item| {
+        Some((UniqueBlock::Setting(UniqueSetting::of(item, file.role)?), item.name_span()))
     });
+    let definitions = unique_definitions(file).filter(|_| file.role != Role::Override);
 
     let mut seen_blocks = HashSet::default();
     let mut diagnostics = Vec::new();
-    for (block, span) in settings.chain(unique_definitions(file)) {
-        let (UniqueBlock::Setting(name) | UniqueBlock::Definition(name)) = block;
-
-        // An override file can repeat any block but the backend.
-        let is_unique = file.role != Role::Override || block == UniqueBlock::Setting("backend");
-        if is_unique && !seen_blocks.insert(block) && !name.contains(UNKNOWN_NAME) {
+    for (block, span) in settings.chain(definitions) {
+        let name = block.name();
+        if !seen_blocks.insert(block) && !name.contains(UNKNOWN_NAME) {
             diagnostics.push(duplicate_definition::generated_twice(span, name));
         }
     }
@@ -92,10 +94,12 @@ pub(super) fn find_repeats_within(file: &ModuleFile, files: Files<'_>) -> Vec<Di
 
 /// Returns the unique blocks in a file, with the spans at which they can be shown.
 fn unique_blocks(file: &ModuleFile) -> impl Iterator<Item = (UniqueBlock<'_>, Span)> {
-    let settings =
-        [("backend", file.backend), ("required_providers", file.required_providers_header)]
-            .into_iter()
-            .filter_map(|(block_type, span)| Some((UniqueBlock::Setting(block_type), span?)));
+    let settings = [
+        (UniqueSetting::Backend, file.backend),
+        (UniqueSetting::RequiredProviders, file.required_providers_header),
+    ]
+    .into_iter()
+    .filter_map(|(setting, span)| Some((UniqueBlock::Setting(setting), span?)));
 
     settings.chain(unique_definitions(file)).map(|(block, span)| (block, file.written_span(span)))
 }
@@ -141,14 +145,15 @@ fn diagnose(
         span: other_span,
     };
 
+    let name = block.name();
     let diagnostic = match (block, added.generator) {
-        (UniqueBlock::Setting(name), Some(_)) => {
+        (UniqueBlock::Setting(_), Some(_)) => {
             duplicate_definition::generated_block(span, name, other)
         }
-        (UniqueBlock::Definition(name), Some(_)) => {
+        (UniqueBlock::Definition(_), Some(_)) => {
             duplicate_definition::added_by_unit(span, name, other)
         }
-        (UniqueBlock::Setting(name) | UniqueBlock::Definition(name), None) => {
+        (_, None) => {
             let file_name = added.versions[0].name();
             duplicate_definition::added_by_unit(span, name, other)
                 .label(format!("`{file_name}` of the unit is copied into this module"))

@@ -126,11 +126,12 @@ fn failures_of(
 
 /// Checks whether a `failure` adds nothing to a `known` failure of the same unit.
 fn is_repeat(failure: &ConfigFailure, known: &ConfigFailure) -> bool {
-    let is_same_mistake = if failure.is_in_generated_code && known.is_in_generated_code {
-        MistakeKey::of(failure) == MistakeKey::of(known)
-    } else {
-        failure.diagnostic.span.overlaps(known.diagnostic.span)
-    };
+    let is_same_mistake =
+        if failure.generated_subject.is_some() && known.generated_subject.is_some() {
+            MistakeKey::of(failure) == MistakeKey::of(known)
+        } else {
+            failure.diagnostic.span.overlaps(known.diagnostic.span)
+        };
     failure.file == known.file && is_same_mistake
 }
 
@@ -138,15 +139,20 @@ fn is_repeat(failure: &ConfigFailure, known: &ConfigFailure) -> bool {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct MistakeKey {
     span: Span,
-    /// The message, where one span can have several mistakes: in generated code, or in the data files that a function
-    /// rejects for different reasons.
-    message: Option<String>,
+    /// The lint and the subject of a mistake in generated code.
+    generated: Option<(&'static str, String)>,
+    /// The reason that a function gives for rejecting a data file. Each unit can read another file.
+    reason: Option<String>,
 }
 
 impl MistakeKey {
-    fn of(ConfigFailure { diagnostic, is_in_generated_code, .. }: &ConfigFailure) -> Self {
-        let has_several = *is_in_generated_code || diagnostic.lint == invalid_call::NAME;
-        Self { span: diagnostic.span, message: has_several.then(|| diagnostic.message.clone()) }
+    fn of(ConfigFailure { diagnostic, generated_subject, .. }: &ConfigFailure) -> Self {
+        let is_rejected_call = diagnostic.lint == invalid_call::NAME && generated_subject.is_none();
+        Self {
+            span: diagnostic.span,
+            generated: generated_subject.clone().map(|subject| (diagnostic.lint, subject)),
+            reason: is_rejected_call.then(|| diagnostic.message.clone()),
+        }
     }
 }
 

@@ -34,8 +34,8 @@ pub(crate) struct ConfigFailure {
     pub(crate) lacking_file: Option<PathBuf>,
     /// Whether the cause is a name that `values` lacks.
     pub(crate) lacks_value: bool,
-    /// Whether it is in the code of a `generate` block. All mistakes in that code have the span of the header.
-    pub(crate) is_in_generated_code: bool,
+    /// What it is about, if it is in the code of a `generate` block. All mistakes in that code have the span of the header.
+    pub(crate) generated_subject: Option<String>,
 }
 
 impl ConfigFailure {
@@ -45,7 +45,7 @@ impl ConfigFailure {
             diagnostic,
             lacking_file: None,
             lacks_value: false,
-            is_in_generated_code: false,
+            generated_subject: None,
         }
     }
 }
@@ -208,7 +208,7 @@ impl ConfigScope<'_, '_> {
 
             let object = self.trace.object_before(span);
             self.state.failures.push(ConfigFailure {
-                is_in_generated_code: false,
+                generated_subject: None,
                 file: self.config.file.to_owned(),
                 diagnostic: problem.diagnostic.into_public(),
                 lacking_file: object.and_then(|object| evaluator.file_with_locals(object)),

@@ -7,7 +7,7 @@ use super::Module;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
-use crate::terraform::model::{ModuleFile, Role, WrittenDefinition};
+use crate::terraform::model::{ModuleFile, Role, Symbol, SymbolKind, WrittenDefinition};
 use std::iter;
 use std::ops::Deref;
 use std::sync::Arc;
@@ -94,6 +94,13 @@ impl Module {
     /// Checks whether a declaration comes from an override file, and so found nothing to override.
     pub(crate) fn lacks_base(&self, declaration: &Declaration) -> bool {
         self.files[declaration.file].role == Role::Override
+    }
+
+    /// Checks whether Terraform rejects the definition of `symbol` in an override file, since no other file has it.
+    pub(crate) fn has_nothing_to_override(&self, symbol: &Symbol) -> bool {
+        // The configuration of a provider without an alias exists even if it has no block.
+        let is_implied = symbol.kind == SymbolKind::Provider && symbol.type_name().is_none();
+        !is_implied && self.symbol(&symbol.address).is_some_and(|first| self.lacks_base(first))
     }
 
     /// Checks whether all of a declaration is known: it is not an override of an unknown definition, and no syntax

@@ -1,0 +1,112 @@
+//! Reads the files in which version managers look for the version of a tool.
+//!
+//! ```text
+//! .terraform-version   1.9.5
+//! .tool-versions       terraform 1.9.5
+//! mise.toml            terraform = "1.9.5", in the table `[tools]`
+//! ```
+
+use crate::db::{Files, Listing, SMALL_FILE};
+use crate::diagnostic::{Location, RelatedFile};
+use crate::source::text::strip_bom;
+use crate::span::Span;
+use crate::version::Version;
+use std::path::Path;
+use std::sync::Arc;
+use toml::de::{DeTable, DeValue};
+
+/// The version that a file asks for.
+pub(crate) struct VersionRequest {
+    /// It is `None` for `latest`, for a major version alone, and for several versions.
+    pub(crate) version: Option<Version>,
+    pub(super) location: Location,
+}
+
+/// The version files in one directory.
+#[derive(Clone, Copy)]
+pub(crate) struct VersionFiles<'a> {
+    directory: &'a Path,
+    files: Files<'a>,
+}
+
+impl<'a> VersionFiles<'a> {
+    /// Returns `None` for a directory without such files, as most are.
+    pub(crate) fn of(directory: &'a Path, files: Files<'a>) -> Option<Self> {
+        files.get::<Listing>(directory).has_version_file.then_some(Self { directory, files })
+    }
+
+    /// Reads the file that is only for one `tool`, such as `.terraform-version`.
+    pub(crate) fn in_own_file(self, tool: &str) -> Option<VersionRequest> {
+        self.read(&format!(".{tool}-version"), |text| Some(span_in(text, text.trim())))
+    }
+
+    /// Reads the entry for a `tool` in the files of asdf and mise, which are for many tools.
+    pub(crate) fn in_shared_file(self, tool: &str) -> Option<VersionRequest> {
+        self.read(".tool-versions", |text| find_in_tool_versions(text, tool))
+            .or_else(|| self.read("mise.toml", |text| find_in_mise(text, tool)))
+            .or_else(|| self.read(".mise.toml", |text| find_in_mise(text, tool)))
+    }
+
+    /// Reads the version at the span that `find` returns for the text of the file `name`.
+    fn read(self, name: &str, find: impl Fn(&str) -> Option<Span>) -> Option<VersionRequest> {
+        let path = self.files.file(self.directory, name)?;
+        let content = self.files.text_up_to(&path, SMALL_FILE).unwrap_or_default();
+        let text = strip_bom(&content);
+
+        let span = find(text)?;
+        let written = text[span.range()].trim_matches(['"', '\'']);
+        let version = Version::parse(written).filter(|_| written.contains('.'));
+
+        // The file can have secrets, or be a link to any other file. So only a line with a version is quoted.
+        let (excerpt, span) = match version {
+            Some(_) => only_line(text, span),
+            None => (String::new(), Span::default()),
+        };
+        let file = Arc::new(RelatedFile::new(self.files.shown(&path), excerpt));
+        Some(VersionRequest { version, location: Location { file: Some(file), span } })
+    }
+}
+
+/// Returns the span of all versions in a line such as `terraform 1.9.5 # comment`.
+fn find_in_tool_versions(text: &str, tool: &str) -> Option<Span> {
+    text.lines().find_map(|line| {
+        let entry = line.split('#').next()?.trim();
+        let (name, versions) = entry.split_once(char::is_whitespace)?;
+        is_name_of(tool, name).then(|| span_in(text, versions.trim_start()))
+    })
+}
+
+/// Returns the span of the version in `"1.9.5"`, `["1.9.5"]` or `{ version = "1.9.5" }`, or else of the whole value.
+fn find_in_mise(text: &str, tool: &str) -> Option<Span> {
+    let document = DeTable::parse(text).ok()?;
+    let tools = document.get_ref().get("tools")?.get_ref().as_table()?;
+    let (_, mut value) = tools.iter().find(|(name, _)| is_name_of(tool, name.get_ref()))?;
+
+    if let DeValue::Array(versions) = value.get_ref()
+        && let [only] = &versions[..]
+    {
+        value = only;
+    }
+    Some(value.get_ref().get("version").unwrap_or(value).span().into())
+}
+
+/// Checks whether `name` is the `tool`, also after a backend of mise, as in `aqua:hashicorp/terraform`.
+fn is_name_of(tool: &str, name: &str) -> bool {
+    name.rsplit([':', '/']).next() == Some(tool)
+}
+
+/// Returns the span of a `part` of a `text`.
+fn span_in(text: &str, part: &str) -> Span {
+    let start = part.as_ptr().addr() - text.as_ptr().addr();
+    Span::new(start, start + part.len())
+}
+
+/// Returns a `text` up to the end of `span`, in which the earlier lines are empty, and the same span in the result.
+fn only_line(text: &str, span: Span) -> (String, Span) {
+    let start = text[..span.end as usize].rfind('\n').map_or(0, |line_break| line_break + 1);
+    let mut excerpt = "\n".repeat(text[..start].matches('\n').count());
+    excerpt.push_str(&text[start..span.end as usize]);
+
+    let span = Span::new(excerpt.len() - span.len(), excerpt.len());
+    (excerpt, span)
+}

@@ -41,15 +41,7 @@ impl<'a> TestRun<'a> {
     /// Returns the directory of the module that is run, if the module is local. `owner` is the module that the
     /// test file belongs to.
     pub(super) fn directory(self, owner: &Module, files: Files<'_>) -> Option<PathBuf> {
-        let Some(module) = self.block.items().find("module") else {
-            return Some(owner.directory.clone());
-        };
-
-        let source = module.attribute("source")?.literal()?.text;
-        if !source.starts_with('.') {
-            return None;
-        }
-        files.directory(&owner.directory, &*source)
+        directory_of_run(self.block, owner, files)
     }
 
     /// Returns the name of the run for a report, such as `size.tftest.hcl: run.small`.
@@ -110,6 +102,17 @@ impl<'a> TestRun<'a> {
         // A script that runs the tests can pass the variable.
         may_pass_to_tests(variable, &owner.directory, files)
     }
+}
+
+/// Like [`TestRun::directory`], for a `run` block.
+pub(super) fn directory_of_run(run: Node<'_>, owner: &Module, files: Files<'_>) -> Option<PathBuf> {
+    let Some(module) = run.items().find("module") else { return Some(owner.directory.clone()) };
+
+    let source = module.attribute("source")?.literal()?.text;
+    if !source.starts_with('.') {
+        return None;
+    }
+    files.directory(&owner.directory, &*source)
 }
 
 /// Checks whether a variable file in `directory` may set a variable.

@@ -123,6 +123,10 @@ impl Planner<'_> {
         let count = instances.as_ref().and_then(BlockInstances::count);
         self.states[block.id].presence = self.presence_with(count, block, visit.scenario);
 
+        if let Some(instances) = instances.as_ref().filter(|_| !is_known_without_scenario) {
+            self.check_imports(visit, instances);
+        }
+
         let known_count = count.unwrap_or(0);
         self.budget().spend(STEPS_PER_INSTANCE * known_count.min(MAX_EVALUATIONS));
         if self.budget().is_exhausted() {

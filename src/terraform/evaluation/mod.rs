@@ -37,6 +37,7 @@ mod explanations;
 mod expression_file;
 mod expression_walk;
 mod focus;
+mod imports;
 mod instances;
 mod known_inputs;
 mod layers;

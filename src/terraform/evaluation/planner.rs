@@ -33,6 +33,7 @@ use crate::id::{DeclarationId, Id, ScenarioId};
 use crate::terraform::model::{Declaration, ModuleSources, SymbolKind};
 use crate::terraform::scripts::RepositoryScripts;
 use crate::terraform::typing::Typing;
+use crate::terraform::typing::bodies::ImportedInstance;
 use crate::terraform::typing::cycles::DependencyEdge;
 use crate::terraform::typing::evaluator::BlockEvaluator;
 use crate::terraform::typing::facts::{ModuleFacts, ModuleValues};
@@ -60,6 +61,8 @@ pub(crate) struct Planner<'m> {
     pub(super) evaluates_all_code: bool,
     /// The scripts that may pass variables to the module. They are only searched if a default is needed.
     pub(super) scripts: OnceCell<Arc<RepositoryScripts>>,
+    /// The instances that the `import` blocks need. They are read for the first block with known instances.
+    pub(super) imported_instances: OnceCell<Vec<ImportedInstance>>,
     /// The custom lints, if any are enabled in a search for mistakes.
     pub(super) custom_lints: Option<CustomLintState<'m>>,
     /// The declarations to evaluate, each after the declarations that it refers to.
@@ -138,6 +141,7 @@ impl<'m> Planner<'m> {
             values,
             purpose,
             scripts: OnceCell::new(),
+            imported_instances: OnceCell::new(),
             custom_lints: None,
             evaluates_all_code: false,
             mocks: HashMap::default(),

@@ -20,6 +20,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::messages::late_repetition;
 use crate::sort;
 use crate::span::Span;
+use crate::syntax::document::Node;
 use crate::terraform::reporter::{FindingOrigin, ModuleReporter, ValueFinding};
 use crate::terraform::typing::Typing;
 use crate::types::Type;
@@ -82,9 +83,26 @@ impl Planner<'_> {
             if let ScenarioOrigin::Witness { message_suffix } = &visit.scenario.origin {
                 self.report_with_witness(finding, message_suffix, &mut reporter);
             } else {
-                self.report_with_causes(finding, visit, &mut reporter);
+                let place = (finding.file, finding.diagnostic.span);
+                self.report_with_causes(finding, place, visit, &mut reporter);
             }
         }
+        self.results.reporter = reporter;
+    }
+
+    /// Reports a finding outside of the declaration of a `visit`, which an attribute of that declaration causes.
+    pub(super) fn report_caused_by(
+        &mut self,
+        mut finding: ValueFinding,
+        cause: Node<'_>,
+        visit: &DeclarationVisit<'_>,
+    ) {
+        if let Some(runs) = visit.run_names() {
+            finding.diagnostic.set_failing_runs(runs.clone());
+        }
+
+        let mut reporter = mem::take(&mut self.results.reporter);
+        self.report_with_causes(finding, (cause.file, cause.value_span()), visit, &mut reporter);
         self.results.reporter = reporter;
     }
 
@@ -107,10 +125,11 @@ impl Planner<'_> {
         reporter.report_in_scenario(finding, FindingOrigin::Plan, MistakeCause::default);
     }
 
-    /// Reports a finding with the inputs that cause it, unless it only overlaps an earlier finding.
+    /// Reports a finding with the inputs of the expression at a `span`, unless it only overlaps an earlier finding.
     fn report_with_causes(
         &mut self,
         mut finding: ValueFinding,
+        (file, span): (FileId, Span),
         visit: &DeclarationVisit<'_>,
         reporter: &mut ModuleReporter,
     ) {
@@ -128,8 +147,6 @@ impl Planner<'_> {
             self.results.reported_places.insert(&finding);
         }
 
-        let file = finding.file;
-        let span = finding.diagnostic.span;
         let keys = mem::take(&mut finding.keys);
         reporter.report_in_scenario(finding, FindingOrigin::Plan, || {
             self.find_causes(visit, &keys, file, span)

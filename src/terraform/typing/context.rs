@@ -1,8 +1,10 @@
 //! The place of a value in a module, which decides what it can refer to and when it is evaluated.
 
 use super::cycles::ReferringPart;
+use crate::terraform::model::Module;
 use crate::types::Type;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The surroundings of the value that is being checked.
 #[derive(Clone, Default)]
@@ -17,8 +19,8 @@ pub(crate) struct ValueContext {
     pub(crate) count_index: Option<Type>,
     /// Whether the value is in an action, which can refer to its `caller`.
     pub(crate) is_in_action: bool,
-    /// Whether the value is in a `run` block of a test file that runs this module.
-    pub(crate) is_in_run_of_module: bool,
+    /// In a test file, the module whose names the value refers to.
+    pub(crate) tested_module: TestedModule,
     /// Whether the value is in a `provider` block that nothing uses.
     pub(crate) is_in_unused_provider: bool,
     /// The iterators of the `dynamic` blocks around the value.
@@ -50,6 +52,18 @@ impl ValueContext {
 /// Returns the `key` of `each` or of an iterator, with the marks of the whole element.
 fn key_of_element(element: &Type) -> Option<Type> {
     Some(element.field("key")?.clone().marked(element.marks()))
+}
+
+/// The module that a `run` block of a test runs.
+#[derive(Clone, Default)]
+pub(crate) enum TestedModule {
+    /// There is no such block, or its module is remote.
+    #[default]
+    Unknown,
+    /// The module that the test file belongs to.
+    Own,
+    /// The local module that a `module` block names.
+    Other(Arc<Module>),
 }
 
 /// The name and the type of the element of a `dynamic` block, such as `ingress` in `dynamic "ingress"`.

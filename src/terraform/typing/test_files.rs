@@ -2,17 +2,19 @@
 //! in them have unknown types.
 
 use super::bodies::check_item;
-use super::context::{BlockSection, Occasions};
+use super::context::{BlockSection, Occasions, TestedModule};
 use super::evaluator::BlockEvaluator;
+use super::facts::ModuleFacts;
 use super::named_attributes::find_unknown_attribute;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{reference_cycle, unknown_symbol};
 use crate::span::Span;
-use crate::suggest::similar_name;
+use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::{BodyItems, Node};
-use crate::terraform::model::SymbolKind;
-use crate::terraform::test_run::runs_own_module;
+use crate::terraform::model::{Module, ReferencedAddress, Symbol, SymbolKind};
+use crate::terraform::test_run::{directory_of_run, runs_own_module};
 use crate::types::{Certainty, TypeProblem, ValueReference};
 
 /// Checks the calls and operators in a test, and the attributes of the resources of this module.
@@ -21,8 +23,59 @@ pub(super) fn check_test_file(evaluator: &mut BlockEvaluator<'_>, file: FileId) 
     evaluator.context.limit(Occasions::ForSomeInputs);
 
     for item in evaluator.facts.sources.top_level(file).filter(|item| !item.is("variable")) {
-        evaluator.context.is_in_run_of_module = item.is("run") && runs_own_module(item);
+        if !item.is("run") || item.is_json() {
+            evaluator.context.tested_module = TestedModule::Unknown;
+            check_item(evaluator, item);
+            continue;
+        }
+
+        let tested_module = module_of_run(item, evaluator.facts);
+        for nested in item.items().iter() {
+            let is_assertion = nested.is("assert") && nested.is_block();
+
+            // The other items of a run with another module have addresses, which `checks::test_runs` looks up.
+            evaluator.context.tested_module = match &tested_module {
+                TestedModule::Other(_) if !is_assertion => TestedModule::Unknown,
+                _ => tested_module.clone(),
+            };
+            if is_assertion {
+                check_assertion(evaluator, nested);
+            } else {
+                check_item(evaluator, nested);
+            }
+        }
+    }
+}
+
+/// Returns the module that a `run` block runs.
+fn module_of_run(run: Node<'_>, facts: &ModuleFacts<'_>) -> TestedModule {
+    if runs_own_module(run) {
+        return TestedModule::Own;
+    }
+
+    // The source starts at the module that is tested, which is not known for tests in a directory of their own.
+    match directory_of_run(run, facts.module, facts.files) {
+        Some(directory) if !run.is_json() && facts.module.has_primary_file() => {
+            TestedModule::Other(facts.files.get(&directory))
+        }
+        _ => TestedModule::Unknown,
+    }
+}
+
+/// Checks the items of an `assert` block, whose condition has to refer to something.
+fn check_assertion(evaluator: &mut BlockEvaluator<'_>, assertion: Node<'_>) {
+    for item in assertion.items().iter() {
+        let references_before = evaluator.reference_counts.total;
         check_item(evaluator, item);
+
+        let has_references = evaluator.reference_counts.total > references_before;
+        if item.is("condition") && !has_references && item.tree().is_some() {
+            // Terraform rejects it whenever it loads the tests, as `init` does.
+            evaluator.with_saved_context(|evaluator| {
+                evaluator.context.occasions = Occasions::Always;
+                evaluator.report_mistake(invalid_reference::constant_condition(item.value_span()));
+            });
+        }
     }
 }
 
@@ -32,12 +85,13 @@ pub(super) fn check_test_reference(
     evaluator: &BlockEvaluator<'_>,
     reference: &ValueReference<'_>,
 ) -> Option<TypeProblem> {
-    let diagnostic = match reference.root {
-        "run" => check_run_reference(evaluator, reference)?,
-        // A `run` block with a `module` block refers to the objects of that module.
-        _ if !evaluator.context.is_in_run_of_module => return None,
-        "output" => check_output_name(evaluator, reference, 0)?,
-        _ => return find_unknown_attribute(evaluator, reference),
+    let diagnostic = match (reference.root, &evaluator.context.tested_module) {
+        ("run", _) => check_run_reference(evaluator, reference)?,
+        (_, TestedModule::Unknown) => return None,
+        ("output", TestedModule::Own) => check_output_name(evaluator.facts.module, reference, 0)?,
+        ("output", TestedModule::Other(module)) => check_output_name(module, reference, 0)?,
+        (_, TestedModule::Own) => return find_unknown_attribute(evaluator, reference),
+        (_, TestedModule::Other(module)) => check_address(module, reference)?,
     };
     Some(TypeProblem::failure(Certainty::Possible, diagnostic))
 }
@@ -62,8 +116,35 @@ fn check_run_reference(
         return Some(reference_cycle::unfinished_run(reference.span_to(1), name));
     }
 
-    // Only the outputs of this module are known.
-    if runs_own_module(run) { check_output_name(evaluator, reference, 1) } else { None }
+    match module_of_run(run, evaluator.facts) {
+        TestedModule::Own => check_output_name(evaluator.facts.module, reference, 1),
+        TestedModule::Other(module) => check_output_name(&module, reference, 1),
+        TestedModule::Unknown => None,
+    }
+}
+
+/// Checks that another `module` defines what a reference starts with. For the module of the test file itself, the pass
+/// of `unknown-symbol` does that.
+fn check_address(module: &Module, reference: &ValueReference<'_>) -> Option<Diagnostic> {
+    // A test can set variables that the module does not declare.
+    if matches!(reference.root, "var" | "path" | "terraform" | "tofu" | "symbols") {
+        return None;
+    }
+
+    let address = ReferencedAddress::read(reference.root, |step| reference.name(step))?;
+    if module.referenced(address).is_some() || module.may_hide(&[address.name]) {
+        return None;
+    }
+
+    let symbol = address.with_names(|names| Symbol::new(address.kind, names));
+    let names: Vec<&str> =
+        module.symbols(symbol.kind).map(|other| other.symbol.full_name()).collect();
+    let span = reference.span_to(address.step_count);
+    let diagnostic = unknown_symbol::unknown(span, symbol.kind.noun(), symbol.full_name(), None);
+    Some(match similar_name(symbol.full_name(), &names) {
+        Some(name) => diagnostic.help(did_you_mean(name)),
+        None => diagnostic,
+    })
 }
 
 /// Checks whether a `run` block has not finished yet when the reference at `span` is evaluated.
@@ -85,15 +166,14 @@ fn is_unfinished_at(span: Span, run: Node<'_>, top_level: BodyItems<'_>) -> bool
     is_self_reference || !may_be_parallel(top_level)
 }
 
-/// Checks that a step of a reference is the name of an output of this module. It is step 0 in `output.id`, and
+/// Checks that a step of a reference is the name of an output of a `module`. It is step 0 in `output.id`, and
 /// step 1 in `run.setup.id`.
 fn check_output_name(
-    evaluator: &BlockEvaluator<'_>,
+    module: &Module,
     reference: &ValueReference<'_>,
     step: usize,
 ) -> Option<Diagnostic> {
     let name = reference.name(step)?;
-    let module = evaluator.facts.module;
 
     // The output may be in a part of the module that cannot be read.
     if module.may_hide(&[name]) {

@@ -9,9 +9,12 @@
 
 use super::check_items_except;
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::id::{DeclarationId, FileId};
 use crate::messages::{invalid_address, invalid_value, late_repetition};
+use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::address::{AddressStep, ObjectAddress, lacks_key};
+use crate::terraform::model::Module;
 use crate::terraform::providers::BoundMember;
 use crate::terraform::purpose::has_state;
 use crate::terraform::typing::evaluator::{BlockEvaluator, item_named};
@@ -22,13 +25,15 @@ use crate::types::{Certainty, Marks, Type, TypeProblem};
 
 /// Checks one `import` block.
 pub(super) fn check_import(evaluator: &mut BlockEvaluator<'_>, block: Node<'_>) {
-    // With `for_each`, the import can be turned off where its target does not exist.
+    let module = evaluator.facts.module;
     if let Some(for_each) = block.attribute("for_each") {
         evaluator.context.each = Some(check_iteration(evaluator, for_each));
-    } else if let Some(target) = block.attribute("to")
-        && let Some(diagnostic) = check_target_key(evaluator, target)
+    } else if let Some(instance) = ImportedInstance::of(block, module)
+        && let Some(repetition) = instance.repetition(evaluator.facts)
+        && let Some(diagnostic) =
+            instance.check(&evaluator.infer_without_reporting(repetition), module)
     {
-        evaluator.enter_file(target.file);
+        evaluator.enter_file(block.file);
         evaluator.report_failure(Certainty::Possible, diagnostic);
     }
 
@@ -59,36 +64,49 @@ fn check_import_id(evaluator: &mut BlockEvaluator<'_>, id: Node<'_>) {
     }
 }
 
-/// Returns the diagnostic for a target that starts with a literal key which a constant `count` or `for_each` does
-/// not have, such as `aws_instance.web[2]` with `count = 2`.
-fn check_target_key(evaluator: &mut BlockEvaluator<'_>, to: Node<'_>) -> Option<Diagnostic> {
-    let ModuleFacts { module, sources, .. } = *evaluator.facts;
+/// The instance with a literal key at which the target of an `import` starts, such as `aws_instance.web[2]`.
+pub(crate) struct ImportedInstance {
+    pub(crate) file: FileId,
+    span: Span,
+    pub(crate) target: DeclarationId,
+    key: String,
+}
 
-    let address = ObjectAddress::of(to.document().text(), to.value()?)?;
-    let object = address.first_object()?;
-    let AddressStep::Key(key) = address.instance_key_of(object)? else { return None };
+impl ImportedInstance {
+    /// Returns the instance that an `import` block needs in every plan.
+    pub(crate) fn of(import: Node<'_>, module: &Module) -> Option<Self> {
+        // With `for_each`, the import can be turned off where its target does not exist.
+        let to = import.attribute("to").filter(|_| import.attribute("for_each").is_none())?;
+        let address = ObjectAddress::of(to.document().text(), to.value()?)?;
+        let object = address.first_object()?;
+        let AddressStep::Key(key) = address.instance_key_of(object)? else { return None };
 
-    let target = module.symbol(&address.object_symbol(object))?;
+        // An override, or another declaration with this address, may have the key.
+        let target = module.symbol(&address.object_symbol(object))?;
+        if module.may_be_overridden() || !target.alternatives.is_empty() {
+            return None;
+        }
 
-    // An override may change the `count` or `for_each`.
-    if module.may_be_overridden() {
-        return None;
+        Some(Self { file: to.file, span: to.value_span(), target: target.id, key: key.to_string() })
     }
 
-    // Another declaration with this address may have the key.
-    if !target.alternatives.is_empty() {
-        return None;
+    /// Returns the `count` or `for_each` of the target.
+    pub(crate) fn repetition<'m>(&self, facts: &ModuleFacts<'m>) -> Option<Node<'m>> {
+        let target = &facts.module.declarations[self.target];
+        item_named(&facts.sources.items(target), target.repetition?.argument())
     }
 
-    let repetition = target.repetition?;
-    let argument = item_named(&sources.items(target), repetition.argument())?;
-    let instances = evaluator.infer_without_reporting(argument);
-    if !lacks_key(&instances, repetition, key)? {
-        return None;
-    }
+    /// Returns the diagnostic if the value of `count` or `for_each` does not create the instance.
+    pub(crate) fn check(&self, instances: &Type, module: &Module) -> Option<Diagnostic> {
+        let target = &module.declarations[self.target];
+        let repetition = target.repetition?;
+        if !lacks_key(instances, repetition, &self.key)? {
+            return None;
+        }
 
-    let reason = format!("its `{}` does not have this key", repetition.argument());
-    Some(invalid_address::missing_import_instance(to.value_span(), &target.symbol.address, &reason))
+        let reason = format!("its `{}` does not have this key", repetition.argument());
+        Some(invalid_address::missing_import_instance(self.span, &target.symbol.address, &reason))
+    }
 }
 
 /// Checks the `identity` of an `import` block against the schema of the resource that `to` names.

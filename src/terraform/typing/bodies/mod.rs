@@ -16,6 +16,7 @@ use crate::terraform::model::Declaration;
 use crate::types::{Type, infer};
 use std::rc::Rc;
 
+pub(crate) use imports::ImportedInstance;
 pub(super) use other_blocks::check_other_blocks;
 pub(crate) use outputs::{OutputValue, check_output, infer_output_value};
 

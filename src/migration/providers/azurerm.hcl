@@ -1501,6 +1501,7 @@ release "4.59.0" {
   migration "logic-app-public-access" {
     blocks  = ["resource.azurerm_logic_app_standard.*.site_config"]
     from    = "public_network_access_enabled"
+    to      = "public_network_access"
     by_hand = "set `public_network_access` of the resource to `Enabled` or `Disabled` instead"
   }
 

@@ -38,10 +38,11 @@ impl SchemaFit {
         }
         let Some(replacement) = self.replacement(path, Some(member)) else { return true };
 
-        // The replacement is in the same body, or is a resource type.
+        // The replacement is in the same body or in one around it, or is a resource type.
         let names: Vec<&str> = replacement.split('.').collect();
-        let sibling = [&path[..path.len() - 1], &names].concat();
-        let may_lack_replacement = self.provider.may_precede(self.kind, &sibling)
+        let may_be_newer =
+            |depth| self.provider.may_precede(self.kind, &[&path[..depth], &names].concat());
+        let may_lack_replacement = (0..path.len()).any(may_be_newer)
             || self.provider.may_precede(DefinitionKind::Resource, &names);
         !may_lack_replacement
     }

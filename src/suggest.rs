@@ -25,8 +25,11 @@ pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
         .filter(|candidate| may_be_suggested(candidate, word, length))
         .map(|candidate| Spelling::new(candidate))
         .collect();
-    let word = Spelling::new(word);
+    if candidates.is_empty() {
+        return None;
+    }
 
+    let word = Spelling::new(word);
     for comparison in CaseComparison::IN_ORDER {
         let matches: Vec<SimilarName<'c>> = candidates
             .iter()

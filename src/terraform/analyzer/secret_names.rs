@@ -3,7 +3,7 @@
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::Semantics;
 use crate::providers::is_misspelled;
-use crate::suggest::{self, SuggestionBudget};
+use crate::suggest;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::editor::owning_module;
@@ -11,12 +11,13 @@ use crate::terraform::environments::declared::find_file_users;
 use crate::terraform::model::{Module, NameAbsence, SymbolKind};
 use crate::terraform::typing::ModuleInterface;
 use crate::terraform::typing::secrets::{SECRET_FLAGS, has_secret_flag};
-use std::cell::{OnceCell, RefCell};
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Maximum number of secret variables that a name is compared with, in the search for a misspelling.
+/// Maximum number of secret variables that a name is compared with, in the search for a misspelling. It keeps
+/// the cost linear in the number of names.
 const MAX_TYPO_CANDIDATES: usize = suggest::MOST;
 
 /// The names of the variables for which a file can have secret values.
@@ -26,8 +27,6 @@ pub(crate) struct SecretNames<'a> {
     repository: PathBuf,
     /// The secret variables of all modules in the repository, which are searched on demand.
     repository_secrets: OnceCell<Arc<RepositorySecretVariables>>,
-    /// The limit on the searches for misspelled names.
-    typo_budget: RefCell<SuggestionBudget>,
     files: Files<'a>,
 }
 
@@ -41,7 +40,6 @@ impl<'a> SecretNames<'a> {
                 .collect(),
             repository: files.repository(parent(path)),
             repository_secrets: OnceCell::new(),
-            typo_budget: RefCell::default(),
             files,
         }
     }
@@ -80,10 +78,6 @@ impl<'a> SecretNames<'a> {
         }
 
         // A misspelling of a secret variable counts too: the diagnostic for the typo would show the value.
-        // Without the time to compare it, any name may be such a misspelling.
-        if !self.typo_budget.borrow_mut().spend() {
-            return !secret_names.is_empty();
-        }
         secret_names.iter().take(MAX_TYPO_CANDIDATES).any(|secret| is_misspelled(name, secret))
     }
 }

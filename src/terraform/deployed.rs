@@ -44,7 +44,10 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
         gaps.push(ModuleGap::unknown(GapReason::UnknownAddedFiles));
     }
 
-    let mut extended = module.with_files(module.files.iter().cloned().chain(added_files).collect());
+    let all_files = module.files.iter().cloned().chain(added_files).collect();
+    let mut extended = module.with_generated_files(all_files, |gap| {
+        deployments.iter().any(|unit| UnitFiles { unit, module: directory, files }.fills(gap))
+    });
     extended.is_deployed =
         deployments.iter().any(|deployment| deployment.modules.contains(directory));
     let units: Vec<_> = deployments.iter().map(Arc::as_ref).collect();
@@ -129,7 +132,7 @@ impl UnitAdditions {
             if deployment.home() != module.directory {
                 let unit_module = files.get::<Module>(deployment.home());
                 added_files.extend(copy.copied_files());
-                for gap in unit_module.missing_files() {
+                for gap in unit_module.missing_files().iter().filter(|gap| !copy.fills(gap)) {
                     if seen_gaps.insert(gap.reason.clone()) {
                         gaps.push(gap.clone());
                     }

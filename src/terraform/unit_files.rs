@@ -9,9 +9,10 @@
 use super::deployment::{
     CopyGlob, CopySettings, Deployment, FileGenerator, GeneratedSource, GeneratorAction,
 };
-use super::model::{Module, ModuleFile, Role, is_hidden_code, module_paths};
+use super::model::{Module, ModuleFile, ModuleGap, Role, is_hidden_code, module_paths};
 use super::providers::LOCK_FILE;
 use crate::db::{EntryKind, Files, Listing, parent};
+use crate::diagnostic::omission::GapReason;
 use crate::source::absolute;
 use crate::types::is_gap;
 use globset::{Glob, GlobBuilder};
@@ -175,6 +176,20 @@ impl<'a> UnitFiles<'a> {
             CopiedEntry::LeftOut(_) => true,
             CopiedEntry::Absent | CopiedEntry::Generated | CopiedEntry::Unknown => false,
         }
+    }
+
+    /// Checks whether a `gap` stands for a line in `.gitignore` that names a file which the unit generates.
+    pub(crate) fn fills(self, gap: &ModuleGap) -> bool {
+        let GapReason::IgnoredFile { name: pattern } = &gap.reason else { return false };
+        let is_match = |name: &str| match pattern.split_once('*') {
+            Some((start, end)) => name.strip_prefix(start).is_some_and(|rest| rest.ends_with(end)),
+            None => name == pattern,
+        };
+
+        let mut generators =
+            self.unit.generators.iter().filter(|generator| generator.writes_into_module());
+        !self.unit.may_generate_more
+            && generators.any(|generator| generator.path.to_str().is_some_and(is_match))
     }
 
     /// Returns the files of the module that Terraform gets.

@@ -15,12 +15,17 @@ from pathlib import Path
 from typing import Any
 
 from compare import WORKERS, run
-from unit_families import Repository, handover, reads, stacks
+from unit_families import Repository, handover, imported_inputs, reads, stacks
 
 # The share of the rejected repositories that `rf` has to report.
 LEAST_SHARE = 0.9
 
-FAMILIES = {"reads": reads.generate, "handover": handover.generate, "stacks": stacks.generate}
+FAMILIES = {
+    "reads": reads.generate,
+    "imported-inputs": imported_inputs.generate,
+    "handover": handover.generate,
+    "stacks": stacks.generate,
+}
 
 
 @dataclass

@@ -1,6 +1,7 @@
-//! Checks the inputs of a unit against the types of the variables of its module.
+//! Checks the inputs that are written in a unit file against the types of the variables of its module.
 //!
-//! Inputs that come from an included file, or are merged deeply, are checked when the module is evaluated.
+//! [`super::rejected_inputs`] checks the values that come from other files. Inputs that are written in an included
+//! file, or are merged deeply, are checked when the module is evaluated.
 
 use super::input_override::InputOverride;
 use super::unit_module::UnitModule;

@@ -3,11 +3,12 @@
 use super::handover::HandoverMistakes;
 use super::input_override::InputOverride;
 use super::unit_module::UnitModule;
-use crate::db::Files;
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{unknown_argument, wrong_type};
 use crate::suggest::similar_name;
+use crate::syntax::document::Document;
 use crate::terraform::deployment::{InputEntry, InputsObject};
 use crate::terraform::typing::inputs::CheckedValue;
 use crate::terraform::typing::{ModuleInterface, ValueSite};
@@ -16,10 +17,11 @@ use crate::terraform::unit_inputs::{DeclaredType, check_input};
 use crate::terragrunt::TerragruntUnit;
 use crate::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::terragrunt::known_inputs::{UnitInputs, read_inputs};
-use crate::text::find_word;
-use crate::types::StepBudget;
+use crate::terragrunt::merge_strategy::may_merge_deeply;
+use crate::types::{Certainty, StepBudget, Type};
 use foldhash::HashSet;
 use std::borrow::Cow;
+use std::path::Path;
 use std::rc::Rc;
 
 /// Checks the merged inputs of a unit.
@@ -49,8 +51,8 @@ pub(super) fn check(unit: &TerragruntUnit, copy: UnitFiles<'_>, mistakes: &mut H
     }
 }
 
-/// Returns the inputs whose text Terraform cannot parse. For an instance, it also returns those that fail the type or a
-/// validation of their variable. The check of any other unit, or that of its module, reports these.
+/// Returns the inputs that Terraform cannot parse, or cannot convert to the type of their variable. For an instance,
+/// it also returns those that fail a validation. For any other unit, the check of its module reports these.
 fn find_rejected_inputs<'a>(
     unit: &TerragruntUnit,
     objects: &'a [InputsObject],
@@ -61,21 +63,29 @@ fn find_rejected_inputs<'a>(
     let interface = ModuleInterface::of(copy.module, files);
     let budget = Rc::new(StepBudget::for_size(0));
 
-    let diagnose = |input: &InputEntry, object| {
+    let diagnose = |input: &InputEntry, object: &InputsObject| {
         if !module.variables.contains(&*input.name) {
             return find_misspelled_value(input, unit, objects, files);
         }
         if let Some(variable) = module.added_variables.get(&*input.name) {
+            // The variable may be secret, so the value is not shown.
             let declared = variable.declared_type.as_ref()?;
             return find_unparsable_text(input, declared)
-                .or_else(|| find_wrong_type(input, declared));
+                .or_else(|| find_wrong_type(input, &input.value.clone().hidden(), declared));
         }
 
-        let unparsable = find_unparsable_text(input, &DeclaredType::of(&input.name, &interface)?);
-        if unparsable.is_some() || unit.instance.is_none() {
-            return unparsable;
-        }
-        first_failure(check_input(input, object, &interface, &budget, files)?.1)
+        let declared = DeclaredType::of(&input.name, &interface)?;
+        let wrong_type = || {
+            let is_secret = interface.is_secret_variable(&input.name);
+            let value = if is_secret { input.value.clone().hidden() } else { input.value.clone() };
+            find_wrong_type(input, &value, &declared)
+                .filter(|_| is_type_checked_here(object, unit, files))
+        };
+        let failed_validation = || {
+            unit.instance.as_ref()?;
+            first_failure(check_input(input, object, &interface, &budget, files)?.1)
+        };
+        find_unparsable_text(input, &declared).or_else(wrong_type).or_else(failed_validation)
     };
 
     // Only the last value of each input counts.
@@ -97,11 +107,28 @@ fn find_unparsable_text(input: &InputEntry, declared: &DeclaredType) -> Option<D
     })
 }
 
-/// Converts an input for a variable that the unit adds. The variable may be secret, so the value is not shown.
-fn find_wrong_type(input: &InputEntry, declared: &DeclaredType) -> Option<Diagnostic> {
+/// Converts the `value` of an input to the type of its variable.
+fn find_wrong_type(
+    input: &InputEntry,
+    value: &Type,
+    declared: &DeclaredType,
+) -> Option<Diagnostic> {
     let DeclaredType::Written(constraint) = declared else { return None };
     let site = ValueSite { name: Cow::Borrowed(&input.name), span: input.value_span, syntax: None };
-    first_failure(site.convert(&declared.receive(&input.value)?.hidden(), constraint))
+
+    let mut checked = site.convert(&declared.receive(value)?, constraint);
+    checked.problems.retain(|problem| problem.certainty == Certainty::Always);
+    first_failure(checked)
+}
+
+/// Checks whether a wrong type in an `object` is certain to reach Terraform, and is not left to the check of the module.
+fn is_type_checked_here(object: &InputsObject, unit: &TerragruntUnit, files: Files<'_>) -> bool {
+    if unit.instance.is_some() {
+        return object.needs_type_check;
+    }
+
+    // With a deep merge, an included file can add the attributes that an object lacks.
+    !object.needs_type_check && !may_merge_deeply(&unit.configs[0], files)
 }
 
 fn first_failure(checked: CheckedValue) -> Option<Diagnostic> {
@@ -122,7 +149,8 @@ fn find_misspelled_value(
 
     // The unit may use the value itself, and its own keys are compared with the module anyway.
     let module = files.get::<UnitModule>(&unit.directory);
-    if !module.is_known() || find_word(&files.text(&instance.config)?, &input.name).is_some() {
+    if !module.is_known() || unit.configs.iter().any(|config| has_name(config, &input.name, files))
+    {
         return None;
     }
 
@@ -133,4 +161,12 @@ fn find_misspelled_value(
         module.variables.iter().map(String::as_str).filter(|name| !is_set(name)).collect();
     let suggestion = similar_name(&input.name, &unset_variables)?;
     Some(unknown_argument::ignored(input.name_span, &input.name, Some(suggestion)))
+}
+
+/// Checks whether the code in a file may have a name or a string that equals `name`, as `values.size` and
+/// `lookup(values, "size")` do.
+fn has_name(config: &Path, name: &str, files: Files<'_>) -> bool {
+    let file = files.get::<ParsedFile>(config);
+    let Some(Document::Native { tokens, .. }) = file.document() else { return true };
+    tokens.iter().any(|token| token.text(&file.text) == name)
 }

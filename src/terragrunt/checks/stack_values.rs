@@ -8,12 +8,12 @@
 //! }
 //! ```
 
-use crate::db::parent;
+use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
 use crate::messages::{missing_argument, unknown_argument};
 use crate::table_checker::{TableChecker, TableItem};
 use crate::terragrunt::VALUES_FILE;
-use crate::terragrunt::stacks::ReadValues;
+use crate::terragrunt::stacks::{ReadValues, StackIndex};
 use crate::types::Type;
 use std::path::Path;
 
@@ -52,11 +52,21 @@ pub(super) fn check<'a>(
         missing_names.retain(|name| *name != suggestion);
     }
 
-    if !missing_names.is_empty() {
+    if !missing_names.is_empty()
+        && (attribute.is_some() || !has_values_in_file(block, checker.files))
+    {
         let span = attribute.map_or(block.span(), |attribute| attribute.key().span);
         diagnostics.push(missing_argument::missing(span, "value", &missing_names));
     }
     checker.report_in(block.file, diagnostics);
+}
+
+/// Checks whether an instance of a block without `values` has values all the same, from a file at its destination.
+fn has_values_in_file(block: TableItem<'_>, files: Files<'_>) -> bool {
+    let stack_file = block.path();
+    StackIndex::around(stack_file, files).generated_by(stack_file).iter().any(|instance| {
+        instance.extent == block.node.extent() && instance.values != Type::object([])
+    })
 }
 
 /// Returns the `values` of a block as an object, or `None` if they cannot be compared with its source.

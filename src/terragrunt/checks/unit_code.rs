@@ -62,7 +62,8 @@ impl<'a> UnitCode<'a> {
     pub(super) fn module(&self) -> &Module {
         self.module.get_or_init(|| {
             let versions = self.files.iter().flat_map(|file| &file.versions).cloned().collect();
-            self.copy.files.get::<Module>(self.copy.module).with_files(versions)
+            let module = self.copy.files.get::<Module>(self.copy.module);
+            module.with_generated_files(versions, |gap| self.copy.fills(gap))
         })
     }
 
@@ -95,7 +96,12 @@ impl<'a> UnitCode<'a> {
         module.gaps.is_empty()
             && module.files.iter().any(|file| file.is_own() && file.is_primary())
             && !module.symbols(symbol.kind).any(|declaration| has_unknown_name(&declaration.symbol))
-            && copy.files.get::<Module>(copy.unit.home()).missing_files().is_empty()
+            && copy
+                .files
+                .get::<Module>(copy.unit.home())
+                .missing_files()
+                .iter()
+                .all(|gap| copy.fills(gap))
             && !copy.generated_files().any(|source| source.name.has_root())
     }
 

@@ -2,6 +2,7 @@
 
 use super::UnitConfig;
 use super::scope::ConfigScope;
+use crate::db::ParsedFile;
 use crate::path::{relative_path, with_slashes};
 use crate::syntax::parse::builtin_name;
 use crate::types::Type;
@@ -13,8 +14,12 @@ impl ConfigScope<'_, '_> {
     pub(super) fn named_directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
         let UnitConfig { files, place, file, .. } = self.config;
         let unit_directory = place.directory;
-        let included_directory =
-            || place.directory_of(self.included_file(label).as_deref().unwrap_or(file));
+        let included_directory = || {
+            // While Terragrunt reads an `include` block, the file has included nothing yet.
+            let included =
+                if self.is_in_include_block() { None } else { self.included_file(label) };
+            place.directory_of(included.as_deref().unwrap_or(file))
+        };
 
         Some(match function {
             "get_terragrunt_dir" => unit_directory.to_owned(),
@@ -34,6 +39,12 @@ impl ConfigScope<'_, '_> {
             "path_relative_from_include" => relative_path(unit_directory, &included_directory()),
             _ => return None,
         })
+    }
+
+    fn is_in_include_block(&self) -> bool {
+        let parsed = self.config.files.get::<ParsedFile>(self.config.file);
+        let (Some(document), Some(span)) = (parsed.document(), self.span) else { return false };
+        document.top_level().blocks("include", 1).any(|block| block.extent().covers(span))
     }
 
     /// Returns the path of the nearest entry with this name in the directories above the unit.

@@ -58,6 +58,8 @@ pub(super) struct ConfigScope<'a, 'r> {
     pub(super) state: &'r mut EvaluationState,
     /// The text from which the current expression was parsed.
     pub(super) source: &'r str,
+    /// The place of the current expression in the file, if it is written there.
+    pub(super) span: Option<Span>,
     /// The variables of the template, while `templatefile` renders one. A template can use no other names.
     pub(super) template_variables: Option<&'r Type>,
     /// What explains the failures in the current expression.
@@ -66,10 +68,12 @@ pub(super) struct ConfigScope<'a, 'r> {
 
 impl<'a, 'r> ConfigScope<'a, 'r> {
     pub(super) fn new(config: UnitConfig<'a>, state: &'r mut EvaluationState) -> Self {
-        Self { config, state, source: "", template_variables: None, trace: FailureTrace::default() }
+        let trace = FailureTrace::default();
+        Self { config, state, source: "", span: None, template_variables: None, trace }
     }
 
     pub(super) fn infer(mut self, tree: &'r ValueTree<'_>, expression: &Expression) -> Type {
+        self.span = Some(tree.span_of(expression));
         let span_in_file = |span| tree.span_in_file(span);
         let InferredValue { value, problems } =
             self.infer_with_problems(tree.source(), expression, &span_in_file);

@@ -18,22 +18,22 @@ use hcl_edit::expr::Expression;
 use std::path::Path;
 
 impl ConfigScope<'_, '_> {
-    /// Returns `values`, if the current file has any. Included and read files do not see the values of their unit.
+    /// Returns `values`, if they are known. Each file sees the `terragrunt.values.hcl` of its own directory.
     pub(super) fn values(&self) -> Option<Type> {
         let UnitConfig { evaluator, files, place, file } = self.config;
         if self.state.reading_unit.is_some() {
             return None;
         }
-        let Some(instance) = place.instance else {
-            return if file.ends_with(STACK_FILE) {
-                values_in_file(parent(file), files)
-            } else {
-                None
-            };
-        };
-        if instance.config != file {
+
+        // A unit that no known stack copies may get its values from an unknown one.
+        if place.instance.is_none() && !file.ends_with(STACK_FILE) {
             return None;
         }
+
+        let directory = place.directory_of(file);
+        let Some(instance) = place.copies().find(|copy| copy.directory == directory) else {
+            return values_in_file(parent(file), files);
+        };
         if !evaluator.hides_secrets() {
             return Some(instance.values.clone());
         }
@@ -46,21 +46,19 @@ impl ConfigScope<'_, '_> {
         Some(values)
     }
 
-    /// Returns the failure of `values` in a file that an instance includes.
+    /// Returns the failure of `values` in a file that an instance includes from a directory without values.
     pub(super) fn reject_values_in_include(&self, span: Span) -> Option<TypeProblem> {
-        let UnitConfig { evaluator, place, file, .. } = self.config;
+        let UnitConfig { evaluator, place, .. } = self.config;
         if !evaluator.collects_failures()
             || self.state.reading_unit.is_some()
-            || place.instance?.config == file
+            || place.instance.is_none()
+            || self.values().is_some()
         {
             return None;
         }
 
-        let diagnostic = unknown_symbol::unavailable(
-            span,
-            "values",
-            "only the file of the unit itself can read them",
-        );
+        let help = "only the files in the directory of the unit can read them";
+        let diagnostic = unknown_symbol::unavailable(span, "values", help);
         Some(TypeProblem { is_reported_in_try: false, ..TypeProblem::mistake(diagnostic) })
     }
 

@@ -14,7 +14,7 @@ mod credentials;
 use super::evaluation::{local_attributes, native_tree};
 use super::objects::has_only_literal_keys;
 use super::stacks::StackComponent;
-use super::{ConfigReaders, STACK_FILE};
+use super::{ConfigReaders, STACK_FILE, TerragruntUnit};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
@@ -22,10 +22,12 @@ use crate::syntax::named_values::named_values;
 use crate::syntax::parse::{expression, step_name, unwrapped};
 use crate::syntax::secret_names::{is_named_like_secret, resembles_secret_name};
 use crate::terraform::analyzer::SecretNames;
+use crate::terraform::stack_instance::StackInstance;
 use crate::terragrunt::stacks::{StackExpansion, StackIndex};
 use crate::types::passed_references;
 use credentials::{credentials_in_flags, parts_with_credentials};
 use foldhash::{HashMap, HashSet};
+use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -151,17 +153,16 @@ impl SecretFinder {
 
         let mut names_by_block: HashMap<Span, HashSet<String>> = HashMap::default();
         for instance in instances.filter(|instance| instance.stack_file == path) {
-            let config = &instance.config;
-            if !copied.contains_key(config) {
-                // Stacks can copy each other. This entry ends the recursion.
-                copied.insert(config.clone(), HashSet::default());
-                let names = Self::search(config, &HashSet::default(), copied, files).imported_names;
-                copied.insert(config.clone(), names);
+            let names = names_by_block.entry(instance.header).or_default();
+            for config in configs_with_values(instance, files) {
+                if !copied.contains_key(&config) {
+                    // Stacks can copy each other. This entry ends the recursion.
+                    copied.insert(config.clone(), HashSet::default());
+                    let finder = Self::search(&config, &HashSet::default(), copied, files);
+                    copied.insert(config.clone(), finder.imported_names);
+                }
+                names.extend(copied[&config].iter().cloned());
             }
-            names_by_block
-                .entry(instance.header)
-                .or_default()
-                .extend(copied[config].iter().cloned());
         }
 
         for StackComponent { block, .. } in StackComponent::all(path, document) {
@@ -262,6 +263,13 @@ impl SecretFinder {
             self.imported_names.insert(name.to_owned());
         }
     }
+}
+
+/// Returns the files that can read the `values` of an instance: its configuration, and the included files next to it.
+fn configs_with_values(instance: &StackInstance, files: Files<'_>) -> Vec<PathBuf> {
+    let unit = files.get::<TerragruntUnit>(&instance.directory);
+    let included = unit.configs.iter().skip(1).filter(|file| parent(file) == instance.source());
+    iter::once(&instance.config).chain(included).cloned().collect()
 }
 
 /// Returns the parts of a file in which inputs can be set. For a file with syntax errors, that is all of it.

@@ -210,12 +210,11 @@ impl StackExpansion {
             }
         };
 
-        let values =
-            match reader.evaluate("values").or_else(|| values_in_file(parent(&config), files)) {
-                Some(values) if values.is_keyed() => through_json(&values),
-                Some(_) => Type::UNKNOWN,
-                None => Type::object([]),
-            };
+        let values = match reader.values(&config, &directory, files) {
+            Some(values) if values.is_keyed() => through_json(&values),
+            Some(_) => Type::UNKNOWN,
+            None => Type::object([]),
+        };
         let instance = Arc::new(StackInstance {
             directory: directory.clone(),
             config,
@@ -280,6 +279,21 @@ struct BlockReader<'r, 'a> {
 impl BlockReader<'_, '_> {
     fn evaluate(&mut self, name: &str) -> Option<Type> {
         Some(self.attributes.evaluate(self.component.block.attribute(name)?))
+    }
+
+    /// Returns the values that the copy of `config` finds at its `destination`. The `values` of the block replace a file
+    /// in the source, and that replaces a file that is committed at the destination.
+    fn values(&mut self, config: &Path, destination: &Path, files: Files<'_>) -> Option<Type> {
+        let place = self.attributes.config.place;
+        let at_destination = || {
+            let file = place.file(destination.join(VALUES_FILE), files)?;
+            let is_committed = !is_generated(&file) && !files.is_ignored(&file, EntryKind::File);
+            if is_committed { values_in_file(parent(&file), files) } else { None }
+        };
+
+        self.evaluate("values")
+            .or_else(|| values_in_file(parent(config), files))
+            .or_else(at_destination)
     }
 
     /// Returns the value of a `bool` attribute, or `None` if it is not known.

@@ -83,7 +83,17 @@ impl Module {
 
     /// Returns a module with the same directory and missing files that consists of `files`.
     pub(crate) fn with_files(&self, files: Vec<ModuleFile>) -> Self {
-        let mut module = Self::new(self.directory.clone(), files, self.missing_files().to_vec());
+        self.with_generated_files(files, |_| false)
+    }
+
+    /// Like [`Self::with_files`], without the missing files that are among `files`, as `is_filled` tells.
+    pub(crate) fn with_generated_files(
+        &self,
+        files: Vec<ModuleFile>,
+        is_filled: impl Fn(&ModuleGap) -> bool,
+    ) -> Self {
+        let gaps = self.missing_files().iter().filter(|gap| !is_filled(gap)).cloned().collect();
+        let mut module = Self::new(self.directory.clone(), files, gaps);
         module.is_excerpt = self.is_excerpt;
         module.with_computed_sources(self.computed_sources.clone())
     }

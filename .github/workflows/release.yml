@@ -84,6 +84,10 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           awk '/^## / { sections++; next } sections == 1' CHANGELOG.md > target/notes.md
+          # `gh` uploads to a draft, and only publishes that at the end. So a draft is left from a failed run.
+          is_draft=$(gh release view "$GITHUB_REF_NAME" --json isDraft --jq .isDraft) || is_draft=
+          if [ "$is_draft" = false ]; then exit 0; fi
+          if [ "$is_draft" = true ]; then gh release delete "$GITHUB_REF_NAME" --yes; fi
           gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file target/notes.md target/packages/*
 
       - if: matrix.to == 'pypi'

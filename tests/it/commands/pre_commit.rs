@@ -1,4 +1,4 @@
-//! Runs the hooks of the README with the real pre-commit, and compares them with the CI of the guide.
+//! Runs the hooks of the manual with the real Git and pre-commit, and compares them with the CI of the guide.
 
 use crate::helpers::program::{TestDir, clean_command};
 use std::path::Path;
@@ -6,6 +6,7 @@ use std::process::Output;
 
 const README: &str = include_str!("../../../README.md");
 const GUIDE: &str = include_str!("../../../docs/first-run.md");
+const HOOKS: &str = include_str!("../../../docs/ci-and-hooks.md");
 
 const ROOT_MODULE: &str = r#"module "disk" {
   source = "../modules/disk"
@@ -52,8 +53,16 @@ fn file_in<'p>(page: &'p str, name: &'p str) -> (&'p str, &'p str) {
 
 /// Creates a repository that is set up as the README and the guide say.
 fn repository() -> TestDir {
+    let dir = repository_without_commit();
+    let (name, settings) = file_in(README, ".pre-commit-config.yaml");
+    dir.write(name, settings);
+    run(&dir, "pre-commit install && git add --all && git commit --message start");
+    dir
+}
+
+/// Creates a repository without a commit. It has two modules, and the settings of the guide.
+fn repository_without_commit() -> TestDir {
     let dir = TestDir::new(&[
-        file_in(README, ".pre-commit-config.yaml"),
         file_in(GUIDE, "rf-lint.toml"),
         ("live/main.tf", ROOT_MODULE),
         ("live/banner.motd", "${size}"),
@@ -62,7 +71,6 @@ fn repository() -> TestDir {
     ]);
 
     run(&dir, "git init && git config user.name test && git config user.email test@localhost");
-    run(&dir, "pre-commit install && git add --all && git commit --message start");
     dir
 }
 
@@ -114,4 +122,35 @@ fn the_hooks_only_change_staged_files() {
     assert_eq!(dir.read("staged.hcl"), "port = 80\n");
     assert_eq!(dir.read("committed.hcl"), "port=80\n");
     assert_eq!(dir.read("untracked.hcl"), "port=80\n");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_plain_hook_checks_what_is_staged_and_changes_nothing() {
+    let (name, hook) = file_in(HOOKS, ".git/hooks/pre-commit");
+
+    for (change, passes) in [
+        // A file is staged in part.
+        ("echo 'port=80' > a.hcl && git add a.hcl && echo 'port = 80' > a.hcl", false),
+        ("echo 'port = 80' > a.hcl && git add a.hcl && echo 'port=80' > a.hcl", true),
+        // A file is removed, in the index or only in the working tree.
+        ("git rm --cached modules/disk/variables.tf", false),
+        ("rm modules/disk/variables.tf && echo 'port = 80' > a.hcl && git add a.hcl", true),
+        ("echo 'port=80' > 'my agent.hcl' && git add .", false),
+        ("echo 'port = 80' > 'my agent.hcl' && git add .", true),
+    ] {
+        let dir = repository_without_commit();
+        dir.write(name, format!("#!/bin/sh{hook}"));
+        run(
+            &dir,
+            &format!("chmod +x {name} && git add . && git commit --message start && {change}"),
+        );
+
+        let working_tree =
+            || try_run(&dir, "git diff; git stash list; git ls-files --others").stdout;
+        let before = working_tree();
+        let output = try_run(&dir, "git commit --message change");
+        assert_eq!(output.status.success(), passes, "{change}: {output:?}");
+        assert_eq!(working_tree(), before, "{change}");
+    }
 }

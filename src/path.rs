@@ -193,9 +193,17 @@ pub fn is_url(name: &str) -> bool {
     !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || c == '+')
 }
 
-/// Returns a path with `/` as its separator, as Terragrunt does on all systems.
-pub(crate) fn with_slashes(path: &Path) -> String {
-    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+/// The text of a path, for the output and for the values of Terragrunt. Use it in place of [`Path::display`].
+pub(crate) trait PathText {
+    /// Returns the path with `/` as its separator, which all systems accept.
+    fn with_slashes(&self) -> String;
+}
+
+impl<T: AsRef<Path> + ?Sized> PathText for T {
+    fn with_slashes(&self) -> String {
+        let text = self.as_ref().to_string_lossy();
+        if cfg!(windows) { text.replace('\\', "/") } else { text.into_owned() }
+    }
 }
 
 /// Returns the path that leads from the directory `from` to `to`. Both must be absolute.

@@ -18,6 +18,7 @@ use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint::declare_lint;
 use crate::lint_files::migrations::{Migration, provider_migrations};
 use crate::migration::{MigrationMatch, migration_matches, setting_name};
+use crate::path::PathText;
 use crate::providers::ProviderUpgrade;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -72,7 +73,7 @@ fn check_upgrade(upgrade: &ProviderUpgrade, context: &ModuleContext<'_>) {
         if !matched.migration.is_required
             && let Some(root) = roots.iter().find(|root| !had_old_default(root, matched.migration))
         {
-            let root = files.shown_directory(&root.directory).display().to_string();
+            let root = files.shown_directory(&root.directory).with_slashes();
             diagnostic.withhold_fix(MigrationRefusal::MayHaveNewDefault { root });
         }
         context.report(matched.block.file, diagnostic);

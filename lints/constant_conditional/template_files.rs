@@ -8,6 +8,7 @@ use super::{NAME, useless_tests};
 use crate::condition::{Observation, review_except_null_guards, visit_conditions};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
+use crate::path::PathText;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::terraform::pass::ModuleContext;
@@ -51,7 +52,7 @@ fn find_template<'a>(context: &ModuleContext<'a>, file: FileId, span: Span) -> O
 /// Returns a diagnostic at `argument` for each constant condition in the template at `path`.
 fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<Diagnostic> {
     let Some(tree) = template.tree() else { return Vec::new() };
-    let name = path.file_name().unwrap_or_default().display();
+    let name = path.file_name().unwrap_or_default().with_slashes();
 
     let mut diagnostics = Vec::new();
     for (span, value) in constant_conditions(&tree) {

@@ -12,6 +12,7 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::refusal::{OrRefusal, VersionRefusal, refuse_if};
 use crate::id::{FileId, Id};
 use crate::lint::{TflintLookup, declare_lint};
+use crate::path::PathText;
 use crate::schema::insertion::Position;
 use crate::span::Span;
 use crate::terraform::model::{Module, ToolPins};
@@ -123,7 +124,7 @@ fn add_constraint(context: &ModuleContext<'_>) -> OrRefusal<(FileId, Fix)> {
     // The constraint would break a script that runs an older release.
     let scripts = RepositoryScripts::around(&module.directory, files);
     if let Some((older, script)) = scripts.releases.iter().find(|(used, _)| *used < release) {
-        let script = files.shown(script).display().to_string();
+        let script = files.shown(script).with_slashes();
         return Err(VersionRefusal::OlderReleaseInScript { script, release: *older }.into());
     }
 

@@ -9,6 +9,7 @@ use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
 use crate::id::FileId;
 use crate::lints::reference_in_string::spelled_addresses;
+use crate::path::PathText;
 use crate::schema::removal::removal_with_comments;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
@@ -131,7 +132,7 @@ impl<'a> DefinitionRemover<'a> {
                 references.undefined_references(nested).map(|(_, reference)| &reference.symbol);
             if unknown.any(|unknown| unknown.kind == symbol.kind && unknown.name() == symbol.name())
             {
-                let directory = files.shown(&nested.directory).display().to_string();
+                let directory = files.shown(&nested.directory).with_slashes();
                 return Err(RemovalRefusal::UsedBelow { directory }.into());
             }
         }
@@ -158,7 +159,7 @@ impl<'a> DefinitionRemover<'a> {
         if let Some(script) =
             find_copying_script(address, &module.files[declaration.file].path, files)
         {
-            let script = files.shown(&script).display().to_string();
+            let script = files.shown(&script).with_slashes();
             return Err(RemovalRefusal::CopiedByScript { script }.into());
         }
         Ok(())

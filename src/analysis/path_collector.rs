@@ -14,6 +14,7 @@
 //! An unknown part of a path, such as `${var.name}`, is a [gap](crate::types::partial): a placeholder for any text.
 
 use super::{EdgeReason, UnitEdge};
+use crate::path::PathText;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
@@ -128,7 +129,7 @@ impl PathCollector<'_> {
     /// Adds a path, after filling in the gaps for the directories of the module and of the root.
     fn add(&mut self, reason: EdgeReason, text: &str) {
         let path = match text.rsplit_once(MODULE_GAP) {
-            Some((_, rest)) => format!("{}{rest}", self.directory.display()),
+            Some((_, rest)) => format!("{}{rest}", self.directory.with_slashes()),
             None => text.replace(ROOT_GAP, "."),
         };
         if path.is_empty() {

@@ -2,6 +2,7 @@
 
 use crate::report::{OutputFormat, Root};
 use crate::source::absolute;
+use crate::source::spelling::spelled_like;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -42,7 +43,9 @@ fn checkout_around(directory: &Path) -> Option<PathBuf> {
         .into_iter()
         .filter_map(env::var_os)
         .map(PathBuf::from)
-        .find(|checkout| checkout.is_absolute() && directory.starts_with(checkout))
+        .filter(|checkout| checkout.is_absolute())
+        .filter_map(|checkout| spelled_like(&checkout, directory))
+        .find(|checkout| directory.starts_with(checkout))
 }
 
 /// Returns the root of the nearest repository of each of the absolute `paths`, without repeating one.

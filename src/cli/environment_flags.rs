@@ -3,6 +3,7 @@
 use crate::project::environments::{
     DeclaredEnvironment, ValueSource, check_variable_file, parse_variable,
 };
+use crate::source::spelling::PathSpeller;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgMatches, Args};
 use std::collections::BTreeMap;
@@ -57,7 +58,7 @@ impl EnvironmentFlags {
 
         for (position, path) in positions_of("var_file").zip(&self.var_file) {
             check_variable_file(path).map_err(|error| format!("invalid `--var-file`: {error}"))?;
-            by_position.insert(position, ValueSource::File(path.clone()));
+            by_position.insert(position, ValueSource::File(PathSpeller::new().correct(path)));
         }
 
         for (position, assignment) in positions_of("var").zip(&self.var) {

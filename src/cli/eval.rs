@@ -8,6 +8,7 @@ use super::status::Status;
 use crate::config::ConfigChoice;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::project::environments::DeclaredEnvironment;
 use crate::project::evaluation::{
     EvalOptions, MAX_RUNS, ModuleEvaluator, RunResult, results_as_json,
@@ -116,7 +117,7 @@ fn try_run(
 
 fn open(args: &EvalArgs, output: &mut CommandOutput) -> Result<Project, Status> {
     if !args.directory.is_dir() {
-        let message = format!("`{}` is not a directory", args.directory.display());
+        let message = format!("`{}` is not a directory", args.directory.with_slashes());
         return Err(output.usage_error(&message));
     }
 

@@ -7,6 +7,7 @@ use super::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, FILE_NAME, Globs};
 use crate::languages::FileType;
+use crate::path::PathText;
 use crate::project::catalog::CustomLint;
 use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
 use std::path::Path;
@@ -147,7 +148,7 @@ fn open_stdin(
 
 fn warn_of_misnamed_configs(project: &Project, output: &mut CommandOutput) {
     for path in project.misnamed_configs() {
-        let path = path.display();
+        let path = path.with_slashes();
         output.warning(&format!(
             "`{path}` has no effect: the configuration must be named `{FILE_NAME}`"
         ));
@@ -169,7 +170,7 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
 
     match &args.paths[..] {
         [] => output.warning("no HCL files found in the current directory"),
-        [path] => output.warning(&format!("no HCL files found in `{}`", path.display())),
+        [path] => output.warning(&format!("no HCL files found in `{}`", path.with_slashes())),
         _ => output.warning("no HCL files found"),
     }
 }

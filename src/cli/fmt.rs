@@ -9,6 +9,7 @@ use super::progress::with_progress;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::project::{FormatFailure, FormatMode, FormatResult, Project, SkippedFile};
 use crate::report::{FileReport, Format, Reporter, unformatted};
 use crate::source::raw_bytes::encode;
@@ -28,7 +29,7 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     let status = match files::open(&args.files, PathMeaning::Requested, options, &mut output) {
         Ok(CommandInput::Files(mut project)) => {
             for (path, reason) in project.hidden_directories() {
-                output.warning(&format!("skipped `{}`: {reason}", path.display()));
+                output.warning(&format!("skipped `{}`: {reason}", path.with_slashes()));
             }
 
             let results = format_files(&mut project, on_change);
@@ -202,7 +203,7 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutp
         Some(FormatResult::Diff(change)) => {
             output.print_content(&encode(&change.after.text));
             if on_change.status != Status::Success {
-                let path = path.display();
+                let path = path.with_slashes();
                 output.error(&format!(
                     "`--exit-non-zero-on-format` is set, and `{path}` has changed"
                 ));
@@ -242,11 +243,11 @@ fn report_failure(
             Status::Io
         }
         FormatFailure::Rejected(path, failure) => {
-            output.error(&format!("cannot format `{}`: {failure}", path.display()));
+            output.error(&format!("cannot format `{}`: {failure}", path.with_slashes()));
             Status::Diagnostics
         }
         FormatFailure::Invalid { path, text, errors } => {
-            let path = path.display().to_string();
+            let path = path.with_slashes();
             let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
             let report = FileReport::new(&path, &text.text, errors).hiding(&text.sensitive);
             output.print_error(&reporter.file(&report));

@@ -5,6 +5,7 @@ use super::output::CommandOutput;
 use super::problems::unused_tflint_config;
 use super::status::Status;
 use crate::config::FILE_NAME;
+use crate::path::PathText;
 use crate::project::init::{NewConfig, TflintConversion, config_schema};
 use crate::project::{Overrides, Project};
 use crate::source::describe_io_error;
@@ -46,7 +47,7 @@ fn create_config(output: &mut CommandOutput) -> Status {
 
 /// Reports what was taken from the configuration of `tflint`.
 fn report_conversion(conversion: &TflintConversion, output: &mut CommandOutput) {
-    let path = conversion.path.display();
+    let path = conversion.path.with_slashes();
     match &conversion.result {
         Ok(converted) => {
             output.note(&format!("converted `{path}`"));

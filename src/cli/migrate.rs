@@ -9,6 +9,7 @@ use super::status::Status;
 use super::upgrade::{MigrationFlags, UpgradeRequest};
 use crate::languages::{FileType, Semantics};
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::project::providers::ProviderUpgrade;
 use crate::project::upgrade::ConstraintPolicy;
 use crate::project::{Conflict, Migrated, Overrides, Project};
@@ -153,10 +154,10 @@ fn write_files(project: &mut Project, files: &[Migrated], output: &mut CommandOu
 
 fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut CommandOutput) {
     let reason = match existing {
-        Some(existing) => format!("`{}` exists; merge the two files", existing.display()),
+        Some(existing) => format!("`{}` exists; merge the two files", existing.with_slashes()),
         None => "a symlink refers to it; rename both by hand".to_owned(),
     };
-    output.error(&format!("cannot rename `{}`: {reason}", from.display()));
+    output.error(&format!("cannot rename `{}`: {reason}", from.with_slashes()));
 }
 
 /// Reports the errors that remain, and counts them.
@@ -167,7 +168,7 @@ fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) ->
     let mut counts = Counts::default();
     for mut file in project.full_diagnostics() {
         file.diagnostics.retain(|(level, _)| *level == Level::Deny);
-        let path = file.path.display().to_string();
+        let path = file.path.with_slashes();
         let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
             .hiding(file.sensitive);
         counts += report.counts();

@@ -172,6 +172,16 @@ impl CommandOutput {
 
 /// Checks whether to use colors for an output stream.
 fn uses_color(color: Color, stream: &dyn IsTerminal) -> bool {
+    // The classic console of Windows prints the codes of colors, unless it is asked to act on them.
+    #[cfg(windows)]
+    if !matches!(color, Color::Never)
+        && stream.is_terminal()
+        && anstyle_query::windows::enable_ansi_colors() != Some(true)
+        && std::env::var_os("TERM").is_none()
+    {
+        return matches!(color, Color::Always);
+    }
+
     match color {
         Color::Always => true,
         Color::Never => false,

@@ -4,6 +4,7 @@ use super::output::CommandOutput;
 use super::status::Status;
 use crate::config::ConfigError;
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in_configuration};
 use crate::report::unchecked::UncheckedFile;
 use crate::report::{self, LabeledSpan};
@@ -43,7 +44,7 @@ fn report_config_error(error: &ConfigError, output: &mut CommandOutput) {
         return;
     };
 
-    let path = error.path.display().to_string();
+    let path = error.path.with_slashes();
     let excerpt = LabeledSpan { path: &path, text: &error.text, span, label: "" };
     let text = report::message_with_secrets(
         Level::Deny,
@@ -85,7 +86,7 @@ pub(super) fn unreadable_entry(problem: &Problem, level: Level) -> UncheckedFile
 
 /// Reports a file that was skipped because it is not HCL 2, at the level of `skipped-file`.
 pub(super) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
-    let message = format!("skipped `{}`: {}", file.path.display(), file.skip.cause);
+    let message = format!("skipped `{}`: {}", file.path.with_slashes(), file.skip.cause);
     match file.skip.level {
         Level::Allow => {}
         Level::Warn => output.warning(&message),
@@ -96,7 +97,7 @@ pub(super) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
 /// Names the files that fixes have emptied, and the fixes that were left out because they caused errors.
 pub(super) fn report_leftovers(fixes: &Fixes, project: &Project, output: &mut CommandOutput) {
     for path in fixes.emptied_files() {
-        let path = path.display();
+        let path = path.with_slashes();
         output.note(&format!("the fixes leave no code in `{path}`, so you can delete it"));
     }
 
@@ -105,7 +106,7 @@ pub(super) fn report_leftovers(fixes: &Fixes, project: &Project, output: &mut Co
         let errors = Vec::from_iter(project.errors_of_reverted_fixes(path)).join("; ");
         output.warning(&format!(
             "fixes for {lints} in `{}` were reverted because they caused new errors: {errors}",
-            path.display(),
+            path.with_slashes(),
         ));
     }
 }
@@ -114,5 +115,5 @@ pub(super) fn report_leftovers(fixes: &Fixes, project: &Project, output: &mut Co
 pub(super) fn unused_tflint_config(path: &Path) -> String {
     let is_in_current_directory = path.parent() == Some(Path::new(""));
     let location = if is_in_current_directory { "" } else { " in its directory" };
-    format!("`{}` is not used; run `rf init`{location} to convert it", path.display())
+    format!("`{}` is not used; run `rf init`{location} to convert it", path.with_slashes())
 }

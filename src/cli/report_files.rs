@@ -5,6 +5,7 @@
 
 use super::output::CommandOutput;
 use super::status::Status;
+use crate::path::PathText;
 use crate::project::catalog::CustomLint;
 use crate::report::order;
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style, UncheckedParts};
@@ -67,11 +68,11 @@ impl ReportFiles {
         output: &mut CommandOutput,
     ) -> Result<Self, Status> {
         if let Some(path) = find_repeated_file(requests) {
-            let message = format!("cannot write two reports to `{}`", path.display());
+            let message = format!("cannot write two reports to `{}`", path.with_slashes());
             return Err(output.usage_error(&message));
         }
         if let Some(path) = find_replaced_input(requests, inputs) {
-            let path = path.display();
+            let path = path.with_slashes();
             return Err(output.usage_error(&format!(
                 "cannot write a report to `{path}`: it is one of the files to check"
             )));
@@ -165,7 +166,7 @@ impl ReportFile {
 fn report_failure(path: &Path, error: &io::Error, output: &mut CommandOutput) {
     output.error(&format!(
         "cannot write the report `{}`: {}",
-        path.display(),
+        path.with_slashes(),
         describe_io_error(error)
     ));
 }
@@ -197,7 +198,7 @@ impl ReportTarget {
         match tempfile::tempfile_in(directory) {
             Ok(file) => Ok(Self::Temporary { file: BufWriter::new(file), destination }),
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                let message = format!("directory `{}` does not exist", directory.display());
+                let message = format!("directory `{}` does not exist", directory.with_slashes());
                 Err(io::Error::new(error.kind(), message))
             }
             // The full message would contain the name of the temporary file.

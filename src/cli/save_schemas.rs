@@ -5,6 +5,7 @@ use super::files;
 use super::output::CommandOutput;
 use super::problems::report_config_errors;
 use super::status::Status;
+use crate::path::PathText;
 use crate::project::Project;
 use crate::source::describe_io_error;
 use crate::text::{counted, on_one_line};
@@ -31,7 +32,7 @@ pub(super) fn run(export: &Path, args: &FileArgs, output: &mut CommandOutput) ->
         if let Err(error) = file.write() {
             output.error(&format!(
                 "cannot write `{}`: {}",
-                file.path.display(),
+                file.path.with_slashes(),
                 describe_io_error(&error)
             ));
             return Status::Io;

@@ -7,6 +7,7 @@ use super::problems::{report_open_error, unreadable_entry};
 use super::status::Status;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Level, Levels};
+use crate::path::PathText;
 use crate::project::OpenError;
 use crate::project::schemas::{InferError, SchemaDocument, infer_schema, schema_documents};
 use crate::report::{Counts, FileReport, Format, OutputFormat, Reporter};
@@ -86,7 +87,7 @@ fn print_diagnostics(
     let levels = Levels::default();
     let diagnostics = document.errors().into_iter().map(|error| (levels.of(&error), error));
 
-    let path = path.display().to_string();
+    let path = path.with_slashes();
     let report = FileReport::new(&path, &document.source.text, diagnostics.collect())
         .hiding(document.loaded.secrets());
     output.print(reporter.file(&report));
@@ -106,7 +107,7 @@ fn convert(
 
     let Some(text) = render(&document) else {
         report_errors(&document.source, document.errors(), document.loaded.secrets(), output);
-        output.error(&format!("`{}` has errors, nothing was printed", path.display()));
+        output.error(&format!("`{}` has errors, nothing was printed", path.with_slashes()));
         return Status::Diagnostics;
     };
     output.print_content(text.as_bytes());
@@ -135,7 +136,7 @@ fn report_errors(
     secrets: &[Span],
     output: &mut CommandOutput,
 ) {
-    let path = source.path.display().to_string();
+    let path = source.path.with_slashes();
     let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
     let report = FileReport::new(&path, &source.text, errors).hiding(secrets);
     output.print_error(&Reporter::new(Format::Text, output.error_style()).file(&report));

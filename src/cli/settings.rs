@@ -4,6 +4,7 @@ use super::output::CommandOutput;
 use super::problems::{report_config_errors, report_problems};
 use super::status::Status;
 use super::table::{self, Align};
+use crate::path::PathText;
 
 use crate::config::shown::ShownSetting;
 use crate::project::{FileSettings, Project, RunOptions};
@@ -14,7 +15,7 @@ pub(super) fn show(path: &Path, mut options: RunOptions, output: &mut CommandOut
     if path.is_dir() {
         return output.usage_error(&format!(
             "`--show-settings` needs a file, but `{}` is a directory",
-            path.display()
+            path.with_slashes()
         ));
     }
 
@@ -33,15 +34,15 @@ pub(super) fn show(path: &Path, mut options: RunOptions, output: &mut CommandOut
 }
 
 fn print_settings(path: &Path, settings: &FileSettings, output: &mut CommandOutput) {
-    output.print_line(&format!("file: {}", path.display()));
+    output.print_line(&format!("file: {}", path.with_slashes()));
     output.print_line(&format!("language: {}", settings.language));
 
     match settings.configurations.as_slice() {
         [] => output.print_line("configuration: none"),
         [nearest, extended @ ..] => {
-            output.print_line(&format!("configuration: {}", nearest.display()));
+            output.print_line(&format!("configuration: {}", nearest.with_slashes()));
             for path in extended {
-                output.print_line(&format!("extends: {}", path.display()));
+                output.print_line(&format!("extends: {}", path.with_slashes()));
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Errors in an `rf-lint.toml`, with their spans. [`crate::report`] prints them with the source;
 //! `Display` only prints one line.
 
+use crate::path::PathText;
 use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
 use std::fmt;
@@ -47,7 +48,7 @@ impl ConfigError {
 
     /// Returns an error that only names the file and the line, for a file that must not be quoted.
     pub(crate) fn without_source(&self) -> Self {
-        let path = self.path.display();
+        let path = self.path.with_slashes();
         let message = match self.position() {
             Some(position) => format!("`{path}` has an error in line {}", position.line),
             None => format!("`{path}` has an error"),
@@ -74,7 +75,7 @@ impl ConfigError {
 impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(Position { line, column }) = self.position() {
-            write!(f, "{}:{line}:{column}: ", self.path.display())?;
+            write!(f, "{}:{line}:{column}: ", self.path.with_slashes())?;
         }
         f.write_str(&self.message)?;
         match &self.help {

@@ -3,7 +3,7 @@
 use super::LoadedConfig;
 use super::style::{BlankLines, FmtStyle};
 use super::terraform::{SourceMapping, TerraformTool};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use std::fmt::Display;
 use std::path::Path;
 
@@ -39,7 +39,7 @@ impl LoadedConfig {
     /// Returns the settings of `[terraform]`. Their paths start at the configuration.
     pub(crate) fn shown_terraform_settings(&self) -> Vec<ShownSetting> {
         let settings = &self.more.terraform;
-        let show_path = |path: &Path| with_slashes(&relative_path(&self.directory, path));
+        let show_path = |path: &Path| relative_path(&self.directory, path).with_slashes();
 
         // The values of `variables` can be secret, so only the names of the environments are shown.
         let names = settings.environments.iter().flat_map(|table| &table.names);

@@ -3,6 +3,7 @@
 use super::globs::DirectoryGlobs;
 use super::{Globs, Located};
 use crate::diagnostic::{Location, RelatedFile};
+use crate::path::PathText;
 use crate::span::Span;
 use crate::version::Version;
 use std::fmt;
@@ -116,7 +117,7 @@ impl EnvironmentTable {
     /// Replaces the placeholders in a text, for the environment `name` of a module.
     pub(crate) fn expand(&self, text: &str, module: &Path, name: &str) -> String {
         let relative = module.strip_prefix(self.directory()).unwrap_or(module);
-        let relative = relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+        let relative = relative.with_slashes();
         let module_path = if relative.is_empty() { "." } else { &relative };
         let directory_name = module.file_name().unwrap_or_default().to_string_lossy();
 

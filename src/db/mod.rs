@@ -39,7 +39,7 @@ pub(crate) use tree::{RepositoryTree, TOOL_DIRECTORIES};
 pub(crate) use watch::FileStamps;
 
 use crate::config::{ConfigFinder, LoadedConfig};
-use crate::path::{SharedPath, split_plain};
+use crate::path::{PathText, SharedPath, split_plain};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
 use cache::{CacheNode, ComputedValues};
@@ -204,7 +204,7 @@ impl<'a> Files<'a> {
 
     /// Returns [`Self::shown_directory`] as a text, for a file or a directory.
     pub(crate) fn shown_name(self, path: &Path) -> String {
-        self.shown_directory(path).display().to_string()
+        self.shown_directory(path).with_slashes()
     }
 
     /// Checks whether this is the first check, which frees each unit when it is done. The answer may only decide when

@@ -1,8 +1,9 @@
 //! The repository around a file. Paths in files and symlinks are only followed inside of it.
 
-use super::{Derived, EntryKind, Files, Storage, parent};
+use super::{AllEntries, Derived, EntryKind, Files, Storage, parent};
 use crate::path::{is_within, split_plain};
 use crate::source::absolute;
+use crate::source::spelling::{find_other_case, may_ignore_case};
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -66,6 +67,20 @@ impl Files<'_> {
             (directory, EntryKind::Directory) => Some(directory),
             _ => None,
         }
+    }
+
+    /// Returns the entry that a missing `path` finds on a system that ignores the letter case, as macOS does.
+    pub(crate) fn in_other_case(self, from: &Path, path: &Path) -> Option<PathBuf> {
+        let path = absolute(from, path);
+        let existing = path.ancestors().find(|ancestor| self.locate(from, ancestor).is_some())?;
+
+        let mut found = self.directory(from, existing)?;
+        for name in path.strip_prefix(existing).ok()? {
+            let entries = self.get::<AllEntries>(&found);
+            let real_name = find_other_case(name, entries.0.keys()).map_or(name, |name| name);
+            (found, _) = self.locate(from, &found.join(real_name))?;
+        }
+        Some(found)
     }
 
     /// Returns the target of a symlink, if it is in the repository and not in its `.git`.
@@ -146,7 +161,9 @@ impl ResolvedPath {
         let mut kind_on_disk = None;
         if files.storage() == Storage::Disk {
             files.watch(path);
-            if let Ok(metadata) = fs::symlink_metadata(path) {
+            if let Ok(metadata) = fs::symlink_metadata(path)
+                && !has_wrong_case(path, files)
+            {
                 if metadata.is_symlink()
                     && let Some(target) = files.follow_symlink(path)
                 {
@@ -162,6 +179,14 @@ impl ResolvedPath {
             None => Self(None),
         }
     }
+}
+
+/// Checks whether the file system only finds `path` because it ignores the letter case. Such a path counts as missing,
+/// as it is on Linux. Otherwise its entry would get a second identity.
+fn has_wrong_case(path: &Path, files: Files<'_>) -> bool {
+    let Some((directory, name)) = split_name(path) else { return false };
+    may_ignore_case(path)
+        && find_other_case(name, files.get::<AllEntries>(directory).0.keys()).is_some()
 }
 
 /// Returns the directory and the name of a path, unless it is a root.

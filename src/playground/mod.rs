@@ -9,6 +9,7 @@ use crate::config::ConfigError;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::LintDeclaration;
+use crate::path::PathText;
 use crate::project::{FileDiagnostics, FormatMode, FormatOutcome, Project, RunOptions};
 use crate::sort;
 use offsets::Utf16Offsets;
@@ -96,7 +97,7 @@ fn omissions(project: &Project) -> Vec<String> {
         let place = if path == Path::new(".") {
             "this directory".to_owned()
         } else {
-            format!("`{}`", path.display())
+            format!("`{}`", path.with_slashes())
         };
         let names = match &omission.names[..] {
             [] => String::new(),

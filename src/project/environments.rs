@@ -10,6 +10,7 @@ use super::Project;
 use crate::config::terraform::InlineVariable;
 use crate::db::{ParsedFile, parent};
 use crate::languages::FileType;
+use crate::path::PathText;
 use crate::source::text::LineIndex;
 use crate::source::{ReadErrorKind, Source};
 use crate::terraform::environments::declared::FlagEnvironment;
@@ -64,7 +65,7 @@ pub(crate) fn check_variable_file(path: &Path) -> Result<(), String> {
 
     // Only the line is named, since the message of a syntax error can quote a secret.
     let line = LineIndex::new(&file.text).position(error.span.start).line;
-    Err(format!("`{}` has a syntax error in line {line}", path.display()))
+    Err(format!("`{}` has a syntax error in line {line}", path.with_slashes()))
 }
 
 /// Parses an assignment such as `stage=prod`, as the flag `-var` of Terraform takes it.

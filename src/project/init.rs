@@ -4,6 +4,7 @@ use super::tflint::{self, ConvertedSettings, TflintError};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::lint::{Group, LintDeclaration, known_names};
 use crate::lints::renamed;
+use crate::path::PathText;
 use crate::source::temp_file::write_whole;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -44,7 +45,7 @@ impl NewConfig {
         };
 
         let lint_lines =
-            format!("# Converted from `{}`.\n{}", path.display(), converted.lint_lines);
+            format!("# Converted from `{}`.\n{}", path.with_slashes(), converted.lint_lines);
         let environment_table = converted.environment_table.as_deref().unwrap_or_default();
         self.text_with_lints(&lint_lines) + environment_table
     }

@@ -6,11 +6,12 @@ use super::discovery::{FileList, RunScope, discover, is_unrelated};
 use super::fix::write::WriteGroups;
 use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
-use crate::config::{self, ConfigError, ConfigFinder};
+use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
 use crate::languages::{UNNAMED, is_template, name_of_stdin};
 use crate::schema::find::Schemas;
 use crate::sort;
+use crate::source::spelling::PathSpeller;
 use crate::source::{Documents, Source};
 use crate::terraform::copies::{SourceMap, SourceMapFlags};
 use crate::terraform::environments::declared::{all_tables, missing_file_errors};
@@ -30,7 +31,7 @@ impl Project {
         paths: &[PathBuf],
         options: RunOptions,
     ) -> Result<Self, Vec<ConfigError>> {
-        let mut project = Self::empty(paths, options);
+        let mut project = Self::for_user_paths(paths, options);
         project.discovery().search_paths();
         project.check_config()?;
         Ok(project)
@@ -42,7 +43,8 @@ impl Project {
         paths: &[PathBuf],
         options: RunOptions,
     ) -> Result<Self, Vec<ConfigError>> {
-        let mut project = Self::empty(paths, options);
+        let mut project = Self::for_user_paths(paths, options);
+        let paths = &project.scope.paths.clone();
         project.scope.changed = Some(Vec::new());
         project.discovery().search_paths();
 
@@ -124,7 +126,9 @@ impl Project {
         options: RunOptions,
     ) -> Result<Stdin, OpenError> {
         let name = path.unwrap_or(Path::new(UNNAMED));
-        let mut project = Self::empty(&[name.to_owned()], options);
+        let mut project = Self::for_user_paths(&[name.to_owned()], options);
+        let name = &*project.scope.paths[0].clone();
+        let path = path.and(Some(name));
 
         let applies_exclusions = project.scope.options.overrides.force_exclude;
         if is_template(name) || (applies_exclusions && project.excludes_stdin(path)) {
@@ -188,6 +192,16 @@ impl Project {
         }
         self.check_config()?;
         Ok(self)
+    }
+
+    /// Like [`Self::empty`], for paths in any spelling that the file system accepts.
+    fn for_user_paths(paths: &[PathBuf], mut options: RunOptions) -> Self {
+        let mut speller = PathSpeller::new();
+        let paths: Vec<_> = paths.iter().map(|path| speller.correct(path)).collect();
+        if let ConfigChoice::File(config) = &mut options.overrides.config {
+            *config = speller.correct_config(config, &paths);
+        }
+        Self::empty(&paths, options)
     }
 
     /// Creates a project for `paths` that has no files yet.

@@ -13,6 +13,7 @@ use super::{NoSchema, ProviderSchema, ProviderUpgrade, VersionFit, is_built_in};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, FileText, Files};
 use crate::diagnostic::omission::SchemaSource;
+use crate::path::PathText;
 use crate::source::is_outside;
 use crate::version::VersionConstraint;
 use foldhash::HashMap;
@@ -215,7 +216,7 @@ fn read_export(path: &Path, files: Files<'_>) -> Result<Vec<Arc<ProviderSchema>>
     let Some(text) = &file.text else {
         let message = match file.take_error() {
             Some(error) => error.to_string(),
-            None => format!("cannot read `{}`", shown_path.display()),
+            None => format!("cannot read `{}`", shown_path.with_slashes()),
         };
         return Err(ExportError { message, details: None });
     };
@@ -223,7 +224,7 @@ fn read_export(path: &Path, files: Files<'_>) -> Result<Vec<Arc<ProviderSchema>>
     let releases = StoredRelease::from_export(text).map_err(|details| ExportError {
         message: format!(
             "`{}` is not the output of `terraform providers schema -json`",
-            shown_path.display()
+            shown_path.with_slashes()
         ),
         details: Some(details),
     })?;

@@ -5,6 +5,7 @@ use super::FileReport;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
 use crate::messages::skipped_file;
+use crate::path::PathText;
 use crate::span::Span;
 use std::fmt::Display;
 use std::path::Path;
@@ -31,12 +32,12 @@ impl UncheckedFile {
         code: Option<&'static str>,
     ) -> Self {
         let diagnostic = Diagnostic { code, ..Diagnostic::new(NAME, Span::default(), cause) };
-        Self { path: path.display().to_string(), level, diagnostic }
+        Self { path: path.with_slashes(), level, diagnostic }
     }
 
     /// Creates the entry for a file in another format.
     pub(crate) fn skipped(path: &Path, level: Level, cause: &dyn Display) -> Self {
-        Self { path: path.display().to_string(), level, diagnostic: skipped_file::skipped(cause) }
+        Self { path: path.with_slashes(), level, diagnostic: skipped_file::skipped(cause) }
     }
 
     /// Returns a report with the cause as its only diagnostic.

@@ -7,6 +7,7 @@ use crate::config::ConfigError;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::lint::{Group, LintDeclaration};
+use crate::path::PathText;
 use crate::project::CausedDiagnostic;
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
@@ -53,7 +54,7 @@ impl SessionView<'_> {
         let CausedDiagnostic { cause, level, diagnostic, path, text } = caused;
         let original = self.diagnostic(path, &self.positions(text), *level, diagnostic);
 
-        let file_name = path.file_name()?.display();
+        let file_name = path.file_name()?.with_slashes();
         let line = original.range.start.line + 1;
         let location = Location { uri: self.uri(path)?, range: original.range };
         let effect =

@@ -14,6 +14,7 @@ use super::options::{DiagnosticMode, ServerFeature};
 use super::session::{ProjectFolder, Session};
 use crate::config::ConfigError;
 use crate::diagnostic::Level;
+use crate::path::PathText;
 use gen_lsp_types::{Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams};
 use lsp_server::Notification;
 use std::collections::BTreeSet;
@@ -204,7 +205,7 @@ impl Session {
         let mut warnings = BTreeSet::new();
         for ProjectFolder { project, .. } in &self.folders {
             for error in project.config_errors() {
-                let path = error.path.display();
+                let path = error.path.with_slashes();
                 warnings.insert(format!(
                     "rf: `{path}` is invalid, so its files are not checked or formatted"
                 ));

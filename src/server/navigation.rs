@@ -9,6 +9,7 @@ use super::session::{DocumentContext, Session, SessionView};
 use super::sync;
 use super::syntax::DocumentSyntax;
 use crate::diagnostic::edit::Edit;
+use crate::path::PathText;
 use crate::project::{FileEdits, FileOccurrences};
 use crate::symbol::{Occurrence, Role, Symbol};
 use gen_lsp_types::{
@@ -98,7 +99,7 @@ pub(super) fn rename(
     let mut changes = HashMap::new();
     for FileEdits { path, text, edits } in files {
         let Some(uri) = document.view.uri(&path) else {
-            return Err(RequestError::failed(format!("cannot edit `{}`", path.display())));
+            return Err(RequestError::failed(format!("cannot edit `{}`", path.with_slashes())));
         };
         let positions = document.view.positions(&text);
         changes.insert(uri, edits.iter().map(|edit| positions.edit(edit)).collect());

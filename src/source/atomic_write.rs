@@ -6,6 +6,7 @@ use super::raw_bytes::ByteEscapes;
 use super::signals::with_signals_delayed;
 use super::temp_file::{self, ReadAccess, directory_of};
 use super::{Source, access, describe_io_error};
+use crate::path::PathText;
 use std::collections::HashSet;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -135,10 +136,7 @@ fn replace_file(
 
     // The temporary file is removed unless it is renamed.
     match old_file.current_content(&old_bytes, &new_bytes)? {
-        FileContent::Old => {
-            new_file.persist(&old_file.path).map_err(|failure| failure.error)?;
-            Ok(())
-        }
+        FileContent::Old => Ok(temp_file::rename(new_file, &old_file.path)?),
         FileContent::New => Ok(()),
         FileContent::Other => Err(ReplaceErrorKind::Changed),
     }
@@ -205,7 +203,7 @@ impl From<io::Error> for ReplaceErrorKind {
 
 impl fmt::Display for ReplaceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "cannot write `{}`: ", self.path.display())?;
+        write!(f, "cannot write `{}`: ", self.path.with_slashes())?;
         match &self.kind {
             ReplaceErrorKind::Changed => {
                 f.write_str("it changed since it was read; run the command again")

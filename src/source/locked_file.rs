@@ -2,6 +2,7 @@
 
 use super::atomic_write::ReplaceErrorKind;
 use super::read::without_blocking;
+use super::temp_file::retry_while_in_use;
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -30,9 +31,15 @@ impl LockedFile {
     pub(super) fn open(path: PathBuf) -> Result<Self, ReplaceErrorKind> {
         // Opening the file is the only reliable check: permissions also depend on groups, access
         // control lists and read-only mounts. Nothing is written through this handle.
-        let file = without_blocking(OpenOptions::new().write(true))
-            .open(&path)
-            .map_err(|error| classify_open_error(error, &path))?;
+        let open = || without_blocking(OpenOptions::new().write(true)).open(&path);
+        let file = match open() {
+            // A read-only file stays so, however long we wait.
+            Err(error) if error.kind() != io::ErrorKind::PermissionDenied => {
+                retry_while_in_use(open)
+            }
+            result => result,
+        };
+        let file = file.map_err(|error| classify_open_error(error, &path))?;
 
         let metadata = file.metadata()?;
         if !metadata.is_file() {

@@ -12,6 +12,7 @@ pub(crate) mod raw_bytes;
 mod read;
 mod read_error;
 mod signals;
+pub(crate) mod spelling;
 pub(crate) mod temp_file;
 pub mod text;
 

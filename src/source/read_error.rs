@@ -1,6 +1,7 @@
 //! Errors for files that cannot be read.
 
 use super::text::Position;
+use crate::path::PathText;
 use std::path::PathBuf;
 use std::{fmt, fs, io};
 
@@ -96,7 +97,7 @@ impl ReadError {
 
 impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "cannot read `{}`: ", self.path.display())?;
+        write!(f, "cannot read `{}`: ", self.path.with_slashes())?;
         match &self.kind {
             ReadErrorKind::NotFound => f.write_str("the file does not exist"),
             ReadErrorKind::Dangling => {

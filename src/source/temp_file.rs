@@ -4,8 +4,9 @@
 use super::access;
 use super::signals::with_signals_delayed;
 use std::fs::{self, File};
-use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{io, thread};
 use tempfile::{Builder, NamedTempFile};
 
 // A temporary file has a name such as `.rf-writing-a1B2c3D4.tmp`.
@@ -47,9 +48,53 @@ pub(crate) fn write_whole(
 
         write_content(file.as_file_mut())?;
 
-        let renamed = if overwrite { file.persist(path) } else { file.persist_noclobber(path) };
-        renamed.map(drop).map_err(|failure| failure.error)
+        if overwrite {
+            return rename(file, path);
+        }
+        file.persist_noclobber(without_length_limit(path)?)
+            .map(drop)
+            .map_err(|failure| failure.error)
     })
+}
+
+/// Renames a complete `file` to `path`, which it replaces.
+pub(super) fn rename(file: NamedTempFile, path: &Path) -> io::Result<()> {
+    let path = without_length_limit(path)?;
+    let mut file = Some(file);
+    retry_while_in_use(|| {
+        let Some(Err(failure)) = file.take().map(|file| file.persist(&path)) else { return Ok(()) };
+        file = Some(failure.file);
+        Err(failure.error)
+    })
+}
+
+/// Repeats an `operation` for about a second while it fails because a program has the file open. On Windows, a virus
+/// scanner or an indexer does that for a moment after each change.
+pub(super) fn retry_while_in_use<T>(mut operation: impl FnMut() -> io::Result<T>) -> io::Result<T> {
+    /// `ERROR_ACCESS_DENIED`, `ERROR_SHARING_VIOLATION` and `ERROR_LOCK_VIOLATION`.
+    const IN_USE: [i32; 3] = [5, 32, 33];
+
+    for milliseconds in [10, 20, 40, 80, 160, 320, 480] {
+        match operation() {
+            Err(error)
+                if cfg!(windows)
+                    && error.raw_os_error().is_some_and(|code| IN_USE.contains(&code)) =>
+            {
+                thread::sleep(Duration::from_millis(milliseconds));
+            }
+            result => return result,
+        }
+    }
+    operation()
+}
+
+/// Returns `path` in the form with which Windows accepts more than 260 characters. The standard library does that
+/// itself, but `tempfile` does not.
+fn without_length_limit(path: &Path) -> io::Result<PathBuf> {
+    match path.file_name() {
+        Some(name) if cfg!(windows) => Ok(fs::canonicalize(directory_of(path))?.join(name)),
+        _ => Ok(path.to_owned()),
+    }
 }
 
 /// Creates a hidden file in `directory`. It is removed on drop unless it was renamed, and locked
@@ -59,6 +104,8 @@ pub(super) fn create(directory: &Path, read_access: ReadAccess) -> io::Result<Na
     builder.prefix(PREFIX).suffix(SUFFIX).rand_bytes(RANDOM_LENGTH);
     set_read_access(&mut builder, read_access);
 
+    let sibling = without_length_limit(&directory.join(PREFIX))?;
+    let directory = directory_of(&sibling);
     let mut file = builder.tempfile_in(directory)?;
     for _ in 0..MAX_RETRIES {
         // Other errors are fine: if the file system does not support locks, `sweep` does not remove files either.

@@ -43,7 +43,7 @@ pub(super) enum ValueReceiver {
     Module(PathBuf),
     /// The module at or above a variable file, if there is one. The file is probably meant for it.
     VariableFile { file: Arc<Path>, module: Option<PathBuf> },
-    /// Any module whose directory has this name. It is used for a local `source` that does not exist, as in
+    /// Any module whose directory has this name, in any letter case. It is used for a local `source` that does not exist, as in
     /// a template whose paths only work after it is copied.
     DirectoryName(OsString),
     /// Any module, because the `source` of the call is computed.

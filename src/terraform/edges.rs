@@ -79,8 +79,10 @@ pub(crate) fn source_edges(
         // A change can replace a symlink, or edit its target.
         Some((real_path, EntryKind::Directory)) => UnitEdge::all(reason, [real_path, target]),
         Some(_) => Vec::new(),
-        // The change may have removed the directory.
-        None => vec![UnitEdge::new(reason, target)],
+        // The change may have removed the directory. One in another letter case works on some systems.
+        None => {
+            UnitEdge::all(reason, files.in_other_case(start, &target).into_iter().chain([target]))
+        }
     }
 }
 

@@ -11,7 +11,7 @@
 //! `rf` writes no copy. Paths start in the generated directory, and are mapped back to the source to read a file.
 
 use crate::db::{Files, parent};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::source::absolute;
 use crate::span::Span;
 use crate::types::Type;
@@ -79,7 +79,7 @@ impl StackInstance {
     pub(crate) fn name(&self, files: Files<'_>) -> String {
         let stack_file = &self.outermost().stack_file;
         let path = relative_path(&files.repository(parent(stack_file)), stack_file);
-        format!("{} ({})", with_slashes(&path), self.labels)
+        format!("{} ({})", path.with_slashes(), self.labels)
     }
 
     /// Returns the path in its source that is copied to `path`, if `path` is in its directory.

@@ -9,6 +9,7 @@ use super::model::{Module, SymbolKind, callers, has_callers};
 use super::scripts::RepositoryScripts;
 use crate::db::{Derived, Files};
 use crate::diagnostic::refusal::VariableSetter;
+use crate::source::spelling::is_same_ignoring_case;
 use crate::syntax::comments::without_comments;
 use crate::text::find_word;
 use foldhash::{HashMap, HashSet};
@@ -141,9 +142,10 @@ impl<'a> VariableSetters<'a> {
         match receiver {
             ValueReceiver::Any => true,
             ValueReceiver::Module(directory) => directory == self.directory,
-            ValueReceiver::DirectoryName(directory_name) => {
-                self.directory.ends_with(directory_name)
-            }
+            ValueReceiver::DirectoryName(directory_name) => self
+                .directory
+                .file_name()
+                .is_some_and(|name| is_same_ignoring_case(name, directory_name)),
             ValueReceiver::VariableFile { module: Some(directory), .. }
                 if directory == self.directory =>
             {

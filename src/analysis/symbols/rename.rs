@@ -3,6 +3,7 @@
 use super::{SymbolUses, files_to_search, home, unit_members};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::edit::Edit;
+use crate::path::PathText;
 use crate::sort;
 use crate::source::text::LineIndex;
 use crate::span::Span;
@@ -48,7 +49,7 @@ impl<'a> SymbolRename<'a> {
 
         let rename = Self { symbol, name, uses, searched, edits: Vec::new() };
         if let Some(path) = rename.uses_of_new_name(files).defining_file() {
-            let path = path.file_name().unwrap_or_default().display();
+            let path = path.file_name().unwrap_or_default().with_slashes();
             return Err(format!("the {} `{name}` is already defined in `{path}`", symbol.kind));
         }
         Ok(rename)
@@ -72,7 +73,7 @@ impl<'a> SymbolRename<'a> {
         let line = LineIndex::new(&text).position(span.start).line;
 
         let root = files.repository(parent(path));
-        let path = path.strip_prefix(root).unwrap_or(path).display();
+        let path = path.strip_prefix(root).unwrap_or(path).with_slashes();
         format!("cannot rename `{}`: {reason} at `{path}:{line}`", self.symbol.name)
     }
 

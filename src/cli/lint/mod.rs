@@ -14,6 +14,7 @@ use super::problems::{unreadable_entry, unused_tflint_config};
 use super::settings;
 use super::status::Status;
 use crate::lint::{Level, Selection, known_names};
+use crate::path::PathText;
 use crate::project::{LintOverrides, Project, RunOptions};
 use crate::suggest::{did_you_mean, similar_name};
 use args::levels_in_order;
@@ -84,7 +85,7 @@ fn try_run(
 
     // A checkout that has failed in CI must not pass as a run without problems.
     if let Some(entry) = args.source_map.iter().find(|entry| !entry.directory.is_dir()) {
-        let directory = entry.directory.display();
+        let directory = entry.directory.with_slashes();
         return Err(
             output.usage_error(&format!("`--source-map`: `{directory}` is not a directory"))
         );

@@ -11,6 +11,7 @@ use crate::cli::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::edit::Safety;
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::project::{Change, Project};
 use crate::source::raw_bytes::encode;
 use std::collections::HashSet;
@@ -157,7 +158,7 @@ impl ProjectRun<'_, '_> {
         let mut status = Status::Success;
         for result in self.project.write_baselines() {
             match result {
-                Ok(path) => self.output.note(&format!("wrote `{}`", path.display())),
+                Ok(path) => self.output.note(&format!("wrote `{}`", path.with_slashes())),
                 Err(error) => {
                     self.output.error(&error);
                     status = Status::Io;

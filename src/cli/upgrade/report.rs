@@ -6,6 +6,7 @@ use crate::cli::diff::unified;
 use crate::cli::output::CommandOutput;
 use crate::cli::problems::report_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
+use crate::path::PathText;
 use crate::project::Project;
 use crate::project::upgrade::{ConstraintPolicy, UpgradeOutcome};
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, omissions};
@@ -37,7 +38,7 @@ impl UpgradeReport<'_> {
         let mut diagnostics = reporter.begin().into_owned();
         let mut counts = Counts::default();
         for file in self.upgraded.leftover_diagnostics(self.project) {
-            let path = file.path.display().to_string();
+            let path = file.path.with_slashes();
             let report = FileReport::from_full_diagnostics(&path, file.text, file.diagnostics)
                 .hiding(file.sensitive);
             counts += report.counts();
@@ -171,7 +172,7 @@ fn warn_of_unchecked_calls(omissions: &[(PathBuf, Omission)], output: &mut Comma
     let mut calls = Vec::new();
     for (path, omission) in omissions {
         if matches!(omission.kind, OmissionKind::ModuleCall | OmissionKind::Unit) {
-            let path = path.display();
+            let path = path.with_slashes();
             calls.extend(omission.names.iter().map(|name| format!("`{name}` in `{path}`")));
         }
     }
@@ -187,7 +188,7 @@ fn note_unchecked_steps(omissions: &[(PathBuf, Omission)], output: &mut CommandO
     let mut roots_by_step: IndexMap<&UncheckedUpgradeStep, Vec<String>> = IndexMap::new();
     for (root, omission) in omissions {
         if let OmissionReason::Upgrade(step) = &omission.reason {
-            roots_by_step.entry(step).or_default().push(format!("`{}`", root.display()));
+            roots_by_step.entry(step).or_default().push(format!("`{}`", root.with_slashes()));
         }
     }
 

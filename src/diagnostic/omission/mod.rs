@@ -26,6 +26,7 @@ pub(crate) use skipped::SkipCause;
 pub(crate) use upgrade::UncheckedUpgradeStep;
 pub(crate) use values::UncheckedValues;
 
+use crate::path::PathText;
 use crate::text::counted;
 use clap::ValueEnum;
 use std::cmp::Ordering;
@@ -187,7 +188,7 @@ impl Omissions {
 
     /// Records that a file which the check needs has a syntax error or cannot be read.
     pub(crate) fn add_unreadable(&mut self, kind: OmissionKind, path: &Path) {
-        let name = path.file_name().unwrap_or_default().display().to_string();
+        let name = path.file_name().unwrap_or_default().with_slashes();
         self.add(kind, OmissionReason::BrokenFile { name }, None);
     }
 

@@ -1,5 +1,6 @@
 //! The name of the schema of a provider in omissions and messages.
 
+use crate::path::PathText;
 use crate::version::Version;
 use std::fmt;
 use std::path::PathBuf;
@@ -44,7 +45,7 @@ impl fmt::Display for SchemaSource {
                 let versions: Vec<String> = versions.iter().map(Version::to_string).collect();
                 f.write_str(&versions.join(" and "))
             }
-            Self::Export { path } => write!(f, "in {}", path.display()),
+            Self::Export { path } => write!(f, "in {}", path.with_slashes()),
         }
     }
 }

@@ -4,6 +4,7 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
 use crate::languages::{FileType, Semantics};
 use crate::migration::error::MigrationError;
+use crate::path::PathText;
 use crate::terraform::model::{
     FileReferences, Module, Role, callers, module_directory, reachable_directories,
 };
@@ -25,7 +26,7 @@ impl MockFile {
     /// Returns the error for a `problem` in this file. The error has no span, since the file may belong to another
     /// module.
     pub(super) fn error(&self, problem: TestProblem) -> MigrationError {
-        let file_name = self.path.file_name().unwrap_or_default().display().to_string();
+        let file_name = self.path.file_name().unwrap_or_default().with_slashes();
         MigrationError::new(MigrationRefusal::Test { file_name, problem })
     }
 }

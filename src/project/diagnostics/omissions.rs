@@ -3,7 +3,7 @@
 use super::unused_settings::find_unused_settings;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
 use crate::languages::{FileType, Semantics};
-use crate::path::is_hidden;
+use crate::path::{PathText, is_hidden};
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{CheckState, ProjectFile};
 use crate::project::graph::{modules_behind, modules_with_values_in};
@@ -111,7 +111,7 @@ fn unchecked_recipients(file: &ProjectFile, project: &Project) -> Option<Omissio
     let names: BTreeSet<String> = modules_behind(edges, files)
         .into_iter()
         .filter(|edge| edge.is_certain && is_unchecked_recipient(&edge.to, project))
-        .map(|edge| files.shown_directory(&edge.to).display().to_string())
+        .map(|edge| files.shown_directory(&edge.to).with_slashes())
         .collect();
     if names.is_empty() {
         return None;

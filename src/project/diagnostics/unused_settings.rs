@@ -6,11 +6,12 @@ use crate::config::LoadedConfig;
 use crate::db::EntryKind;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UnusedSetting};
 use crate::lint::{CanceledEntry, canceled_entries};
+use crate::path::PathText;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::sort;
 use crate::terraform::environments::declared::find_unmatched_names;
-use std::path::{MAIN_SEPARATOR, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns an omission for each unused setting, with the path of its configuration, or `.` if that is not known.
@@ -107,7 +108,7 @@ fn globs_without_match(
     let mut relative_paths: Vec<String> = paths
         .iter()
         .filter_map(|path| path.strip_prefix(directory).ok())
-        .map(|path| path.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
+        .map(|path| path.with_slashes())
         .collect();
     relative_paths.sort_unstable();
 

@@ -1,6 +1,7 @@
 //! Errors about files and directories that could not be read, with Rootform's codes.
 
 use crate::languages::has_hcl_name;
+use crate::path::PathText;
 use crate::source::{ReadError, describe_io_error};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
@@ -118,7 +119,7 @@ impl Problem {
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let path = self.path.display();
+        let path = self.path.with_slashes();
         match &self.kind {
             ProblemKind::File(error) => error.fmt(f),
             ProblemKind::Unreadable(error) if self.is_panic() => {
@@ -129,14 +130,14 @@ impl fmt::Display for Problem {
                 write!(f, "`{path}` is a broken symlink; restore its target or remove it")
             }
             ProblemKind::OutsideRoot { root, target, first, more } => {
-                let root = root.display();
-                let target = target.display();
+                let root = root.with_slashes();
+                let target = target.with_slashes();
                 write!(f, "`{path}` is a symlink to `{target}`, which is outside `{root}`: ")?;
                 match (first, more) {
                     (None, _) => f.write_str("it was skipped")?,
-                    (Some(first), 0) => write!(f, "`{}` was skipped", first.display())?,
+                    (Some(first), 0) => write!(f, "`{}` was skipped", first.with_slashes())?,
                     (Some(first), more) => {
-                        write!(f, "`{}` and {more} more were skipped", first.display())?;
+                        write!(f, "`{}` and {more} more were skipped", first.with_slashes())?;
                     }
                 }
                 write!(f, "; pass `{path}` as an argument or replace it with a copy")
@@ -149,7 +150,7 @@ impl fmt::Display for Problem {
                 f,
                 "`{path}` was skipped: `{}` is not a regular file; replace it or run with \
                  `--no-ignore`",
-                file.display(),
+                file.with_slashes(),
             ),
             ProblemKind::Unreadable(error) | ProblemKind::RootUnreadable(error) => {
                 write!(f, "cannot read `{path}`: {}", describe_io_error(error))

@@ -4,7 +4,7 @@
 use super::walk::{SearchRoot, without_leading_dot};
 use crate::config::ConfigFinder;
 use crate::db::parent;
-use crate::path::{is_hidden, with_slashes};
+use crate::path::{PathText, is_hidden};
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
@@ -71,7 +71,7 @@ pub(super) fn find_skipped_directory(
         let path = without_leading_dot(&root.path.join(hidden));
 
         // Without a configuration, the user would create one in the current directory.
-        let pattern = with_slashes(if config.path.is_some() { glob_path } else { &path });
+        let pattern = if config.path.is_some() { glob_path } else { &path }.with_slashes();
         Some(HiddenDirectory { path, pattern })
     })
 }

@@ -10,6 +10,7 @@ pub(crate) use json::results_as_json;
 use super::Project;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::path::PathText;
 use crate::terraform::environments::declared::{DeclaredEnvironment, FlagEnvironment};
 use crate::terraform::evaluation::question::{QuestionSubject, RunAnswer, answer_question};
 use crate::terraform::evaluation::request::EvalRequest;
@@ -35,7 +36,7 @@ pub(crate) struct EvalOptions<'a> {
 /// Reason why no expression can be evaluated.
 #[derive(Debug, Error)]
 pub(crate) enum EvalSetupError {
-    #[error("cannot evaluate in `{}`: {reason}", directory.display())]
+    #[error("cannot evaluate in `{}`: {reason}", directory.with_slashes())]
     UnusableModule { directory: PathBuf, reason: String },
     #[error("unknown environment `{name}`; the module has {}", quoted(available))]
     UnknownEnvironment { name: String, available: Vec<String> },
@@ -85,6 +86,8 @@ impl Project {
 
 /// Keeps the runs in the environment or the root module with this `name`.
 fn select_runs(runs: &mut Vec<ModuleRun>, name: &str) -> Result<(), EvalSetupError> {
+    // The name can be a path, which a shell on Windows completes with `\`.
+    let name = &Path::new(name).with_slashes();
     if !runs.iter().any(|run| run.is_selected_by(name)) {
         let environments: IndexSet<_> = runs.iter().map(|run| &run.environment).collect();
         return Err(EvalSetupError::UnknownEnvironment {

@@ -7,6 +7,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{unknown_argument, unknown_attribute, unknown_symbol};
+use crate::path::PathText;
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::fix::bisection::FixId;
@@ -52,7 +53,7 @@ impl ProjectFile {
         for edits in diagnostic.other_edits() {
             let path = &*edits.file.path;
             if !is_writable(path, project) {
-                return Some(Refusal::OtherFileNotRequested { path: path.display().to_string() });
+                return Some(Refusal::OtherFileNotRequested { path: path.with_slashes() });
             }
         }
 
@@ -90,7 +91,7 @@ impl ProjectFile {
         }
 
         let shown = project.workspace.files().shown_directory(directory);
-        Refusal::DirectoryNotRequested { directory: shown.display().to_string() }
+        Refusal::DirectoryNotRequested { directory: shown.with_slashes() }
     }
 
     fn is_generated(&self) -> bool {

@@ -12,6 +12,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Assumptions, Severity};
 use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
+use crate::path::PathText;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;
 use crate::project::graph::UnitGraph;
@@ -164,7 +165,7 @@ impl CountedError {
     /// Returns the message without secrets, and the file. There is no line, since the text is never written.
     fn describe(&self, project: &Project) -> String {
         let files = project.workspace.files();
-        let path = files.shown(&self.file).display();
+        let path = files.shown(&self.file).with_slashes();
         let Some(mut diagnostic) = self.diagnostic.clone() else {
             return format!("`{path}` cannot be checked");
         };

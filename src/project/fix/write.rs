@@ -1,6 +1,7 @@
 //! Writing the fixed files. Files whose fixes depend on each other are written together, or not at all.
 
 use super::round::PendingFile;
+use crate::path::PathText;
 use crate::project::Change;
 use crate::sort;
 use crate::source::Source;
@@ -130,7 +131,7 @@ fn errors_for_whole_group(group: &[&Change], mut errors: Vec<ReplaceError>) -> V
     // The first error is the cause. The other errors are for files that could not be restored.
     let cause = errors[0].path.clone();
     for change in group.iter().filter(|change| change.path != cause) {
-        let cause = cause.display();
+        let cause = cause.with_slashes();
         let failed_restore = errors.iter().position(|error| error.path == change.path);
         let reason = if let Some(position) = failed_restore {
             errors.remove(position);

@@ -5,13 +5,14 @@
 
 use crate::db::{Derived, Files, Listing, parent};
 use crate::languages::FileType;
+use crate::path::PathText;
 use crate::source::absolute;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::file_contains;
 use globset::{GlobBuilder, GlobSet};
-use std::path::{MAIN_SEPARATOR, Path};
+use std::path::Path;
 use std::sync::Arc;
 
 /// Expressions that are assumed to be the directory of the calling file when they start a path.
@@ -65,7 +66,7 @@ impl Derived for DirectoryTemplates {
 
     fn derive(pattern: &Path, files: Files<'_>) -> Self {
         let directory = parent(pattern);
-        let path_end = format!(".{}\"", pattern.extension().unwrap_or_default().display());
+        let path_end = format!(".{}\"", pattern.extension().unwrap_or_default().with_slashes());
 
         // The searches of the texts only avoid reading the tokens of files that cannot render such a path.
         let texts = texts_with_known_language(directory, files);
@@ -166,9 +167,9 @@ fn absolute_glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String
         return Some(format!("**/{rest}"));
     }
 
-    let directory = globset::escape(&directory.to_string_lossy().replace(MAIN_SEPARATOR, "/"));
+    let directory = globset::escape(&directory.with_slashes());
     let glob = absolute(directory.as_ref(), pattern.as_ref());
-    Some(glob.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
+    Some(glob.with_slashes())
 }
 
 /// Turns the tokens of a string into a glob: `${path.module}/${var.name}.hcl` becomes `./*.hcl`.

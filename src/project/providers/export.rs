@@ -1,5 +1,6 @@
 //! Reads the output of `terraform providers schema -json`, for `rf providers --save`.
 
+use crate::path::PathText;
 use crate::project::Project;
 use crate::providers::InvalidExport;
 use crate::providers::saved::split_export;
@@ -39,7 +40,7 @@ fn read_export(path: &Path) -> Result<BTreeMap<String, String>, String> {
     };
     Err(format!(
         "`{}` is not an export: {reason}; run `terraform providers schema -json` after `terraform init`",
-        path.display()
+        path.with_slashes()
     ))
 }
 
@@ -48,7 +49,7 @@ fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
         return Source::read_stdin_bytes(path).map_err(|error| error.to_string());
     }
 
-    let shown = path.display();
+    let shown = path.with_slashes();
     if may_block(path) {
         return Err(format!(
             "cannot read `{shown}`: it is not a regular file; use `--save -` to read standard input"

@@ -1,6 +1,7 @@
 //! The rows that `rf providers` prints.
 
 use crate::diagnostic::omission::SchemaLabel;
+use crate::path::PathText;
 use crate::project::Project;
 use crate::providers::{CORE, ProviderSchema, UsedProvider, VersionFit};
 use crate::version::{VersionClause, VersionConstraint, VersionOperator};
@@ -33,7 +34,7 @@ impl Project {
         let mut directories_by_setup: BTreeMap<ProviderSetup, Vec<String>> = BTreeMap::new();
         for (unit, provider) in self.provider_uses() {
             let directory =
-                if unit.as_os_str().is_empty() { ".".into() } else { unit.display().to_string() };
+                if unit.as_os_str().is_empty() { ".".into() } else { unit.with_slashes() };
             directories_by_setup.entry(provider.into()).or_default().push(directory);
         }
 

@@ -10,6 +10,7 @@ mod settings;
 use super::Project;
 use crate::config;
 use crate::db::parent;
+use crate::path::PathText;
 use crate::source::ReadError;
 use indexmap::IndexSet;
 use settings::TflintSettings;
@@ -34,7 +35,7 @@ pub(crate) struct ConvertedSettings {
 pub(crate) enum TflintError {
     #[error(transparent)]
     Unreadable(#[from] ReadError),
-    #[error("run `rf lint {}` to see its syntax errors", path.display())]
+    #[error("run `rf lint {}` to see its syntax errors", path.with_slashes())]
     InvalidHcl { path: PathBuf },
     #[error("it is not valid JSON")]
     InvalidJson,

@@ -8,6 +8,7 @@ use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
+use crate::path::PathText;
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
 use crate::span::Span;
@@ -202,7 +203,7 @@ impl ObstacleSearch<'_> {
         let GeneratedSource { origin, header, name, .. } = generated;
 
         for cause in self.diagnose_generated_file(generated, directory) {
-            let message = format!("in the generated `{}`: {}", name.display(), cause.message);
+            let message = format!("in the generated `{}`: {}", name.with_slashes(), cause.message);
             let diagnostic = Diagnostic::new(cause.lint, *header, message);
 
             let is_new = self.generated_obstacles.insert(GeneratedObstacle {

@@ -9,6 +9,7 @@
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::WaitReason;
+use crate::path::PathText;
 use crate::project::Project;
 use crate::project::file::{FilePurpose, ProjectFile};
 use crate::providers::ProviderUpgrade;
@@ -51,7 +52,7 @@ pub(super) fn find_waiting_roots(
                 .extend(diagnostics.map(|diagnostic| PendingMigration { directory, diagnostic }));
         } else if diagnostics.next().is_some() {
             // The file has old code, but this run does not write it.
-            let reason = WaitReason::NotInRun { path: file.entry.path.display().to_string() };
+            let reason = WaitReason::NotInRun { path: file.entry.path.with_slashes() };
             search.add_roots_of(directory, &reason);
         }
     }
@@ -137,11 +138,11 @@ fn upgrade_diagnostics(
 fn find_unknown_code(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
     let module = files.get::<Module>(directory);
     if files.get::<Listing>(directory).is_unreadable {
-        let path = files.shown_directory(directory).display().to_string();
+        let path = files.shown_directory(directory).with_slashes();
         return Some(WaitReason::Unreadable { path });
     }
     if let Some((_, broken)) = module.configuration_files().find(|(_, file)| file.is_broken()) {
-        let path = files.shown(&broken.path).display().to_string();
+        let path = files.shown(&broken.path).with_slashes();
         return Some(WaitReason::Unreadable { path });
     }
 

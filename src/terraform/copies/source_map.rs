@@ -9,7 +9,7 @@ use super::address::RemoteAddress;
 use crate::config::terraform::SourceMapping;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UnknownTarget;
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
@@ -102,7 +102,7 @@ pub(super) fn entry_for_own_remote(
     // A path in a configuration starts at its directory.
     let config = files.config_in(directory);
     let start = if config.path.is_some() { &config.directory } else { &repository };
-    let path = with_slashes(&relative_path(start, &repository));
+    let path = relative_path(start, &repository).with_slashes();
     Some(format!("\"{}\" = \"{path}\"", remote.spelled()))
 }
 

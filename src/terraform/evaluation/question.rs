@@ -18,6 +18,7 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionReason, Omissions, UncheckedValues};
 use crate::messages::{invalid_value, unknown_symbol};
+use crate::path::PathText;
 use crate::syntax::document::Node;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::deployment::{Deployment, orchestrator};
@@ -81,7 +82,7 @@ impl QuestionSubject {
 fn check_module(module: &Module, files: Files<'_>) -> Result<(), String> {
     if let Some((_, broken_file)) = module.configuration_files().find(|(_, file)| file.is_broken())
     {
-        let path = files.shown(&broken_file.path).display();
+        let path = files.shown(&broken_file.path).with_slashes();
         return Err(format!("`{path}` cannot be read or has a syntax error"));
     }
     if is_untyped(module, files) {

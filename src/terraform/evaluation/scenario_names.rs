@@ -2,7 +2,8 @@
 
 use super::scenario::Scenario;
 use crate::db::{Files, parent};
-use std::path::{MAIN_SEPARATOR, Path};
+use crate::path::PathText;
+use std::path::Path;
 
 impl Scenario {
     /// Returns the declared name of its environment, or the path of its variable file or Terragrunt unit. If the
@@ -13,7 +14,7 @@ impl Scenario {
             if declared.location.is_none()
                 && let Some(path) = declared.sources.iter().rev().find_map(|source| source.path())
             {
-                return Some(from_repository(path, files).display().to_string());
+                return Some(from_repository(path, files).with_slashes());
             }
             return Some(declared.name.clone());
         }
@@ -27,24 +28,23 @@ impl Scenario {
         if relative_path.as_os_str().is_empty() {
             return None;
         }
-        Some(relative_path.display().to_string())
+        Some(relative_path.with_slashes())
     }
 
     /// Returns the name of this run of the root module in `directory`. Baselines store it, so it must not change.
     pub(super) fn name_in_baseline(&self, directory: &Path, files: Files<'_>) -> String {
-        let root = from_repository(directory, files).display().to_string();
+        let root = from_repository(directory, files).with_slashes();
         let root = if root.is_empty() { ".".to_owned() } else { root };
 
         // Only an environment in the configuration file has a location.
         let is_configured =
             self.declared_environment.as_ref().is_some_and(|declared| declared.location.is_some());
-        let name = match self.environment_name(files) {
+        match self.environment_name(files) {
             // Many root modules can have an environment that is called `prod`.
             Some(name) if is_configured => format!("{root} ({name})"),
             Some(path) => path,
             None => root,
-        };
-        name.replace(MAIN_SEPARATOR, "/")
+        }
     }
 
     /// Returns its variable file, its Terragrunt unit or its instance of a stack, in backticks.
@@ -79,7 +79,7 @@ impl Scenario {
 
 /// Returns a path in backticks, relative to the top of its repository.
 pub(super) fn quoted_path(path: &Path, files: Files<'_>) -> String {
-    format!("`{}`", from_repository(path, files).display())
+    format!("`{}`", from_repository(path, files).with_slashes())
 }
 
 /// Returns a path relative to the top of its repository.

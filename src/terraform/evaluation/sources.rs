@@ -24,6 +24,7 @@ use super::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
+use crate::path::PathText;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::environments::declared::{
     DeclaredEnvironments, FlagEnvironment, takes_inputs,
@@ -225,7 +226,7 @@ impl ModuleScenarios {
         if scenario.unset == UnsetVariables::Unknown
             && module.symbols(SymbolKind::Variable).any(is_unset)
         {
-            let directory = files.shown(&unit.directory).display().to_string();
+            let directory = files.shown(&unit.directory).with_slashes();
             let unit_name = if directory.is_empty() { None } else { Some(directory) };
             self.omissions.add(OmissionKind::Values, UncheckedInputs::UnknownKeys, unit_name);
         }

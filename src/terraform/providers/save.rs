@@ -1,6 +1,7 @@
 //! Saves the schemas from the output of `terraform providers schema -json` as files in the repository.
 
 use crate::db::{Files, parent};
+use crate::path::PathText;
 use crate::providers::saved::relative_path;
 use crate::providers::{CORE, is_built_in_release};
 use crate::source::temp_file::write_whole;
@@ -28,7 +29,7 @@ impl SchemaFile {
         files: Files<'_>,
     ) -> Result<Vec<Self>, String> {
         let lock_file = directory.join(LOCK_FILE);
-        let lock_file = files.shown(&lock_file).display();
+        let lock_file = files.shown(&lock_file).with_slashes();
 
         let locks = files.get::<LockedProviders>(directory);
         if locks.providers.is_empty() {
@@ -55,7 +56,10 @@ impl SchemaFile {
 
             let path = repository.join(relative);
             if let Some(link) = find_symlink(&path, &repository) {
-                return Err(format!("`{}` is a symlink; remove it", files.shown(link).display()));
+                return Err(format!(
+                    "`{}` is a symlink; remove it",
+                    files.shown(link).with_slashes()
+                ));
             }
 
             if !is_built_in_release(&address, &lock.version) {

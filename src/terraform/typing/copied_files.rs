@@ -10,7 +10,7 @@ use super::read_files::find_replacement;
 use super::walk::WalkEvent;
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::path::{absolute, relative_path, with_slashes};
+use crate::path::{PathText, absolute, relative_path};
 use crate::terraform::copies::is_downloaded_module;
 use crate::terraform::deployment::{CopySettings, orchestrator};
 use crate::terraform::model::{callers, reachable_directories};
@@ -125,5 +125,5 @@ pub(super) fn presence_in_run(
     let wider_root = common_root
         .filter(|common| common != root)
         .and_then(|common| common.strip_prefix(files.repository(root)).ok());
-    FilePresence::NotCopied { wider_root: wider_root.map(with_slashes) }
+    FilePresence::NotCopied { wider_root: wider_root.map(PathText::with_slashes) }
 }

@@ -8,7 +8,7 @@
 //! - [`CALLER_GAPS`] stand for the directories of the calling modules, starting with the outermost.
 
 use super::evaluator::BlockEvaluator;
-use crate::path::{absolute, relative_path, with_slashes};
+use crate::path::{PathText, absolute, relative_path};
 use crate::terraform::model::has_callers;
 use crate::terraform::purpose::may_be_run_by_unit;
 use crate::types::partial::{CALLER_GAPS, MODULE_GAP, ROOT_GAP};
@@ -99,7 +99,7 @@ pub(super) fn resolve_gap(evaluator: &mut BlockEvaluator<'_>, gap: char) -> Opti
 /// Returns the value of `path.module`.
 pub(super) fn module_path(evaluator: &mut BlockEvaluator<'_>) -> Type {
     let Some(root) = assumed_working_directory(evaluator) else { return Type::gap(MODULE_GAP) };
-    Type::string(with_slashes(&relative_path(&root, &evaluator.facts.module.directory)))
+    Type::string(relative_path(&root, &evaluator.facts.module.directory).with_slashes())
 }
 
 /// Returns the value of `path.root`.
@@ -125,7 +125,7 @@ pub(super) fn absolute_path(evaluator: &mut BlockEvaluator<'_>, path: &str) -> O
     if may_be_run_by_unit(&root, files) {
         return None;
     }
-    Some(Type::string(with_slashes(&absolute(&root, path.as_ref()))))
+    Some(Type::string(absolute(&root, path.as_ref()).with_slashes()))
 }
 
 /// Returns the directory in which Terraform runs. `rf eval` assumes that Terraform runs in the root

@@ -7,6 +7,7 @@ use super::{UpgradeRun, excludes_new_version, release_needed_by_fix, roots_befor
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
+use crate::path::PathText;
 use crate::providers::ProviderUpgrade;
 use crate::terraform::model::Module;
 use crate::terraform::pass::ModuleContext;
@@ -109,7 +110,7 @@ impl<'a> RootProtection<'a> {
 
     /// Returns the reason for withholding a fix that harms a root.
     fn refusal(&self, root: &RootVersion, needed: &Version) -> UpgradeRefusal {
-        let name = self.files.shown_directory(&root.directory).display().to_string();
+        let name = self.files.shown_directory(&root.directory).with_slashes();
 
         if let Some(reason) = self.run.waiting_roots.get(&root.directory) {
             UpgradeRefusal::RootWaits { root: name, reason: reason.clone() }

@@ -15,7 +15,7 @@ use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_source, missing_file};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::source::absolute;
 use crate::terraform::copies::is_downloaded_module;
 use crate::terraform::environments::declared::ValueSource;
@@ -91,7 +91,7 @@ pub(super) fn check_variable_files(
         .path()?;
 
     let (file, span) = place_of_source(unit, files);
-    let name = with_slashes(&relative_path(&files.repository(unit.home()), path));
+    let name = relative_path(&files.repository(unit.home()), path).with_slashes();
     Some(ConfigFailure::new(&file, missing_file::variable_file_not_copied(span, &name)))
 }
 
@@ -134,7 +134,7 @@ fn diagnose_absent(
     let path = if needed.is_generated {
         shown_path(&needed.path, &needed.file, needed.span, copy)
     } else {
-        with_slashes(&needed.path)
+        needed.path.with_slashes()
     };
 
     let diagnostic = match needed.usage {
@@ -156,30 +156,30 @@ fn diagnose_left_out(
     let files = copy.files;
     let root = unit.copy.root.as_ref()?;
     let repository = files.repository(root);
-    let shown = |path: &Path| with_slashes(&relative_path(&repository, path));
+    let shown = |path: &Path| relative_path(&repository, path).with_slashes();
     let help = match reason {
         LeftOut::Outside => {
             let has_all = |directory: &&Path| {
                 lacking_paths.iter().all(|path| path.target.starts_with(directory))
             };
             let new_root = root.ancestors().find(has_all)?;
-            let module = with_slashes(copy.module.strip_prefix(new_root).ok()?);
+            let module = copy.module.strip_prefix(new_root).ok()?.with_slashes();
             if unit.source_location.is_some() {
                 let name =
                     if new_root == repository { "".as_ref() } else { new_root.file_name()? };
                 format!(
                     "only the part before `//` is copied; end the source with `{}//{module}`",
-                    name.display()
+                    name.with_slashes()
                 )
             } else {
-                let start = with_slashes(&relative_path(&unit.directory, new_root));
+                let start = relative_path(&unit.directory, new_root).with_slashes();
                 format!(
                     "only the unit is copied; add `terraform {{ source = \"{start}//{module}\" }}`"
                 )
             }
         }
         LeftOut::Hidden => {
-            let glob = with_slashes(target.strip_prefix(root).ok()?);
+            let glob = target.strip_prefix(root).ok()?.with_slashes();
             format!("hidden files are not copied; add `{glob}` to `include_in_copy`")
         }
         LeftOut::Excluded => "`exclude_from_copy` leaves it out".to_owned(),

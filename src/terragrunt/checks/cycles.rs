@@ -10,7 +10,7 @@ use crate::analysis::cycles::{GraphCycle, TooManyVertices, components, shortest_
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::messages::reference_cycle;
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::table_checker::TableChecker;
 use crate::terragrunt::placement::is_run;
 use crate::terragrunt::{TerragruntUnit, UnitIndex};
@@ -78,7 +78,7 @@ fn find_long_cycle(unit: &TerragruntUnit, root: &Path, files: Files<'_>) -> Opti
 
 /// Returns the name of a unit for messages, which is its path from the root of the repository.
 fn unit_name(root: &Path, directory: &Path) -> String {
-    with_slashes(&relative_path(root, directory))
+    relative_path(root, directory).with_slashes()
 }
 
 /// The strongly connected components of a repository: the groups of units that all depend on each other.

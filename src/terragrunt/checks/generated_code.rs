@@ -18,7 +18,7 @@ use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{invalid_template, invalid_version, unknown_symbol};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::providers::CORE;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -231,7 +231,7 @@ impl FileCheck<'_> {
             let provider = (demand.address != CORE).then_some(&*demand.address);
             let [own, opposing] = [demand, other].map(|demand| demand.constraint.to_string());
             let repository = self.code.copy.files.repository(self.code.copy.module);
-            let other_file = with_slashes(&relative_path(&repository, &other.path));
+            let other_file = relative_path(&repository, &other.path).with_slashes();
 
             let diagnostic = invalid_version::conflict(demand.span, provider, &own, &opposing)
                 .help(format!("`{other_file}` requires `{opposing}`"));

@@ -6,7 +6,7 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{duplicate_definition, invalid_template, missing_file};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::terraform::deployment::{FileGenerator, GeneratorAction, GeneratorFlaw};
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::model::Role;
@@ -124,7 +124,7 @@ fn find_existing_file(generator: &FileGenerator, copy: UnitFiles<'_>) -> Option<
         return None;
     }
 
-    let name = with_slashes(&from_repository(&existing, copy));
+    let name = from_repository(&existing, copy).with_slashes();
     Some(duplicate_definition::existing_file(*header, &name, setting))
 }
 

@@ -5,7 +5,7 @@
 //! ```
 
 use crate::db::ParsedFile;
-use crate::path::with_slashes;
+use crate::path::PathText;
 use crate::span::Span;
 use crate::terraform::unit_files::UnitFiles;
 use crate::terragrunt::evaluation::{UnitEvaluator, native_tree};
@@ -34,5 +34,5 @@ pub(super) fn uses_secret(config: &Path, header: Span, copy: UnitFiles<'_>) -> b
 
 /// Returns a path from the generator with this `header` for a message, or `…` if the path may contain a secret.
 pub(super) fn shown_path(path: &Path, config: &Path, header: Span, copy: UnitFiles<'_>) -> String {
-    if uses_secret(config, header, copy) { "…".to_owned() } else { with_slashes(path) }
+    if uses_secret(config, header, copy) { "…".to_owned() } else { path.with_slashes() }
 }

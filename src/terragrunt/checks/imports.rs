@@ -11,6 +11,7 @@ use super::imported_files::{ImportKind, resolve_import};
 use super::references::fitting_names;
 use super::{INCLUDE, checked_unit};
 use crate::messages::unknown_symbol;
+use crate::path::PathText;
 use crate::table_checker::{
     LOCAL, NameMention, TableChecker, TableItem, failure, named_step, unknown_name,
 };
@@ -83,7 +84,8 @@ pub(super) fn check_imported_local<'a>(
         let candidates = fitting_names(&config.locals, reference, LOCAL_STEPS);
         let suggestion = checker.similar_name_budget.similar_name(local.name, candidates);
 
-        let label = format!("not defined in `{}`", checker.files.shown(&config.path).display());
+        let label =
+            format!("not defined in `{}`", checker.files.shown(&config.path).with_slashes());
         let diagnostic = unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion);
         problems.push(failure(diagnostic.label(label)));
         return None;

@@ -6,7 +6,7 @@ use crate::db::{Derived, Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
 use crate::messages::{limit_exceeded, reference_cycle};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::stack_instance::StackInstance;
 use crate::terragrunt::TerragruntUnit;
@@ -85,7 +85,7 @@ fn describe_fault(
             }
             let root = files.repository(parent(path));
             let names: Vec<String> =
-                cycle.iter().map(|file| with_slashes(&relative_path(&root, file))).collect();
+                cycle.iter().map(|file| relative_path(&root, file).with_slashes()).collect();
             Some(reference_cycle::cycle(*header, &names).label("the stack includes itself"))
         }
         ExpansionFault::TooManyInstances if index.copies(parent(path)) => None,

@@ -4,8 +4,9 @@ use super::checked_unit;
 use crate::db::{Files, parent};
 use crate::diagnostic::Severity;
 use crate::messages::invalid_source;
-use crate::path::with_slashes;
+use crate::path::PathText;
 use crate::source::absolute;
+use crate::suggest::did_you_mean;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::table_checker::{TableChecker, TableItem};
@@ -38,7 +39,9 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
             };
 
             let severity = severity_of_missing_path(attribute, checker.files);
-            let diagnostic = invalid_source::not_found(tree.span_of(expression), &path);
+            let mut diagnostic =
+                invalid_source::not_found(tree.span_of(expression), &path.missing_part);
+            diagnostic.help = path.other_case.as_deref().map(did_you_mean);
             checker.report(attribute, diagnostic.at_most(severity));
         }
     }
@@ -60,13 +63,21 @@ fn severity_of_missing_path(attribute: TableItem<'_>, files: Files<'_>) -> Sever
     Severity::error_if(has_certain_root(file, files))
 }
 
-/// Returns the missing part of a path. In an included file, it has to be missing for all units.
+/// A path that leads nowhere.
+struct MissingPath {
+    /// See [`missing_part`].
+    missing_part: String,
+    /// That part in the letter case in which it exists.
+    other_case: Option<String>,
+}
+
+/// Returns a path that is missing. In an included file, it has to be missing for all units.
 fn find_missing_path(
     checker: &TableChecker<'_>,
     attribute: TableItem<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
-) -> Option<String> {
+) -> Option<MissingPath> {
     let files = checker.files;
     let file = attribute.path();
     let path_if_missing = |unit: &TerragruntUnit| {
@@ -99,25 +110,34 @@ fn is_placed(unit: &TerragruntUnit, files: Files<'_>) -> bool {
     unit.instance.is_some() || !unit.configs.iter().any(|config| may_run_in_copy(config, files))
 }
 
-/// Evaluates a path for one unit. Returns its missing part, if it is certain and local.
+/// Evaluates a path for one unit. Returns it if it is certain, local and missing.
 fn evaluate_missing_path(
     attribute: TableItem<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
     place: UnitPlace<'_>,
     files: Files<'_>,
-) -> Option<String> {
+) -> Option<MissingPath> {
     let path = CertainText::evaluate(tree, expression, attribute.path(), place, files)?;
     if attribute.name() == "source" && !is_plain_path(&path.text) {
         return None;
     }
-    is_missing(place.directory, &path.text, files)
-        .then(|| missing_part(place.directory, path.display_text(), files))
+    if !is_missing(place.directory, &path.text, files) {
+        return None;
+    }
+
+    let missing_part = missing_part(place.directory, path.display_text(), files);
+    let other_case =
+        files.in_other_case(place.directory, path.display_text().as_ref()).and_then(|found| {
+            let existing_part = found.ancestors().nth(Path::new(&missing_part).iter().count())?;
+            Some(found.strip_prefix(existing_part).ok()?.with_slashes())
+        });
+    Some(MissingPath { missing_part, other_case })
 }
 
 /// Checks whether a `source` is neither a remote address nor a path with a query, such as `../m?ref=v1`.
 fn is_plain_path(source: &str) -> bool {
-    source.starts_with(['.', '/']) && !source.contains('?')
+    (source.starts_with('.') || Path::new(source).has_root()) && !source.contains('?')
 }
 
 /// Checks whether nothing is at `path`, which starts at `directory`, and nothing suggests that the path
@@ -144,7 +164,7 @@ pub(crate) fn missing_part(directory: &Path, path: &str, files: Files<'_>) -> St
         .ancestors()
         .skip(1)
         .find(|part| !is_missing(directory, &part.to_string_lossy(), files));
-    with_slashes(existing_part.and_then(|part| path.strip_prefix(part).ok()).unwrap_or(&path))
+    existing_part.and_then(|part| path.strip_prefix(part).ok()).unwrap_or(&path).with_slashes()
 }
 
 /// Checks whether the file at `path` is in a Git repository. Outside Git, the project root is guessed, so a

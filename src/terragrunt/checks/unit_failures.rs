@@ -10,7 +10,7 @@ use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::messages::{invalid_call, unknown_argument};
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::table_checker::TableAnalyzer;
@@ -223,7 +223,7 @@ fn diagnostic_in_unit(
         instance.name(files)
     } else {
         text.add_related(place_in(unit_file, "include", files), "it fails for this unit");
-        with_slashes(&relative_path(&files.repository(parent(unit_file)), unit_file))
+        relative_path(&files.repository(parent(unit_file)), unit_file).with_slashes()
     };
 
     let mut diagnostic = FullDiagnostic::from(text);

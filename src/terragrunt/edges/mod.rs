@@ -43,6 +43,7 @@ fn edges_in(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> {
     let mut edges = UnitEdge::all(EdgeReason::Includes, included_files);
     edges.extend(UnitEdge::all(EdgeReason::Uses, used_paths(&unit, files)));
     edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules));
+    edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules_in_other_case));
     edges
 }
 

@@ -73,6 +73,7 @@ impl PlanEdgeCollector<'_> {
     fn add_unit(&mut self, directory: &Path, run_directory: &Path) {
         let unit = self.files.get::<TerragruntUnit>(directory);
         self.edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules));
+        self.edges.extend(UnitEdge::all(EdgeReason::Runs, &unit.modules_in_other_case));
         self.edges.extend(generated_file_edges(&unit, self.files));
 
         for file in unit.configs.first().into_iter().chain(&unit.stack_file) {

@@ -3,7 +3,7 @@
 use super::UnitConfig;
 use super::scope::ConfigScope;
 use crate::db::ParsedFile;
-use crate::path::{relative_path, with_slashes};
+use crate::path::{PathText, relative_path};
 use crate::syntax::parse::builtin_name;
 use crate::types::Type;
 use hcl_edit::expr::FuncCall;
@@ -55,7 +55,7 @@ impl ConfigScope<'_, '_> {
             .skip(1)
             .map(|directory| directory.join(name))
             .find(|path| place.locate(path, files).is_some())?;
-        Some(with_slashes(&path))
+        Some(path.with_slashes())
     }
 }
 
@@ -68,5 +68,5 @@ pub(crate) fn takes_include_label(call: &FuncCall) -> bool {
 
 /// Returns a path as a string value.
 pub(super) fn path_value(path: &Path) -> Type {
-    Type::string(with_slashes(path))
+    Type::string(path.with_slashes())
 }

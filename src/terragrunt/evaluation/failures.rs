@@ -14,6 +14,7 @@ use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::missing_file;
+use crate::path::PathText;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::table_checker::TableAnalyzer;
@@ -127,7 +128,7 @@ impl FailureTrace {
         span: Span,
     ) -> Option<Diagnostic> {
         let ConfigFailure { file, diagnostic: first, .. } = failures.first()?;
-        let message = format!("`{}` fails: {}", file.file_name()?.display(), first.message);
+        let message = format!("`{}` fails: {}", file.file_name()?.with_slashes(), first.message);
         let diagnostic = Diagnostic::new(first.lint, span, message);
         self.failed_reads.push((span, failures));
         Some(diagnostic)

@@ -41,6 +41,8 @@ pub(crate) struct TerragruntUnit {
     /// The modules that the unit may run, if its source is partly unknown or may be a remote copy of this
     /// repository.
     possible_modules: Vec<ModulePattern>,
+    /// The modules that it runs only on a system that ignores the letter case of its source.
+    pub(super) modules_in_other_case: Vec<PathBuf>,
     /// Whether the file of one of its `include` blocks was not found.
     pub(super) has_unknown_include: bool,
     /// The file and the span of the `source` that applies.

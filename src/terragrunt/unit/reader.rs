@@ -217,6 +217,10 @@ impl UnitReader<'_> {
         let Some(module) =
             UnitPlace::of(&self.deployment).directory_at(base.join(path), self.files)
         else {
+            if let Some(module) = self.files.in_other_case(directory, &base.join(path)) {
+                self.unit.possible_modules.push(ModulePattern::exact(module.clone()));
+                self.unit.modules_in_other_case.push(module);
+            }
             return;
         };
         if matches!(source_path, SourcePath::Remote(_)) {

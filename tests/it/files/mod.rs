@@ -9,6 +9,7 @@ mod encodings;
 mod io_failures;
 mod selection;
 mod skipped;
+mod spellings;
 mod types;
 #[cfg(unix)]
 mod units;

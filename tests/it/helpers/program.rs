@@ -1,13 +1,11 @@
 //! Runs `rf` in a temporary directory.
 
 use super::worker;
-use regex::{Captures, Regex};
 use std::ffi::OsStr;
 use std::fs;
 use std::io::Write;
 use std::path::{MAIN_SEPARATOR_STR, Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::LazyLock;
 use tempfile::TempDir;
 
 /// Temporary directory in which `rf` runs.
@@ -15,7 +13,7 @@ pub(crate) struct TestDir {
     dir: TempDir,
 }
 
-/// Result of a run. Its relative paths have `/` on all systems.
+/// Result of a run.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Run {
     pub(crate) status: Option<i32>,
@@ -132,24 +130,8 @@ pub(crate) fn temporary_directory() -> TempDir {
     tempfile::tempdir_in(parent).expect("there is room for a directory")
 }
 
-/// Replaces the separators of Windows in the paths that are relative to `dir`, also in JSON.
-pub(crate) fn with_slashes(output: &[u8], dir: &Path) -> String {
-    static WORD_WITH_BACKSLASH: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"(?:[\w./{}-]+\\{1,2})+[\w.{}-]*").expect("a valid pattern"));
-    let output = str::from_utf8(output).expect("it is UTF-8");
-    if !cfg!(windows) {
-        return output.to_owned();
-    }
-    let replace = |found: &Captures<'_>| {
-        let path = found[0].replace(r"\\", "/").replace('\\', "/");
-        let (parent, _) = path.rsplit_once('/').expect("it had a backslash");
-        // The dot in `.\n` is not a directory.
-        let has_name = parent.contains(char::is_alphanumeric);
-        let exists = if has_name { dir.join(parent).is_dir() } else { dir.join(&path).exists() };
-        let is_path = exists && !path.ends_with('/');
-        if is_path { path } else { found[0].to_owned() }
-    };
-    WORD_WITH_BACKSLASH.replace_all(output, replace).into_owned()
+fn text_of(output: Vec<u8>) -> String {
+    String::from_utf8(output).expect("it is UTF-8")
 }
 
 /// Returns a command without the environment variables that change what `rf` reads or prints.
@@ -193,11 +175,7 @@ pub(crate) fn run_in(dir: &Path, args: &[&str], input: &[u8]) -> Run {
 /// Runs `rf` in `dir`, and keeps all of standard error.
 pub(crate) fn run_with_summary(dir: &Path, args: &[&str]) -> Run {
     let output = worker::run(dir, args);
-    Run {
-        status: Some(output.status),
-        out: with_slashes(&output.stdout, dir),
-        err: with_slashes(&output.stderr, dir),
-    }
+    Run { status: Some(output.status), out: text_of(output.stdout), err: text_of(output.stderr) }
 }
 
 /// Runs `command` with `input` on standard input and waits for it.
@@ -211,11 +189,10 @@ pub(crate) fn finish(command: &mut Command, input: &[u8]) -> Run {
     });
     let output = child.wait_with_output().expect("the program ends");
     writer.join().expect("the input is written or refused");
-    let dir = command.get_current_dir().unwrap_or(Path::new("."));
     Run {
         status: output.status.code(),
-        out: with_slashes(&output.stdout, dir),
-        err: without_summary(&with_slashes(&output.stderr, dir)),
+        out: text_of(output.stdout),
+        err: without_summary(&text_of(output.stderr)),
     }
 }
 

@@ -43,6 +43,19 @@ fn the_tests_do_not_compile_the_library_again() {
     assert_eq!(read_toml("Cargo.toml")["profile"].get("test"), None);
 }
 
+/// Later versions bring tables for international domain names, which the URLs of files do not need. A pin in
+/// `Cargo.toml` would take these tables from all users of the library.
+#[test]
+fn only_the_lock_file_selects_the_small_idna_adapter() {
+    let lock = read_toml("Cargo.lock");
+    let packages = lock["package"].as_array().unwrap();
+    let adapter = packages.iter().find(|package| package["name"].as_str() == Some("idna_adapter"));
+
+    let version = adapter.unwrap()["version"].as_str();
+    assert_eq!(version, Some("1.0.0"), "run `cargo update idna_adapter --precise 1.0.0`");
+    assert!(!format!("{:?}", read_toml("Cargo.toml")).contains("idna_adapter"));
+}
+
 /// Returns the dependencies for all platforms, with their licenses.
 fn packages() -> Vec<Value> {
     let metadata = cargo(&["metadata", "--format-version", "1"]);

@@ -187,6 +187,17 @@ fn closures_do_not_compile_the_sort_again() {
     }
 }
 
+/// On Windows, `Path::display` would put `\` next to the `/` of other paths.
+#[test]
+fn paths_are_shown_with_slashes() {
+    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
+    for path in sources(&package.join("src")).into_iter().chain(sources(&package.join("lints"))) {
+        let is_in_program = !path.components().any(|part| part.as_os_str() == "generator");
+        let has_display = is_in_program && code(&path).contains(".display()");
+        assert!(!has_display, "use `PathText::with_slashes` in {}", path.display());
+    }
+}
+
 /// The program loads them without checking them against the schema language.
 #[test]
 fn built_in_schemas_are_valid() {

@@ -10,6 +10,7 @@ use super::superseded::OtherPlace;
 use crate::baseline::{Baseline, BaselineKey, BaselineStatus, FILE_NAME, pair_entries};
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::path::PathText;
 use crate::project::Project;
 use crate::project::file::{FullDiagnostics, ProjectFile};
 use crate::project::secrets::Redactor;
@@ -17,7 +18,7 @@ use crate::source::Source;
 use crate::text::listed;
 use keys::{compute_keys, match_entries, superseded_keys};
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{MAIN_SEPARATOR, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use update::BaselineUpdate;
 
 /// Maximum number of new failures that a message names.
@@ -106,7 +107,7 @@ impl Baselines {
                     baselines.by_root.insert(root, baseline);
                 }
                 Err(reason) => {
-                    let path = files.shown(&path).display();
+                    let path = files.shown(&path).with_slashes();
                     baselines.errors.push(format!("invalid baseline `{path}`: {reason}"));
                 }
             }
@@ -161,7 +162,7 @@ impl Baselines {
         // A directory is sorted before its subdirectories, so the reverse order finds the nearest root first.
         for (root, baseline) in self.by_root.iter().rev() {
             let Ok(relative) = path.strip_prefix(root) else { continue };
-            let name = relative.to_string_lossy().replace(MAIN_SEPARATOR, "/");
+            let name = relative.with_slashes();
             let entries = baseline.files.get(&name).map(Vec::as_slice).unwrap_or_default();
             return Some(FileBaseline { root, name, entries });
         }

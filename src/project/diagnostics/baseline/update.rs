@@ -6,6 +6,7 @@ use crate::baseline::{
     Baseline, BaselineKey, BaselineStatus, EntryPairing, FILE_NAME, pair_entries,
 };
 use crate::db::Files;
+use crate::path::PathText;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
 use crate::project::diagnostics::coverage::LintCoverage;
@@ -151,8 +152,10 @@ fn write_baseline(baseline: Baseline, root: &Path, files: Files<'_>) -> Result<P
     let overwrite = true;
     match write_whole(&path, overwrite, |file| file.write_all(text.as_bytes())) {
         Ok(()) => Ok(shown_path.to_owned()),
-        Err(error) => {
-            Err(format!("cannot write `{}`: {}", shown_path.display(), describe_io_error(&error)))
-        }
+        Err(error) => Err(format!(
+            "cannot write `{}`: {}",
+            shown_path.with_slashes(),
+            describe_io_error(&error)
+        )),
     }
 }

@@ -8,6 +8,7 @@ use super::declared::{all_tables, find_all_file_users};
 use super::overview::{EnvironmentSummary, is_uncalled_library, summarize_environments};
 use crate::config::LoadedConfig;
 use crate::db::{Files, parent};
+use crate::path::PathText;
 use crate::source::text::LineIndex;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::model::{Module, Role};
@@ -151,7 +152,7 @@ fn find_unused_files(
 
     variable_files
         .iter()
-        .map(|path| files.shown(path).display().to_string())
+        .map(|path| files.shown(path).with_slashes())
         .filter(|path| !loaded_files.contains(path))
         .collect()
 }
@@ -166,7 +167,7 @@ fn find_unmatched_tables(configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Vec
 
         if !matches_module {
             let line = LineIndex::new(&table.source.text).position(table.span.start).line;
-            places.push(format!("{}:{line}", table.source.path.display()));
+            places.push(format!("{}:{line}", table.source.path.with_slashes()));
         }
     }
     places

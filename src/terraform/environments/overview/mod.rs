@@ -9,6 +9,7 @@ use super::guess::EnvironmentGuess;
 use super::origin::EnvironmentOrigin;
 use crate::db::Files;
 use crate::diagnostic::omission::UnknownRunInputs;
+use crate::path::PathText;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::planner::Planner;
 use crate::terraform::evaluation::runs::ModuleRun;
@@ -172,7 +173,7 @@ impl EnvironmentSummary {
             .layers
             .iter()
             .filter(|layer| !layer.is_inline())
-            .map(|layer| files.shown(&layer.path).display().to_string())
+            .map(|layer| files.shown(&layer.path).with_slashes())
             .collect();
         summary.files.dedup();
         summary

@@ -1,11 +1,13 @@
 //! Unified diffs of changes, which `patch` and `git apply` accept.
 
 use crate::diff::operations;
+use crate::path::PathText;
 use crate::project::Change;
 use crate::report::{logs, masked};
 use crate::source::raw_bytes::ByteEscapes;
 use similar::udiff::UnifiedHunkHeader;
 use similar::{ChangeTag, group_diff_ops};
+use std::borrow::Cow;
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -148,15 +150,7 @@ fn lines(text: &str) -> Vec<&str> {
 /// Returns the name of a file as `git diff` writes it: quoted and escaped if necessary, and with a
 /// tab at the end if `patch` would otherwise end the name at a space.
 fn header_name(path: &Path) -> String {
-    if cfg!(windows) {
-        let with_slashes = path.to_string_lossy().replace('\\', "/");
-        escape_for_header(Path::new(&with_slashes))
-    } else {
-        escape_for_header(path)
-    }
-}
-
-fn escape_for_header(path: &Path) -> String {
+    let path = as_in_git(path);
     let needs_quotes = |name: &str| is_unsafe(name) || name.contains(['"', '\\']);
     match path.to_str() {
         Some(name) if !needs_quotes(name) && name.contains(' ') => format!("{name}\t"),
@@ -165,9 +159,15 @@ fn escape_for_header(path: &Path) -> String {
     }
 }
 
+/// Returns a path with `/` as its separator. On Unix, it keeps the bytes that are not UTF-8.
+fn as_in_git(path: &Path) -> Cow<'_, Path> {
+    if cfg!(windows) { Cow::Owned(path.with_slashes().into()) } else { Cow::Borrowed(path) }
+}
+
 /// Returns the name of a file for a line of its own. It is only changed if a terminal or a CI service
 /// would act on it.
 pub(super) fn listed_name(path: &Path) -> Vec<u8> {
+    let path = as_in_git(path);
     let bytes = path.as_os_str().as_encoded_bytes();
     let name = path.to_string_lossy();
     if is_unsafe(&name) {

@@ -5,6 +5,7 @@ use super::output::CommandOutput;
 use super::problems::{report_config_errors, report_problems};
 use super::progress::with_progress;
 use super::status::Status;
+use crate::path::PathText;
 use crate::project::dialect_graph::DialectGraphError;
 use crate::project::{Overrides, Project};
 use crate::suggest::did_you_mean;
@@ -90,7 +91,7 @@ fn error_message(error: &DialectGraphError) -> String {
         DialectGraphError::NoDialect => "no Rootform dialect found".to_owned(),
         DialectGraphError::SeveralDialects { directories } => {
             let directories: Vec<_> =
-                directories.iter().map(|path| path.to_string_lossy()).collect();
+                directories.iter().map(|path| path.to_slash_lossy()).collect();
             format!("found several dialects; choose one of {}", quoted(&directories))
         }
         DialectGraphError::UnknownRule { name, suggestion: Some(suggestion) } => {

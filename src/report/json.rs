@@ -15,6 +15,7 @@ use crate::diagnostic::edit::Edit;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omission;
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
 use crate::text::on_one_line;
@@ -48,7 +49,7 @@ pub(super) fn end(
     let not_checked = omissions_array(omissions);
     let changed = match changed_files {
         Some(paths) => {
-            let paths: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
+            let paths: Vec<_> = paths.iter().map(|path| path.to_slash_lossy()).collect();
             format!("\"changed\": {}, ", to_json(&paths))
         }
         None => String::new(),
@@ -72,7 +73,7 @@ fn omissions_array(omissions: &[(PathBuf, Omission)]) -> String {
     for (path, Omission { kind, reason, names }) in omissions {
         lines.push(to_json(&JsonOmission {
             kind: kind.name(),
-            path: path.to_string_lossy(),
+            path: path.to_slash_lossy(),
             reason: reason.with_remedy(),
             names,
         }));
@@ -107,7 +108,7 @@ impl<'a> JsonFile<'a> {
 
     fn related(&self, related: &'a Related) -> JsonRelated<'a> {
         let (path, index) = match &related.file {
-            Some(file) => (file.path.to_string_lossy(), self.related_lines.index_of(file)),
+            Some(file) => (file.path.to_slash_lossy(), self.related_lines.index_of(file)),
             None => (Cow::Borrowed(self.path), &self.index),
         };
         JsonRelated { message: &related.message, path, span: JsonSpan::new(related.span, index) }
@@ -123,7 +124,7 @@ impl<'a> JsonFile<'a> {
             .map(|edit| JsonEdit::new(edit, self.path.into(), &self.index))
             .collect();
         for file_edits in diagnostic.other_edits() {
-            let path = file_edits.file.path.to_string_lossy();
+            let path = file_edits.file.path.to_slash_lossy();
             let index = self.related_lines.index_of(&file_edits.file);
             edits.extend(
                 file_edits.edits.iter().map(|edit| JsonEdit::new(edit, path.clone(), index)),

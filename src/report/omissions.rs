@@ -3,6 +3,7 @@
 use super::logs;
 use crate::diagnostic::Level;
 use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::path::PathText;
 use crate::sort;
 use crate::text::{counted, on_one_line, quoted};
 use std::borrow::Cow;
@@ -50,7 +51,7 @@ impl<'a> UncheckedParts<'a> {
             }
 
             let level = if is_denied { Level::Deny } else { Level::Warn };
-            notices.push(OmissionNotice { path: path.to_string_lossy(), omission, level });
+            notices.push(OmissionNotice { path: path.to_slash_lossy(), omission, level });
         }
         notices
     }
@@ -93,7 +94,7 @@ pub(crate) fn footer(parts: UncheckedParts<'_>, lists_all: bool) -> String {
     // The omissions that make the run fail are printed as errors.
     let listed = parts.omissions.iter().filter(|(_, omission)| !parts.is_denied(omission));
     listed
-        .map(|(path, omission)| logs::line(&describe_at(&path.to_string_lossy(), omission)) + "\n")
+        .map(|(path, omission)| logs::line(&describe_at(&path.to_slash_lossy(), omission)) + "\n")
         .collect()
 }
 

@@ -10,6 +10,7 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::source::text::LineIndex;
 use annotate_snippets::{AnnotationKind, Group, Level as Severity, Message};
 
@@ -119,7 +120,7 @@ impl FileRenderer<'_> {
         let mut snippets = renderer.snippets(self.file, &labels, AnnotationKind::Primary);
         for RelatedLabels { file, labels } in &other_files {
             let file = ShownFile {
-                path: &file.path.to_string_lossy(),
+                path: &file.path.to_slash_lossy(),
                 index: self.related_lines.index_of(file),
                 hidden: file.hidden(),
             };

@@ -19,7 +19,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{invalid_schema, unresolved_schema};
-use crate::path::in_current_directory;
+use crate::path::{PathText, in_current_directory};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use reference::SchemaReference;
@@ -201,14 +201,14 @@ impl SelectedSchema {
             return None;
         }
 
-        Some(unresolved_schema::wrong_digest(expected.span, &self.path.to_string_lossy(), actual))
+        Some(unresolved_schema::wrong_digest(expected.span, &self.path.to_slash_lossy(), actual))
     }
 
     /// Returns a diagnostic that the file is not checked, if the schema has errors.
     fn check_validity(&self, loaded: &Loaded) -> Option<Diagnostic> {
         let (file, first_error) = loaded.errors().next()?;
 
-        let path = self.path.to_string_lossy();
+        let path = self.path.to_slash_lossy();
         let diagnostic = if loaded.errors().all(|(_, error)| is_unresolved(error)) {
             unresolved_schema::not_checked(self.span, &path)
         } else {
@@ -221,7 +221,7 @@ impl SelectedSchema {
     fn check_completeness(&self, loaded: &Loaded) -> Option<Diagnostic> {
         let (file, cause) = loaded.faults.iter().find(|(_, fault)| is_unresolved(fault))?;
 
-        let path = self.path.to_string_lossy();
+        let path = self.path.to_slash_lossy();
         let diagnostic = unresolved_schema::partly_checked(self.span, &path, cause.help.as_deref());
         Some(with_cause(diagnostic, &loaded.schema, *file, cause))
     }

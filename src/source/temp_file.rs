@@ -91,10 +91,17 @@ pub(super) fn retry_while_in_use<T>(mut operation: impl FnMut() -> io::Result<T>
 /// Returns `path` in the form with which Windows accepts more than 260 characters. The standard library does that
 /// itself, but `tempfile` does not.
 fn without_length_limit(path: &Path) -> io::Result<PathBuf> {
-    match path.file_name() {
-        Some(name) if cfg!(windows) => Ok(fs::canonicalize(directory_of(path))?.join(name)),
-        _ => Ok(path.to_owned()),
+    if !cfg!(windows) {
+        return Ok(path.to_owned());
     }
+
+    let path = std::path::absolute(path)?;
+    let Some(text) = path.to_str() else { return Ok(path) };
+    Ok(match text.strip_prefix(r"\\") {
+        None => format!(r"\\?\{text}").into(),
+        Some(rest) if rest.starts_with(['?', '.']) => path,
+        Some(share) => format!(r"\\?\UNC\{share}").into(),
+    })
 }
 
 /// Creates a hidden file in `directory`. It is removed on drop unless it was renamed, and locked

@@ -112,8 +112,7 @@ impl ProjectRun<'_, '_> {
         }
 
         if self.args.exit_non_zero_on_fix {
-            let paths: Vec<_> =
-                changes.iter().map(|change| change.path.to_string_lossy()).collect();
+            let paths: Vec<_> = changes.iter().map(|change| change.path.to_slash_lossy()).collect();
             self.output.error("`--exit-non-zero-on-fix` is set, and these files have changed:");
             self.output.list_paths(&paths);
             return Status::Diagnostics;

@@ -11,6 +11,7 @@ use crate::cli::statistics::Statistics;
 use crate::cli::status::Status;
 use crate::cli::summary::{RunSummary, SummaryStyle};
 use crate::lint::Level;
+use crate::path::PathText;
 use crate::project::{FullDiagnostics, Project, SkippedFile};
 use crate::report::unchecked::UncheckedFile;
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, UncheckedParts, order};
@@ -108,7 +109,7 @@ impl<'args> LintReport<'args> {
         output: &mut CommandOutput,
     ) {
         let files = project.diagnostics_of_checked_files();
-        let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
+        let paths: Vec<_> = files.iter().map(|file| file.path.to_slash_lossy()).collect();
         self.add_to_report_files(&file_reports(files, &paths), output);
     }
 
@@ -129,7 +130,7 @@ impl<'args> LintReport<'args> {
             output.note("the line numbers below are those after the patch is applied");
         }
 
-        let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
+        let paths: Vec<_> = files.iter().map(|file| file.path.to_slash_lossy()).collect();
         let reports = file_reports(files, &paths);
         for report in &reports {
             self.summary.add(report);

@@ -159,7 +159,7 @@ impl UpgradeReport<'_> {
         }
 
         let first_step = if remaining.errors > 0 { "fix the errors, " } else { "" };
-        let roots: Vec<_> = roots.iter().map(|root| root.to_string_lossy()).collect();
+        let roots: Vec<_> = roots.iter().map(|root| root.to_slash_lossy()).collect();
         output.note(&format!(
             "next, {first_step}run `terraform init -upgrade` and read the plan in {}",
             quoted(&roots)

@@ -11,6 +11,7 @@ use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
 use super::removed_roots::{find_removed_roots, has_code};
 use super::roots::{ReachedRoots, RootIndex};
 use crate::db::{Files, parent};
+use crate::path::PathText;
 use crate::project::discover::belongs_to_tool;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::listing::{AffectingFile, EnvironmentOverview, FileUse};
@@ -47,7 +48,7 @@ impl AffectedRoots {
         let entries: BTreeSet<String> = files
             .entries_below(repository)
             .into_iter()
-            .map(|(path, _)| path.to_string_lossy().into_owned())
+            .map(|(path, _)| path.with_slashes())
             .collect();
         let index = RootIndex::new(&entries, &changes, repository, files);
         let removed_roots = find_removed_roots(&changes, &index, files);

@@ -3,6 +3,7 @@
 use crate::analysis::{EdgeReason, UnitEdge};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
+use crate::path::PathText;
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::model::{FileDefinitions, Role};
 use crate::terraform::providers::LOCK_FILE;
@@ -93,7 +94,7 @@ impl ChangedFiles {
         let mut by_alias: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (position, file) in changed.iter().enumerate() {
             for alias in &file.aliases {
-                by_alias.entry(alias.to_string_lossy().into_owned()).or_default().push(position);
+                by_alias.entry(alias.with_slashes()).or_default().push(position);
             }
         }
         Self { files: changed, by_alias }
@@ -105,13 +106,13 @@ impl ChangedFiles {
 
         // A changed submodule or symlink can contain the target.
         for ancestor in edge.to.ancestors() {
-            if let Some(positions) = self.by_alias.get(&*ancestor.to_string_lossy()) {
+            if let Some(positions) = self.by_alias.get(&*ancestor.to_slash_lossy()) {
                 reached.extend(positions);
             }
         }
 
         // The other candidates start with the text before the first gap in the target.
-        let target = edge.to.to_string_lossy();
+        let target = edge.to.to_slash_lossy();
         let prefix = known_parts(&target).next().unwrap_or_default();
         let candidates = self
             .by_alias
@@ -184,6 +185,6 @@ fn leads_to(edge: &UnitEdge, path: &Path) -> bool {
             path.ancestors().any(|ancestor| edge.fits(ancestor))
         }
         // A path such as `"../${var.name}"` is no sign that a plan reads a README, or the code of another root.
-        _ => edge.fits(path) && !edge.to.to_string_lossy().ends_with(is_gap),
+        _ => edge.fits(path) && !edge.to.to_slash_lossy().ends_with(is_gap),
     }
 }

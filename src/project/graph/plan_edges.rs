@@ -6,7 +6,7 @@ use super::changed_file::FileCategory;
 use super::modules_behind;
 use crate::analysis::{EdgeReason, PathCollector, UnitEdge};
 use crate::db::{Derived, Files, SMALL_FILE, parent};
-use crate::path::{absolute, is_within};
+use crate::path::{PathText, absolute, is_within};
 use crate::terraform::edges::ModulePaths;
 use crate::terraform::model::Role;
 use crate::types::partial::UNKNOWN_TEXT;
@@ -101,7 +101,7 @@ fn with_filled_gaps(paths: &IndexSet<UnitEdge>, repository: &Path) -> Vec<UnitEd
     let fillers: Vec<_> = paths
         .iter()
         .filter(|edge| is_filler(edge, repository))
-        .map(|edge| edge.to.to_string_lossy())
+        .map(|edge| edge.to.to_slash_lossy())
         .collect();
 
     let mut filled = Vec::new();
@@ -110,7 +110,7 @@ fn with_filled_gaps(paths: &IndexSet<UnitEdge>, repository: &Path) -> Vec<UnitEd
             continue;
         }
 
-        let path = edge.to.to_string_lossy();
+        let path = edge.to.to_slash_lossy();
         for (gap, _) in path.match_indices(is_gap) {
             for filler in &fillers {
                 // An absolute path only fits at the start.
@@ -144,7 +144,7 @@ fn is_filler(edge: &UnitEdge, repository: &Path) -> bool {
 
 /// Returns an edge whose target starts in the directory `start`, unless it can be anywhere in the `repository`.
 fn anchor_edge(edge: &UnitEdge, start: &Path, repository: &Path) -> UnitEdge {
-    let path = edge.to.to_string_lossy();
+    let path = edge.to.to_slash_lossy();
     if !path.starts_with(is_gap) {
         return UnitEdge { to: absolute(start, &edge.to), ..*edge };
     }
@@ -160,7 +160,7 @@ fn anchor_edge(edge: &UnitEdge, start: &Path, repository: &Path) -> UnitEdge {
 
 /// Returns the templates and data files whose text a function may read through an edge.
 fn files_read_through<'e>(edge: &UnitEdge, entries: &'e BTreeSet<String>) -> Vec<&'e Path> {
-    let target = edge.to.to_string_lossy();
+    let target = edge.to.to_slash_lossy();
     if !matches!(edge.reason, EdgeReason::Reads | EdgeReason::Lists) || target.ends_with(is_gap) {
         return Vec::new();
     }

@@ -2,6 +2,7 @@
 
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::SkipCause;
+use crate::path::PathText;
 use std::path::Path;
 
 /// A program that renders the files in and below the directory of its settings.
@@ -66,7 +67,7 @@ pub(super) fn detect_by_path(path: &Path, files: Files<'_>) -> Option<SkipCause>
         return None;
     }
 
-    let relative = path.strip_prefix(files.repository(parent(path))).ok()?.to_string_lossy();
+    let relative = path.strip_prefix(files.repository(parent(path))).ok()?.to_slash_lossy();
     let (_, after_opening) = relative.split_once("{{")?;
     let (tag, _) = after_opening.split_once("}}")?;
     let generator = if tag.contains("cookiecutter") { "Cookiecutter" } else { "a generator" };

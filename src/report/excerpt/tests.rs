@@ -37,7 +37,7 @@ fn long_line_is_truncated_on_both_sides() {
 }
 
 #[test]
-fn line_is_only_truncated_at_the_end_if_the_label_fits() {
+fn line_is_only_truncated_at_the_start_if_the_mark_is_out_of_view() {
     let text = format!("a = needle{}", "y".repeat(1000));
     let shown = |label_width| {
         let marks = [ExcerptMark { range: 4..10, label_width, growth: 0 }];
@@ -45,10 +45,10 @@ fn line_is_only_truncated_at_the_end_if_the_label_fits() {
     };
     assert_eq!(shown(0), "a = needleyyyyyyyyy…");
     assert_eq!(shown(10), "a = needleyyyyyyyyy…");
-    // A mark near the end of the window is moved to the left, so that more text after it is
-    // visible.
-    let text = format!("{}needle{}", "x".repeat(12), "y".repeat(1000));
-    assert_eq!(show_mark(&text, 12..18, 20).0, "…xxxxxxxxneedleyyyy…");
+
+    let indented = |width| format!("{}needle{}", "x".repeat(width), "y".repeat(1000));
+    assert_eq!(show_mark(&indented(12), 12..18, 20).0, "xxxxxxxxxxxxneedley…");
+    assert_eq!(show_mark(&indented(16), 16..22, 20).0, "…xxxxxxxxneedleyyyy…");
 }
 
 #[test]

@@ -11,6 +11,7 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::Level;
 use crate::lints;
+use crate::path::PathText;
 use crate::report::fingerprint::Fingerprinter;
 use crate::report::line_hash::LineHashes;
 use crate::report::list::DiagnosticList;
@@ -103,7 +104,7 @@ impl ResultBuilder<'_> {
 
         let other_file = SarifFile {
             index: self.related_lines.index_of(file),
-            location: artifact_location(self.root, &file.path.to_string_lossy()),
+            location: artifact_location(self.root, &file.path.to_slash_lossy()),
         };
         other_file.location_of(related.span, &related.message)
     }

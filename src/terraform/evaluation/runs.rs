@@ -12,6 +12,7 @@ use super::units::scenario_of_unit;
 use super::value_files::{FileAssociation, ValueReader};
 use crate::db::{Derived, Files, parent};
 use crate::diagnostic::omission::UnknownRunInputs;
+use crate::path::PathText;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, UnitValues, orchestrator};
 use crate::terraform::environments::declared::DeclaredEnvironments;
@@ -200,7 +201,7 @@ fn guessed_name(scenario: &Scenario, directory: &Path) -> String {
     if let Some(path) = &scenario.environment_path
         && let Ok(relative_path) = path.strip_prefix(directory)
     {
-        let name = relative_path.to_string_lossy();
+        let name = relative_path.to_slash_lossy();
         return name.trim_end_matches(".json").trim_end_matches(".tfvars").to_owned();
     }
     "default".to_owned()

@@ -18,6 +18,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::languages::FileType;
 use crate::messages::{failed_validation, unknown_argument, unknown_attribute, wrong_type};
+use crate::path::PathText;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
 use crate::syntax::document::Node;
@@ -109,7 +110,7 @@ fn check_argument(
             return Vec::new();
         }
 
-        let directory = files.shown_directory(child.directory()).to_string_lossy();
+        let directory = files.shown_directory(child.directory()).to_slash_lossy();
         let suggestion = child.module.name_correction(SymbolKind::Variable, &name);
         let diagnostic = unknown_argument::unknown_in_example(
             argument.name_span(),

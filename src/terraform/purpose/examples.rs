@@ -7,6 +7,7 @@ use super::example_files::{ExampleFile, ExampleFileKind, ExampleFiles, LooseSamp
 use super::input_lists::lists_inputs;
 use super::shown_calls::{ShownAssignment, ShownCall};
 use crate::db::{Derived, EntryKind, Files, Listing, SMALL_FILE};
+use crate::path::PathText;
 use crate::source::absolute;
 use crate::source::text::strip_bom;
 use crate::terraform::model::has_callers;
@@ -77,7 +78,7 @@ impl ModuleExamples {
 
             // A README further up also shows other modules, so there the call has to name this module.
             let relative_path = module.strip_prefix(directory).unwrap_or(module);
-            let relative_path = relative_path.to_string_lossy().replace('\\', "/");
+            let relative_path = relative_path.with_slashes();
             let scope = ExampleScope {
                 includes_samples: directory == module || !is_module(directory, files),
                 means_module: &|source| source.contains(&relative_path),

@@ -1,7 +1,7 @@
 //! The purpose of a variable file: to be used as it is, to be copied and filled in, or to configure a backend.
 
 use crate::db::{Files, ParsedFile, parent};
-use crate::path::{file_name, strip_directory};
+use crate::path::{PathText, file_name, strip_directory};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::editor::nearest_module;
@@ -99,7 +99,7 @@ fn configures_backend(path: &Path, names: &[&str], module: &Module) -> bool {
 /// Checks whether one of the `words` is in the part of `path` below a directory.
 fn path_has_word(path: &Path, directory: &Path, words: &[&str]) -> bool {
     let relative_path = strip_directory(path, directory).unwrap_or(path);
-    let text = relative_path.to_string_lossy().to_lowercase();
+    let text = relative_path.to_slash_lossy().to_lowercase();
     text.split(|c: char| !c.is_alphabetic()).any(|word| words.contains(&word))
 }
 

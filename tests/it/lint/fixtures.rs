@@ -118,7 +118,7 @@ impl Fixture {
         let place = |diagnostic: &Value| {
             let start = &diagnostic["span"]["start"];
             let place = format!("{}:{}", start["line"], start["column"]);
-            let path = diagnostic["path"].as_str().unwrap().replace('\\', "/");
+            let path = diagnostic["path"].as_str().unwrap();
             let path = path.strip_prefix(&self.name).unwrap().trim_start_matches('/');
             let place = if path.is_empty() { place } else { format!("{path}:{place}") };
             let text = |name: &str| diagnostic[name].as_str().map(str::to_owned);

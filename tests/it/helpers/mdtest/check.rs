@@ -133,8 +133,7 @@ impl Variant {
 
         let mut failures = Vec::new();
         for found in diagnostics {
-            let path = found.path.replace('\\', "/");
-            let path = self.links.get(&path).unwrap_or(&path);
+            let path = self.links.get(&found.path).unwrap_or(&found.path);
             let file = files.get(path);
             let index = found.span.start.line - 1;
             let code = file.and_then(|file| file.text.lines().nth(index)).unwrap_or_default();

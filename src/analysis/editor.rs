@@ -2,11 +2,13 @@
 
 use crate::db::{EntryKind, Files, Listing, ParsedFile, parent};
 use crate::schema::Item;
+use crate::schema::types::Field;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::is_call_of;
 use crate::syntax::reach::visit_parts;
 use crate::types::{FunctionTable, Type};
+use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
@@ -24,6 +26,8 @@ pub(crate) struct EditorCursor<'a> {
 pub(crate) struct CursorArgument<'a> {
     pub(crate) function: &'a str,
     pub(crate) index: usize,
+    /// The code of the first argument, as far as it is before the cursor.
+    pub(crate) first: &'a str,
 }
 
 /// The type and the labels of a block.
@@ -41,6 +45,7 @@ pub(crate) struct PluginFunction {
 }
 
 /// A short text that is shown inside of the code.
+#[derive(Clone)]
 pub(crate) struct EditorHint {
     pub(crate) offset: usize,
     pub(crate) label: String,
@@ -140,6 +145,26 @@ pub(crate) trait LanguageEditor {
     /// the grammar, such as the arguments of a child module. The bodies of the blocks are not used.
     fn items(&self, _cursor: &EditorCursor<'_>) -> Vec<Item> {
         Vec::new()
+    }
+
+    /// Returns further texts in Markdown about the items of the body at the cursor, by their names. Hover adds them
+    /// itself, so they are only for completion.
+    fn item_descriptions(&self, _cursor: &EditorCursor<'_>) -> HashMap<String, String> {
+        HashMap::default()
+    }
+
+    /// Returns the keys of the object that an `attribute` takes, if the grammar does not know them.
+    fn object_keys(&self, _cursor: &EditorCursor<'_>, _attribute: &str) -> Option<Vec<Field>> {
+        None
+    }
+
+    /// Returns the references that are most likely meant as an `argument` of a call. They are offered first.
+    fn likely_references(
+        &self,
+        _cursor: &EditorCursor<'_>,
+        _argument: CursorArgument<'_>,
+    ) -> HashSet<String> {
+        HashSet::default()
     }
 
     /// Returns the labels that can follow the labels of `header`, which is being written at the cursor.

@@ -38,10 +38,15 @@ pub(super) fn run(export: &Path, args: &FileArgs, output: &mut CommandOutput) ->
             return Status::Io;
         }
         output.print_path(&file.path);
+        if file.is_built_in {
+            output.note(
+                "this release is built in, so the file only adds descriptions for your editor",
+            );
+        }
     }
 
     let summary = match schema_files.len() {
-        0 => "no schemas to save: these versions are built in\n".to_owned(),
+        0 => "no schemas to save: the export only has the provider `terraform`\n".to_owned(),
         count => format!("saved {}, to be committed\n", counted(count, "schema")),
     };
     output.print_error(&summary);

@@ -9,23 +9,20 @@ use crate::syntax::parse::expression;
 use crate::text::listed;
 
 impl ProviderSchema {
-    /// Returns the description of the member of a type that `names` lead to, some `notes`, and the name of the schema
-    /// with a link to the documentation.
+    /// Returns the `description` of a type or of a member of it, some `notes`, and the name of the schema with a link to
+    /// the documentation.
     pub(crate) fn describe(
         &self,
         kind: DefinitionKind,
         type_name: &str,
-        names: &[&str],
+        description: &str,
         notes: &str,
     ) -> String {
-        let path = [&[type_name], names].concat();
-        let description = self.description(kind, &path).unwrap_or_default();
-
         let url = self.documentation(kind, type_name);
         let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
         let source = format!("`{}`{link}", self.label);
 
-        let mut paragraphs = vec![description.trim(), notes, &source];
+        let mut paragraphs = vec![description, notes, &source];
         paragraphs.retain(|paragraph| !paragraph.is_empty());
         paragraphs.join("\n\n")
     }

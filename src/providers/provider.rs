@@ -10,9 +10,12 @@ use super::choice::choose_built_in;
 use super::definition_cache::DefinitionCache;
 use super::merge::{VersionGap, merge};
 use super::release::{ReleaseDefinitions, SchemaRelease};
+use super::saved::{Descriptions, SavedFiles};
 use super::{DefinitionKind, SchemaMember, builtin, flag, is_misspelled, registry, replacements};
+use crate::db::Files;
 use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::version::{Version, VersionConstraint};
+use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
 /// The providers that have no nested blocks since a major version, according to their upgrade guides.
@@ -298,12 +301,29 @@ impl ProviderSchema {
         recent_schema.as_ref()?.get(DefinitionKind::Identity, name)
     }
 
-    /// Returns the provider's own description of the name at `path`. Only saved releases have descriptions.
-    pub(crate) fn description(&self, kind: DefinitionKind, path: &[&str]) -> Option<String> {
-        self.releases.iter().rev().find_map(|release| match &release.definitions {
-            ReleaseDefinitions::Saved(saved) => saved.description(kind, path),
+    /// Returns the provider's own descriptions of the name at `path`. Only saved files have descriptions, so those of a
+    /// built-in release come from a file in the repository around `directory`, preferably of the same version.
+    pub(crate) fn descriptions(
+        &self,
+        kind: DefinitionKind,
+        path: &[&str],
+        directory: &Path,
+        files: Files<'_>,
+    ) -> Descriptions {
+        let in_release = |release: &SchemaRelease| match &release.definitions {
+            ReleaseDefinitions::Saved(saved) => saved.descriptions(kind, path),
             ReleaseDefinitions::Stored(_) => None,
-        })
+        };
+        let in_other_file = || {
+            let saved = files.get::<SavedFiles>(&files.repository(directory));
+            let of_provider = saved.files.iter().filter(|file| file.address == self.address());
+            let file = of_provider
+                .max_by_key(|file| (file.version == self.newest().version, &file.version))?;
+            in_release(&*file.load(files).ok()?)
+        };
+
+        let own = self.releases.iter().rev().find_map(|release| in_release(release));
+        own.or_else(in_other_file).unwrap_or_default()
     }
 
     /// Returns the URL of the documentation of a definition, if the provider is in the public registry.

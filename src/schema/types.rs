@@ -47,6 +47,12 @@ pub struct Field {
     pub optional: bool,
 }
 
+impl Field {
+    pub(crate) fn optional(name: &str, of: Type) -> Self {
+        Self { name: name.to_owned(), of, optional: true }
+    }
+}
+
 impl Type {
     /// Returns the type that `expr` represents, or a diagnostic whose span is relative to the
     /// parsed text.

@@ -10,6 +10,7 @@
 //! leave the flag set.
 
 use super::inlay_hints;
+use super::last_valid::LastValid;
 use super::options::{DiagnosticMode, ServerFeature};
 use super::session::{ProjectFolder, Session};
 use crate::config::ConfigError;
@@ -118,7 +119,8 @@ impl Session {
     /// Sends the diagnostics of each file for which they have changed.
     fn publish(&mut self, paths: BTreeSet<PathBuf>) {
         for path in paths {
-            let current = self.current_diagnostics(&path);
+            let mut current = self.current_diagnostics(&path);
+            self.bridge_syntax_errors(&path, &mut current.diagnostics);
             let previous = self.published.remove(&path).unwrap_or_default();
 
             if current != previous {
@@ -128,6 +130,30 @@ impl Session {
                 self.published.insert(path, current);
             }
         }
+    }
+
+    /// Remembers the `diagnostics` of an open document whose text is valid. Otherwise adds those that still hold.
+    fn bridge_syntax_errors(
+        &mut self,
+        path: &Path,
+        diagnostics: &mut Vec<gen_lsp_types::Diagnostic>,
+    ) {
+        let Some(index) = self.folder_index(path) else { return };
+        let Some(document) = self.documents.get_mut(path) else { return };
+
+        if let Some(items) = self.folders[index].project.items_if_valid(path) {
+            let (text, results) = (document.text.clone(), diagnostics.clone());
+            document.last_diagnostics = LastValid { text, items, results };
+            return;
+        }
+
+        let mut kept =
+            document.last_diagnostics.moved_to(&document.text, &document.uri, self.client.encoding);
+        kept.retain(|old| {
+            !diagnostics.iter().any(|new| new.range == old.range && new.code == old.code)
+        });
+        kept.truncate(MAX_DIAGNOSTICS.saturating_sub(diagnostics.len()));
+        diagnostics.append(&mut kept);
     }
 
     /// Returns the diagnostics that the client has to show for a file.

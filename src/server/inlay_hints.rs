@@ -1,9 +1,10 @@
 //! Inlay hints: the values that the known inputs give to arguments.
 
+use super::last_valid::LastValid;
 use super::markup::DocsFormat;
 use super::options::ServerFeature;
 use super::positions::PositionIndex;
-use super::session::Session;
+use super::session::{OpenDocument, Session};
 use crate::analysis::editor::EditorHint;
 use crate::span::Span;
 use gen_lsp_types::{InlayHint, InlayHintParams, Label, Tooltip};
@@ -19,10 +20,27 @@ pub(super) fn hints(session: &mut Session, params: &InlayHintParams) -> Option<V
     let options = &document.view.client.options;
     let environment = options.environment.as_deref().filter(|name| !name.is_empty());
 
-    let (editor, cursor) = document.project.cursor(&document.path, 0, Vec::new());
-    let hints = editor.hints(&cursor, range, environment);
-    let format = document.view.client.hover_format;
-    Some(hints.into_iter().map(|hint| convert(hint, positions, format)).collect())
+    let path = document.path.clone();
+    let current = document.project.items_if_valid(&path).map(|items| {
+        let (editor, cursor) = document.project.cursor(&path, 0, Vec::new());
+        let results = editor.hints(&cursor, range, environment);
+        LastValid { text: document.text.to_owned(), items, results }
+    });
+
+    let OpenDocument { text, last_hints, .. } = session.documents.get_mut(&path)?;
+    if let Some(mut current) = current {
+        // The editor may have asked for other parts of the same text before.
+        if last_hints.text == current.text {
+            current
+                .results
+                .extend(last_hints.results.drain(..).filter(|hint| !range.reaches(hint.offset)));
+        }
+        *last_hints = current;
+    }
+
+    let positions = PositionIndex::new(text, session.client.encoding);
+    let hints = last_hints.moved_to(text).into_iter().filter(|hint| range.reaches(hint.offset));
+    Some(hints.map(|hint| convert(hint, &positions, session.client.hover_format)).collect())
 }
 
 fn convert(hint: EditorHint, positions: &PositionIndex<'_>, format: DocsFormat) -> InlayHint {

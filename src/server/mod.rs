@@ -19,6 +19,7 @@ mod expected_type;
 mod formatting;
 mod hover;
 mod inlay_hints;
+mod last_valid;
 mod links;
 mod loops;
 mod markup;

@@ -8,7 +8,7 @@ use super::loops::LoopScopes;
 use super::session::{DocumentContext, Session, SessionView};
 use super::sync;
 use super::syntax::DocumentSyntax;
-use crate::diagnostic::edit::Edit;
+use crate::diagnostic::edit::{Edit, apply};
 use crate::path::PathText;
 use crate::project::{FileEdits, FileOccurrences};
 use crate::symbol::{Occurrence, Role, Symbol};
@@ -102,7 +102,15 @@ pub(super) fn rename(
             return Err(RequestError::failed(format!("cannot edit `{}`", path.with_slashes())));
         };
         let positions = document.view.positions(&text);
-        changes.insert(uri, edits.iter().map(|edit| positions.edit(edit)).collect());
+
+        // A name of another length can break the alignment. If it does not, each edit stays a whole name.
+        let formatted = document.project.with_edits(&path, &text, &edits);
+        let text_edits =
+            match formatted.filter(|formatted| apply(&text, &edits).as_ref() != Some(formatted)) {
+                Some(formatted) => positions.edits_to(&formatted),
+                None => edits.iter().map(|edit| positions.edit(edit)).collect(),
+            };
+        changes.insert(uri, text_edits);
     }
     Ok(Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() }))
 }

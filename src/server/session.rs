@@ -5,8 +5,10 @@
 
 use super::diagnostics::{CheckProgress, PublishedDiagnostics};
 use super::inlay_hints::HintRefresh;
+use super::last_valid::LastValid;
 use super::options::{ClientInfo, InitializeParams};
 use super::positions::PositionIndex;
+use crate::analysis::editor::EditorHint;
 use crate::config::ConfigChoice;
 use crate::project::{Overrides, Project};
 use gen_lsp_types::{
@@ -197,6 +199,20 @@ pub(super) struct OpenDocument {
     pub(super) uri: Uri,
     pub(super) version: i32,
     pub(super) text: String,
+    pub(super) last_diagnostics: LastValid<gen_lsp_types::Diagnostic>,
+    pub(super) last_hints: LastValid<EditorHint>,
+}
+
+impl OpenDocument {
+    pub(super) const fn new(uri: Uri, version: i32, text: String) -> Self {
+        Self {
+            uri,
+            version,
+            text,
+            last_diagnostics: LastValid::empty(),
+            last_hints: LastValid::empty(),
+        }
+    }
 }
 
 /// The parts of the session that are needed to convert results.

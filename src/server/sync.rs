@@ -44,7 +44,7 @@ pub(super) fn open(session: &mut Session, params: &DidOpenTextDocumentParams) {
     let TextDocumentItem { uri, version, text, .. } = params.text_document.clone();
     let Some(path) = file_path(&uri) else { return };
 
-    session.documents.insert(path.clone(), OpenDocument { uri, version, text });
+    session.documents.insert(path.clone(), OpenDocument::new(uri, version, text));
     session.add_to_project(&path);
 }
 

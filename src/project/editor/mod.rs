@@ -19,6 +19,7 @@ use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{BasicEditor, CursorBlock, EditorCursor, LanguageEditor};
 use crate::config::{FILE_NAME, FmtSettings, FmtStyle, SortedBlockTypes};
+use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::fmt::{Formatted, Formatter};
@@ -27,7 +28,7 @@ use crate::lint::fix::apply_fixes;
 use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, Node};
 use crate::terraform::copies::is_downloaded_module;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -106,6 +107,12 @@ impl Project {
         Some(results)
     }
 
+    /// Returns the spans of the top-level items in the file at `path`, unless it has syntax errors.
+    pub(crate) fn items_if_valid(&self, path: &Path) -> Option<Vec<Span>> {
+        let file = self.workspace.files().get::<ParsedFile>(&self.workspace.key(path));
+        Some(file.valid_document()?.top_level().iter().map(Node::extent).collect())
+    }
+
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.
     /// `settings` replace those of the configuration. Returns `None` if it is formatted already or
     /// has syntax errors.
@@ -150,13 +157,22 @@ impl Project {
         let file = self.file_at(path)?;
         let text = file.text()?;
         let fixed = apply_fixes(text, [diagnostic], Safety::Unsafe)?;
-        Some(format_fixed(file, FixFormatting::IfFormatted { original: text }, fixed.text))
+        let formatting = FixFormatting::IfFormatted { original: text };
+        Some(format_fixed(file.entry.file_type, file.style, formatting, fixed.text))
     }
 
     /// Returns the `text` of the file at `path` after some edits. It is formatted if it was before.
     pub(crate) fn with_edits(&self, path: &Path, text: &str, edits: &[Edit]) -> Option<String> {
+        // A rename also changes files outside of the folder that the editor has opened.
+        let (file_type, style) = if let Some(file) = self.file_at(path) {
+            (file.entry.file_type, file.style)
+        } else {
+            let config = self.workspace.finder.loaded_for_file(path);
+            (FileType::of(path), config.style_for(&self.workspace.key(path)))
+        };
+
         let formatting = FixFormatting::IfFormatted { original: text };
-        Some(format_fixed(self.file_at(path)?, formatting, apply(text, edits)?))
+        Some(format_fixed(file_type, style, formatting, apply(text, edits)?))
     }
 
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at

@@ -9,13 +9,12 @@ mod round;
 pub(super) mod write;
 
 use super::Project;
-use super::file::ProjectFile;
 use crate::config::{BlankLines, FmtStyle};
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::Form;
+use crate::languages::{FileType, Form};
 use crate::source::atomic_write::ReplaceError;
 use crate::source::text::strip_bom;
 use crate::span::Span;
@@ -161,17 +160,17 @@ pub(super) enum FixFormatting<'a> {
     },
 }
 
-/// Formats the `fixed` text of `file`, if `formatting` asks for that.
+/// Formats the `fixed` text of a file with this type and `style`, if `formatting` asks for that.
 pub(super) fn format_fixed(
-    file: &ProjectFile,
+    file_type: FileType,
+    style: FmtStyle,
     formatting: FixFormatting<'_>,
     fixed: String,
 ) -> String {
     let mut formatter = Formatter::default();
-    let mut format =
-        |text: &str, style| formatter.format_in_style(text, file.entry.file_type, style);
+    let mut format = |text: &str, style| formatter.format_in_style(text, file_type, style);
 
-    for style in styles_to_keep(file) {
+    for style in styles_to_keep(file_type, style) {
         let Formatted::Changed(new_text) = format(&fixed, style) else { return fixed };
         let FixFormatting::IfFormatted { original } = formatting else { return new_text };
 
@@ -184,13 +183,13 @@ pub(super) fn format_fixed(
 }
 
 /// Returns the styles that a file keeps through a fix if it had them before, starting with the strictest.
-fn styles_to_keep(file: &ProjectFile) -> Vec<FmtStyle> {
-    let is_rootform = file.entry.file_type.language.form == Form::Rootform;
-    if !is_rootform || file.style.blank_lines != BlankLines::InSortedBlocks {
-        return vec![file.style];
+fn styles_to_keep(file_type: FileType, style: FmtStyle) -> Vec<FmtStyle> {
+    let is_rootform = file_type.language.form == Form::Rootform;
+    if !is_rootform || style.blank_lines != BlankLines::InSortedBlocks {
+        return vec![style];
     }
 
     // This style leaves most blank lines to the author. If the author has put them where the formatter would, the
     // formatter also arranges them after the fix.
-    vec![FmtStyle { blank_lines: BlankLines::Everywhere, ..file.style }, file.style]
+    vec![FmtStyle { blank_lines: BlankLines::Everywhere, ..style }, style]
 }

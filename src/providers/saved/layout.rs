@@ -95,6 +95,23 @@ fn file_text(source: &str, schemas: &Value) -> String {
     format!("{START}{}:{{\n{}\n{END}\n", json!(source), sections.join(",\n"))
 }
 
+/// What a provider says about a definition or a part of it.
+#[derive(Default)]
+pub(crate) struct Descriptions {
+    pub(crate) own: String,
+    /// The texts about its attributes and blocks, by their names.
+    pub(crate) of_members: HashMap<String, String>,
+}
+
+/// Returns the attributes and the nested blocks of a block or an attribute in an export, with their names.
+fn members_of(item: &Value) -> impl Iterator<Item = (&str, &Value)> {
+    let attributes =
+        item.get("nested_type").unwrap_or(item)["attributes"].as_object().into_iter().flatten();
+    let blocks = item["block_types"].as_object().into_iter().flatten();
+    let blocks = blocks.map(|(name, block_type)| (name, &block_type["block"]));
+    attributes.chain(blocks).map(|(name, member)| (name.as_str(), member))
+}
+
 /// The text of a saved file, with the range of the line of each definition.
 pub(super) struct DefinitionIndex {
     text: Arc<str>,
@@ -154,23 +171,26 @@ impl DefinitionIndex {
         self.lines.get(&kind).is_some_and(|names| names.contains_key(name))
     }
 
-    /// Returns the description of a definition, or of the member that `path` leads to in it.
-    pub(super) fn description(
+    /// Returns the descriptions of the member at `path` in the definition `name`, and of its own members.
+    pub(super) fn descriptions(
         &self,
         kind: DefinitionKind,
         name: &str,
         path: &[&str],
-    ) -> Option<String> {
+    ) -> Option<Descriptions> {
         let line = &self.text[self.lines.get(&kind)?.get(name)?.clone()];
         let (_, json) = line.split_once(':')?;
         let definition: Value = serde_json::from_str(json).ok()?;
 
         let mut item = &definition["block"];
         for name in path {
-            let attributes = &item.get("nested_type").unwrap_or(item)["attributes"];
-            item = attributes.get(name).unwrap_or(&item["block_types"][name]["block"]);
+            (_, item) = members_of(item).find(|(member_name, _)| member_name == name)?;
         }
-        item["description"].as_str().map(str::to_owned)
+
+        let text_of = |item: &Value| Some(item["description"].as_str()?.trim().to_owned());
+        let members =
+            members_of(item).filter_map(|(name, member)| Some((name.to_owned(), text_of(member)?)));
+        Some(Descriptions { own: text_of(item).unwrap_or_default(), of_members: members.collect() })
     }
 
     /// Returns an export with only one definition.

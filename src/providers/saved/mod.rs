@@ -9,7 +9,7 @@
 
 mod layout;
 
-pub(crate) use layout::split_export;
+pub(crate) use layout::{Descriptions, split_export};
 
 use super::choice::{ReleaseCandidate, choose_built_in};
 use super::definition_cache::DefinitionCache;
@@ -80,17 +80,20 @@ impl Derived for SavedFiles {
 
 impl SavedFiles {
     /// Returns the saved and the `built_in` releases of a provider, starting with the oldest. If both have
-    /// a version, the saved release wins.
+    /// a version, a built-in export wins, since it knows more than Terraform exports. Otherwise the saved release wins.
     pub(super) fn candidates<'a>(
         &'a self,
         address: &str,
         mut built_in: Vec<ReleaseCandidate<'a>>,
         files: Files<'a>,
     ) -> Vec<ReleaseCandidate<'a>> {
+        let is_copy = |file: &SavedFile| {
+            !built_in.is_empty() && builtin::is_built_in_release(address, &file.version)
+        };
         let mut candidates: Vec<_> = self
             .files
             .iter()
-            .filter(|file| file.address == address)
+            .filter(|file| file.address == address && !is_copy(file))
             .map(|file| ReleaseCandidate::Saved(file, files))
             .collect();
 
@@ -193,10 +196,10 @@ impl SavedDefinitions {
         Some(Arc::clone(definition))
     }
 
-    /// Returns the description of a definition or a part of it. `path` is its name, followed by the names of members.
-    pub(super) fn description(&self, kind: DefinitionKind, path: &[&str]) -> Option<String> {
+    /// See [`DefinitionIndex::descriptions`].
+    pub(super) fn descriptions(&self, kind: DefinitionKind, path: &[&str]) -> Option<Descriptions> {
         let (name, member_names) = path.split_first()?;
-        self.index.description(kind, name, member_names)
+        self.index.descriptions(kind, name, member_names)
     }
 
     fn convert(&self, kind: DefinitionKind, name: &str) -> Option<Arc<SchemaMember>> {

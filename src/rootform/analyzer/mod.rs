@@ -1,6 +1,5 @@
 //! Rootform: checks each source root, and the policies of a pack against the dialects.
 
-mod built_in_hover;
 mod built_in_peers;
 mod check;
 mod dialects;

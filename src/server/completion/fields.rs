@@ -1,9 +1,8 @@
 //! Completion of the fields of objects and the keys of maps. In the examples, `|` is the cursor.
 
 use super::{Completion, Completions, is_word_char};
-use crate::schema::Attribute;
 use crate::schema::types::Type as SchemaType;
-use crate::server::cursor_context::{CursorContext, GroupKind};
+use crate::server::cursor_context::{CursorContext, GroupKind, OpenGroup};
 use crate::server::expected_type::type_of_current_element;
 use crate::server::hover::abridged;
 use crate::server::loops::LoopScopes;
@@ -16,18 +15,21 @@ use gen_lsp_types::CompletionItemKind;
 use hcl_edit::Ident;
 use std::collections::BTreeSet;
 
-/// Returns the keys that the declared type of an attribute allows in an object: `settings = { | }`.
+/// Returns the keys that the `expected_type` of an attribute allows in an object: `settings = { | }`.
 pub(super) fn object_keys(
     context: &CursorContext<'_>,
-    attribute: &Attribute,
+    mut expected_type: &SchemaType,
 ) -> Option<Vec<Completion>> {
     let [_body, outer_groups @ .., object] = &context.groups[..] else { return None };
     if object.kind != GroupKind::Braces || object.current_key.is_some() {
         return None;
     }
 
-    let mut expected_type = &attribute.rules.as_ref()?.of;
-    for group in outer_groups {
+    // Each argument of `merge` is a part of its result.
+    let is_merge = |group: &&OpenGroup<'_>| {
+        context.called_function(group.start).is_some_and(|function| function.name == "merge")
+    };
+    for group in outer_groups.iter().filter(|group| !is_merge(group)) {
         expected_type = type_of_current_element(group, expected_type)?;
     }
     let SchemaType::Object(fields) = expected_type else { return None };

@@ -28,8 +28,16 @@ pub(super) fn complete(context: &CursorContext<'_>, word_start: usize) -> Vec<Co
         }
     }
 
-    required.extend(optional);
-    required
+    let mut completions = required;
+    completions.extend(optional);
+
+    let descriptions = context.editor.item_descriptions(&context.cursor);
+    for Completion { label, docs, .. } in &mut completions {
+        if let (Some(docs), Some(description)) = (docs, descriptions.get(label)) {
+            *docs = format!("{}\n\n{description}", docs.trim_end());
+        }
+    }
+    completions
 }
 
 /// Counts how often the body at the cursor already has an item. The word at `word_start` is still being

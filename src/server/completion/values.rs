@@ -31,8 +31,12 @@ pub(super) fn complete(
         return Completions { start: word_start, candidates };
     }
 
-    if let Some(declared) = &declared
-        && let Some(candidates) = fields::object_keys(context, declared)
+    let expected_type = match context.editor.object_keys(&context.cursor, attribute) {
+        Some(fields) => Some(Type::Object(fields)),
+        None => declared.and_then(|declared| Some(declared.rules?.of)),
+    };
+    if let Some(expected_type) = &expected_type
+        && let Some(candidates) = fields::object_keys(context, expected_type)
     {
         return Completions { start: word_start, candidates };
     }
@@ -125,12 +129,23 @@ fn complete_expression(
         add_keywords_and_functions(context, &mut candidates);
     }
 
-    let argument = innermost_call(context).map(|call| CursorArgument {
-        function: context.syntax.tokens()[call.start - 1].text(document.text),
-        index: call.commas,
-    });
+    let argument = argument_at_cursor(context);
     candidates.retain(|candidate| editor.fits_position(&candidate.label, attribute, argument));
+    if let Some(argument) = argument {
+        let likely = editor.likely_references(cursor, argument);
+        sort::by_key(&mut candidates, |candidate| !likely.contains(&candidate.label));
+    }
     Completions { start, candidates }
+}
+
+/// Returns the place of the cursor in the innermost call.
+fn argument_at_cursor<'a>(context: &CursorContext<'a>) -> Option<CursorArgument<'a>> {
+    let call = innermost_call(context)?;
+    let (text, tokens) = (context.syntax.text, context.syntax.tokens());
+
+    let arguments = text.get(tokens[call.start].span.end as usize..context.cursor.offset)?;
+    let first = arguments.split(',').next()?.trim();
+    Some(CursorArgument { function: tokens[call.start - 1].text(text), index: call.commas, first })
 }
 
 /// Returns a completion for each name, which inserts only the name.

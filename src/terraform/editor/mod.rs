@@ -12,6 +12,7 @@ mod rename;
 mod resource_schema;
 mod schema_hover;
 mod symbols;
+mod test_files;
 mod value_list;
 mod values;
 
@@ -20,6 +21,7 @@ pub(crate) use inputs::variables_as_attributes;
 pub(crate) use occurrences::occurrences;
 pub(crate) use owners::{follow_module_step, nearest_module, owning_module};
 pub(crate) use rename::{RenameVerdict, UseSearch};
+pub(crate) use value_list::ValueList;
 
 use super::analyzer::Terraform;
 use super::deployed::with_added_files;
@@ -33,8 +35,10 @@ use crate::analysis::editor::{
 use crate::db::Files;
 use crate::id::{FileId, Id};
 use crate::schema::Item;
+use crate::schema::types::Field;
 use crate::span::Span;
 use crate::types::{FunctionTable, ObjectField, Type};
+use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -69,6 +73,19 @@ impl LanguageEditor for Terraform {
 
         let Some(directory) = module_with_variables else { return Vec::new() };
         variables_as_attributes(&directory, *files).into_iter().map(Item::Attribute).collect()
+    }
+
+    fn item_descriptions(&self, cursor: &EditorCursor<'_>) -> HashMap<String, String> {
+        providers::item_descriptions(cursor).unwrap_or_default()
+    }
+
+    fn object_keys(&self, cursor: &EditorCursor<'_>, _: &str) -> Option<Vec<Field>> {
+        use crate::schema::types::Type::{Any, String};
+
+        (cursor.block_types() == ["terraform", "required_providers"]).then(|| {
+            let keys = [("source", String), ("version", String), ("configuration_aliases", Any)];
+            keys.map(|(name, of)| Field::optional(name, of)).into()
+        })
     }
 
     fn labels(&self, cursor: &EditorCursor<'_>, header: &CursorBlock) -> Vec<String> {
@@ -125,6 +142,9 @@ impl LanguageEditor for Terraform {
         if let [.., "connection" | "postcondition" | "provisioner"] = block_types[..] {
             roots.push("self");
         }
+        if Role::of_file(&cursor.path) == Role::Test {
+            roots.extend(["output", "run"]);
+        }
         roots
     }
 
@@ -146,6 +166,10 @@ impl LanguageEditor for Terraform {
     }
 
     fn type_of(&self, cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
+        if Role::of_file(&cursor.path) == Role::Test {
+            return test_files::type_of(cursor, source);
+        }
+
         let module = module_of(cursor);
         let position = cursor_position(cursor, &module)?;
         let type_of =

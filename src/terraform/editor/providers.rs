@@ -1,17 +1,24 @@
 //! Completion from the schemas of providers: resource types, arguments and functions.
 
 use super::module_of;
-use super::resource_schema::ResourceSchema;
+use super::resource_schema::{ResourceSchema, nested_block_types};
 use crate::analysis::editor::{CursorBlock, EditorCursor, PluginFunction};
 use crate::providers::{DefinitionKind, flag};
 use crate::schema::Item;
 use crate::sort;
 use crate::terraform::providers::ModuleProviders;
+use foldhash::HashMap;
 
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
 pub(super) fn complete_items(cursor: &EditorCursor<'_>) -> Option<Vec<Item>> {
     let schema = ResourceSchema::around_cursor(cursor)?;
     Some(schema.member_at_cursor(cursor)?.described_items())
+}
+
+/// Returns what the provider says about the arguments and blocks of the body at the cursor.
+pub(super) fn item_descriptions(cursor: &EditorCursor<'_>) -> Option<HashMap<String, String>> {
+    let schema = ResourceSchema::around_cursor(cursor)?;
+    Some(schema.descriptions(cursor, &nested_block_types(cursor)?).of_members)
 }
 
 /// Returns the completions for the first label of a block: the types of resources or of `dynamic`
@@ -25,7 +32,7 @@ pub(super) fn complete_label(
     }
 
     if header.block_type == "dynamic" {
-        return nested_block_types(cursor);
+        return declared_block_types(cursor);
     }
 
     match DefinitionKind::of_block(&header.block_type)? {
@@ -35,7 +42,7 @@ pub(super) fn complete_label(
 }
 
 /// Returns the types of the blocks that the provider defines for the body at the cursor.
-fn nested_block_types(cursor: &EditorCursor<'_>) -> Option<Vec<String>> {
+fn declared_block_types(cursor: &EditorCursor<'_>) -> Option<Vec<String>> {
     let block_type = |item| match item {
         Item::Block(block) => Some(block.block_type.to_string()),
         Item::Attribute(_) => None,

@@ -2,6 +2,8 @@
 
 use super::module_of;
 use crate::analysis::editor::EditorCursor;
+use crate::db::parent;
+use crate::providers::saved::Descriptions;
 use crate::providers::{DefinitionKind, ProviderSchema, SchemaMember};
 use crate::terraform::model::{FileDefinitions, SymbolKind, WrittenDefinition};
 use crate::terraform::providers::{ModuleProviders, PROVIDER_BLOCK};
@@ -76,9 +78,21 @@ impl ResourceSchema {
         Some(member)
     }
 
+    /// Returns what the provider says about the member that `names` lead to.
+    pub(super) fn descriptions(&self, cursor: &EditorCursor<'_>, names: &[&str]) -> Descriptions {
+        let path = [&[&*self.member.name], names].concat();
+        self.provider.descriptions(self.kind, &path, parent(&cursor.path), cursor.files)
+    }
+
     /// See [`ProviderSchema::describe`].
-    pub(super) fn describe(&self, names: &[&str], notes: &str) -> String {
-        self.provider.describe(self.kind, &self.member.name, names, notes)
+    pub(super) fn describe(
+        &self,
+        cursor: &EditorCursor<'_>,
+        names: &[&str],
+        notes: &str,
+    ) -> String {
+        let description = self.descriptions(cursor, names).own;
+        self.provider.describe(self.kind, &self.member.name, &description, notes)
     }
 }
 

@@ -20,7 +20,7 @@ pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
         file.definitions.iter().find(|definition| definition.header.contains(cursor.offset));
     let description = match header_at_cursor {
         Some(definition) => match ResourceSchema::of_definition(cursor, definition) {
-            Some(schema) => schema.describe(&[], &schema.member.notes()),
+            Some(schema) => schema.describe(cursor, &[], &schema.member.notes()),
             None => explain_missing_schema(cursor, definition)?,
         },
         None if starts_item(&text, word) => {
@@ -91,7 +91,7 @@ fn describe_reference(cursor: &EditorCursor<'_>, text: &str, word: Span) -> Opti
             return explain_missing_schema(cursor, declaration);
         };
         let member = schema.nested_member(&names)?;
-        Some(schema.describe(&names, &member.notes()))
+        Some(schema.describe(cursor, &names, &member.notes()))
     })
 }
 
@@ -104,7 +104,7 @@ fn describe_item(cursor: &EditorCursor<'_>, name: &str) -> Option<String> {
 
     // The editor already shows the notes of a member that can be set, as the description of its completion item.
     let notes = if member.is(flag::READ_ONLY) { member.notes() } else { String::new() };
-    Some(schema.describe(&names, &notes))
+    Some(schema.describe(cursor, &names, &notes))
 }
 
 /// Returns the names in a traversal such as `[0].a[*].b`, or `None` if the text is not a traversal.

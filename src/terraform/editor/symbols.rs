@@ -8,7 +8,7 @@ use crate::symbol::{Occurrence, Symbol};
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::grammar::RESERVED_VARIABLE_NAMES;
 use crate::terraform::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, SymbolKind, module_directory,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, module_directory,
 };
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -53,7 +53,12 @@ impl SymbolResolver for Terraform {
     }
 
     fn references(&self, path: &Path, _: &str, _: &str, files: Files<'_>) -> Vec<String> {
-        let module = module_with_added_files(path, files);
+        // A test is often in a directory below its module.
+        let module = match owning_module(path, files).filter(|_| Role::of_file(path) == Role::Test)
+        {
+            Some(directory) => files.get::<Module>(&directory),
+            None => module_with_added_files(path, files),
+        };
 
         let mut addresses = BTreeSet::new();
         for declaration in &module.declarations {

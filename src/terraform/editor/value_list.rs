@@ -14,24 +14,24 @@ const MAX_HINT_LENGTH: usize = 50;
 
 /// Values as they are shown, each with the names of the scenarios that have it.
 #[derive(Default)]
-pub(super) struct ValueList {
+pub(crate) struct ValueList {
     scenarios_by_value: IndexMap<String, IndexSet<String>>,
 }
 
 impl ValueList {
-    pub(super) fn add(&mut self, value: String, scenario: &str) {
+    pub(crate) fn add(&mut self, value: String, scenario: &str) {
         self.scenarios_by_value.entry(value).or_default().insert(scenario.to_owned());
     }
 
     /// Returns the values on one short line, such as `"small" | "large"`.
-    pub(super) fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         let values: Vec<&str> = self.scenarios_by_value.keys().map(String::as_str).collect();
         truncate(&values.join(" | "), MAX_HINT_LENGTH)
     }
 
     /// Returns a Markdown list, or `None` if there are no values. Each value is shown with the first of its scenarios
     /// and the number of its other scenarios.
-    pub(super) fn markdown(&self) -> Option<String> {
+    pub(crate) fn markdown(&self) -> Option<String> {
         if self.scenarios_by_value.is_empty() {
             return None;
         }

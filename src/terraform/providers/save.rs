@@ -15,6 +15,8 @@ use std::path::{Path, PathBuf};
 pub(crate) struct SchemaFile {
     /// The path, as it is shown.
     pub(crate) path: PathBuf,
+    /// Whether `rf` has this release built in, so that only the descriptions in the file are used.
+    pub(crate) is_built_in: bool,
     text: String,
 }
 
@@ -22,7 +24,7 @@ impl SchemaFile {
     /// Returns the files to write for an export of the module in `directory`, or a message that says why none can
     /// be written.
     ///
-    /// `export` has the text of each schema by the address of its provider. A built-in release needs no file.
+    /// `export` has the text of each schema by the address of its provider.
     pub(crate) fn from_export(
         export: BTreeMap<String, String>,
         directory: &Path,
@@ -62,9 +64,8 @@ impl SchemaFile {
                 ));
             }
 
-            if !is_built_in_release(&address, &lock.version) {
-                schema_files.push(Self { path: files.shown(&path).to_owned(), text });
-            }
+            let is_built_in = is_built_in_release(&address, &lock.version);
+            schema_files.push(Self { path: files.shown(&path).to_owned(), is_built_in, text });
         }
         Ok(schema_files)
     }

@@ -2,6 +2,7 @@
 //! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
 mod paths;
+mod stack_values;
 
 use super::checks::{ImportKind, dependency_module, resolve_import};
 use super::stacks::{ReadValues, StackComponent};
@@ -11,6 +12,7 @@ use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
 use crate::analysis::editor::{EditorCursor, EditorTarget, LanguageEditor};
 use crate::analysis::symbols::{SymbolRename, SymbolResolver};
 use crate::db::{Files, ParsedFile, parent};
+use crate::schema::types::Field;
 use crate::schema::{self, Item};
 use crate::sort;
 use crate::span::Span;
@@ -69,6 +71,19 @@ impl LanguageEditor for Terragrunt {
         Vec::from_iter(inputs_attribute(cursor).or_else(|| values_attribute(cursor)))
     }
 
+    fn object_keys(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<Field>> {
+        let [block] = &cursor.blocks[..] else { return None };
+        if block.block_type != "dependency" || attribute != "mock_outputs" {
+            return None;
+        }
+
+        let module = dependency_module(&*unit_at(cursor)?, block.labels.first()?, cursor.files)?;
+        let outputs = module.outputs.as_ref()?.fields()?.iter();
+        Some(
+            outputs.map(|output| Field::optional(&output.name, schema::types::Type::Any)).collect(),
+        )
+    }
+
     fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
         match (&cursor.block_types()[..], attribute) {
             (["terraform" | "unit" | "stack"], "source")
@@ -90,9 +105,15 @@ impl LanguageEditor for Terragrunt {
         type_of_reference(cursor, source).or_else(|| TableAnalyzer.type_of(cursor, source))
     }
 
+    fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
+        stack_values::hover(cursor)
+    }
+
     fn definition(&self, cursor: &EditorCursor<'_>) -> Option<EditorTarget> {
-        let unit = unit_at(cursor)?;
-        module_of_source(cursor, &unit).or_else(|| definition_in_copy(cursor, &unit))
+        stack_values::definition(cursor).or_else(|| {
+            let unit = unit_at(cursor)?;
+            module_of_source(cursor, &unit).or_else(|| definition_in_copy(cursor, &unit))
+        })
     }
 
     fn files_at(&self, cursor: &EditorCursor<'_>) -> Vec<PathBuf> {
@@ -137,7 +158,7 @@ fn inputs_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
 
     let variables = terraform::editor::variables_as_attributes(module, cursor.files);
     let fields = variables.into_iter().filter_map(|variable| {
-        Some(schema::types::Field {
+        Some(Field {
             name: variable.name.into_owned(),
             of: variable.rules?.of,
             optional: !variable.required,
@@ -163,7 +184,7 @@ fn values_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
 
     let read_values =
         ReadValues::of(&component.configuration(UnitPlace::at(parent(path)), *files)?, *files);
-    let field = |name: &String| schema::types::Field {
+    let field = |name: &String| Field {
         name: name.clone(),
         of: schema::types::Type::default(),
         optional: !read_values.required.contains(name),
@@ -178,20 +199,14 @@ fn values_attribute(cursor: &EditorCursor<'_>) -> Option<Item> {
 
 /// Returns the type of a reference that the tables do not describe, such as `dependency.vpc.outputs`.
 fn type_of_reference(cursor: &EditorCursor<'_>, source: &str) -> Option<Type> {
-    let EditorCursor { path, files, .. } = cursor;
-
     let steps: Vec<&str> = source.split('.').collect();
     match steps[..] {
-        ["values"] => {
-            let read_values = ReadValues::of(path, *files);
-            let names: Vec<&str> = read_values.names.iter().map(String::as_str).collect();
-            Some(uniform_object(&names, &Type::UNKNOWN))
-        }
+        ["values", ref rest @ ..] => Some(stack_values::names_after(cursor, rest)),
         ["dependency", _] => Some(uniform_object(&["outputs"], &Type::UNKNOWN)),
         ["feature", _] => Some(uniform_object(&["value"], &Type::UNKNOWN)),
         ["dependency", label, "outputs"] => {
             let unit = unit_at(cursor)?;
-            dependency_module(&unit, label, *files)?.outputs.clone()
+            dependency_module(&unit, label, cursor.files)?.outputs.clone()
         }
         ["include", name, ref rest @ ..] => type_in_import(cursor, ImportKind::Include, name, rest),
         ["local", name, ref rest @ ..] => type_in_import(cursor, ImportKind::Local, name, rest),

@@ -1,5 +1,6 @@
 //! Tests of the language server.
 
+mod checked_names;
 pub(crate) mod client;
 mod completion;
 mod declarations;
@@ -16,5 +17,6 @@ pub(crate) mod rename;
 mod rootform;
 mod structure;
 mod types;
+mod typing;
 mod values;
 mod workspace;

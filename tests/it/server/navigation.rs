@@ -316,6 +316,6 @@ fn variables_are_renamed_in_their_module_and_its_callers() {
     assert!(variables.starts_with("variable \"place\" {") && values.starts_with("place = "));
     assert!(net.starts_with("variable \"region\" {"));
     let [main, _, _, net] = rename("net/main.tf", "var.", "zone");
-    assert!(main.contains("  zone = var.place\n"), "{main}");
+    assert!(main.contains("  zone   = var.place\n"), "{main}");
     assert!(net.starts_with("variable \"zone\" {") && net.contains("value = var.zone"), "{net}");
 }

@@ -178,3 +178,26 @@ fn a_client_without_markdown_gets_plain_text() {
         assert!(text.starts_with("name: string") && !text.contains(['`', '[']), "{text}");
     }
 }
+
+#[test]
+fn a_saved_copy_of_a_built_in_release_adds_its_descriptions() {
+    let attributes =
+        json!({"cidr_block": {"type": "string", "optional": true, "description": "The range."}});
+    let schemas = json!({"resource_schemas": {"aws_vpc": {"block": {"attributes": attributes}}}});
+    let export = json!({"format_version": "1.0", "provider_schemas": {"registry.terraform.io/hashicorp/aws": schemas}});
+
+    let lock = "provider \"registry.terraform.io/hashicorp/aws\" {\n  version = \"6.46.0\"\n}\n";
+    let dir = TestDir::new(&[(".terraform.lock.hcl", lock)]);
+    dir.pipe(&["providers", "--save", "-"], export.to_string()).status(0);
+    let mut client = Client::start(dir, &json!({}), &json!({}));
+
+    let hover =
+        ask(&mut client, "hover", "a.tf", "resource \"aws_vpc\" \"a\" {;cidr_|block = \"\";}");
+    assert_eq!(hover.to_string().matches("The range.").count(), 1, "{hover}");
+
+    let found = ask(&mut client, "completion", "a.tf", "resource \"aws_vpc\" \"a\" {;|;}");
+    let item =
+        |label| found.as_array().unwrap().iter().find(|item| item["label"] == label).unwrap();
+    assert!(item("cidr_block")["documentation"].to_string().contains("The range."), "{found}");
+    assert!(item("tags")["documentation"].to_string().contains("Optional."), "{found}");
+}

@@ -1,6 +1,7 @@
 //! What the editor teaches about Rootform.
 
 use super::client::Client;
+use super::types::ask;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -147,4 +148,70 @@ concept "dock" {
 }
 "#;
     assert!(client.texts[RULE_FILE].ends_with(end), "{}", client.texts[RULE_FILE]);
+}
+
+const LINKED_RULES: &str = r#"concept "dock" {
+  description = "A place for ships."
+}
+
+rule "pier" {
+  match {
+    type  = "aws_subnet"
+    where = source.ipv6_native == true
+  }
+
+  as = rf.concept.subnet
+
+  context {
+    as  = rf.context.network
+    to  = concept.dock
+    via = source.vpc_id
+  }
+}
+
+rule "crane" {
+  match {
+    type = "aws_instance"
+  }
+
+  contribution {
+    to  = rule.pier
+    via = source.subnet_id
+  }
+}
+"#;
+
+/// Sends a request in the assertion of a policy for the rule `pier`.
+fn ask_in_policy(request: &str, assertion: &str) -> Value {
+    let mut client = client();
+    client.open("harbor/linked.rf.hcl", LINKED_RULES);
+    let policy =
+        format!("policy \"p\" {{;target {{;rules = [harbor.rule.pier];}};assert = {assertion};}}");
+    ask(&mut client, request, "house/linked.rf.hcl", &policy)
+}
+
+#[test]
+fn a_query_first_offers_what_the_target_links_to() {
+    for (query, first) in [
+        ("contexts(|)", "rf.context.network"),
+        ("contexts(rf.context.network, |)", "harbor.concept.dock"),
+        ("contributions(|)", "harbor.rule.crane"),
+    ] {
+        let found = ask_in_policy("completion", &format!("exists({query})"));
+        assert_eq!(found[0]["label"], first, "{query}");
+    }
+}
+
+#[test]
+fn hover_in_a_policy_explains_rules_and_shared_concepts() {
+    for (reference, expected) in [
+        ("harbor.rule.pi|er", r#"Matches `resource "aws_subnet"`, under a condition."#),
+        ("harbor.rule.pi|er", "Links to `harbor.concept.dock` as `rf.context.network`."),
+        ("rf.concept.sub|net", "Rules for it: `harbor.rule.pier`, "),
+        ("rf.concept.sub|net", "`aws.rule.subnet`"),
+    ] {
+        let found = ask_in_policy("hover", &format!("exists(contributions({reference}))"));
+        let text = found["contents"]["value"].as_str().unwrap();
+        assert!(text.contains(expected), "{text}");
+    }
 }

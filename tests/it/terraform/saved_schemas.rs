@@ -173,10 +173,18 @@ fn learned_rules_are_warnings_in_a_newer_release() {
 }
 
 #[test]
-fn a_built_in_release_is_not_saved() {
-    let dir = TestDir::new(&[]);
+fn a_saved_copy_of_a_built_in_release_loses_no_check() {
+    let code = "resource \"aws_lb\" \"a\" {\nload_balancer_type = \"netwrok\"\nsubnet = []\n}";
+    let dir = TestDir::new(&[("main.tf", &module("hashicorp/aws", "5.100.0", code))]);
+    let without_copy = lint(&dir);
+    assert!(
+        without_copy.contains("netwrok") && without_copy.contains("`subnet`"),
+        "{without_copy}"
+    );
+
     save(&dir, "hashicorp/aws", "5.100.0", &export("hashicorp/aws", "aws_lb", &json!({})));
-    assert!(!dir.path(".rf").exists());
+    assert!(dir.path(".rf/providers/hashicorp/aws/5.100.0.json").exists());
+    assert_eq!(lint(&dir), without_copy);
 }
 
 #[test]

@@ -1,24 +1,24 @@
 //! Completion and hover in rules and policies. The model cannot be used for them, since it leaves out
 //! blocks with syntax errors.
 
+mod known_rules;
+mod queries;
 mod schema_hover;
 mod strings;
+mod symbol_hover;
 
-use super::{Rootform, built_in_hover};
+use super::Rootform;
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{CursorArgument, EditorCursor, ForeignNames, LanguageEditor};
-use crate::analysis::symbols::occurrences;
 use crate::db::ParsedFile;
 use crate::providers::DefinitionKind;
 use crate::rootform::builtins::{OWNER, REACHABLE_KINDS};
 use crate::rootform::evidence::{DialectProviders, TypeDefinition, type_at, type_kind};
 use crate::rootform::grammar::MATCH_KINDS;
-use crate::rootform::typing::SymbolKind;
 use crate::span::Span;
-use crate::symbol::{Occurrence, Symbol};
 use crate::syntax::document::{Block, BodyRef, Document, Item, Node};
-use crate::text::listed;
 use crate::types::{FunctionTable, ObjectField, Type, infer_constant};
+use foldhash::HashSet;
 use std::path::PathBuf;
 use std::sync::LazyLock;
 
@@ -32,7 +32,7 @@ impl LanguageEditor for Rootform {
     }
 
     fn hover(&self, cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
-        describe_built_in_symbol(cursor).or_else(|| schema_hover::hover(cursor))
+        symbol_hover::hover(cursor).or_else(|| schema_hover::hover(cursor))
     }
 
     fn values(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<Vec<String>> {
@@ -75,6 +75,14 @@ impl LanguageEditor for Rootform {
         }
     }
 
+    fn likely_references(
+        &self,
+        cursor: &EditorCursor<'_>,
+        argument: CursorArgument<'_>,
+    ) -> HashSet<String> {
+        queries::linked_references(cursor, argument).unwrap_or_default()
+    }
+
     fn placeholder(&self, cursor: &EditorCursor<'_>, attribute: &str) -> Option<&'static str> {
         let block = cursor.blocks.last()?;
         Some(match (block.block_type.as_str(), attribute) {
@@ -107,42 +115,6 @@ impl LanguageEditor for Rootform {
             }
         }
     }
-}
-
-/// Describes the symbol at the cursor, if it belongs to `rf` or to a built-in dialect.
-fn describe_built_in_symbol(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
-    let Occurrence { symbol, name: span, .. } = occurrences(&cursor.path, cursor.files)
-        .into_iter()
-        .find(|occurrence| occurrence.name.contains(cursor.offset))?;
-
-    let text = if symbol.owner.as_deref() == Some(OWNER) {
-        describe_shared_symbol(&symbol, cursor)?
-    } else {
-        built_in_hover::describe_symbol(&symbol, cursor)?
-    };
-    Some((text, span))
-}
-
-/// Describes a symbol of `rf`, such as `rf.concept.subnet`.
-fn describe_shared_symbol(symbol: &Symbol, cursor: &EditorCursor<'_>) -> Option<String> {
-    let kind = SymbolKind::from_word(symbol.kind)?;
-    if !kind.built_in().contains(&symbol.name.as_str()) {
-        return None;
-    }
-
-    let reference = format!("{OWNER}.{}.{}", symbol.kind, symbol.name);
-    let mut text = format!(
-        "```hcl\n{reference}\n```\n\nBuilt-in {}, which all dialects and policies share.",
-        symbol.kind
-    );
-
-    let mut rule_names = Vec::new();
-    visit_rules_for(cursor, &reference, |rule| rule_names.extend(label_of(rule)));
-    if !rule_names.is_empty() {
-        text.push_str("\n\nRules for it in this dialect: ");
-        text.push_str(&listed(&rule_names, "and"));
-    }
-    Some(text)
 }
 
 /// Splits `a.b.c` into `a` and `b.c`.

@@ -2,7 +2,8 @@
 
 use super::{SchemaPath, dialect_providers, enclosing_member, match_target};
 use crate::analysis::editor::EditorCursor;
-use crate::rootform::evidence::member_at;
+use crate::db::parent;
+use crate::rootform::evidence::{TypeDefinition, member_at};
 use crate::span::Span;
 use crate::text::quoted;
 
@@ -34,10 +35,13 @@ pub(super) fn hover(cursor: &EditorCursor<'_>) -> Option<(String, Span)> {
         [.., "identity" | "endpoint"] => SchemaPath { path: written, ..resolve("source")? },
         _ => resolve("source").filter(|matched| *matched.definition.schema.name == *written)?,
     };
-    Some((describe(&found)?, span))
+    Some((describe(&found, cursor)?, span))
 }
 
-fn describe(SchemaPath { definition, kind, path }: &SchemaPath<'_, '_>) -> Option<String> {
+fn describe(
+    SchemaPath { definition, kind, path }: &SchemaPath<'_, '_>,
+    cursor: &EditorCursor<'_>,
+) -> Option<String> {
     let member = member_at(&definition.schema, path)?;
 
     let (signature, notes) = match member.body() {
@@ -50,7 +54,9 @@ fn describe(SchemaPath { definition, kind, path }: &SchemaPath<'_, '_>) -> Optio
 
     let names: Vec<&str> =
         path.split_terminator('.').filter_map(|step| step.split('[').next()).collect();
-    let description =
-        definition.provider.describe(*kind, &definition.schema.name, &names, notes.trim_start());
+    let TypeDefinition { provider, schema, .. } = definition;
+    let full_path = [&[&*schema.name], &names[..]].concat();
+    let own = provider.descriptions(*kind, &full_path, parent(&cursor.path), cursor.files).own;
+    let description = provider.describe(*kind, &schema.name, &own, notes.trim_start());
     Some(format!("```hcl\n{signature}\n```\n\n{description}"))
 }

@@ -34,11 +34,28 @@ function editor.go_to(text)
   assert(vim.fn.search('\\V' .. text) > 0, text)
 end
 
+function editor.hover(code, expected)
+  editor.go_to(code)
+  vim.lsp.buf.hover()
+  editor.expect(expected)
+  vim.cmd('silent only')
+end
+
+function editor.definition(path, code, expected_line)
+  editor.open(path)
+  editor.go_to(code)
+  vim.lsp.buf.definition()
+  editor.wait(expected_line, function() return vim.trim(vim.api.nvim_get_current_line()) == expected_line end)
+end
+
+-- Returns the diagnostic of the current buffer whose message contains a text.
+function editor.diagnostic(message)
+  return vim.tbl_filter(function(it) return it.message:find(message, 1, true) end, vim.diagnostic.get(0))[1]
+end
+
 -- Goes to the diagnostic with a `message`, chooses the action with a `title`, and waits until the diagnostic is gone.
 function editor.fix(message, title)
-  local function diagnostic()
-    return vim.tbl_filter(function(it) return it.message:find(message, 1, true) end, vim.diagnostic.get(0))[1]
-  end
+  local function diagnostic() return editor.diagnostic(message) end
   vim.ui.select = function(items, options, choose)
     choose(vim.tbl_filter(function(it) return options.format_item(it):find(title, 1, true) end, items)[1])
   end

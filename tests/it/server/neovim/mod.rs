@@ -2,6 +2,7 @@
 
 use crate::helpers::program::{TestDir, clean_command};
 use indoc::indoc;
+use serde_json::json;
 
 #[test]
 #[ignore = "needs nvim"]
@@ -84,6 +85,69 @@ fn neovim_explains_and_completes_terraform() {
         ("deploy.sh", "export TF_VAR_prefix=shop\n"),
     ]);
     assert_scenario_passes("terraform", &dir);
+}
+
+#[test]
+#[ignore = "needs nvim"]
+fn neovim_helps_while_a_person_types() {
+    let module = indoc! {r#"
+        variable "size" {}
+
+        resource "aws_vpc" "db" {
+          cidr_block = "10.0.0.0/16"
+        }
+
+        output "host" { value = var.sise }
+    "#};
+    let dialect = indoc! {r#"
+        dialect "acme" {
+          version = "0.1.0"
+        }
+
+        rule "pier" {
+          match {
+            type = "aws_subnet"
+          }
+
+          context {
+            as  = rf.context.network
+            to  = rf.concept.virtual-network
+            via = source.vpc_id
+          }
+        }
+    "#};
+    let stack = indoc! {r#"
+        unit "db" {
+          source = "../units/db"
+          path   = "db"
+          values = { size = 2 }
+        }
+    "#};
+    let source = |path| format!("terraform {{\n  source = \"{path}/modules/db\"\n}}\n");
+    let lock = "provider \"registry.terraform.io/hashicorp/aws\" {\n  version = \"6.46.0\"\n}\n";
+    let dir = TestDir::new(&[
+        ("rf-lint.toml", ""),
+        ("modules/db/main.tf", module),
+        ("modules/db/db.tftest.hcl", "# The tests.\n"),
+        ("modules/db/.terraform.lock.hcl", lock),
+        ("caller/main.tf", "module \"db\" {\n  source = \"../modules/db\"\n  size   = 1\n}\n"),
+        ("live/terragrunt.stack.hcl", stack),
+        ("units/db/terragrunt.hcl", &(source("../..") + "\ninputs = { size = values.size }\n")),
+        ("app/terragrunt.hcl", &source("..")),
+        ("acme/dialect.rf.hcl", dialect),
+        ("house/pack.rf.hcl", "policy_pack \"house\" {\n  version = \"0.1.0\"\n}\n"),
+    ]);
+
+    let range =
+        json!({"type": "string", "optional": true, "description": "The range of addresses."});
+    let aws =
+        json!({"resource_schemas": {"aws_vpc": {"block": {"attributes": {"cidr_block": range}}}}});
+    let export = json!({"format_version": "1.0", "provider_schemas": {"registry.terraform.io/hashicorp/aws": aws}});
+    dir.pipe(&["providers", "--save", "-", "modules/db"], export.to_string()).status(0);
+
+    assert_scenario_passes("typing", &dir);
+    assert!(dir.read("caller/main.tf").contains("number_of_disks = 1"));
+    dir.rf(&["fmt", "--check", "caller"]).status(0);
 }
 
 /// Runs the Lua script with this `name` in Neovim.

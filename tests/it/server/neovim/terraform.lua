@@ -2,34 +2,20 @@
 
 local editor = ...
 
-local function hover(code, expected)
-  editor.go_to(code)
-  vim.lsp.buf.hover()
-  editor.expect(expected)
-  vim.cmd('silent only')
-end
-
-local function definition(path, code, expected_line)
-  editor.open(path)
-  editor.go_to(code)
-  vim.lsp.buf.definition()
-  editor.wait(expected_line, function() return vim.trim(vim.api.nvim_get_current_line()) == expected_line end)
-end
-
 editor.open('app/main.tf')
 editor.fix('`replicas`', 'Declare the variable')
 editor.expect('variable "replicas" {\n  type = number\n}')
 editor.fix('`versioning_configuration`', 'Add the required arguments')
 editor.expect('  versioning_configuration {\n    status = ""\n  }')
 
-hover('templatefile', 'Renders the template in a file')
-hover('count', 'Creates this many instances')
-hover('logs.id', 'object({\n  bucket  ')
+editor.hover('templatefile', 'Renders the template in a file')
+editor.hover('count', 'Creates this many instances')
+editor.hover('logs.id', 'object({\n  bucket  ')
 
-definition('app/main.tf', 'ingress.value', 'dynamic "ingress" {')
-definition('app/main.tf', 'motd.tftpl', 'Welcome')
-definition('app/terragrunt.hcl', 'root.hcl', '# The root.')
-definition('app/terragrunt.hcl', '../db', '# The database.')
+editor.definition('app/main.tf', 'ingress.value', 'dynamic "ingress" {')
+editor.definition('app/main.tf', 'motd.tftpl', 'Welcome')
+editor.definition('app/terragrunt.hcl', 'root.hcl', '# The root.')
+editor.definition('app/terragrunt.hcl', '../db', '# The database.')
 
 editor.open('app/main.tf')
 editor.go_to('prefix')

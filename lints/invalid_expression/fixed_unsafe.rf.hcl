@@ -39,7 +39,7 @@ rule "template" {
 rule "wrapped-operand" {
   match {
     type  = "aws_sqs_queue"
-    where = "${source.name}" == "queue"
+    where = source.name == "queue"
   }
 
   as = concept.queue
@@ -178,7 +178,7 @@ policy "conditional" {
     concept = aws.concept.queue
   }
 
-  assert  = exists(contexts(rf.context.network)) ? true : false
+  assert  = exists(contexts(rf.context.network))
   message = "This queue stands in no network."
 }
 
@@ -192,9 +192,9 @@ policy "forms" {
     length(contexts(rf.context.runtime)) == 1.5 ||
     exists(contexts(rf.context.network)) == null ||
     exists([contexts(rf.context.network)]) ||
-    exists(contexts("${rf.context.network}")) ||
+    exists(contexts(rf.context.network)) ||
     length(contexts(rf.context.network)) >= 1 ||
-    "${exists(contexts(rf.context.network))}"
+    exists(contexts(rf.context.network))
   )
 
   message = "This queue stands in no network."

@@ -507,3 +507,26 @@ fn a_block_that_is_too_deep_is_shown_if_the_schema_has_no_secrets() {
     let run = dir.rf(&["lint", "--schema", "a.schema.hcl"]).status(1);
     assert!(run.out.contains("a { port = 80 }"), "{}", run.out);
 }
+
+#[test]
+fn many_keys_hide_no_harmless_value_and_show_no_misspelled_secret() {
+    let labels: Vec<_> = (0..300).map(|number| format!("team_{number} = \"blue\"")).collect();
+    let unit = formatdoc! {r#"
+        {UNIT}
+        locals {{
+          labels = {{ {labels} }}
+        }}
+
+        inputs = {{
+          db_logn = "{MARKER}"
+        }}
+    "#, labels = labels.join(", ")};
+    let module = "variable \"db_login\" {\n  sensitive = true\n}\n";
+    let dir = TestDir::new(&[("m/main.tf", module), ("live/terragrunt.hcl", &unit)]);
+
+    let label = dir.rf(&["eval", "local.labels.team_299", "live"]).status(0).out;
+    assert!(label.contains("blue"), "{label}");
+
+    let report = dir.rf(&["lint"]).out;
+    assert!(report.contains("db_logn") && !report.contains(MARKER), "{report}");
+}

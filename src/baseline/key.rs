@@ -3,6 +3,7 @@
 
 use crate::diagnostic::Level;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::redact::message_about_secret;
 use crate::lint::is_syntax_error;
 use crate::lints::renamed::{SPLIT_LINTS, current_lint_name};
 use crate::span::Span;
@@ -71,6 +72,11 @@ impl BaselineKey {
             .iter()
             .find(|split| split.origin == self.lint && hash(split.message) == self.message);
         self.lint = split.map_or(current_lint_name(&self.lint), |split| split.name).to_owned();
+    }
+
+    /// Returns the key with the message that its diagnostic has if it is about a secret.
+    pub(crate) fn about_secret(&self) -> Self {
+        Self { message: hash(&message_about_secret(&self.lint)), ..self.clone() }
     }
 
     /// Creates the key of a diagnostic in the item with these `names`.

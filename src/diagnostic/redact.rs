@@ -54,8 +54,7 @@ impl<'a> SecretSource<'a> {
             return;
         }
 
-        let problem = diagnostic.lint.replace('-', " ").replace(" iam ", " IAM ");
-        diagnostic.message = format!("{problem} in a sensitive value");
+        diagnostic.message = message_about_secret(diagnostic.lint);
         diagnostic.label.clear();
         diagnostic.help = None;
         for related in diagnostic.related.iter_mut().filter(|related| related.file.is_none()) {
@@ -135,6 +134,12 @@ pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
             HIDDEN_LABEL.clone_into(&mut related.message);
         }
     }
+}
+
+/// Returns the message that replaces any message of a lint that may quote a secret.
+pub(crate) fn message_about_secret(lint: &str) -> String {
+    let problem = lint.replace('-', " ").replace(" iam ", " IAM ");
+    format!("{problem} in a sensitive value")
 }
 
 #[cfg(test)]

@@ -103,6 +103,25 @@ fn only_fixed_entries_are_removed() {
 }
 
 #[test]
+fn an_entry_still_applies_once_its_value_is_not_secret() {
+    let module = |sensitive| {
+        formatdoc! {r#"
+            variable "size" {{
+              type      = number
+              default   = "large"
+              sensitive = {sensitive}
+            }}
+        "#}
+    };
+    let dir = TestDir::new(&[("main.tf", &module(true))]);
+    assert!(lint(&dir).out.contains("in a sensitive value"));
+    dir.rf(WRITE).status(0);
+
+    dir.write("main.tf", module(false));
+    lint(&dir).status(0).out("");
+}
+
+#[test]
 fn entries_do_not_depend_on_sensitive_values() {
     let schema = indoc! {r#"
         body {

@@ -63,24 +63,37 @@ pub(super) fn match_entries<'k>(
     file: &ProjectFile,
     results: &FullDiagnostics<'_>,
 ) -> EntryPairing<'k> {
-    let first_try = pair_entries(entries, keys);
-    if first_try.unmatched.is_empty() || file.secret_values().is_empty() {
-        return first_try;
-    }
+    let mut pairing = pair_entries(entries, keys);
 
     // A key only hashes the source up to the first secret. An entry that was recorded before the value
-    // became secret has the hash of the whole source, so the unpaired diagnostics get a second try with such keys.
-    let mut keys_with_secrets = compute_keys(file.checked(), results, &[]);
-    for (key, status) in keys_with_secrets.iter_mut().zip(&first_try.statuses) {
+    // became secret has the hash of the whole source.
+    if !pairing.unmatched.is_empty() && !file.secret_values().is_empty() {
+        pairing = pair_the_rest(pairing, compute_keys(file.checked(), results, &[]));
+    }
+
+    // An entry can also be from a time when the value still counted as secret.
+    if !pairing.unmatched.is_empty() {
+        let hidden_keys = keys.iter().map(|key| key.as_ref().map(BaselineKey::about_secret));
+        pairing = pair_the_rest(pairing, hidden_keys.collect());
+    }
+    pairing
+}
+
+/// Gives the diagnostics without an entry another try, with `other_keys`.
+fn pair_the_rest(
+    earlier: EntryPairing<'_>,
+    mut other_keys: Vec<Option<BaselineKey>>,
+) -> EntryPairing<'_> {
+    for (key, status) in other_keys.iter_mut().zip(&earlier.statuses) {
         if *status != BaselineStatus::New {
             *key = None;
         }
     }
 
-    let mut pairing = pair_entries(first_try.unmatched, &keys_with_secrets);
-    for (status, first_status) in pairing.statuses.iter_mut().zip(first_try.statuses) {
-        if first_status != BaselineStatus::New {
-            *status = first_status;
+    let mut pairing = pair_entries(earlier.unmatched, &other_keys);
+    for (status, earlier_status) in pairing.statuses.iter_mut().zip(earlier.statuses) {
+        if earlier_status != BaselineStatus::New {
+            *status = earlier_status;
         }
     }
     pairing

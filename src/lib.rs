@@ -37,7 +37,6 @@ mod condition;
 pub mod config;
 mod db;
 pub mod diagnostic;
-mod diff;
 pub mod eval;
 pub mod fmt;
 mod id;
@@ -49,7 +48,6 @@ pub mod lints;
 mod migration;
 mod nomad;
 mod packer;
-mod path;
 #[cfg(target_family = "wasm")]
 mod playground;
 pub mod project;

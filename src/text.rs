@@ -1,7 +1,9 @@
 //! Helpers for the text of messages: lists, articles, numbers, and source on one line.
 
+use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::ops::Range;
+use std::path::Path;
 
 /// Maximum number of names that a message lists.
 const MAX_LISTED: usize = 12;
@@ -240,6 +242,24 @@ pub(crate) fn find_word(text: &str, word: &str) -> Option<Range<usize>> {
     text.match_indices(word).map(|(start, _)| start..start + word.len()).find(|range| {
         !text[..range.start].ends_with(is_name_part) && !text[range.end..].starts_with(is_name_part)
     })
+}
+
+/// The text of a path, for the output and for the values of Terragrunt. Use it in place of [`Path::display`].
+pub(crate) trait PathText {
+    /// Returns the path with `/` as its separator, which all systems accept.
+    fn with_slashes(&self) -> String {
+        self.to_slash_lossy().into_owned()
+    }
+
+    /// Like [`Self::with_slashes`], but borrows the text if it can.
+    fn to_slash_lossy(&self) -> Cow<'_, str>;
+}
+
+impl<T: AsRef<Path> + ?Sized> PathText for T {
+    fn to_slash_lossy(&self) -> Cow<'_, str> {
+        let text = self.as_ref().to_string_lossy();
+        if cfg!(windows) { text.replace('\\', "/").into() } else { text }
+    }
 }
 
 #[cfg(test)]

@@ -18,7 +18,6 @@ use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint::declare_lint;
 use crate::lint_files::migrations::{Migration, provider_migrations};
 use crate::migration::{MigrationMatch, migration_matches, setting_name};
-use crate::path::PathText;
 use crate::providers::ProviderUpgrade;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -28,6 +27,7 @@ use crate::terraform::origins::ValueOrigin;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::{crosses_major, roots_before, upgrades};
+use crate::text::PathText;
 use crate::types::Type;
 
 declare_lint! {

@@ -27,9 +27,9 @@ mod useless_tests;
 
 use crate::analysis::{DocumentPass, UnitPass};
 use crate::diagnostic::Diagnostic;
-use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::rootform::passes::SourcePass;
+use crate::source::file_types::{Language, Semantics};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::pass::ModulePass;

@@ -16,9 +16,9 @@ use crate::condition::signs::{
 use crate::condition::visit_conditions;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
-use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{Source, SourcePass};
+use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::ptr;

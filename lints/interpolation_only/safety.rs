@@ -2,7 +2,7 @@
 
 use super::is_string;
 use crate::diagnostic::edit::Safety;
-use crate::languages::{Language, Semantics};
+use crate::source::file_types::{Language, Semantics};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind as T};
 

@@ -11,10 +11,10 @@ mod splats;
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
-use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{Source, SourcePass};
 use crate::schema::Value;
+use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::json::string_values;
 use crate::syntax::document::{Document, ValueRef};

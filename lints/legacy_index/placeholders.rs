@@ -4,7 +4,7 @@
 //! attribute = "${meta.rack.0}" # Nomad replaces this when it runs the job
 //! ```
 
-use crate::languages::Language;
+use crate::source::file_types::Language;
 use crate::span::{Areas, Span};
 use crate::syntax::literal::span_of;
 use crate::syntax::token::{Token, TokenKind as T};

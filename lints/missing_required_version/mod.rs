@@ -12,12 +12,12 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::refusal::{OrRefusal, VersionRefusal, refuse_if};
 use crate::id::{FileId, Id};
 use crate::lint::{TflintLookup, declare_lint};
-use crate::path::PathText;
 use crate::schema::insertion::Position;
 use crate::span::Span;
 use crate::terraform::model::{Module, ToolPins};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::scripts::RepositoryScripts;
+use crate::text::PathText;
 use crate::version::MinorRelease;
 
 declare_lint! {

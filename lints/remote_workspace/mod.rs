@@ -15,8 +15,8 @@
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
-use crate::languages::FileType;
 use crate::lint::declare_lint;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::selections::Selections;

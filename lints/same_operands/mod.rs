@@ -9,9 +9,9 @@ use crate::analysis::DocumentPass;
 use crate::condition::{ConditionText, OPERATORS, Observation, visit_observations};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::languages::Language;
 use crate::lint::declare_lint;
 use crate::rootform::passes::{Source, SourcePass};
+use crate::source::file_types::Language;
 use crate::syntax::document::Document;
 
 declare_lint! {

@@ -8,8 +8,8 @@
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
+use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::token::{Token, TokenKind};

@@ -2,7 +2,7 @@
 
 use crate::db::ParsedFile;
 use crate::id::FileId;
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::terraform::model::{Reference, SymbolKind};
 use crate::terraform::pass::ModuleContext;

@@ -17,8 +17,8 @@ mod patterns;
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
-use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
+use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{BodyItems, Document, Node};
 use attributes::difference_in;

@@ -1,6 +1,6 @@
 //! The edges of the [graph](crate::project::graph) of a repository, as each language states them.
 
-use crate::path::PathText;
+use crate::text::PathText;
 use crate::types::{is_gap, may_equal};
 use std::path::{Path, PathBuf};
 

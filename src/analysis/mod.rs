@@ -25,9 +25,9 @@ pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
 use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::any::Any;

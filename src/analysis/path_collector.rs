@@ -14,9 +14,9 @@
 //! An unknown part of a path, such as `${var.name}`, is a [gap](crate::types::partial): a placeholder for any text.
 
 use super::{EdgeReason, UnitEdge};
-use crate::path::PathText;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::text::PathText;
 use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_TEXT};
 use crate::types::{
     FunctionTable, InferenceScope, Marks, ResolvedSymbol, STANDARD_FUNCTIONS, Type, TypeProblem,

@@ -6,7 +6,7 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use foldhash::HashMap;
 use std::any::Any;

@@ -8,10 +8,10 @@ mod user_functions;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::Family;
 use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
+use crate::source::file_types::Family;
 use crate::table_checker::{
     self, AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, NameDefiner, ReferenceForm,
     RepeatPolicy, TableChecker, TableItem, ToolLanguage, ToolNameKind, ToolRules, functions,

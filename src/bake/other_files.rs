@@ -2,7 +2,7 @@
 
 use super::BAKE;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE, parent};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 use crate::types::decode_yaml;

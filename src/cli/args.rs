@@ -3,8 +3,8 @@
 use super::lint::LintArgs;
 use super::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
-use crate::languages;
 use crate::report::OutputFormat;
+use crate::source::file_types;
 use crate::span::Span;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
@@ -310,7 +310,7 @@ pub(super) struct ExplainArgs {
 #[derive(Args, Debug)]
 pub(super) struct LintsArgs {
     /// Only list the lints that check this language
-    #[arg(long, value_name = "NAME", value_parser = languages::names())]
+    #[arg(long, value_name = "NAME", value_parser = file_types::names())]
     pub(super) language: Option<String>,
 
     /// Output format

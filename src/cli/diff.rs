@@ -1,10 +1,10 @@
 //! Unified diffs of changes, which `patch` and `git apply` accept.
 
-use crate::diff::operations;
-use crate::path::PathText;
 use crate::project::Change;
 use crate::report::{logs, masked};
+use crate::source::diff::operations;
 use crate::source::raw_bytes::ByteEscapes;
+use crate::text::PathText;
 use similar::udiff::UnifiedHunkHeader;
 use similar::{ChangeTag, group_diff_ops};
 use std::borrow::Cow;

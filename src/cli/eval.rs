@@ -8,13 +8,13 @@ use super::status::Status;
 use crate::config::ConfigChoice;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
-use crate::path::PathText;
 use crate::project::environments::DeclaredEnvironment;
 use crate::project::evaluation::{
     EvalOptions, MAX_RUNS, ModuleEvaluator, RunResult, results_as_json,
 };
 use crate::project::{Overrides, Project};
 use crate::report::{self, LabeledSpan, logs};
+use crate::text::PathText;
 use crate::text::on_one_line;
 use clap::{ArgMatches, Args};
 use indexmap::IndexMap;

@@ -6,10 +6,10 @@ use super::problems::{report_config_errors, report_open_error, report_problems};
 use super::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, FILE_NAME, Globs};
-use crate::languages::FileType;
-use crate::path::PathText;
 use crate::project::catalog::CustomLint;
 use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
+use crate::source::file_types::FileType;
+use crate::text::PathText;
 use std::path::Path;
 use std::sync::Arc;
 

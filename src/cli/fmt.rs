@@ -9,10 +9,10 @@ use super::progress::with_progress;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
-use crate::path::PathText;
 use crate::project::{FormatFailure, FormatMode, FormatResult, Project, SkippedFile};
 use crate::report::{FileReport, Format, Reporter, unformatted};
 use crate::source::raw_bytes::encode;
+use crate::text::PathText;
 use std::ffi::OsString;
 use std::path::Path;
 

@@ -5,10 +5,10 @@ use super::output::CommandOutput;
 use super::problems::unused_tflint_config;
 use super::status::Status;
 use crate::config::FILE_NAME;
-use crate::path::PathText;
 use crate::project::init::{NewConfig, TflintConversion, config_schema};
 use crate::project::{Overrides, Project};
 use crate::source::describe_io_error;
+use crate::text::PathText;
 use std::io::ErrorKind;
 
 /// Runs the command.

@@ -4,10 +4,10 @@ use super::output::CommandOutput;
 use super::status::Status;
 use crate::config::ConfigError;
 use crate::lint::Level;
-use crate::path::PathText;
 use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in_configuration};
 use crate::report::unchecked::UncheckedFile;
 use crate::report::{self, LabeledSpan};
+use crate::text::PathText;
 use crate::text::{counted, quoted};
 use std::path::Path;
 

@@ -5,12 +5,12 @@
 
 use super::output::CommandOutput;
 use super::status::Status;
-use crate::path::PathText;
 use crate::project::catalog::CustomLint;
 use crate::report::order;
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style, UncheckedParts};
 use crate::source::describe_io_error;
 use crate::source::temp_file::{directory_of, write_whole};
+use crate::text::PathText;
 use clap::ValueEnum;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, BufWriter, Seek, Write};

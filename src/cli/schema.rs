@@ -7,12 +7,12 @@ use super::problems::{report_open_error, unreadable_entry};
 use super::status::Status;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Level, Levels};
-use crate::path::PathText;
 use crate::project::OpenError;
 use crate::project::schemas::{InferError, SchemaDocument, infer_schema, schema_documents};
 use crate::report::{Counts, FileReport, Format, OutputFormat, Reporter};
 use crate::source::Source;
 use crate::span::Span;
+use crate::text::PathText;
 use crate::text::{counted, listed};
 use std::path::Path;
 

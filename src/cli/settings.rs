@@ -4,7 +4,7 @@ use super::output::CommandOutput;
 use super::problems::{report_config_errors, report_problems};
 use super::status::Status;
 use super::table::{self, Align};
-use crate::path::PathText;
+use crate::text::PathText;
 
 use crate::config::shown::ShownSetting;
 use crate::project::{FileSettings, Project, RunOptions};

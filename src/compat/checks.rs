@@ -3,11 +3,11 @@
 use crate::analysis::{TypedUnit, UnitFile, UnitPass};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::id::FileId;
-use crate::languages::{FileType, Language, Semantics};
 use crate::lint::LintSet;
 use crate::lints::empty_collection_comparison;
 use crate::rootform::passes::{Context, Source};
 use crate::rootform::root::Root;
+use crate::source::file_types::{FileType, Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::terraform::{LocalModules, Module};

@@ -4,9 +4,9 @@ use super::checks::Check;
 use crate::analysis::Options;
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
-use crate::languages::Family;
 use crate::lint::{Directives, FixKind, Group, LintDeclaration, LintSet, ReportedFor, Selection};
 use crate::lints;
+use crate::source::file_types::Family;
 
 /// Defines the public `LINT` for a declaration with these passes.
 macro_rules! public_lint {

@@ -5,7 +5,7 @@
 use super::expr::{Expr, Operator};
 use super::lower::{lower, operator_of};
 use super::{Observation, is_independent, review_except_null_guards};
-use crate::languages::{Language, Semantics};
+use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::{unwrapped, without_parentheses};

@@ -1,9 +1,9 @@
 //! Errors in an `rf-lint.toml`, with their spans. [`crate::report`] prints them with the source;
 //! `Display` only prints one line.
 
-use crate::path::PathText;
 use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
+use crate::text::PathText;
 use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -4,7 +4,7 @@
 
 use super::loader::{ConfigCheck, ConfigLoader};
 use super::{Config, ConfigError, FILE_NAME, Globs, LoadedConfig};
-use crate::path::{current_directory, strip_directory};
+use crate::source::path::{current_directory, strip_directory};
 use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeMap;

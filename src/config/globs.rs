@@ -2,7 +2,7 @@
 //! and `?` do not match `/`, but `**` does.
 
 use super::Located;
-use crate::languages::is_markdown;
+use crate::source::file_types::is_markdown;
 use crate::text::invalid;
 use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 use std::path::{Path, PathBuf};

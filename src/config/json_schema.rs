@@ -8,7 +8,7 @@ use super::style::{
 };
 use super::{FmtSettings, LinkSettings, OptionDefault, OptionEntry};
 use crate::diagnostic::Level;
-use crate::languages;
+use crate::source::file_types;
 use serde_json::{Map, Value, json};
 
 /// A lint or group, whose level can be set.
@@ -68,7 +68,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
 }
 
 fn files() -> Value {
-    let mut languages = languages::names();
+    let mut languages = file_types::names();
     languages.insert(0, ALL_LANGUAGES);
 
     let properties = json!({

@@ -10,7 +10,7 @@
 
 use super::decode::{DecodedConfig, decode, extended_path};
 use super::{Config, ConfigError, LintFile, LoadedConfig, Located, required_version};
-use crate::path::is_same_path;
+use crate::source::path::is_same_path;
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
 use std::fs;
 use std::panic::{RefUnwindSafe, UnwindSafe};

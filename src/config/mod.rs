@@ -28,7 +28,7 @@ pub(crate) use lints::LintTable;
 pub(crate) use loaded::{LintFile, LoadedConfig};
 pub(crate) use style::{BlankLines, FmtStyle, SortedBlockTypes};
 
-use crate::languages::Language;
+use crate::source::file_types::Language;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -3,7 +3,8 @@
 use super::LoadedConfig;
 use super::style::{BlankLines, FmtStyle};
 use super::terraform::{SourceMapping, TerraformTool};
-use crate::path::{PathText, relative_path};
+use crate::source::path::relative_path;
+use crate::text::PathText;
 use std::fmt::Display;
 use std::path::Path;
 

@@ -3,8 +3,8 @@
 use super::globs::DirectoryGlobs;
 use super::{Globs, Located};
 use crate::diagnostic::{Location, RelatedFile};
-use crate::path::PathText;
 use crate::span::Span;
+use crate::text::PathText;
 use crate::version::Version;
 use std::fmt;
 use std::path::{Path, PathBuf};

@@ -2,7 +2,7 @@
 
 use super::equal_files::EqualFiles;
 use super::{Files, Workspace};
-use crate::path::SharedPath;
+use crate::source::path::SharedPath;
 use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
 use std::any::{Any, TypeId};

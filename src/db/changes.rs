@@ -8,7 +8,7 @@ use super::disk::FileSize;
 use super::repository::{RepositoryRoot, ResolvedPath};
 use super::requests::RequestedPaths;
 use super::{AllEntries, Derived, EntryKind, FileText, Listing, RequestedFile, Workspace, parent};
-use crate::path::SharedPath;
+use crate::source::path::SharedPath;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

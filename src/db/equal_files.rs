@@ -4,7 +4,7 @@
 
 use super::cache::{CacheNode, ErasedValue, lock};
 use super::{FileText, Files};
-use crate::path::file_name;
+use crate::source::path::file_name;
 use crate::syntax::recent::RecentCache;
 use smallvec::SmallVec;
 use std::ffi::OsString;

@@ -3,8 +3,8 @@
 use super::git_config::GitConfig;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
 use crate::db::EntryKind;
-use crate::path::is_same_path;
 use crate::source::absolute;
+use crate::source::path::is_same_path;
 use crate::source::text::BOM;
 use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};

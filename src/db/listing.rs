@@ -2,9 +2,9 @@
 
 use super::ignored::IGNORE_FILES;
 use super::{Derived, Files, Storage};
-use crate::languages::{FileType, may_run_terraform};
 use crate::sort;
 use crate::source::absolute;
+use crate::source::file_types::{FileType, may_run_terraform};
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};

@@ -39,9 +39,10 @@ pub(crate) use tree::{RepositoryTree, TOOL_DIRECTORIES};
 pub(crate) use watch::FileStamps;
 
 use crate::config::{ConfigFinder, LoadedConfig};
-use crate::path::{PathText, SharedPath, split_plain};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
+use crate::source::path::{SharedPath, split_plain};
+use crate::text::PathText;
 use cache::{CacheNode, ComputedValues};
 use foldhash::HashMap;
 use indexmap::IndexMap;

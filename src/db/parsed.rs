@@ -2,9 +2,9 @@
 
 use super::{Derived, Files};
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
 use crate::messages::{nesting_too_deep, syntax_error};
 use crate::schema::recover;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::named_values::named_values;

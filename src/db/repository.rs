@@ -1,8 +1,8 @@
 //! The repository around a file. Paths in files and symlinks are only followed inside of it.
 
 use super::{AllEntries, Derived, EntryKind, Files, Storage, parent};
-use crate::path::{is_within, split_plain};
 use crate::source::absolute;
+use crate::source::path::{is_within, split_plain};
 use crate::source::spelling::{find_other_case, may_ignore_case};
 use std::ffi::OsStr;
 use std::fs;

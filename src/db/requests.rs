@@ -4,7 +4,7 @@
 //! and the files that are found in `modules`.
 
 use super::{Derived, Files};
-use crate::path::SharedPath;
+use crate::source::path::SharedPath;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

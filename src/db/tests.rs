@@ -74,7 +74,7 @@ fn parent_and_name_agree_with_the_standard_library() {
         let text: String = (0..6).map(|digit| PIECES[(number >> (2 * digit)) % 4]).collect();
         let path = Path::new(&text);
         assert_eq!(super::parent(path).as_os_str(), path.parent().unwrap_or(path).as_os_str());
-        assert_eq!(crate::path::file_name(path), path.file_name());
+        assert_eq!(crate::source::path::file_name(path), path.file_name());
     }
 }
 

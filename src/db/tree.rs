@@ -3,9 +3,9 @@
 use super::{
     AllEntries, Derived, EntryKind, Files, Listing, ListingEntry, SMALL_FILE, Storage, parent,
 };
-use crate::languages::FileType;
-use crate::path::{by_path, file_name, is_hidden, is_within};
 use crate::sort;
+use crate::source::file_types::FileType;
+use crate::source::path::{by_path, file_name, is_hidden, is_within};
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
 use ignore::WalkBuilder;

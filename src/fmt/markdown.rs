@@ -4,7 +4,7 @@ use super::canonical::Rejection;
 use super::skip::{SkipScope, parse_skip};
 use super::{Formatted, Formatter};
 use crate::config::FmtStyle;
-use crate::languages::{FileType, name_of_stdin};
+use crate::source::file_types::{FileType, name_of_stdin};
 use crate::source::text::BOM;
 use crate::syntax::markdown::{CodeBlock, MarkdownFile};
 use std::path::Path;

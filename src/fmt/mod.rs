@@ -13,7 +13,7 @@ pub(crate) mod skip;
 use crate::config::FmtStyle;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::languages::{FileType, Form};
+use crate::source::file_types::{FileType, Form};
 use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
 use crate::syntax::token::Token;

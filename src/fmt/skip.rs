@@ -288,7 +288,7 @@ mod tests {
     fn joined_tokens_in_skipped_items_are_reported() {
         use crate::fmt::canonical::{Options, Rejection};
         use crate::fmt::{Formatted, Formatter};
-        use crate::languages::FileType;
+        use crate::source::file_types::FileType;
         for (text, line) in
             [("# rf-fmt: skip\nb = 1 .3\n", 2), ("a=1\n# rf-fmt: skip\nb=1 .3\n", 3)]
         {

@@ -6,8 +6,8 @@ use crate::config::OptionEntry;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::Family;
 use crate::lints::{CATALOG, renamed, unpinned_module, unused_definition};
+use crate::source::file_types::Family;
 use foldhash::HashMap;
 use std::sync::LazyLock;
 
@@ -38,7 +38,7 @@ macro_rules! declare_lint {
             group: $crate::lint::Group::$group,
             summary: $summary,
             page: include_str!("page.md"),
-            languages: &[$($crate::languages::Family::$language),+],
+            languages: &[$($crate::source::file_types::Family::$language),+],
             $(reports_unused_code: $reports_unused_code,)?
             $(codes: &$codes,)?
             $(fix: $crate::lint::FixKind::$fix,)?

@@ -4,14 +4,14 @@ use super::{Directives, custom, is_syntax_error};
 use crate::analysis::{Analyzer, DocumentPass, EnabledPasses, FileReport, SingleFile, TextPass};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
-use crate::languages::literal_json::literal_values;
 use crate::lints::{
     constant_conditional, contradictory_comparisons, double_negation, legacy_index,
     redundant_comparison, redundant_conditional, same_operands,
 };
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
+use crate::source::file_types::FileType;
+use crate::source::file_types::literal_json::literal_values;
 use crate::source::text::BOM;
 use crate::span::Span;
 use crate::syntax::document::{Document, is_bodies};
@@ -240,8 +240,8 @@ mod tests {
     #![expect(deprecated)]
 
     use super::*;
-    use crate::languages::FileType;
     use crate::lint::{Lint, LintSet, Linter, Options};
+    use crate::source::file_types::FileType;
 
     #[test]
     fn text_with_syntax_errors_has_no_fixes() {

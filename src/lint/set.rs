@@ -2,8 +2,8 @@
 
 use super::LintDeclaration;
 use crate::analysis::{EnabledPass, EnabledPasses, Options};
-use crate::languages::Family;
 use crate::lints::{self, CATALOG};
+use crate::source::file_types::Family;
 use std::any::Any;
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].

@@ -12,7 +12,7 @@ use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
 use crate::lint_files::custom::CustomLint;
 use crate::lints;
-use crate::path::in_current_directory;
+use crate::source::path::in_current_directory;
 use std::path::Path;
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
 

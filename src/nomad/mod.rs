@@ -5,12 +5,12 @@ mod groups;
 use crate::db::ParsedFile;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::{Family, FileType};
 use crate::messages::{
     duplicate_block, duplicate_labels, invalid_type, missing_attribute, non_constant_value,
     out_of_bounds, value_not_permitted,
 };
 use crate::schema::built_in::BuiltIn;
+use crate::source::file_types::{Family, FileType};
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::table_checker::{

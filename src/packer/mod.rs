@@ -8,12 +8,12 @@ mod variable_files;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Severity;
 use crate::id::{FileId, Id};
-use crate::languages::Family;
 use crate::messages::{
     duplicate_definition, invalid_label, non_constant_value, unknown_function, unknown_symbol,
 };
 use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
+use crate::source::file_types::Family;
 use crate::span::Span;
 use crate::table_checker::{
     self, AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, DuplicateScope, NameDefiner,

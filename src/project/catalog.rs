@@ -4,10 +4,10 @@ pub(crate) use crate::lint_files::custom::CustomLint;
 
 use super::{Project, RunOptions};
 use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
-use crate::languages::Family;
 use crate::lint::custom::CustomLints;
 use crate::lint::{LintDeclaration, Scope};
 use crate::lints::{ALL, CATALOG};
+use crate::source::file_types::Family;
 use crate::text::on_one_line;
 use serde::Serialize;
 use std::path::Path;

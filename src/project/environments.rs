@@ -9,11 +9,11 @@ pub(crate) use crate::terraform::evaluation::UnknownInputReason;
 use super::Project;
 use crate::config::terraform::InlineVariable;
 use crate::db::{ParsedFile, parent};
-use crate::languages::FileType;
-use crate::path::PathText;
+use crate::source::file_types::FileType;
 use crate::source::text::LineIndex;
 use crate::source::{ReadErrorKind, Source};
 use crate::terraform::environments::declared::FlagEnvironment;
+use crate::text::PathText;
 use std::path::{Path, PathBuf};
 
 impl Project {

@@ -2,8 +2,8 @@
 
 use crate::diagnostic::HIDDEN;
 use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
-use crate::diff;
 use crate::report::masked;
+use crate::source::diff;
 use crate::span::{Span, overlapping};
 use foldhash::HashMap;
 use similar::DiffTag;

@@ -4,8 +4,8 @@ use super::tflint::{self, ConvertedSettings, TflintError};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::lint::{Group, LintDeclaration, known_names};
 use crate::lints::renamed;
-use crate::path::PathText;
 use crate::source::temp_file::write_whole;
+use crate::text::PathText;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 

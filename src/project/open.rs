@@ -8,9 +8,9 @@ use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
 use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
-use crate::languages::{UNNAMED, is_template, name_of_stdin};
 use crate::schema::find::Schemas;
 use crate::sort;
+use crate::source::file_types::{UNNAMED, is_template, name_of_stdin};
 use crate::source::spelling::PathSpeller;
 use crate::source::{Documents, Source};
 use crate::terraform::copies::{SourceMap, SourceMapFlags};
@@ -81,7 +81,7 @@ impl Project {
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(&[], options);
         project.workspace.storage = Storage::Memory;
-        let here = crate::path::current_directory();
+        let here = crate::source::path::current_directory();
         project.scope.searched_directories = vec![super::discovery::scope::SearchedDirectory {
             given: PathBuf::from("."),
             real: here.clone(),

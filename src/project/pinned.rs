@@ -2,8 +2,8 @@
 //! would make these files invalid, so they are neither formatted nor fixed.
 
 use crate::db::{Derived, Files, parent};
-use crate::languages::{FileType, Semantics};
 use crate::schema::load::digest;
+use crate::source::file_types::{FileType, Semantics};
 use crate::source::raw_bytes::encode;
 use crate::text::find_word;
 use std::collections::BTreeSet;

@@ -10,10 +10,10 @@ use crate::config::LoadedConfig;
 use crate::config::shown::ShownSetting;
 use crate::db::parent;
 use crate::diagnostic::omission::SkipCause;
-use crate::languages::{Family, FileType, is_template};
 use crate::lint::Level;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
+use crate::source::file_types::{Family, FileType, is_template};
 use std::path::{Path, PathBuf};
 use thiserror::Error;
 

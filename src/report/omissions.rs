@@ -3,8 +3,8 @@
 use super::logs;
 use crate::diagnostic::Level;
 use crate::diagnostic::omission::{Omission, OmissionKind};
-use crate::path::PathText;
 use crate::sort;
+use crate::text::PathText;
 use crate::text::{counted, on_one_line, quoted};
 use std::borrow::Cow;
 use std::cmp::Reverse;

@@ -10,8 +10,8 @@ use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::lint::Level;
-use crate::path::PathText;
 use crate::source::text::LineIndex;
+use crate::text::PathText;
 use annotate_snippets::{AnnotationKind, Group, Level as Severity, Message};
 
 /// Appends the diagnostics of `report`, each followed by an empty line.

@@ -5,8 +5,8 @@ use super::FileReport;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
 use crate::messages::skipped_file;
-use crate::path::PathText;
 use crate::span::Span;
+use crate::text::PathText;
 use std::fmt::Display;
 use std::path::Path;
 

@@ -7,8 +7,8 @@ use crate::config::ConfigError;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::lint::{Group, LintDeclaration};
-use crate::path::PathText;
 use crate::project::CausedDiagnostic;
+use crate::text::PathText;
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
 };

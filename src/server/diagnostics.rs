@@ -15,7 +15,7 @@ use super::options::{DiagnosticMode, ServerFeature};
 use super::session::{ProjectFolder, Session};
 use crate::config::ConfigError;
 use crate::diagnostic::Level;
-use crate::path::PathText;
+use crate::text::PathText;
 use gen_lsp_types::{Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams};
 use lsp_server::Notification;
 use std::collections::BTreeSet;

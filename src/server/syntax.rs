@@ -2,7 +2,7 @@
 
 use super::session::DocumentContext;
 use crate::analysis::editor::CursorBlock;
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::span::{Name, Span};
 use crate::syntax::document::Document;
 use crate::syntax::literal::quoted;

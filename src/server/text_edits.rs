@@ -1,7 +1,7 @@
 //! Small edits that turn one text into another, so that an editor can keep its cursor and marks.
 
 use crate::diagnostic::edit::Edit;
-use crate::diff;
+use crate::source::diff;
 use crate::span::Span;
 use similar::DiffOp;
 use std::time::{Duration, Instant};

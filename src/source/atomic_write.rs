@@ -6,7 +6,7 @@ use super::raw_bytes::ByteEscapes;
 use super::signals::with_signals_delayed;
 use super::temp_file::{self, ReadAccess, directory_of};
 use super::{Source, access, describe_io_error};
-use crate::path::PathText;
+use crate::text::PathText;
 use std::collections::HashSet;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};

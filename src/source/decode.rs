@@ -4,7 +4,7 @@ use super::ReadErrorKind;
 use super::raw_bytes::{self, ByteEscapes};
 use super::read::MAX_FILE_SIZE;
 use super::text::LineIndex;
-use crate::languages::{FileType, Semantics, is_markdown};
+use crate::source::file_types::{FileType, Semantics, is_markdown};
 use std::path::Path;
 
 /// The place that the bytes of a text were read from.

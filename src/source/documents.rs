@@ -2,7 +2,7 @@
 //! written yet.
 
 use super::{ReadError, Source, absolute};
-use crate::path::current_directory;
+use crate::source::path::current_directory;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, PoisonError, RwLock};

@@ -1,13 +1,15 @@
-//! Reading files ([`Source`]), positions in their text ([`text`]), and replacing them atomically
-//! ([`atomic_write`]) with temporary files (`temp_file`) that are removed on signals
-//! (`signals`).
+//! One file: its path and its type, reading it ([`Source`]), positions in its text ([`text`]), and replacing it
+//! atomically ([`atomic_write`]).
 
 mod access;
 pub mod atomic_write;
 mod boundary;
 mod decode;
+pub(crate) mod diff;
 mod documents;
+pub(crate) mod file_types;
 mod locked_file;
+pub(crate) mod path;
 pub(crate) mod raw_bytes;
 mod read;
 mod read_error;
@@ -16,9 +18,9 @@ pub(crate) mod spelling;
 pub(crate) mod temp_file;
 pub mod text;
 
-pub use crate::path::{absolute, is_url};
 pub(crate) use boundary::{is_outside, repository_of};
 pub use documents::Documents;
+pub use path::{absolute, is_url};
 pub use read::Source;
 pub(crate) use read_error::describe_io_error;
 pub use read_error::{ReadError, ReadErrorKind};

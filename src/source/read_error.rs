@@ -1,7 +1,7 @@
 //! Errors for files that cannot be read.
 
 use super::text::Position;
-use crate::path::PathText;
+use crate::text::PathText;
 use std::path::PathBuf;
 use std::{fmt, fs, io};
 

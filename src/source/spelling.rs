@@ -5,7 +5,7 @@
 //!
 //! Symlinks inside of the project are kept, since a file has the settings of the place in which the user sees it.
 
-use crate::path::{absolute, current_directory};
+use crate::source::path::{absolute, current_directory};
 use foldhash::HashMap;
 use std::ffi::{OsStr, OsString};
 use std::fs;

@@ -42,9 +42,9 @@ pub(crate) use variables::is_default;
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::languages::Family;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
+use crate::source::file_types::Family;
 use crate::types::{FunctionTable, ResolvedSymbol, TypeProblem, ValueReference};
 use crate::version::VersionConstraint;
 use std::path::{Path, PathBuf};
@@ -52,7 +52,7 @@ use std::sync::LazyLock;
 
 /// Description of a language.
 pub(crate) struct ToolLanguage {
-    /// The name in [`crate::languages`].
+    /// The name in [`crate::source::file_types`].
     pub(crate) language: &'static str,
     pub(crate) family: Family,
     pub(crate) schema: BuiltIn,

@@ -19,7 +19,7 @@ use super::{ReferenceForm, ToolLanguage, ToolNameKind, VARIABLE};
 use crate::analysis::symbols::SymbolRename;
 use crate::db::{Files, ParsedFile, parent};
 use crate::id::{FileId, Id};
-use crate::languages::is_markdown;
+use crate::source::file_types::is_markdown;
 use crate::span::Span;
 use crate::symbol::Symbol;
 use crate::syntax::token::TokenKind;

@@ -4,7 +4,7 @@
 
 use super::ToolLanguage;
 use crate::db::{Derived, Files, Listing, parent};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -7,7 +7,7 @@ use super::model::{
     CallDetails, CallingFiles, FileDefinitions, FileReferences, Role, SymbolKind, VariableArgument,
 };
 use crate::db::{Derived, Files, Listing};
-use crate::languages::{FileType, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use foldhash::HashMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};

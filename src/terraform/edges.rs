@@ -16,7 +16,7 @@ use super::purpose::is_deployed_in_place;
 use super::typing::ModuleInterface;
 use crate::analysis::{EdgeReason, PathCollector, UnitEdge};
 use crate::db::{Derived, EntryKind, Files, ParsedFile};
-use crate::path::absolute;
+use crate::source::path::absolute;
 use crate::types::partial::UNKNOWN_TEXT;
 use crate::types::{NoScope, is_gap};
 use foldhash::HashSet;

@@ -4,7 +4,7 @@
 use super::symbols::find_interface_uses;
 use super::unit::mentions_directory;
 use super::{TerragruntUnit, UnitIndex};
-use crate::languages::{FileType, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::terraform::deployment::GeneratedSource;
 use crate::terraform::editor::{RenameVerdict, UseSearch};

@@ -5,13 +5,13 @@
 
 use super::{Overrides, Project};
 use crate::db::ParsedFile;
-use crate::languages::FileType;
 use crate::lint_files::custom::BlockHeader;
 use crate::lint_files::migrations::{FILES, ItemChange, Migration, member_migrations};
 use crate::providers::{
     CatalogOptions, DefinitionKind, MemberLeaf, ProviderCatalog, ProviderSchema, ProviderUpgrade,
     SchemaMember, flag,
 };
+use crate::source::file_types::FileType;
 use crate::syntax::document::Node;
 use crate::types::{CollectionKind, Type, infer_constant};
 use rayon::prelude::*;

@@ -3,11 +3,11 @@
 use super::{SymbolUses, files_to_search, home, unit_members};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::edit::Edit;
-use crate::path::PathText;
 use crate::sort;
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::symbol::Symbol;
+use crate::text::PathText;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 

@@ -11,9 +11,9 @@ use crate::cli::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::edit::Safety;
 use crate::lint::Level;
-use crate::path::PathText;
 use crate::project::{Change, Project};
 use crate::source::raw_bytes::encode;
+use crate::text::PathText;
 use std::collections::HashSet;
 use std::path::Path;
 

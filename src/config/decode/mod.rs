@@ -16,8 +16,8 @@ use super::{
     Config, ConfigError, Globs, InternalSettings, Located, Override, SchemaMapping, SchemaRule,
     Settings,
 };
-use crate::languages;
 use crate::sort;
+use crate::source::file_types;
 use crate::source::{absolute, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
@@ -190,7 +190,7 @@ impl ConfigDecoder<'_> {
 
     /// Returns the names of the listed languages, or `None` if the list contains `all`.
     fn languages(&mut self, value: &TomlValue<'_>) -> Option<Vec<&'static str>> {
-        let language_names = languages::names();
+        let language_names = file_types::names();
 
         let mut selected = Vec::new();
         for Located { value: name, span } in self.strings("languages", value) {

@@ -26,7 +26,7 @@ pub(crate) use skipped::SkipCause;
 pub(crate) use upgrade::UncheckedUpgradeStep;
 pub(crate) use values::UncheckedValues;
 
-use crate::path::PathText;
+use crate::text::PathText;
 use crate::text::counted;
 use clap::ValueEnum;
 use std::cmp::Ordering;

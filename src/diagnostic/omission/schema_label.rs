@@ -1,6 +1,6 @@
 //! The name of the schema of a provider in omissions and messages.
 
-use crate::path::PathText;
+use crate::text::PathText;
 use crate::version::Version;
 use std::fmt;
 use std::path::PathBuf;

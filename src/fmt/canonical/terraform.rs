@@ -188,7 +188,7 @@ fn modernize_type(doc: &TokenDocument, value: &[Token]) -> Option<Edit> {
 mod tests {
     use crate::fmt::canonical::{Options, Rejection};
     use crate::fmt::{Formatted, Formatter};
-    use crate::languages::FileType;
+    use crate::source::file_types::FileType;
 
     /// Formats `text`, and checks that the result is stable.
     fn formatted(text: &str) -> String {

@@ -1,6 +1,6 @@
 use super::*;
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 
 /// Formats `text`, which must be valid, and checks that the result is stable.
 fn formatted(text: &str) -> String {

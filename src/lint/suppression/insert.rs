@@ -3,8 +3,8 @@
 use super::parse::{AllowScope, skip_blanks};
 use super::tflint;
 use crate::diagnostic::edit::Edit;
-use crate::languages::FileType;
 use crate::lint::LintDeclaration;
+use crate::source::file_types::FileType;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::comments;

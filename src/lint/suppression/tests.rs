@@ -4,8 +4,8 @@
 
 use super::*;
 use crate::diagnostic::edit::apply;
-use crate::languages::FileType;
 use crate::lint::{Group, Linter};
+use crate::source::file_types::FileType;
 
 /// Reports a diagnostic of `duplicate-object-key` at every `!` of `text` and applies the
 /// suppressions. Returns the line numbers of the remaining diagnostics and of unused suppressions.

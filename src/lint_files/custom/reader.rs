@@ -3,8 +3,8 @@
 use super::{BlockCondition, BlockPattern};
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, Value, evaluate};
-use crate::languages;
 use crate::messages::invalid_value;
+use crate::source::file_types;
 use crate::syntax::document::Node;
 use crate::text::listed;
 use crate::types::{STANDARD_FUNCTIONS, infer_constant};
@@ -24,7 +24,7 @@ impl LintFileReader {
     pub(crate) fn read_languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
         block.attribute("languages")?;
 
-        let valid_names = languages::names();
+        let valid_names = file_types::names();
         self.read_list(block, "languages", &listed(&valid_names, "or"), |name| {
             if valid_names.contains(&name) { Some(name.to_owned()) } else { None }
         })

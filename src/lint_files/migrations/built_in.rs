@@ -3,9 +3,9 @@
 use super::Migration;
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
 use crate::lint_files::custom::{BlockHeader, LintFileReader};
 use crate::providers::{DefinitionKind, schema_address};
+use crate::source::file_types::FileType;
 use crate::version::Version;
 use std::sync::OnceLock;
 

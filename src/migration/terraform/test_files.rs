@@ -2,12 +2,12 @@
 
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
-use crate::languages::{FileType, Semantics};
 use crate::migration::error::MigrationError;
-use crate::path::PathText;
+use crate::source::file_types::{FileType, Semantics};
 use crate::terraform::model::{
     FileReferences, Module, Role, callers, module_directory, reachable_directories,
 };
+use crate::text::PathText;
 use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;

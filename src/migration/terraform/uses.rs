@@ -17,9 +17,9 @@ use super::use_index::{NameUses, attribute_names, selected_resource, steps_after
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::FileId;
-use crate::languages::FileType;
 use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
 use crate::migration::item::selections_in;
+use crate::source::file_types::FileType;
 use crate::span::{Name, Span};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;

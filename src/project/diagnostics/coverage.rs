@@ -6,13 +6,13 @@
 
 use crate::db::ParsedFile;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason};
-use crate::languages::{Family, Semantics};
 use crate::lint::{Group, LintDeclaration, ReportedFor};
 use crate::lints::{missing_required_version, unpinned_provider};
 use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::ProjectFile;
+use crate::source::file_types::{Family, Semantics};
 use crate::span::{Span, overlapping};
 use crate::terraform::analyzer::{
     may_concern_other_units, may_lack_values, spans_depending_on_inputs,

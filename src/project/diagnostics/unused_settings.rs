@@ -6,11 +6,11 @@ use crate::config::LoadedConfig;
 use crate::db::EntryKind;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UnusedSetting};
 use crate::lint::{CanceledEntry, canceled_entries};
-use crate::path::PathText;
 use crate::project::Project;
 use crate::project::file::ProjectFile;
 use crate::sort;
 use crate::terraform::environments::declared::find_unmatched_names;
+use crate::text::PathText;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -2,14 +2,14 @@
 //! refer to, with their types and configurations, and a list of problems. The files are not
 //! read.
 
-pub use crate::path::by_path;
+pub use crate::source::path::by_path;
 
 use super::error::Problem;
 use super::hidden::HiddenDirectory;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
-use crate::languages::{FileType, is_backend_file, is_template, needs_content};
 use crate::source::Source;
+use crate::source::file_types::{FileType, is_backend_file, is_template, needs_content};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

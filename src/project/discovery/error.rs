@@ -1,8 +1,8 @@
 //! Errors about files and directories that could not be read, with Rootform's codes.
 
-use crate::languages::has_hcl_name;
-use crate::path::PathText;
+use crate::source::file_types::has_hcl_name;
 use crate::source::{ReadError, describe_io_error};
+use crate::text::PathText;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::{fmt, io};

@@ -4,7 +4,8 @@
 use super::walk::{SearchRoot, without_leading_dot};
 use crate::config::ConfigFinder;
 use crate::db::parent;
-use crate::path::{PathText, is_hidden};
+use crate::source::path::is_hidden;
+use crate::text::PathText;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 

@@ -26,8 +26,8 @@ use super::open::config_errors;
 use super::skipped::FileSkip;
 use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
-use crate::languages::FileType;
 use crate::lint::Directives;
+use crate::source::file_types::FileType;
 use discover::{Discovered, FileEntry, SearchOutcome};
 use std::path::PathBuf;
 

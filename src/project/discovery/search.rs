@@ -8,8 +8,8 @@ use super::discover::{
 use super::duplicates::{ResolvedFile, deduplicate};
 use super::error::{Problem, ProblemKind};
 use super::walk::{FoundFile, OutsideFile, SearchRoot, walk};
-use crate::languages::FileType;
 use crate::sort;
+use crate::source::file_types::FileType;
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Component, Path, PathBuf};
 use std::{fs, io, mem};

@@ -4,10 +4,10 @@
 use super::RunScope;
 use super::discover::FileEntry;
 use crate::db::{ParsedFile, Workspace};
-use crate::languages::{self, FileType, Semantics};
 use crate::project::analyzers;
 use crate::rootform::analyzer::may_be_source;
 use crate::schema::find::Subject;
+use crate::source::file_types::{self, FileType, Semantics};
 use crate::syntax::token::TokenKind;
 
 /// Checks whether a file that was given by name is something other than HCL, such as a script.
@@ -15,7 +15,7 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
     let FileEntry { path, config, .. } = entry;
 
     // A template only counts as unrelated if a program has listed it, and not if the user has named it.
-    if languages::is_template(path) {
+    if file_types::is_template(path) {
         return scope.is_list_of_changes();
     }
 
@@ -44,15 +44,15 @@ pub(crate) fn has_other_format(entry: &FileEntry, workspace: &Workspace) -> bool
     }
 
     let parsed = || workspace.files().get::<ParsedFile>(&workspace.key(path));
-    if languages::is_template(path) || languages::has_unrelated_name(path) {
+    if file_types::is_template(path) || file_types::has_unrelated_name(path) {
         return !entry.file_type.is_json || !is_json_for_hcl(entry, &parsed(), workspace);
     }
 
     // The name does not show whether the file is HCL, so the content decides.
     let text = &parsed().text;
-    languages::is_script(text)
-        || languages::is_ini(text)
-        || (!languages::has_hcl_name(path) && languages::is_environment(text))
+    file_types::is_script(text)
+        || file_types::is_ini(text)
+        || (!file_types::has_hcl_name(path) && file_types::is_environment(text))
 }
 
 /// Checks for a `*.rf.json` file of another program, unless the user has named it.

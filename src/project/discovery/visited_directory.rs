@@ -4,7 +4,7 @@ use super::hidden::{HiddenDirectory, find_skipped_directory};
 use super::walk::SearchRoot;
 use crate::config::{Config, ConfigFinder};
 use crate::db::parent;
-use crate::path::strip_directory;
+use crate::source::path::strip_directory;
 use memchr::memchr;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};

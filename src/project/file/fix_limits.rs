@@ -7,13 +7,13 @@ use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{unknown_argument, unknown_attribute, unknown_symbol};
-use crate::path::PathText;
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::fix::bisection::FixId;
 use crate::suggest::{are_siblings, is_plural_of};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
+use crate::text::PathText;
 use std::path::Path;
 
 impl ProjectFile {

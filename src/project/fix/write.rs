@@ -1,11 +1,11 @@
 //! Writing the fixed files. Files whose fixes depend on each other are written together, or not at all.
 
 use super::round::PendingFile;
-use crate::path::PathText;
 use crate::project::Change;
 use crate::sort;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, ReplaceErrorKind, Replacer};
+use crate::text::PathText;
 use foldhash::HashMap;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;

@@ -4,9 +4,9 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::fmt::Formatted;
-use crate::languages::{FileType, Form};
 use crate::project::not_hcl::SkipCandidate;
 use crate::project::pinned::is_pinned;
+use crate::source::file_types::{FileType, Form};
 use std::path::Path;
 
 /// Returns why a file with `text` should be left alone, given the `result` of formatting it.

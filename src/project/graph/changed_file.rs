@@ -3,10 +3,10 @@
 use crate::analysis::{EdgeReason, UnitEdge};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
-use crate::path::PathText;
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::model::{FileDefinitions, Role};
 use crate::terraform::providers::LOCK_FILE;
+use crate::text::PathText;
 use crate::types::{is_gap, known_parts};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

@@ -2,7 +2,7 @@
 
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::SkipCause;
-use crate::path::PathText;
+use crate::text::PathText;
 use std::path::Path;
 
 /// A program that renders the files in and below the directory of its settings.

@@ -3,7 +3,7 @@
 
 use crate::analysis::FileReport;
 use crate::db::{Derived, Files, parent};
-use crate::languages::Semantics;
+use crate::source::file_types::Semantics;
 use crate::syntax::hcl1;
 use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned_version};
 use crate::version::VersionConstraint;

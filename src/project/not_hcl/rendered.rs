@@ -4,12 +4,12 @@
 //! a file that matches one of the globs is a template.
 
 use crate::db::{Derived, Files, Listing, parent};
-use crate::languages::FileType;
-use crate::path::PathText;
 use crate::source::absolute;
+use crate::source::file_types::FileType;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::PathText;
 use crate::text::file_contains;
 use globset::{GlobBuilder, GlobSet};
 use std::path::Path;

@@ -7,8 +7,8 @@
 
 use super::SkipCandidate;
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
 use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
+use crate::source::file_types::FileType;
 use crate::syntax::tags::{self, TagSyntax};
 
 /// The lints whose errors any tag can explain.

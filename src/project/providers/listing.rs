@@ -1,9 +1,9 @@
 //! The rows that `rf providers` prints.
 
 use crate::diagnostic::omission::SchemaLabel;
-use crate::path::PathText;
 use crate::project::Project;
 use crate::providers::{CORE, ProviderSchema, UsedProvider, VersionFit};
+use crate::text::PathText;
 use crate::version::{VersionClause, VersionConstraint, VersionOperator};
 use serde::Serialize;
 use std::collections::BTreeMap;

@@ -3,7 +3,7 @@
 use crate::db::lock;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::redact::SecretSource;
-use crate::diff;
+use crate::source::diff;
 use crate::span::{Span, overlapping};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};

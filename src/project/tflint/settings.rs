@@ -2,8 +2,8 @@
 
 use super::TflintError;
 use crate::db::ParsedFile;
-use crate::languages::FileType;
 use crate::source::Source;
+use crate::source::file_types::FileType;
 use crate::source::text::strip_bom;
 use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::parse;

@@ -8,7 +8,6 @@ use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
-use crate::path::PathText;
 use crate::project::Project;
 use crate::providers::ProviderUpgrade;
 use crate::span::Span;
@@ -22,6 +21,7 @@ use crate::terraform::model::{
 use crate::terraform::upgrade::{
     UpgradeRun, check_generated, excludes_new_version, is_about_upgrade, upgrades,
 };
+use crate::text::PathText;
 use crate::text::{counted, find_word};
 use foldhash::HashSet;
 use std::collections::BTreeSet;

@@ -9,7 +9,6 @@
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::WaitReason;
-use crate::path::PathText;
 use crate::project::Project;
 use crate::project::file::{FilePurpose, ProjectFile};
 use crate::providers::ProviderUpgrade;
@@ -17,6 +16,7 @@ use crate::terraform::edges::call_edges;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
+use crate::text::PathText;
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

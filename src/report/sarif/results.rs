@@ -11,7 +11,6 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::Level;
 use crate::lints;
-use crate::path::PathText;
 use crate::report::fingerprint::Fingerprinter;
 use crate::report::line_hash::LineHashes;
 use crate::report::list::DiagnosticList;
@@ -20,6 +19,7 @@ use crate::report::{FileReport, Root, further_lines, headline, masked, safety_na
 use crate::sort;
 use crate::source::text::{BOM, LineIndex, has_bom};
 use crate::span::Span;
+use crate::text::PathText;
 
 /// Appends the results of `report`.
 pub(in crate::report) fn render(

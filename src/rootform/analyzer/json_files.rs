@@ -3,9 +3,9 @@
 
 use super::roots::EnclosingRoot;
 use crate::db::{Files, ParsedFile};
-use crate::languages::FileType;
 use crate::rootform::grammar::STRUCTURE;
 use crate::schema::match_body;
+use crate::source::file_types::FileType;
 use crate::suggest::{is_plural_of, similar_name};
 use std::path::Path;
 

@@ -10,9 +10,9 @@
 
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, parent};
 use crate::diagnostic::Location;
-use crate::languages::{FileType, Semantics};
-use crate::path::is_hidden;
 use crate::rootform::root::{FileIndex, Root, RootKind};
+use crate::source::file_types::{FileType, Semantics};
+use crate::source::path::is_hidden;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -3,8 +3,8 @@
 use super::roots::EnclosingRoot;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
 use crate::messages::legacy_file_name;
+use crate::source::file_types::FileType;
 use crate::syntax::document::Node;
 use std::path::Path;
 

@@ -179,8 +179,8 @@ fn valid_conditions<'a, 't>(file: &'a File<'t>) -> Vec<Condition<'a, 't>> {
 mod tests {
     #![expect(deprecated)]
 
-    use crate::languages::FileType;
     use crate::lint::Linter;
+    use crate::source::file_types::FileType;
 
     #[test]
     fn invalid_conditions_have_no_further_diagnostics() {

@@ -18,7 +18,7 @@ use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
 use crate::analysis::{EnabledPasses, FileReport, Options, Pass, SingleFile};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::syntax::document::Document;
 use std::cell::OnceCell;
 

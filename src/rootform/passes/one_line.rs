@@ -63,8 +63,8 @@ mod tests {
     #![expect(deprecated)]
 
     use crate::diagnostic::edit::Safety;
-    use crate::languages::FileType;
     use crate::lint::Linter;
+    use crate::source::file_types::FileType;
 
     #[test]
     fn joining_lines_of_a_one_line_block_is_unsafe() {

@@ -1,10 +1,10 @@
 //! The schema documents of a run. Each document is loaded once and shared between threads.
 
 use crate::config::Config;
-use crate::languages::{FileType, Semantics};
-use crate::path::in_current_directory;
 use crate::schema::load::{self, Loaded, digest};
 use crate::source::Documents;
+use crate::source::file_types::{FileType, Semantics};
+use crate::source::path::in_current_directory;
 use crate::source::raw_bytes::encode;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};

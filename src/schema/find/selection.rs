@@ -8,12 +8,12 @@
 use super::Subject;
 use super::reference::{SchemaName, SchemaReference, name_in_invalid_json, name_in_invalid_native};
 use crate::diagnostic::Diagnostic;
-use crate::languages::Semantics;
 use crate::messages::unresolved_schema;
-use crate::path::{current_directory, in_current_directory};
 use crate::schema::load::beside;
 use crate::schema::validate::start_of_file;
+use crate::source::file_types::Semantics;
 use crate::source::is_url;
+use crate::source::path::{current_directory, in_current_directory};
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 

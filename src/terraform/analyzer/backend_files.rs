@@ -5,7 +5,7 @@ use crate::analysis::symbols::SymbolResolver;
 use crate::analysis::{Analyzer, UnitEdge, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
-use crate::languages::{FileType, is_backend_file};
+use crate::source::file_types::{FileType, is_backend_file};
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
 use crate::syntax::document::{Document, Node};

@@ -1,8 +1,8 @@
 //! Decides whether the name of an input, such as `db_password = "…"` in a variable file, belongs to a secret.
 
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::languages::Semantics;
 use crate::providers::is_misspelled;
+use crate::source::file_types::Semantics;
 use crate::suggest;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::secret_names::is_named_like_secret;

@@ -6,10 +6,10 @@
 use super::CheckedModule;
 use super::secret_names::{SecretNames, TargetModule, secret_variables};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::languages::{FileType, is_backend_file};
-use crate::path::is_same_path;
 use crate::providers::DefinitionKind;
 use crate::schema::recover;
+use crate::source::file_types::{FileType, is_backend_file};
+use crate::source::path::is_same_path;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;

@@ -9,7 +9,8 @@ use super::address::RemoteAddress;
 use crate::config::terraform::SourceMapping;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UnknownTarget;
-use crate::path::{PathText, relative_path};
+use crate::source::path::relative_path;
+use crate::text::PathText;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 

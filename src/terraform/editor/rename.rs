@@ -14,7 +14,7 @@
 use super::owners::{follow_module_step, owning_module};
 use crate::analysis::symbols::SymbolRename;
 use crate::db::{Files, ParsedFile};
-use crate::languages::{FileType, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;
 use crate::terraform::deployment::orchestrator;

@@ -1,7 +1,7 @@
 //! Finds the `*.tfvars` files in and below the directory of a module.
 
 use crate::db::{EntryKind, Files, Listing};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::terraform::model::Role;
 use std::path::{Path, PathBuf};
 

@@ -4,7 +4,7 @@ use super::sources::ModuleScenarios;
 use super::{EvaluationPurpose, MAX_EVALUATIONS, ScenarioResults, ScenarioValues};
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
-use crate::path::is_same_path;
+use crate::source::path::is_same_path;
 use crate::terraform::environments::declared::takes_inputs;
 use crate::terraform::model::{Module, callers, calls_directory, has_finite_calls};
 use crate::terraform::typing::Typing;

@@ -13,8 +13,8 @@ use crate::diagnostic::omission::{
     FileUnavailability, OmissionKind, Omissions, UncheckedEnvironment,
 };
 use crate::id::DeclarationId;
-use crate::languages::FileType;
 use crate::messages::invalid_value;
+use crate::source::file_types::FileType;
 use crate::terraform::environments::declared::{
     DeclaredEnvironment, DeclaredEnvironments, ValueSource,
 };

@@ -2,8 +2,8 @@
 
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
 use crate::messages::syntax_error;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{FileReferences, Reference};

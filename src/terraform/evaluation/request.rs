@@ -1,7 +1,7 @@
 //! What the command line of `rf eval` asks for, besides its expression.
 
 use crate::db::Files;
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::terraform::environments::declared::{DeclaredEnvironment, find_all_file_users};
 use crate::terraform::typing::ModuleInterface;
 use crate::types::Marks;

@@ -2,7 +2,7 @@
 
 use super::scenario::Scenario;
 use crate::db::{Files, parent};
-use crate::path::PathText;
+use crate::text::PathText;
 use std::path::Path;
 
 impl Scenario {

@@ -24,7 +24,6 @@ use super::{EvaluationPurpose, MAX_EVALUATIONS};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
-use crate::path::PathText;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::environments::declared::{
     DeclaredEnvironments, FlagEnvironment, takes_inputs,
@@ -32,6 +31,7 @@ use crate::terraform::environments::declared::{
 use crate::terraform::environments::guess::{EnvironmentGuess, MAX_ENVIRONMENTS};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::typing::Typing;
+use crate::text::PathText;
 use std::path::PathBuf;
 use std::sync::Arc;
 

@@ -4,14 +4,14 @@ use super::gaps::fill_gap;
 use super::sources::resolve_source;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedExample};
-use crate::languages::FileType;
-use crate::path::PathText;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::markdown::{CodeBlock, MarkdownFile};
 use crate::terraform::purpose::ShownCall;
 use crate::terraform::typing::ModuleInterface;
 use crate::terraform::typing::calls::META_ARGUMENTS;
+use crate::text::PathText;
 use std::path::Path;
 use std::sync::Arc;
 

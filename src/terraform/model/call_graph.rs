@@ -2,7 +2,7 @@
 
 use super::{LocalCalls, Module, SymbolKind};
 use crate::db::{Derived, Files};
-use crate::path::is_same_path;
+use crate::source::path::is_same_path;
 use foldhash::{HashMap, HashSet};
 use std::collections::{BTreeSet, VecDeque};
 use std::iter;

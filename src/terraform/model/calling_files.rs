@@ -99,7 +99,7 @@ fn is_whole_package(source: &str) -> bool {
 mod tests {
     use super::*;
     use crate::db::ParsedFile;
-    use crate::languages::FileType;
+    use crate::source::file_types::FileType;
     use crate::terraform::model::{CallDetails, FileDefinitions};
     use proptest::prelude::*;
     use proptest::sample::select;

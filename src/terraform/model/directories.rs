@@ -9,8 +9,8 @@
 
 use super::{FileDefinitions, FileReferences, Role};
 use crate::db::{Derived, EntryKind, Files, Listing, ListingEntry, ParsedFile, parent};
-use crate::languages::{FileType, Semantics};
-use crate::path::{is_hidden, is_same_path};
+use crate::source::file_types::{FileType, Semantics};
+use crate::source::path::{is_hidden, is_same_path};
 use crate::terraform::grammar::is_backend_setting;
 use std::iter;
 use std::path::{Path, PathBuf};

@@ -3,7 +3,7 @@
 
 use super::{FileDefinitions, FileReferences};
 use crate::db::{Derived, Files, ParsedFile};
-use crate::languages::FileType;
+use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;

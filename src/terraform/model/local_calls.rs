@@ -5,7 +5,7 @@
 
 use super::{CallingFiles, FileDefinitions, Module, ModuleDirectories};
 use crate::db::{Derived, Files};
-use crate::path::absolute;
+use crate::source::path::absolute;
 use std::borrow::Cow;
 use std::path::Path;
 

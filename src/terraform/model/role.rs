@@ -1,6 +1,6 @@
 //! The role of a file in its module, such as configuration or test. Its name determines it.
 
-use crate::path::file_name;
+use crate::source::path::file_name;
 use std::path::Path;
 
 /// Role of a file in its module.

@@ -1,11 +1,11 @@
 //! Saves the schemas from the output of `terraform providers schema -json` as files in the repository.
 
 use crate::db::{Files, parent};
-use crate::path::PathText;
 use crate::providers::saved::relative_path;
 use crate::providers::{CORE, is_built_in_release};
 use crate::source::temp_file::write_whole;
 use crate::terraform::providers::{LOCK_FILE, LockedProviders};
+use crate::text::PathText;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};

@@ -7,10 +7,10 @@ use super::example_files::{ExampleFile, ExampleFileKind, ExampleFiles, LooseSamp
 use super::input_lists::lists_inputs;
 use super::shown_calls::{ShownAssignment, ShownCall};
 use crate::db::{Derived, EntryKind, Files, Listing, SMALL_FILE};
-use crate::path::PathText;
 use crate::source::absolute;
 use crate::source::text::strip_bom;
 use crate::terraform::model::has_callers;
+use crate::text::PathText;
 use crate::types::Type;
 use std::path::Path;
 

@@ -1,13 +1,14 @@
 //! The purpose of a variable file: to be used as it is, to be copied and filled in, or to configure a backend.
 
 use crate::db::{Files, ParsedFile, parent};
-use crate::path::{PathText, file_name, strip_directory};
+use crate::source::path::{file_name, strip_directory};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::grammar::{find_non_constant, is_backend_setting};
 use crate::terraform::model::{FileDefinitions, Module, SymbolKind};
+use crate::text::PathText;
 use std::path::Path;
 
 /// Words in the path of a file that users copy and fill in.

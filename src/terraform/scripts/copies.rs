@@ -4,7 +4,7 @@
 use super::path_pattern::ScriptPathPattern;
 use super::{PathInScript, RepositoryScripts};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::languages::{FileType, Semantics};
+use crate::source::file_types::{FileType, Semantics};
 use crate::terraform::model::{FileDefinitions, FileReferences};
 use foldhash::HashMap;
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! Matches a path in a script, such as `$ROOT/sizes/*.tf`, against the files of the repository.
 
 use crate::db::{Files, parent};
-use crate::path::{file_name, is_same_path};
+use crate::source::path::{file_name, is_same_path};
 use crate::types::may_equal;
 use std::ffi::OsStr;
 use std::path::Path;

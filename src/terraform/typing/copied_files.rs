@@ -10,12 +10,13 @@ use super::read_files::find_replacement;
 use super::walk::WalkEvent;
 use crate::db::{Derived, Files};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::path::{PathText, absolute, relative_path};
+use crate::source::path::{absolute, relative_path};
 use crate::terraform::copies::is_downloaded_module;
 use crate::terraform::deployment::{CopySettings, orchestrator};
 use crate::terraform::model::{callers, reachable_directories};
 use crate::terraform::needed_paths::NeededPaths;
 use crate::terraform::unit_files::CopiedEntry;
+use crate::text::PathText;
 use std::path::Path;
 
 /// Whether the current run finds a file that the repository has.

@@ -8,9 +8,10 @@
 //! - [`CALLER_GAPS`] stand for the directories of the calling modules, starting with the outermost.
 
 use super::evaluator::BlockEvaluator;
-use crate::path::{PathText, absolute, relative_path};
+use crate::source::path::{absolute, relative_path};
 use crate::terraform::model::has_callers;
 use crate::terraform::purpose::may_be_run_by_unit;
+use crate::text::PathText;
 use crate::types::partial::{CALLER_GAPS, MODULE_GAP, ROOT_GAP};
 use crate::types::{Type, UNKNOWN_GAP};
 use std::path::{Path, PathBuf};

@@ -9,7 +9,7 @@ use super::facts::ModuleFacts;
 use super::walk::WalkEvent;
 use crate::db::{Derived, EntryKind, Files, parent};
 use crate::diagnostic::omission::UncheckedValues;
-use crate::path::absolute;
+use crate::source::path::absolute;
 use crate::terraform::evaluation::request::EvalRequest;
 use crate::terraform::model::{Module, ModuleSources, SymbolKind, callers, reachable_directories};
 use crate::terraform::overlay::{FileOverlay, Replacement, Replacements, may_exist_in_copy};

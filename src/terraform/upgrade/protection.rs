@@ -7,11 +7,11 @@ use super::{UpgradeRun, excludes_new_version, release_needed_by_fix, roots_befor
 use crate::db::Files;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::UpgradeRefusal;
-use crate::path::PathText;
 use crate::providers::ProviderUpgrade;
 use crate::terraform::model::Module;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::RootVersion;
+use crate::text::PathText;
 use crate::version::Version;
 
 /// What the fix of a diagnostic changes in a module.

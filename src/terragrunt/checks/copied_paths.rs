@@ -15,8 +15,8 @@ use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_source, missing_file};
-use crate::path::{PathText, relative_path};
 use crate::source::absolute;
+use crate::source::path::relative_path;
 use crate::terraform::copies::is_downloaded_module;
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::model::{ModuleFile, Role};
@@ -27,6 +27,7 @@ use crate::terragrunt::arguments::ExtraValues;
 use crate::terragrunt::evaluation::{ConfigFailure, UnitEvaluator};
 use crate::terragrunt::settings::is_before;
 use crate::terragrunt::unit::COPY_OF_EVERY_UNIT;
+use crate::text::PathText;
 use std::path::Path;
 use std::sync::Arc;
 

@@ -10,10 +10,11 @@ use crate::analysis::cycles::{GraphCycle, TooManyVertices, components, shortest_
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::messages::reference_cycle;
-use crate::path::{PathText, relative_path};
+use crate::source::path::relative_path;
 use crate::table_checker::TableChecker;
 use crate::terragrunt::placement::is_run;
 use crate::terragrunt::{TerragruntUnit, UnitIndex};
+use crate::text::PathText;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 

@@ -6,12 +6,13 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{duplicate_definition, invalid_template, missing_file};
-use crate::path::{PathText, relative_path};
+use crate::source::path::relative_path;
 use crate::terraform::deployment::{FileGenerator, GeneratorAction, GeneratorFlaw};
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::model::Role;
 use crate::terraform::unit_files::{CopiedEntry, UnitFiles, is_signed};
 use crate::terragrunt::evaluation::{ConfigFailure, UNKNOWN};
+use crate::text::PathText;
 use std::path::{Path, PathBuf};
 
 /// The setting with which a generator replaces any file.

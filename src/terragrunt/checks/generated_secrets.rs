@@ -5,11 +5,11 @@
 //! ```
 
 use crate::db::ParsedFile;
-use crate::path::PathText;
 use crate::span::Span;
 use crate::terraform::unit_files::UnitFiles;
 use crate::terragrunt::evaluation::{UnitEvaluator, native_tree};
 use crate::terragrunt::unit::UnitPlace;
+use crate::text::PathText;
 use crate::types::Marks;
 use std::path::Path;
 

@@ -11,11 +11,11 @@ use super::imported_files::{ImportKind, resolve_import};
 use super::references::fitting_names;
 use super::{INCLUDE, checked_unit};
 use crate::messages::unknown_symbol;
-use crate::path::PathText;
 use crate::table_checker::{
     LOCAL, NameMention, TableChecker, TableItem, failure, named_step, unknown_name,
 };
 use crate::terragrunt::placement::is_run;
+use crate::text::PathText;
 use crate::types::{ResolvedSymbol, Type, TypeProblem, ValueReference};
 
 /// The number of steps after `include` in `include.root.locals.region`.

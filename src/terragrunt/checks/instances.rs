@@ -6,7 +6,7 @@ use crate::db::{Derived, Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
 use crate::messages::{limit_exceeded, reference_cycle};
-use crate::path::{PathText, relative_path};
+use crate::source::path::relative_path;
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::stack_instance::StackInstance;
 use crate::terragrunt::TerragruntUnit;
@@ -14,6 +14,7 @@ use crate::terragrunt::evaluation::ConfigFailure;
 use crate::terragrunt::stacks::{
     ExpansionFault, MAX_INSTANCES, StackExpansion, StackIndex, doubt_about_stack,
 };
+use crate::text::PathText;
 
 use std::path::Path;
 

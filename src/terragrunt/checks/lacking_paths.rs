@@ -1,8 +1,8 @@
 //! Follows the calls of the module of a unit, and looks for each needed path in the copy.
 
 use crate::db::{EntryKind, parent};
-use crate::path::relative_path;
 use crate::source::absolute;
+use crate::source::path::relative_path;
 use crate::terraform::copies::is_downloaded_module;
 use crate::terraform::needed_paths::{NeededPath, NeededPaths, PathUsage};
 use crate::terraform::overlay::Replacements;

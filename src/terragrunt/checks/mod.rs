@@ -60,9 +60,9 @@ use super::settings::required_version;
 use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, ParsedFile};
 use crate::id::FileId;
-use crate::languages::Family;
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
+use crate::source::file_types::Family;
 use crate::syntax::parse::{calls_any, unwrapped};
 use crate::table_checker::{
     AttributeCall, DiagnosticFilter, LOCAL, NameDefiner, TableChecker, TableItem, ToolLanguage,

@@ -2,7 +2,7 @@
 
 use crate::analysis::{EdgeReason, UnitEdge};
 use crate::db::{Files, ParsedFile, parent};
-use crate::path::absolute;
+use crate::source::path::absolute;
 use crate::syntax::document::Node;
 use crate::terraform::edges::{generated_file_edges, source_edges};
 use crate::terragrunt::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};

@@ -83,7 +83,7 @@ fn find_call_with_label(file: &ParsedFile) -> Option<Span> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::languages::FileType;
+    use crate::source::file_types::FileType;
 
     fn has_call_with_label(text: &str) -> bool {
         find_call_with_label(&ParsedFile::new(text.into(), FileType::HCL)).is_some()

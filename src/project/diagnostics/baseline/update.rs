@@ -6,13 +6,13 @@ use crate::baseline::{
     Baseline, BaselineKey, BaselineStatus, EntryPairing, FILE_NAME, pair_entries,
 };
 use crate::db::Files;
-use crate::path::PathText;
 use crate::project::Project;
 use crate::project::diagnostics::FixTexts;
 use crate::project::diagnostics::coverage::LintCoverage;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile};
 use crate::source::describe_io_error;
 use crate::source::temp_file::write_whole;
+use crate::text::PathText;
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::path::{Path, PathBuf};

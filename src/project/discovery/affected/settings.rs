@@ -3,8 +3,8 @@
 use crate::baseline;
 use crate::config::{self, LoadedConfig};
 use crate::db::{Files, IGNORE_FILES, parent};
-use crate::languages::{FileType, Semantics};
 use crate::project::file::ChangeEffect;
+use crate::source::file_types::{FileType, Semantics};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 

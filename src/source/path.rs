@@ -1,6 +1,6 @@
 //! Paths and URLs, without access to the file system.
 
-use std::borrow::{Borrow, Cow};
+use std::borrow::Borrow;
 use std::cmp::Ordering;
 use std::ffi::OsStr;
 use std::ops::Deref;
@@ -191,24 +191,6 @@ pub(crate) fn file_name(path: &Path) -> Option<&OsStr> {
 pub fn is_url(name: &str) -> bool {
     let Some((scheme, _)) = name.split_once("://") else { return false };
     !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || c == '+')
-}
-
-/// The text of a path, for the output and for the values of Terragrunt. Use it in place of [`Path::display`].
-pub(crate) trait PathText {
-    /// Returns the path with `/` as its separator, which all systems accept.
-    fn with_slashes(&self) -> String {
-        self.to_slash_lossy().into_owned()
-    }
-
-    /// Like [`Self::with_slashes`], but borrows the text if it can.
-    fn to_slash_lossy(&self) -> Cow<'_, str>;
-}
-
-impl<T: AsRef<Path> + ?Sized> PathText for T {
-    fn to_slash_lossy(&self) -> Cow<'_, str> {
-        let text = self.as_ref().to_string_lossy();
-        if cfg!(windows) { text.replace('\\', "/").into() } else { text }
-    }
 }
 
 /// Returns the path that leads from the directory `from` to `to`. Both must be absolute.

@@ -1,0 +1,253 @@
+//! Which file has which language, and how the files of each language are formatted and checked.
+
+mod bake;
+mod content;
+mod family;
+mod hcl;
+pub(crate) mod literal_json;
+mod nomad;
+mod packer;
+mod rootform;
+mod schema;
+mod scripts;
+mod terraform;
+mod terragrunt;
+mod unrelated;
+
+pub(crate) use content::{UNNAMED, is_backend_file, is_template, name_of_stdin, needs_content};
+pub(crate) use family::Family;
+pub(crate) use scripts::may_run_terraform;
+pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_ini, is_script};
+
+use crate::syntax::json;
+use std::path::Path;
+use std::ptr;
+
+/// All languages. If several match the name of a file, the first one applies.
+pub static ALL: [&Language; 10] = [
+    &rootform::ROOTFORM,
+    &rootform::LEGACY,
+    &terraform::TERRAFORM,
+    &terraform::STACKS,
+    &terragrunt::TERRAGRUNT,
+    &nomad::NOMAD,
+    &packer::PACKER,
+    &bake::BAKE,
+    &schema::SCHEMA,
+    &hcl::HCL,
+];
+
+/// An HCL-based language.
+#[derive(Debug)]
+pub struct Language {
+    /// The name in the configuration.
+    pub name: &'static str,
+    /// The names of its files in native syntax. A `*` at the start matches any text.
+    pub files: &'static [&'static str],
+    /// The names of its files in JSON.
+    pub json_files: &'static [&'static str],
+    /// The canonical form of files in native syntax.
+    pub form: Form,
+    /// Whether JSON files are formatted.
+    pub formats_json: bool,
+    /// The meaning of the blocks.
+    pub semantics: Semantics,
+    /// Checks whether another program replaces `"${…}"` with this content before or instead of HCL.
+    pub is_placeholder: fn(&str) -> bool,
+}
+
+/// The canonical form of files in native syntax. It includes the layout.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Form {
+    /// Only layout.
+    Layout,
+    /// The form of Rootform sources: order, literals and blank lines.
+    Rootform,
+    /// The form that `terraform fmt` writes.
+    Terraform,
+}
+
+/// The meaning of the blocks of a language. It determines which files are checked together and
+/// which schema applies.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Semantics {
+    /// Unknown. A schema can be set for the file, and each file is checked on its own.
+    Unknown,
+    /// Rootform sources, which form source roots.
+    Rootform,
+    /// Terraform modules, which consist of the files of a directory.
+    Terraform,
+    /// Configurations of Terragrunt, which can add files to the Terraform module in their directory.
+    Terragrunt,
+    /// Schema documents.
+    Schema,
+}
+
+/// The language and syntax of a file, determined by its name.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct FileType {
+    /// The language.
+    pub language: &'static Language,
+    /// Whether the file is JSON.
+    pub is_json: bool,
+}
+
+impl PartialEq for Language {
+    fn eq(&self, other: &Self) -> bool {
+        ptr::eq(self, other)
+    }
+}
+
+impl Eq for Language {}
+
+/// Returns the names of all languages.
+pub fn names() -> Vec<&'static str> {
+    let mut names: Vec<_> = ALL.iter().map(|language| language.name).collect();
+    names.dedup();
+    names
+}
+
+impl FileType {
+    /// HCL without a known language.
+    pub const HCL: Self = Self { language: &hcl::HCL, is_json: false };
+    /// JSON without a known language.
+    pub const HCL_JSON: Self = Self { language: &hcl::HCL, is_json: true };
+    /// A Rootform source.
+    pub const ROOTFORM: Self = Self { language: &rootform::ROOTFORM, is_json: false };
+    /// A Rootform source in JSON.
+    pub const ROOTFORM_JSON: Self = Self { language: &rootform::ROOTFORM, is_json: true };
+    /// A Rootform source with the old extension `*.rf`, which Rootform no longer reads.
+    pub const LEGACY_ROOTFORM: Self = Self { language: &rootform::LEGACY, is_json: false };
+    /// A Terraform file.
+    pub const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
+
+    /// Markdown, which can contain blocks of HCL.
+    pub(crate) const MARKDOWN: Self = Self { language: &hcl::MARKDOWN, is_json: false };
+
+    /// Returns the rules for repeated properties in JSON.
+    pub(crate) fn json_dialect(self) -> json::Dialect {
+        if self.semantics() == Semantics::Rootform {
+            json::Dialect::Rootform
+        } else {
+            json::Dialect::Hcl
+        }
+    }
+
+    /// Checks whether the file belongs to a Terraform stack, such as `app.tfcomponent.hcl`.
+    pub(crate) fn is_terraform_stack(self) -> bool {
+        *self.language == terraform::STACKS
+    }
+
+    /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
+    /// ends with `.json`, and as Markdown if it ends with `.md` or `.markdown`.
+    pub fn of(path: &Path) -> Self {
+        if let Some(file_type) = Self::recognize(path) {
+            return file_type;
+        }
+
+        let name = path.file_name().unwrap_or_default().as_encoded_bytes();
+        if name.ends_with(b".json") {
+            Self::HCL_JSON
+        } else if is_markdown(path) {
+            Self::MARKDOWN
+        } else {
+            Self::HCL
+        }
+    }
+
+    /// Returns the type of the file at `path`, or `None` if no language has files with this name.
+    pub fn recognize(path: &Path) -> Option<Self> {
+        let name = crate::source::path::file_name(path)?.as_encoded_bytes();
+        let is_json = name.ends_with(b".json");
+
+        let language = ALL.into_iter().find(|language| {
+            let patterns = if is_json { language.json_files } else { language.files };
+            patterns.iter().any(|pattern| matches_pattern(name, pattern))
+        })?;
+        if is_template(path) {
+            return None;
+        }
+
+        // A name such as `bake-web.hcl` only stands for Bake if no other language has it.
+        if *language == hcl::HCL && !is_json && bake::is_usual_name(name) {
+            return Some(Self { language: &bake::BAKE, is_json });
+        }
+        Some(Self { language, is_json })
+    }
+
+    /// Returns the meaning of the blocks.
+    pub fn semantics(self) -> Semantics {
+        self.language.semantics
+    }
+}
+
+/// Checks whether the `name` of a file matches one of the patterns in [`Language::files`].
+#[inline]
+fn matches_pattern(name: &[u8], pattern: &str) -> bool {
+    match pattern.as_bytes() {
+        // The last two bytes rule out most patterns.
+        bytes if bytes.last_chunk::<2>() != name.last_chunk() => false,
+        [b'*', suffix @ ..] => name.ends_with(suffix),
+        whole_name => name == whole_name,
+    }
+}
+
+pub(crate) fn is_markdown(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension == "md" || extension == "markdown")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn name_of(path: &str) -> Option<(&'static str, bool)> {
+        let file_type = FileType::recognize(Path::new(path))?;
+        Some((file_type.language.name, file_type.is_json))
+    }
+
+    #[test]
+    fn the_name_determines_the_language() {
+        for (path, language, is_json) in [
+            ("a/b.rf.hcl", "rootform", false),
+            ("b.rf", "rootform", false),
+            ("b.rf.json", "rootform", true),
+            ("main.tf", "terraform", false),
+            ("unit.tftest.hcl", "terraform", false),
+            ("main.tf.json", "terraform", true),
+            ("app.tfcomponent.hcl", "terraform", false),
+            ("a/terragrunt.hcl", "terragrunt", false),
+            ("web.nomad", "nomad", false),
+            ("web.nomad.hcl", "nomad", false),
+            ("build.pkr.hcl", "packer", false),
+            ("build.pkr.json", "packer", true),
+            ("docker-bake.hcl", "bake", false),
+            ("docker-bake.ci.hcl", "bake", false),
+            ("bake-web.hcl", "bake", false),
+            ("bake-web.schema.hcl", "schema", false),
+            ("bakery.hcl", "hcl", false),
+            ("a.schema.hcl", "schema", false),
+            ("a.schema.hcl.json", "schema", true),
+            ("my-docker-bake.hcl", "hcl", false),
+            ("schema.hcl", "hcl", false),
+            ("b.hcl.json", "hcl", true),
+        ] {
+            assert_eq!(name_of(path), Some((language, is_json)), "{path}");
+        }
+    }
+
+    #[test]
+    fn other_names_are_not_recognized() {
+        for path in ["a.json", "a.schema.json", "main.tf.tpl", "a.tftpl", "a.hcl.tpl", "a.hcl/.."] {
+            assert_eq!(name_of(path), None, "{path}");
+        }
+        assert_eq!(FileType::of(Path::new("a.json")), FileType::HCL_JSON);
+        assert_eq!(FileType::of(Path::new("a.conf")), FileType::HCL);
+    }
+
+    #[test]
+    fn names_of_stacks_do_not_match_those_of_terraform() {
+        let form_of = |name: &str| FileType::of(Path::new(name)).language.form;
+        assert_eq!(form_of("app.tfstack.hcl"), Form::Layout);
+        assert_eq!(form_of("app.tofu"), Form::Terraform);
+    }
+}

@@ -161,16 +161,33 @@ fn check_key_or_operand(
     }
 }
 
-/// Checks whether a wrapper may be the key in `{ "${k}" : 1 }`. Without parentheses, that key would be the name `k`.
+/// Checks whether a wrapper may start the key in `{ "${k}" : 1 }` or `{ "${k}".id = 1 }`. Without parentheses, the first
+/// key would be the name `k`, and the second an error.
 fn may_be_key(around: Surroundings<'_>) -> bool {
     let Some(previous) = around.previous() else { return false };
-    if around.next().is_none_or(|next| next.kind != T::Colon) || previous.kind == T::Question {
+    if !matches!(kind_after_steps(around.after), Some(T::Colon | T::Equal))
+        || previous.kind == T::Question
+    {
         return false;
     }
 
     // The other colons end a branch of a conditional, or the collection of a `for` expression.
     let mut trivia = around.before.iter().rev().take_while(|token| is_trivia(token.kind));
     matches!(previous.kind, T::OpenBrace | T::Comma) || trivia.any(|token| token.kind.ends_line())
+}
+
+/// Returns the kind of the first token that is not a part of a step such as `.id` or `[0]`.
+fn kind_after_steps(tokens: &[Token]) -> Option<T> {
+    let mut depth = 0;
+    let mut follows_dot = false;
+    for kind in tokens.iter().map(|token| token.kind).filter(|kind| !is_trivia(*kind)) {
+        if depth == 0 && !follows_dot && !matches!(kind, T::Dot | T::OpenBracket) {
+            return Some(kind);
+        }
+        depth += i32::from(kind.opens_group()) - i32::from(kind.closes_group());
+        follows_dot = kind == T::Dot;
+    }
+    None
 }
 
 /// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.
